@@ -18,8 +18,8 @@ import java.util.UUID;
 import java.util.function.Consumer;
 
 /**
- * A live view of an engine's safe mark, channels and withdrawals. Call it on the engine's thread between commands. Only
- * the methods that return lists or visit withdrawals allocate.
+ * A live view of an engine's balances, safe mark, channels and withdrawals. Call it on the engine's thread between
+ * commands. The methods that return a single value do not allocate.
  */
 public final class MoneyView {
     private final EngineState state;
@@ -56,6 +56,77 @@ public final class MoneyView {
      * @param claim the entry number of its claim, or 0.
      */
     public record OpenWithdrawal(Withdrawal terms, WithdrawalState state, int payer, long commitSequence, long claim) {
+    }
+
+    /**
+     * The money that has entered the exchange through a channel. The rest of an outstanding amount is corrections.
+     *
+     * @param channel the channel's id.
+     * @param asset the asset's id.
+     * @param net credited deposits less reversals and paid withdrawals, within plus or minus {@code Long.MAX_VALUE}.
+     */
+    public record Inflow(int channel, int asset, long net) {
+    }
+
+    /** Receives balances. */
+    @FunctionalInterface
+    public interface BalanceConsumer {
+        /**
+         * Receives one balance.
+         *
+         * @param account the account's id.
+         * @param asset the asset's id.
+         * @param balance the balance, including the reserved part.
+         * @param reserved the part that is reserved for orders or held for withdrawals.
+         */
+        void accept(int account, int asset, long balance, long reserved);
+    }
+
+    /**
+     * Starts recording the postings of all later commands. An engine that is restored from a snapshot does not record.
+     *
+     * @return the postings, which the caller must drain regularly.
+     * @throws IllegalStateException if the engine already records its postings.
+     */
+    public Postings recordPostings() {
+        if (state.ledger().balances().observer() != null) {
+            throw new IllegalStateException("this engine already records its postings");
+        }
+        return new Postings(state);
+    }
+
+    /**
+     * Visits every balance, including those of the internal accounts and those that have returned to 0.
+     *
+     * @param consumer receives each balance, in the order of their creation.
+     */
+    public void forEachBalance(final BalanceConsumer consumer) {
+        state.ledger().balances().forEach(consumer::accept);
+    }
+
+    /** {@return the assets that are defined or have an outstanding amount, in ascending order} */
+    public int[] assets() {
+        return state.ledger().assets().list();
+    }
+
+    /**
+     * {@return the decimals with which an asset is defined (AST-1), or -1 if it is not defined}
+     *
+     * @param asset the asset's id.
+     */
+    public int decimals(final int asset) {
+        return state.ledger().assets().decimals(asset);
+    }
+
+    /** {@return the inflow of each channel in each asset that it has moved} */
+    public List<Inflow> inflows() {
+        final List<Inflow> all = new ArrayList<>();
+        for (final Channel channel : custody.channels()) {
+            for (int row = 0; row < channel.flows().count(); row++) {
+                all.add(new Inflow(channel.id(), channel.flows().asset(row), channel.flows().net(row)));
+            }
+        }
+        return all;
     }
 
     /** {@return the sequence of the last safe record, or 0 (SAF-1)} */

@@ -64,10 +64,12 @@ public final class LedgerCommands {
         if (!isThere(adjust.account(), asset, amount)) {
             return Reason.INSUFFICIENT_BALANCE;
         }
+        changes.cause(0, 0, 0).describe(BalanceChange.CORRECTION, ledger.balances().observer());
         ledger.balances().add(adjust.account(), asset, amount);
+        ledger.balances().endCause();
         if (state.isBounded()) {
             ledger.assets().add(asset, amount);
-            changes.cause(0, 0, 0).changed(BalanceChange.CORRECTION, adjust.account(), asset, amount);
+            changes.changed(BalanceChange.CORRECTION, adjust.account(), asset, amount);
         }
         publisher.adjusted(command, adjust.account(), asset);
         return Reason.NONE;

@@ -18,6 +18,7 @@ public final class Channel {
 
     /** The digests of the latest entries, each with its result in the lowest bits. */
     private final LongTable entries = new LongTable();
+    private final Flows flows = new Flows();
     private final int id;
     private int session;
     private ChannelState state = ChannelState.NEW;
@@ -63,6 +64,11 @@ public final class Channel {
         return restated;
     }
 
+    /** {@return the net inflow of each asset} */
+    public Flows flows() {
+        return flows;
+    }
+
     /** Counts the next entry as applied. */
     public void applied(final long digest, final EntryResult result) {
         entries.set(lastEntry++ % REMEMBERED, digest & ~RESULT_MASK | result.value() - 1);
@@ -90,6 +96,7 @@ public final class Channel {
         out.accept(state.value());
         out.accept(lastEntry);
         out.accept(restated);
+        flows.write(out);
         for (int i = 0; i < Math.min(lastEntry, REMEMBERED); i++) {
             out.accept(entries.get(i));
         }
@@ -100,6 +107,7 @@ public final class Channel {
         state = ChannelState.get((short) Words.within("a channel's state", in, 1, ChannelState.SUSPENDED.value()));
         lastEntry = Words.atLeast("a channel's last entry", in, 0);
         restated = Words.atLeast("a channel's restated claims", in, 0);
+        flows.read(in);
         for (int i = 0; i < Math.min(lastEntry, REMEMBERED); i++) {
             entries.set(i, in.getAsLong());
         }

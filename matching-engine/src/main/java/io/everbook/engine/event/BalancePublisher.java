@@ -5,6 +5,7 @@ import io.everbook.engine.custody.Column;
 import io.everbook.engine.custody.Withdrawals;
 import io.everbook.engine.partition.EngineState;
 import io.everbook.engine.risk.Accounts;
+import io.everbook.engine.risk.BalanceObserver;
 import io.everbook.engine.risk.BalanceTable;
 import io.everbook.engine.session.Operator;
 import io.everbook.protocol.BalanceChange;
@@ -55,6 +56,18 @@ public final class BalancePublisher {
     public void reference(final IncomingCommand command, final int offset) {
         for (int i = 0; i < reference.length; i++) {
             reference[i] = command.longAt(offset + i * Long.BYTES);
+        }
+    }
+
+    /** {@return the channel or the other account of the present cause} */
+    public int counterparty() {
+        return counterparty;
+    }
+
+    /** Names the present cause to the observer of the balances, which may be null. */
+    public void describe(final BalanceChange change, final BalanceObserver observer) {
+        if (observer != null) {
+            observer.beginBooking(change, requestHigh, requestLow, counterparty, reference);
         }
     }
 

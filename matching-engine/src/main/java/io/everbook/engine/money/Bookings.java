@@ -71,14 +71,17 @@ final class Bookings {
 
     void book(final BalanceChange change, final int account, final int asset, final long amount) {
         if (amount != 0) {
+            events.describe(change, balances.observer());
             balances.add(account, asset, amount);
+            balances.endCause();
             events.changed(change, account, asset, amount);
         }
     }
 
-    /** Books money that enters or leaves the exchange. */
+    /** Books money that enters or leaves the exchange through the channel of the present cause. */
     void bookExternal(final BalanceChange change, final int account, final int asset, final long amount) {
         state.ledger().assets().add(asset, amount);
+        state.ledger().custody().channel(events.counterparty()).flows().add(asset, amount);
         book(change, account, asset, amount);
     }
 

@@ -82,6 +82,23 @@ public final class Assets {
         outstanding.add(row(asset), amount);
     }
 
+    /** {@return the assets that are defined or have an outstanding amount, in ascending order} */
+    public int[] list() {
+        final int[] found = new int[count];
+        int size = 0;
+        for (int i = 0; i < count; i++) {
+            if (hasState(ids.get(i))) {
+                found[size++] = ids.get(i);
+            }
+        }
+        Arrays.sort(found, 0, size);
+        return Arrays.copyOf(found, size);
+    }
+
+    private boolean hasState(final int asset) {
+        return decimals(asset) != UNDEFINED || outstanding(asset) != 0;
+    }
+
     /** Follows the change of one balance, before logic version 7. */
     void follow(final int asset, final long before, final long after) {
         final int row = row(asset);
@@ -116,7 +133,7 @@ public final class Assets {
             Arrays.sort(sortedIds);
         }
         for (final int asset : sortedIds) {
-            if (decimals(asset) != UNDEFINED || outstanding(asset) != 0) {
+            if (hasState(asset)) {
                 out.accept(tag);
                 out.accept(asset);
                 out.accept(decimals(asset));

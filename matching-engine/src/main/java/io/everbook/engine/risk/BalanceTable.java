@@ -23,6 +23,7 @@ public final class BalanceTable implements Balances {
     /** Per watched change: the row, the word and its previous value. */
     private final LongTable before = new LongTable();
     private final Assets assets = new Assets();
+    private BalanceObserver observer;
     private int changes = UNWATCHED;
     private boolean checked;
     private boolean overflowed;
@@ -100,6 +101,9 @@ public final class BalanceTable implements Balances {
             before.set(changes++, value);
         }
         set(row, word, value + amount);
+        if (observer != null && word == BALANCE) {
+            observer.changed(account, asset, amount, value + amount);
+        }
         return true;
     }
 
@@ -108,6 +112,52 @@ public final class BalanceTable implements Balances {
             assets.follow((int) rows.keyOf(row), rows.get(row, BALANCE), value);
         }
         rows.set(row, word, value);
+    }
+
+    /**
+     * Sets the only observer. It is not part of the state.
+     *
+     * @param next the observer.
+     */
+    public void observe(final BalanceObserver next) {
+        observer = next;
+    }
+
+    /** {@return the observer, to which callers name the cause of their changes, or null} */
+    public BalanceObserver observer() {
+        return observer;
+    }
+
+    /** Tells the observer, if there is one, that the cause that was named has ended. */
+    public void endCause() {
+        if (observer != null) {
+            observer.end();
+        }
+    }
+
+    /** Receives one row of the table. */
+    public interface Visitor {
+        /**
+         * Receives a balance and its reserved part.
+         *
+         * @param account the account's id.
+         * @param asset the asset's id.
+         * @param balance including the reserved part.
+         * @param reserved the reserved part.
+         */
+        void accept(int account, int asset, long balance, long reserved);
+    }
+
+    /**
+     * Visits all rows in creation order.
+     *
+     * @param visitor receives each row.
+     */
+    public void forEach(final Visitor visitor) {
+        for (int row = rows.first(); row != AccountRows.NONE; row = rows.next(row)) {
+            final long key = rows.keyOf(row);
+            visitor.accept((int) (key >> Integer.SIZE), (int) key, rows.get(row, BALANCE), rows.get(row, RESERVED));
+        }
     }
 
     Assets assets() {
@@ -122,6 +172,9 @@ public final class BalanceTable implements Balances {
     public void watch() {
         changes = 0;
         overflowed = false;
+        if (observer != null) {
+            observer.savepoint();
+        }
     }
 
     /** {@return whether changes are being recorded for a rollback} */
@@ -141,6 +194,9 @@ public final class BalanceTable implements Balances {
 
     /** Rolls back the changes since {@link #watch()}. Before logic version 7, a new row remains and is empty. */
     public void takeBack() {
+        if (observer != null) {
+            observer.rollBack();
+        }
         while (changes > 0) {
             changes -= 3;
             if (before.get(changes + 1) == NEW_ROW) {

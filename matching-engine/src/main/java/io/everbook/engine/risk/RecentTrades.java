@@ -110,6 +110,15 @@ public final class RecentTrades {
     }
 
     /**
+     * {@return the id of the trade in a row}
+     *
+     * @param row the trade's row.
+     */
+    public long tradeId(final int row) {
+        return Math.abs(get(row, ID));
+    }
+
+    /**
      * Notes the order and the owner of one side.
      *
      * @param row     the trade's row.

@@ -53,7 +53,7 @@ public final class Clearing {
         this.reserves = reserves;
         this.publisher = publisher;
         this.ledgerEvents = ledgerEvents;
-        this.settlement = new Settlement(state);
+        this.settlement = new Settlement(state, false);
     }
 
     /** Clears a trade between a taker and a resting order. */

@@ -25,7 +25,7 @@ public final class Corrections {
         this.state = state;
         trades = state.ledger().trades();
         faults = state.policyFaults();
-        settlement = new Settlement(state);
+        settlement = new Settlement(state, true);
     }
 
     /** {@return NONE, or why nothing was changed; the null price busts the trade} */

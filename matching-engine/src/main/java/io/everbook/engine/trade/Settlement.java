@@ -32,14 +32,16 @@ final class Settlement {
     private final RecentTrades trades;
     private final PolicyFaults faults;
     private final Exposure exposure;
+    private final boolean corrects;
     private Instrument instrument;
     private int row;
     private int firstSide;
     private long fromPrice;
     private long toPrice;
 
-    Settlement(final EngineState state) {
+    Settlement(final EngineState state, final boolean corrects) {
         this.state = state;
+        this.corrects = corrects;
         policy = state.ledger().policy();
         balances = state.ledger().balances();
         positions = state.ledger().positions();
@@ -121,13 +123,21 @@ final class Settlement {
     /** Has the policy settle one side, or reverse it if the quantity is negative. */
     void settle(final int side, final long price, final long quantity) {
         exposure.of(account(side), instrument, Side.BUY.value() + side, 0).trades(account(1 - side));
+        if (balances.observer() != null) {
+            balances.observer().beginTrade(instrument.id(), trades.tradeId(row), corrects);
+        }
         policy.settle(exposure, price, quantity);
+        balances.endCause();
     }
 
     void charge(final int side, final long fee) {
         if (fee != 0) {
+            if (balances.observer() != null) {
+                balances.observer().beginFee(instrument.id(), trades.tradeId(row));
+            }
             balances.add(account(side), instrument.rules().quoteAsset(), -fee);
             balances.add(FEE_ACCOUNT, instrument.rules().quoteAsset(), fee);
+            balances.endCause();
         }
     }
 
