@@ -9,6 +9,7 @@ import io.everbook.api.RiskPolicy;
 import io.everbook.api.TradingSession;
 import io.everbook.engine.BookView;
 import io.everbook.engine.MatchingEngine;
+import io.everbook.engine.MoneyView;
 import io.everbook.journal.JournalWriter;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.Agent;
@@ -28,7 +29,8 @@ import java.util.function.Function;
  * {@link #book} and {@link #sequence} may show state that is not durable yet.
  *
  * <p><b>Disk space.</b> When only the reserve for cancels is left, {@code submit} returns
- * {@link TradingSession#NO_SPACE} for everything except cancels, mass cancels, remarks and instrument state changes. A
+ * {@link TradingSession#NO_SPACE} for everything except cancels, mass cancels, remarks, instrument state changes and
+ * the commands that stop withdrawals: {@code CancelWithdrawal}, {@code SetWithdrawalLimit} and {@code DefineChannel}. A
  * refused command is not sequenced, so it uses no space or number and does not affect replay. Below the floor, the
  * exchange syncs the journal, delivers the pending events, closes and throws. Free disk space and open it again.
  *
@@ -49,6 +51,8 @@ import java.util.function.Function;
  * that thread may use the exchange directly. Direct submission does not allocate in steady state.
  *
  * <p>Timed work, such as an expiry or the end of an auction, is performed by the next command or {@link #poll}.
+ * The safe mark, which releases withdrawals, advances only in {@link #poll} and {@link #commit}. With
+ * {@link Durability#PROCESS}, {@code poll} leaves the fsync for it to a background thread.
  */
 public final class EmbeddedExchange implements AutoCloseable {
     private static final EventListener NOBODY = new EventListener() {
@@ -210,12 +214,20 @@ public final class EmbeddedExchange implements AutoCloseable {
                 core.doWhatIsDue();
                 snapshotIfDue();
             }
-            final int commands = core.commitIfDue();
+            final int commands = core.commitIfDue() + markSafe(false);
             core.throwIfAnyListenerThrew();
             return isWorkDue ? commands + 1 : commands;
         } finally {
             leave();
         }
+    }
+
+    private int markSafe(final boolean mayBlock) {
+        if (!core.isMarkAwaited()) {
+            return 0;
+        }
+        requireSpace();
+        return core.markSafe(mayBlock);
     }
 
     void logoff(final EmbeddedSession session) {
@@ -256,6 +268,7 @@ public final class EmbeddedExchange implements AutoCloseable {
 
     /**
      * Commits the current group without waiting for it to fill, and delivers the events of all decided commands.
+     * If anything waits for the safe mark, it also syncs the journal and advances the mark.
      *
      * @throws EverbookException if the exchange is closed, or the disk failed.
      */
@@ -263,6 +276,7 @@ public final class EmbeddedExchange implements AutoCloseable {
         enter();
         try {
             core.commit();
+            markSafe(true);
             core.throwIfAnyListenerThrew();
         } finally {
             leave();
@@ -375,6 +389,11 @@ public final class EmbeddedExchange implements AutoCloseable {
      */
     public long position(final int account, final int instrument) {
         return readable().position(account, instrument);
+    }
+
+    /** {@return a live view of the safe mark, channels and withdrawals, for the exchange's thread only} */
+    public MoneyView money() {
+        return readable().money();
     }
 
     private MatchingEngine readable() {

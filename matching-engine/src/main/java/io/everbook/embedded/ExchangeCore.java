@@ -1,8 +1,11 @@
 package io.everbook.embedded;
 
 import io.everbook.api.Command;
+import io.everbook.api.Durability;
+import io.everbook.api.Epoch;
 import io.everbook.engine.EventBuffer;
 import io.everbook.engine.MatchingEngine;
+import io.everbook.engine.MoneyView;
 import io.everbook.engine.session.Connections;
 import io.everbook.journal.JournalWriter;
 import io.everbook.protocol.ChangeLogicVersionDecoder;
@@ -28,6 +31,8 @@ final class ExchangeCore implements AutoCloseable {
     private final CommandPipeline pipeline;
     private final EventDelivery delivery;
     private final GroupCommit commits;
+    private final BackgroundSync syncs;
+    private final MoneyView money;
     private final SnapshotFollower follower;
     private final Retainer retainer;
     private final PolicyComplaints complaints;
@@ -49,6 +54,8 @@ final class ExchangeCore implements AutoCloseable {
         engine = recovery.engine();
         delivery = new EventDelivery(config.listener());
         commits = new GroupCommit(config, journal, delivery);
+        syncs = new BackgroundSync(journal, commits);
+        money = engine.money();
         follower = new SnapshotFollower(config.follower(), journal::forced);
         retainer = new Retainer(config.retention(), journal, config.snapshots(), engine, config.messages());
         complaints = new PolicyComplaints(config.messages());
@@ -187,6 +194,34 @@ final class ExchangeCore implements AutoCloseable {
         decide(logCommands.timeAdvanced());
     }
 
+    /** Whether anything waits for the safe mark (SAF-2). */
+    boolean isMarkAwaited() {
+        return awaitedSequence() != 0;
+    }
+
+    /** Advances the safe mark and returns 1, or returns 0 while a sync runs in the background. */
+    int markSafe(final boolean mayBlock) {
+        final long synced;
+        if (mayBlock || config.durability() == Durability.DISK) {
+            commits.forceJournal();
+            synced = engine.sequence();
+        } else {
+            final long awaited = awaitedSequence();
+            synced = syncs.poll(awaited);
+            if (synced < awaited) {
+                return 0;
+            }
+        }
+        // A journal that sites have written may still name a standby.
+        decide(logCommands.markSafe(Epoch.generation(engine.epoch()), synced, engine.outage().heir()));
+        commits.commit();
+        return 1;
+    }
+
+    private long awaitedSequence() {
+        return money.awaitedSequence(money.markIntervalNs() == 0 ? 0 : config.clock().getAsLong());
+    }
+
     int commitIfDue() {
         return commits.isDue(config.clock().getAsLong()) ? commits.commit() : 0;
     }
@@ -244,6 +279,6 @@ final class ExchangeCore implements AutoCloseable {
     /** Commits all decided commands and closes everything except the journal, which the caller owns. */
     @Override
     public void close() {
-        CloseHelper.closeAll(commits::commit, delivery::detachAll, follower, pipeline);
+        CloseHelper.closeAll(commits::commit, delivery::detachAll, syncs, follower, pipeline);
     }
 }

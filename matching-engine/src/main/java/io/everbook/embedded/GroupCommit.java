@@ -117,7 +117,8 @@ final class GroupCommit {
         }
     }
 
-    private void forceJournal() {
+    /** Syncs the journal, whatever the durability setting is. */
+    void forceJournal() {
         try {
             journal.force();
         } catch (final Throwable t) {

@@ -5,6 +5,7 @@ import io.everbook.protocol.CommandHeaderEncoder;
 import io.everbook.protocol.ConnectionClosedEncoder;
 import io.everbook.protocol.ConnectionOpenedEncoder;
 import io.everbook.protocol.LogonEncoder;
+import io.everbook.protocol.MarkSafeEncoder;
 import io.everbook.protocol.MessageHeaderEncoder;
 import io.everbook.protocol.SiteReportEncoder;
 import io.everbook.protocol.TermStartedEncoder;
@@ -26,6 +27,7 @@ public final class LogCommands {
     private final TermStartedEncoder termStarted = new TermStartedEncoder();
     private final LogonEncoder logon = new LogonEncoder();
     private final TimeAdvancedEncoder timeAdvanced = new TimeAdvancedEncoder();
+    private final MarkSafeEncoder mark = new MarkSafeEncoder();
 
     /**
      * Creates an encoder.
@@ -115,6 +117,13 @@ public final class LogCommands {
         clear(TimeAdvancedEncoder.BLOCK_LENGTH);
         timeAdvanced.wrapAndApplyHeader(buffer, 0, messageHeader);
         return complete(timeAdvanced.header(), TimeAdvancedEncoder.BLOCK_LENGTH);
+    }
+
+    /** Encodes that the records up to a sequence are safe. */
+    int markSafe(final int generation, final long sequence, final int standby) {
+        clear(MarkSafeEncoder.BLOCK_LENGTH);
+        mark.wrapAndApplyHeader(buffer, 0, messageHeader).generation(generation).sequence(sequence).standby(standby);
+        return complete(mark.header(), MarkSafeEncoder.BLOCK_LENGTH);
     }
 
     /** Encodes the version report of an exchange that has a single site. */

@@ -2,9 +2,12 @@ package io.everbook.embedded;
 
 import io.everbook.api.EverbookException;
 import io.everbook.protocol.CancelOrderEncoder;
+import io.everbook.protocol.CancelWithdrawalEncoder;
 import io.everbook.protocol.ChangeInstrumentStateEncoder;
+import io.everbook.protocol.DefineChannelEncoder;
 import io.everbook.protocol.MassCancelEncoder;
 import io.everbook.protocol.RemarkEncoder;
+import io.everbook.protocol.SetWithdrawalLimitEncoder;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentRunner;
@@ -78,10 +81,17 @@ final class SpaceGuard implements Agent, AutoCloseable {
         return free >= orderFloor;
     }
 
-    /** Whether a command is accepted. If space is low, only commands that cancel orders or halt trading are. */
+    /** Whether a command is accepted. If space is low, only commands that cancel or halt something are. */
     boolean takes(final int templateId) {
         return isAmple() || templateId == CancelOrderEncoder.TEMPLATE_ID || templateId == MassCancelEncoder.TEMPLATE_ID
-            || templateId == ChangeInstrumentStateEncoder.TEMPLATE_ID || templateId == RemarkEncoder.TEMPLATE_ID;
+            || templateId == ChangeInstrumentStateEncoder.TEMPLATE_ID || templateId == RemarkEncoder.TEMPLATE_ID
+            || stopsWithdrawals(templateId);
+    }
+
+    /** A wallet service's entries can wait, because its own log keeps them. */
+    private static boolean stopsWithdrawals(final int templateId) {
+        return templateId == CancelWithdrawalEncoder.TEMPLATE_ID || templateId == SetWithdrawalLimitEncoder.TEMPLATE_ID
+            || templateId == DefineChannelEncoder.TEMPLATE_ID;
     }
 
     /**

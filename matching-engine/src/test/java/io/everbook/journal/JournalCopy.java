@@ -32,6 +32,20 @@ public final class JournalCopy {
         }
     }
 
+    /**
+     * {@return the sequence up to which the writer has recorded a sync}
+     *
+     * @param journal the journal's directory.
+     * @param scratch a new file, for a copy of the position that the writer has locked.
+     */
+    public static long syncedSequence(final Path journal, final Path scratch) {
+        try (PositionFile forced = PositionFile.open(Files.copy(journal.resolve(WriterRun.FORCED), scratch))) {
+            return forced.isPresent() ? forced.sequence() : 0;
+        } catch (final IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
     static List<Path> files(final Path directory) throws IOException {
         try (Stream<Path> files = Files.list(directory)) {
             return files.filter(file -> Files.isRegularFile(file) && !file.toString().endsWith(".lock")).toList();

@@ -1,6 +1,7 @@
 package io.everbook.gateway.upstream;
 
 import io.everbook.api.Command;
+import io.everbook.api.Durability;
 import io.everbook.api.EventListener;
 import io.everbook.api.EverbookException;
 import io.everbook.api.TradingSession;
@@ -130,7 +131,10 @@ public final class EmbeddedExchangeLink extends ExchangeLink implements Exchange
 
     private int read() {
         guarded(() -> {
-            exchange.commit();
+            // Otherwise no group is open, and a commit would make trading wait for the fsync of a safe mark.
+            if (exchange.config().durability() == Durability.DISK) {
+                exchange.commit();
+            }
             return 0;
         });
         int count = 0;
