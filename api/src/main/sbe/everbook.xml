@@ -971,7 +971,7 @@
     <field name="header" id="1" type="commandHeader"/>
     <field name="sequence" id="2" type="id64"/>
     <field name="generation" id="3" type="id32" description="The sender's generation."/>
-    <field name="standby" id="4" type="id32" description="The standby that has synced those records; -1 for none."/>
+    <field name="standby" id="4" type="id32" description="The standby that has synced those records; -1 for none; -2 if the mark holds only at level DISK."/>
   </sbe:message>
   <sbe:message name="AwaitSafe" id="74" semanticType="ANY" sinceVersion="2" description="Requests SafeReached once the record of this command, and so every earlier record, is safe (SAF-6). Since logic version 7.">
     <field name="header" id="1" type="commandHeader"/>
@@ -1880,6 +1880,7 @@
     <field name="spent" id="7" type="siteSet" description="The sites that were in service with site.acceptLostTail still set."/>
     <field name="trust" id="8" type="count32" description="The state of the sender's directory. 0: intact. 1: after a power cut. 2: a copy. 3: lost."/>
     <field name="marks" id="9" type="count32" description="Bit 0: it started in an empty directory. Bit 1: site.acceptLostTail is set."/>
+    <field name="safeSequence" id="10" type="id64" description="The newest safe mark of its generation that the sender knows of."/>
   </sbe:message>
   <sbe:message name="HistoryAnnounced" id="337" sinceVersion="2" description="Announces the exchange's id and recent generations. The leader sends it before the response to a Logon, and it is not journaled.">
     <field name="header" id="1" type="eventHeader"/>

@@ -13,7 +13,8 @@ public enum PromotionBlocker {
     OF_ANOTHER("another site holds the promotion right"),
     PASSED_ON("it has passed the promotion right to another site"),
     NOBODY_NAMED("no standby has been given the promotion right, which requires logic version 4"),
-    DIFFERS("its last record differs from that of its source");
+    DIFFERS("its last record differs from that of its source"),
+    LACKS_SAFE_RECORDS("it lacks records below the safe mark, so withdrawals in them may have been paid");
 
     /** What {@code --force} risks. */
     public static final String RISK = "if an unreachable site is the leader or is also promoted, two exchanges"
@@ -32,6 +33,7 @@ public enum PromotionBlocker {
 
     /** Whether an operator may take the risk. */
     public boolean yieldsToForce() {
-        return this == OF_ANOTHER || this == PASSED_ON || this == NOBODY_NAMED || this == DIFFERS;
+        return this == OF_ANOTHER || this == PASSED_ON || this == NOBODY_NAMED || this == DIFFERS
+            || this == LACKS_SAFE_RECORDS;
     }
 }

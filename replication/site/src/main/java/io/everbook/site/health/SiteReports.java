@@ -1,6 +1,7 @@
 package io.everbook.site.health;
 
 import io.everbook.site.SiteConfig;
+import io.everbook.site.generation.SafeMarkCommand;
 import io.everbook.site.inquiry.SystemSession;
 import io.everbook.site.state.SiteState;
 
@@ -40,6 +41,9 @@ final class SiteReports {
     void poll(final long nowNs, final boolean isLeaderKnown, final boolean isMoving) {
         final boolean newly = !connected;
         connected = session.poll(nowNs, isLeaderKnown);
+        if (connected && !isMoving) {
+            sendMark();
+        }
         final boolean news = newly || config.divergenceIntervalNs() > 0 && isNews();
         final boolean due = newly || (news || policiesLeft > 0) && nowNs - nextNs >= 0;
         if (connected && !isMoving && due && session.report(state.read(), state, policy())) {
@@ -50,6 +54,14 @@ final class SiteReports {
             turn++;
         } else if (newly) {
             connected = false;
+        }
+    }
+
+    /** Safe marks share this connection, because clients may have taken all others. */
+    private void sendMark() {
+        final SafeMarkCommand mark = state.takeMark();
+        if (mark != null) {
+            session.say(mark.command(config.engine().partition()));
         }
     }
 

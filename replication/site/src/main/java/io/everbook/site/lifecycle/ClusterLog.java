@@ -5,6 +5,7 @@ import io.everbook.site.access.CredentialVerifier;
 import io.everbook.site.consensus.LogPorts;
 import io.everbook.site.generation.ControlCommand;
 import io.everbook.site.generation.Generation;
+import io.everbook.site.generation.SafeMarkCommand;
 import io.everbook.site.inquiry.SystemSession;
 import io.everbook.site.protocol.Peers;
 import io.everbook.site.protocol.Ports;
@@ -121,6 +122,11 @@ final class ClusterLog implements Ports.Log {
                 sentNs = nowNs;
             }
         }
+    }
+
+    @Override
+    public void mark(final SafeMarkCommand mark) {
+        state.offerMark(mark);
     }
 
     private MemberRuntime create() {

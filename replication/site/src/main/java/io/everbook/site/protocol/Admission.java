@@ -103,6 +103,10 @@ final class Admission {
         if (own.sequence() == 0 && view.highestSequence() == 0) {
             return await("a site with records to respond. A new exchange needs empty directories on all sites");
         }
+        if (view.safe.isOutOfReach()) {
+            return await("a site that holds the safe records up to sequence " + view.safe.sequence() + " to respond."
+                + " If none is left, './everbook promote --force' discards them");
+        }
         if (view.members.stream().anyMatch(id -> id >= Epoch.SITES) || !view.applies(Safeguard.LOST_TAIL_GENERATION)) {
             return Decision.VOTE;
         }

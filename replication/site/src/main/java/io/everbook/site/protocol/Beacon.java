@@ -39,8 +39,9 @@ public record Beacon(
      * @param logPosition where in the log its last record came from.
      * @param synced      the last sequence that is known to be on its disk.
      * @param logEnd      an upper bound for the end of its log.
+     * @param safe        the newest safe mark of its generation that it knows of, which may lie beyond its journal.
      */
-    public record Position(long sequence, long logPosition, long synced, long commitPosition, long logEnd) {
+    public record Position(long sequence, long logPosition, long synced, long commitPosition, long logEnd, long safe) {
     }
 
     /**

@@ -25,6 +25,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 public final class GenerationState {
     private final Queue<ControlCommand> decrees = new ConcurrentLinkedQueue<>();
     private final Queue<AdminRequest.Taken> requests = new ConcurrentLinkedQueue<>();
+    private final SafeMarkState safeMark = new SafeMarkState();
     private volatile History history = History.FIRST;
     private volatile DirectBuffer announcement = LineageCodec.announcement(Lineage.FIRST);
     private volatile SiteProtocol.State state = SiteProtocol.State.STARTING;
@@ -99,6 +100,7 @@ public final class GenerationState {
     /** Called after each record. Allocates only for the few records that concern the protocol. */
     public void onRecord(
         final MatchingEngine engine, final long checksum, final DirectBuffer command, final int offset) {
+        safeMark.onRecord();
         final int taken = engine.templateTaken();
         if (taken == SiteDecreeDecoder.TEMPLATE_ID) {
             final long id =
@@ -114,6 +116,7 @@ public final class GenerationState {
 
     /** Called when an engine has been restored, with the checksum of its last record. */
     public void onEngine(final MatchingEngine engine, final long checksum) {
+        safeMark.onEngine(engine);
         final OutageView view = engine.outage();
         heir = new RightHolder(view.isInForce(), view.heir(), view.heirNamedAt());
         handOver = view.nextGeneration() == 0 || Epoch.generation(engine.epoch()) != history.number() ? null
@@ -143,6 +146,10 @@ public final class GenerationState {
 
     long firstChecksum() {
         return firstChecksum;
+    }
+
+    SafeMarkState safeMark() {
+        return safeMark;
     }
 
     RightHolder heir() {

@@ -43,6 +43,11 @@ final class HistoryComparison {
         return successor;
     }
 
+    /** Whether a fork or a later generation must be dealt with first. */
+    boolean blocks() {
+        return isForked() || successor != null;
+    }
+
     boolean isForked() {
         return !rivals.isEmpty();
     }

@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class JournalSyncSchedule {
     private static final long STANDBY_NS = TimeUnit.SECONDS.toNanos(1);
-    /** Members do not sync otherwise, because their writer would have to fault its prepared pages in again. */
+    /** Members sync only when they must, because their writer then has to fault its prepared pages in again. */
     private static final long MOVE_NS = TimeUnit.MILLISECONDS.toNanos(100);
     /** The new members may need the same disks and CPUs first. */
     private static final long AFTER_A_MOVE_NS = TimeUnit.SECONDS.toNanos(5);

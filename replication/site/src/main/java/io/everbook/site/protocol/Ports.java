@@ -3,6 +3,7 @@ package io.everbook.site.protocol;
 import io.everbook.engine.OutageView;
 import io.everbook.site.generation.ControlCommand;
 import io.everbook.site.generation.PromotionBlocker;
+import io.everbook.site.generation.SafeMarkCommand;
 
 import java.util.List;
 import java.util.function.LongSupplier;
@@ -104,6 +105,9 @@ public record Ports(LongSupplier wallClock, Disk disk, Journal journal, Log log,
 
         /** Sends a decree to the leader, repeatedly while it is called with the same one. Null ends that. */
         void propose(ControlCommand decree, boolean isLeaderKnown);
+
+        /** Submits a mark to the log once. It may be lost. */
+        void mark(SafeMarkCommand mark);
     }
 
     /** The lists of sites, with their names and addresses. */

@@ -38,6 +38,9 @@ final class PromotionRight {
         if (ofRecords != PromotionBlocker.NONE) {
             return ofRecords;
         }
+        if (view.safe.isOutOfReach()) {
+            return PromotionBlocker.LACKS_SAFE_RECORDS;
+        }
         return view.end.generation() == generation && view.shared.handOver() == null ? right()
             : PromotionBlocker.NOBODY_NAMED;
     }
@@ -58,11 +61,12 @@ final class PromotionRight {
         }
     }
 
-    /** The only standby has no rival. */
+    /** The only standby has no rival, but only the record that names it proves that it has all safe ones (SAF-4). */
     private PromotionBlocker right() {
         final int heir = view.shared.heirSite();
         if (heir < 0) {
-            return view.standbys().equals(List.of(view.self)) ? PromotionBlocker.NONE : PromotionBlocker.NOBODY_NAMED;
+            return view.standbys().equals(List.of(view.self)) && view.safe.sequence() == 0
+                ? PromotionBlocker.NONE : PromotionBlocker.NOBODY_NAMED;
         }
         if (heir != view.self) {
             return PromotionBlocker.OF_ANOTHER;

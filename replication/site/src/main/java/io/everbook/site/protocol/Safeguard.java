@@ -17,5 +17,9 @@ public enum Safeguard {
     /** An accepted lost tail starts a generation. */
     LOST_TAIL_GENERATION,
     /** Sites stay in contact with those that were removed from the list. */
-    REMOVED_SITES
+    REMOVED_SITES,
+    /** A record is marked safe when it has been synced, and not as soon as it is acknowledged. */
+    SYNC_BEFORE_MARK,
+    /** Only the standby that holds the promotion right counts towards the safe mark. */
+    MARK_OF_RIGHT_HOLDER
 }

@@ -38,6 +38,7 @@ public final class SiteProtocol {
 
     private final Ports ports;
     private final GenerationState shared;
+    private final SafeMarker marker;
     private final Admission admission;
     private final AdminRequests requests;
     private final long startNs;
@@ -102,6 +103,7 @@ public final class SiteProtocol {
         trust = new DiskTrust(view);
         right = new PromotionRight(view);
         syncs = new JournalSyncSchedule(view);
+        marker = new SafeMarker(view, nowNs);
         admission = new Admission(view, fence, nowNs);
         requests = new AdminRequests(this);
         startNs = nowNs;
@@ -165,6 +167,7 @@ public final class SiteProtocol {
         right.nameHeir();
         ports.log().propose(shared.decrees().peek(), view.anyLeader != Beacon.NONE);
         syncs.update(called());
+        marker.update();
         announce();
     }
 
@@ -215,7 +218,7 @@ public final class SiteProtocol {
         } else if (!isRemoved && state() == State.REMOVED) {
             ports.disk().write(Generation.SUPERSEDED, "");
             transition(State.STARTING, "it belongs to the exchange again");
-        } else if (view.ownLeader == view.self && !isBlocked() && !shared.isEnding()
+        } else if (view.ownLeader == view.self && !histories.blocks() && !shared.isEnding()
             && !list.ids().containsAll(view.members)) {
             ports.lists().relist(view.members);
         }
@@ -249,6 +252,7 @@ public final class SiteProtocol {
             seenNs[peer.site() % Epoch.SITES] = nowNs;
         }
         trust.update();
+        view.safe.store();
         if (view.history().lineage().exchangeId() == 0 && view.end.sequence() > 0) {
             identify();
         }
@@ -354,22 +358,18 @@ public final class SiteProtocol {
         final long sequence = view.end.sequence();
         if (!hasLog && sequence > 0 && sequence < view.history().generation().sequence()) {
             transition(State.CATCHING_UP, "it lacks records from before this generation");
-        } else if (!hasLog && view.nowNs - witnessedNs < RECENT_NS && trust.trust() == Trust.INTACT && !isBlocked()
-            && state() != State.WAITING && !state().votes()) {
+        } else if (!hasLog && view.nowNs - witnessedNs < RECENT_NS && trust.trust() == Trust.INTACT
+            && !histories.blocks() && state() != State.WAITING && !state().votes()) {
             transition(State.VOTING, "it has just seen this generation begin");
         } else {
             transition(State.WAITING, histories.mustYield() ? "another branch is serving" : "it is a member");
         }
     }
 
-    private boolean isBlocked() {
-        return histories.isForked() || histories.successor() != null;
-    }
-
     private void awaitAdmission() {
         final boolean hasLeader = view.heardLeader != Beacon.NONE;
         final boolean isCompatible = ports.log().isCompatible();
-        if (hasLeader ? histories.mustYield() : isBlocked()) {
+        if (hasLeader ? histories.mustYield() : histories.blocks()) {
             admission.reset();
             ports.observer().onWaiting(histories.isForked() ? "an operator to resolve the fork"
                 : "the list of sites of a later generation", false);
@@ -396,9 +396,9 @@ public final class SiteProtocol {
     private void guardElections() {
         final boolean isLate = fence.isElectionLate();
         final String waitingFor = isLate ? fence.waitingFor() : "";
-        ports.log().holdElections(isLate && (isBlocked() || !waitingFor.isEmpty()));
+        ports.log().holdElections(isLate && (histories.blocks() || !waitingFor.isEmpty()));
         ports.observer().onWaiting(waitingFor, true);
-        if (!isLate || isBlocked() || view.anyLeader != Beacon.NONE) {
+        if (!isLate || histories.blocks() || view.anyLeader != Beacon.NONE) {
             admission.reset();
         } else if (admission.withoutLeader(announce()) == Admission.Decision.RECOVER) {
             requests.recover();
@@ -472,7 +472,7 @@ public final class SiteProtocol {
         final int hops = feed != null ? feed.hops() : isLed && ports.log().isCaughtUp() ? 0 : Beacon.NONE;
         final Beacon next = new Beacon(view.self, view.history(), ports.lists().current().version(),
             view.settings.agreement(), new Beacon.Position(view.end.sequence(), view.end.logPosition(),
-                ports.journal().synced(), committed, logEnd),
+                ports.journal().synced(), committed, logEnd, view.safe.sequence()),
             role(), hops, shared.isEnding() ? Beacon.NONE : view.heardLeader,
             feed == null ? Beacon.Want.NOTHING : feed.want(), called(),
             trust.describe(requests.running().proposal, promise));

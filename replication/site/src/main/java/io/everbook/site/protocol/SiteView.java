@@ -18,6 +18,7 @@ final class SiteView {
     final GenerationState shared;
     final Peers peers;
     final int self;
+    final KnownSafeMark safe = new KnownSafeMark(this);
     /** The sites that are not silent, have the same list and the same generation, and are not superseded. */
     final List<Beacon> current = new ArrayList<>();
     /** The latest beacons of all sites, however old. */
@@ -62,6 +63,7 @@ final class SiteView {
             }
         }
         anyLeader = heardLeader == Beacon.NONE ? anyLeader : heardLeader;
+        safe.update();
     }
 
     History history() {

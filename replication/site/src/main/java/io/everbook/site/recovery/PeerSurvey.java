@@ -115,7 +115,7 @@ public final class PeerSurvey implements AutoCloseable {
 
     private Beacon beaconOf(final PeerStatus status) {
         return new Beacon(status.member(), History.withoutAncestors(generation), config.known().current().version(), 0,
-            new Beacon.Position(status.sequence(), status.logPosition(), 0, status.commitPosition(), Long.MAX_VALUE),
+            new Beacon.Position(status.sequence(), status.logPosition(), 0, status.commitPosition(), Long.MAX_VALUE, 0),
             status.role(), status.notReady().isEmpty() ? 0 : Beacon.NONE, status.leader(),
             Beacon.Want.NOTHING, 0, Beacon.Recovery.ofOlderBuild(status.fresh()));
     }

@@ -25,6 +25,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
  */
 final class BeaconCodec {
     private static final int DETAILS_LENGTH = MessageHeaderEncoder.ENCODED_LENGTH + BeaconDetailsEncoder.BLOCK_LENGTH;
+    private static final int MIN_DETAILS_LENGTH =
+        MessageHeaderEncoder.ENCODED_LENGTH + BeaconDetailsEncoder.safeSequenceEncodingOffset();
     private static final int NEW = 1;
     private static final int ACCEPTS_LOST_TAIL = 2;
 
@@ -41,7 +43,7 @@ final class BeaconCodec {
         final BeaconDetailsEncoder details = new BeaconDetailsEncoder().wrapAndApplyHeader(buffer, to.limit(), header)
             .commitPosition(position.commitPosition()).logEnd(position.logEnd()).siteListHash(beacon.list().hash())
             .proposal(recovery.proposal()).promise(recovery.promise()).spent(recovery.spent())
-            .trust(recovery.trust().ordinal())
+            .trust(recovery.trust().ordinal()).safeSequence(position.safe())
             .marks((recovery.isNew() ? NEW : 0) | (recovery.acceptsLostTail() ? ACCEPTS_LOST_TAIL : 0));
         LineageCodec.encode(beacon.lineage(), details.ancestry());
         to.limit(details.limit());
@@ -57,28 +59,29 @@ final class BeaconCodec {
     /** Reads a message that has been measured and just wrapped, up to its sessions. */
     static Beacon decode(final SiteBeaconDecoder from) {
         final int detailsOffset = from.offset() + SiteBeaconDecoder.BLOCK_LENGTH;
-        final boolean hasDetails = from.limit() - detailsOffset >= DETAILS_LENGTH;
+        final int detailsLength = from.limit() - detailsOffset;
         final byte[] text = new byte[from.generationLength()];
         from.getGeneration(text, 0, text.length);
         final Generation generation = Generation.parse("a beacon", new String(text, UTF_8));
-        if (!hasDetails) {
-            return beacon(from, History.withoutAncestors(generation), 0, from.logPosition(), Long.MAX_VALUE,
+        if (detailsLength < MIN_DETAILS_LENGTH) {
+            return beacon(from, History.withoutAncestors(generation), 0, from.logPosition(), Long.MAX_VALUE, 0,
                 Beacon.Recovery.ofOlderBuild(from.sequence() == 0));
         }
         final BeaconDetailsDecoder details =
             new BeaconDetailsDecoder().wrapAndApplyHeader(from.buffer(), detailsOffset, new MessageHeaderDecoder());
         final Lineage lineage = Objects.requireNonNull(LineageCodec.decode(details.ancestry()), "a beacon's ancestry");
         return beacon(from, new History(generation, lineage), details.siteListHash(), details.commitPosition(),
-            details.logEnd(), new Beacon.Recovery(Trust.values()[Math.min(details.trust(), Trust.LOST.ordinal())],
+            details.logEnd(), detailsLength < DETAILS_LENGTH ? 0 : details.safeSequence(),
+            new Beacon.Recovery(Trust.values()[Math.min(details.trust(), Trust.LOST.ordinal())],
                 (details.marks() & NEW) != 0, (details.marks() & ACCEPTS_LOST_TAIL) != 0, details.spent(),
                 details.proposal(), details.promise()));
     }
 
     private static Beacon beacon(
         final SiteBeaconDecoder from, final History history, final int listHash, final long commitPosition,
-        final long logEnd, final Beacon.Recovery recovery) {
+        final long logEnd, final long safe, final Beacon.Recovery recovery) {
         return new Beacon(from.site(), history, new SiteIds.Version(from.siteList(), listHash), from.agreement(),
-            new Beacon.Position(from.sequence(), from.logPosition(), from.forced(), commitPosition, logEnd),
+            new Beacon.Position(from.sequence(), from.logPosition(), from.forced(), commitPosition, logEnd, safe),
             from.role(), from.hops(), from.leader(),
             new Beacon.Want(from.source(), from.wantId(), from.wantBehind(), from.wantChain()), from.called(),
             recovery);

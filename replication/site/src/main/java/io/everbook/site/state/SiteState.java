@@ -3,6 +3,7 @@ package io.everbook.site.state;
 import io.everbook.site.PeerStatus;
 import io.everbook.site.access.Keyring;
 import io.everbook.site.access.Usage;
+import io.everbook.site.generation.SafeMarkCommand;
 import io.everbook.site.protocol.GenerationState;
 
 import java.lang.invoke.VarHandle;
@@ -11,6 +12,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * The state that a site's service publishes to other threads without blocking.
@@ -33,6 +35,7 @@ public final class SiteState {
     private long sequence;
     private long chain;
     private long epoch;
+    private final AtomicReference<SafeMarkCommand> mark = new AtomicReference<>();
     private volatile int leader = -1;
     private volatile long egressDropped;
     private volatile Hashed hashed = new Hashed(0, 0);
@@ -340,5 +343,15 @@ public final class SiteState {
      * @param epoch    of the newest term.
      */
     public record Moment(long sequence, long chain, long epoch) {
+    }
+
+    /** Passes a safe mark to the thread that keeps the site's connection to the leader, replacing an unsent one. */
+    public void offerMark(final SafeMarkCommand next) {
+        mark.set(next);
+    }
+
+    /** Removes and returns the unsent safe mark, or returns null. */
+    public SafeMarkCommand takeMark() {
+        return mark.getAndSet(null);
     }
 }

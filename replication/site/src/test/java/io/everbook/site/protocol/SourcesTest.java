@@ -86,7 +86,7 @@ class SourcesTest {
     private static Beacon beacon(
         final int site, final int hops, final long sequence, final long agreement, final int source) {
         return new Beacon(site, History.FIRST, new SiteIds.Version(0, 0), agreement,
-            new Beacon.Position(sequence, 0, 0, 0, 0), Beacon.FOLLOWER, hops, Beacon.NONE,
+            new Beacon.Position(sequence, 0, 0, 0, 0, 0), Beacon.FOLLOWER, hops, Beacon.NONE,
             new Beacon.Want(source, 0, 0, 0), 0, Beacon.Recovery.ofOlderBuild(false));
     }
 

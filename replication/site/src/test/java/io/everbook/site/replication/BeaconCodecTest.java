@@ -29,7 +29,7 @@ class BeaconCodecTest {
         false, false, new Attribution("p".repeat(32), "r".repeat(ExplainEncoder.textLength())));
     private static final Beacon BEACON = new Beacon(3, new History(LONGEST, new Lineage(-9, List.of(
         new Lineage.Link(32, 1, 2, 0, true, true), new Lineage.Link(LONGEST.number(), 3, 4, 5, false, false)))),
-        new SiteIds.Version(6, -7), 8, new Beacon.Position(9, 10, 11, 12, 13), Beacon.STANDBY, 1, 2,
+        new SiteIds.Version(6, -7), 8, new Beacon.Position(9, 10, 11, 12, 13, 21), Beacon.STANDBY, 1, 2,
         new Beacon.Want(1, 14, 15, 16), 17, new Beacon.Recovery(Trust.COPIED, false, true, 18, 19, 20));
 
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[StandbyFeedSender.PACKET]);
@@ -52,7 +52,7 @@ class BeaconCodecTest {
             .sequence(9).logPosition(10).siteList(6).putGeneration(text, 0, text.length);
 
         assertThat(decode().history()).isEqualTo(History.withoutAncestors(LONGEST));
-        assertThat(decode().position()).isEqualTo(new Beacon.Position(9, 10, 0, 10, Long.MAX_VALUE));
+        assertThat(decode().position()).isEqualTo(new Beacon.Position(9, 10, 0, 10, Long.MAX_VALUE, 0));
         assertThat(decode().list().matches(BEACON.list())).isTrue();
     }
 

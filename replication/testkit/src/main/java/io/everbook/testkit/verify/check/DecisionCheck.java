@@ -9,6 +9,7 @@ import io.everbook.protocol.GenerationStartedDecoder;
 import io.everbook.protocol.LeaderMoveDecoder;
 import io.everbook.protocol.LogonAcceptedDecoder;
 import io.everbook.protocol.LogonDecoder;
+import io.everbook.protocol.MarkSafeDecoder;
 import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.protocol.NewOrderDecoder;
 import io.everbook.protocol.Reason;
@@ -35,7 +36,8 @@ final class DecisionCheck {
         ConnectionOpenedDecoder.TEMPLATE_ID, ConnectionClosedDecoder.TEMPLATE_ID, TermStartedDecoder.TEMPLATE_ID,
         TimeAdvancedDecoder.TEMPLATE_ID, GenerationStartedDecoder.TEMPLATE_ID);
     private static final Set<Integer> FROM_SITES =
-        Set.of(SiteReportDecoder.TEMPLATE_ID, LeaderMoveDecoder.TEMPLATE_ID, SiteDecreeDecoder.TEMPLATE_ID);
+        Set.of(SiteReportDecoder.TEMPLATE_ID, LeaderMoveDecoder.TEMPLATE_ID, SiteDecreeDecoder.TEMPLATE_ID,
+            MarkSafeDecoder.TEMPLATE_ID);
     private static final long UNSEEN = 0;
     private final Int2ObjectHashMap<SessionModel> models = new Int2ObjectHashMap<>();
     private final Long2LongHashMap sequenceOfTag = new Long2LongHashMap(UNSEEN);

@@ -1,6 +1,7 @@
 package io.everbook.testkit.verify.simulation;
 
 import io.everbook.site.generation.ControlCommand;
+import io.everbook.site.generation.SafeMarkCommand;
 import io.everbook.site.protocol.Beacon;
 import io.everbook.site.protocol.Ports;
 
@@ -140,6 +141,12 @@ final class RaftLog implements Ports.Log {
                 decree.command(SimulatedService.PARTITION, site.shared.generation().number(), site.id).byteArray();
             site.members().forEach(id -> site.send(id, to -> to.log.append(LogEntry.Kind.DECREE, 0, command)));
         }
+    }
+
+    @Override
+    public void mark(final SafeMarkCommand mark) {
+        final byte[] command = mark.command(SimulatedService.PARTITION).byteArray();
+        site.send(site.id, to -> to.log.append(LogEntry.Kind.DECREE, 0, command));
     }
 
     private void canvass() {
