@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.nio.file.StandardOpenOption.APPEND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Runs the examples that need no cluster, and checks the output that the manual quotes. */
@@ -41,6 +42,16 @@ class ExamplesTest {
     void shouldRejectTheOrderThatExceedsTheExposureLimit() throws Exception {
         assertQuoted("integrate/policies.md", Output.of(ExposureLimit::main, directory),
             "buy 60: accepted", "buy 50: RISK_REFUSED", "buy 40: accepted");
+    }
+
+    @Test
+    void shouldCreditAndPayOnceAcrossRestarts() throws Exception {
+        assertQuoted("integrate/wallet.md", Output.of(WalletService::main, directory),
+            "balance after the deposits: 1000", "paid 300 to alice-at-her-bank", "balance after the withdrawal: 695");
+
+        Files.writeString(directory.resolve("bank/statement.csv"), "tx-1,5,1,1000\ntx-2,5,1,50\ntx-3,5,1,9", APPEND);
+        assertThat(Output.of(WalletService::main, directory))
+            .containsExactly("balance after the deposits: 745", "balance after the withdrawal: 745");
     }
 
     @Test

@@ -34,7 +34,7 @@ class SignaturesTest {
 
     @ParameterizedTest
     @CsvSource({
-        "api, io.everbook.api",
+        "api, io.everbook.api io.everbook.api.wallet",
         "matching-engine, io.everbook.embedded io.everbook.engine io.everbook.feed io.everbook.journal "
             + "io.everbook.outcome io.everbook.testkit",
         "replication/client, io.everbook.client",
