@@ -50,6 +50,20 @@
 
   <build>
     <plugins>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>test-fixtures</id>
+            <configuration>
+              <sources combine.children="append">
+                <source>../../matching-engine/src/testFixtures/java</source>
+              </sources>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <!-- Unpacks only the FIX 4.4 dictionary. The full jar has 22 MB of classes for all FIX versions. -->
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>

@@ -83,6 +83,7 @@
             <id>test-fixtures</id>
             <configuration>
               <sources combine.children="append">
+                <source>../../matching-engine/src/testFixtures/java</source>
                 <source>../client/src/testFixtures/java</source>
                 <source>../site/src/testFixtures/java</source>
               </sources>

@@ -2230,7 +2230,7 @@
     <field name="asset" id="28" type="id32" sinceVersion="2" description="The asset of the fee on SETTLED; otherwise 0."/>
     <field name="account" id="29" type="optionalId32" sinceVersion="2" description="The order's account; 0 for none. It is null if the order precedes the journal's first record or closed long ago."/>
   </sbe:message>
-  <sbe:message name="DropCopyHeartbeat" id="451" description="Is sent on an idle subscription, so that the receiver can detect the loss of the last reports.">
+  <sbe:message name="DropCopyHeartbeat" id="451" description="Is sent on an idle subscription, so that the receiver can detect the loss of the last reports. One also precedes each BalanceChanged in the same message, and links it to the previous report.">
     <field name="lastExecutionId" id="1" type="id64" description="The execution id of the last report, or the id to which the first report would link."/>
     <field name="throughExecutionId" id="2" type="id64" description="The subscription is complete up to this value."/>
     <field name="sequence" id="3" type="id64" description="The subscription is complete up to this value."/>
@@ -2242,7 +2242,7 @@
     <field name="participant" id="2" type="id32" description="The firm; 0: every firm."/>
     <field name="session" id="3" type="id32" description="0: every session of the firm."/>
     <field name="account" id="4" type="id32" sinceVersion="2" description="The account; 0 or absent for all orders, including those without an account. Reports with an unknown account pass every account filter."/>
-    <field name="pad1" id="5" type="pad32" sinceVersion="2"/>
+    <field name="pad1" id="5" type="pad32" sinceVersion="2" description="1 to receive balance changes too, otherwise 0. The field was padding in an earlier release and keeps that name."/>
   </sbe:message>
   <sbe:message name="DropCopyRefused" id="453" description="Reports that a subscription was refused or has ended.">
     <field name="fromExecutionId" id="1" type="id64" description="The value from the request."/>

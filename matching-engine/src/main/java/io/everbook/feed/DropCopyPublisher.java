@@ -5,8 +5,10 @@ import io.everbook.api.EventDispatcher;
 import io.everbook.api.EverbookException;
 import io.everbook.api.JournalReader;
 import io.everbook.api.JournalRecord;
+import io.everbook.protocol.BalanceChangedDecoder;
 import io.everbook.protocol.CancelReplaceDecoder;
 import io.everbook.protocol.CommandHeaderDecoder;
+import io.everbook.protocol.CommandRejectedDecoder;
 import io.everbook.protocol.DropCopyBeginningEncoder;
 import io.everbook.protocol.DropCopyHeartbeatEncoder;
 import io.everbook.protocol.DropCopyRefusedEncoder;
@@ -17,6 +19,7 @@ import io.everbook.protocol.MessageHeaderEncoder;
 import io.everbook.protocol.NewOrderDecoder;
 import io.everbook.protocol.NewSpecialOrderDecoder;
 import io.everbook.protocol.QueryResult;
+import io.everbook.protocol.Reason;
 import io.everbook.protocol.Side;
 import org.agrona.BufferUtil;
 import org.agrona.DirectBuffer;
@@ -29,13 +32,20 @@ import java.nio.file.Path;
  * event and reject of a participant, a session, an account or the whole exchange. A new request repositions it. Reports
  * come only from the journal, so they are always committed.
  *
+ * <p>A request can also ask for balance changes. They are optional because a receiver that does not know them would
+ * take each for a lost report. A change follows a heartbeat in the same message, which links it to the previous report.
+ *
  * <p>A participant receives only the reports of its own sessions. A request that cannot be served is refused with a
  * reason. If the start of the journal was deleted, session owners and order states are read from the exchange's
  * snapshots. The publisher is not thread-safe and does not allocate in steady state.
  */
 public final class DropCopyPublisher {
+    /** The value of a request's {@code pad1} that asks for balance changes. */
+    static final int WITH_BALANCES = 1;
+
     private static final int HEARTBEAT_LENGTH =
         MessageHeaderEncoder.ENCODED_LENGTH + DropCopyHeartbeatEncoder.BLOCK_LENGTH;
+    private static final int CHANGE_LENGTH = MessageHeaderEncoder.ENCODED_LENGTH + BalanceChangedDecoder.BLOCK_LENGTH;
     private static final int BEGINNING =
         MessageHeaderEncoder.ENCODED_LENGTH + DropCopyRefusedEncoder.BLOCK_LENGTH;
     private static final int REFUSED_LENGTH =
@@ -45,7 +55,7 @@ public final class DropCopyPublisher {
         MessageHeaderDecoder.ENCODED_LENGTH + CommandHeaderDecoder.ENCODED_LENGTH;
 
     private final UnsafeBuffer heartbeatBuffer =
-        new UnsafeBuffer(BufferUtil.allocateDirectAligned(HEARTBEAT_LENGTH, 64));
+        new UnsafeBuffer(BufferUtil.allocateDirectAligned(HEARTBEAT_LENGTH + CHANGE_LENGTH, 64));
     private final MessageHeaderEncoder heartbeatHeader = new MessageHeaderEncoder();
     private final DropCopyHeartbeatEncoder heartbeat = new DropCopyHeartbeatEncoder();
     private final UnsafeBuffer refusedBuffer = new UnsafeBuffer(BufferUtil.allocateDirectAligned(REFUSED_LENGTH, 64));
@@ -53,6 +63,8 @@ public final class DropCopyPublisher {
     private final DropCopyBeginningEncoder beginning = new DropCopyBeginningEncoder();
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final DropCopyRequestDecoder request = new DropCopyRequestDecoder();
+    private final BalanceChangedDecoder change = new BalanceChangedDecoder();
+    private final CommandRejectedDecoder rejected = new CommandRejectedDecoder();
     private final EventCursor events = new EventCursor();
     private final CommandHeaderDecoder command = new CommandHeaderDecoder();
     private final EventDispatcher dispatcher = new EventDispatcher();
@@ -64,6 +76,7 @@ public final class DropCopyPublisher {
     private int participant;
     private int session;
     private int account;
+    private boolean withBalances;
     private boolean begun;
     private boolean hasLearnt;
     private long fromExecutionId;
@@ -114,12 +127,13 @@ public final class DropCopyPublisher {
         }
         request.wrapAndApplyHeader(buffer, offset, header);
         ask(request.fromExecutionId(), request.participant(), request.session(), Math.max(0, request.account()));
+        withBalances = header.blockLength() >= DropCopyRequestDecoder.BLOCK_LENGTH && request.pad1() == WITH_BALANCES;
         return asker == 0 || asker > 0 && participant == asker ? beginOrRefuse() : refuse(QueryResult.NOT_AUTHORISED);
     }
 
     private boolean beginOrRefuse() {
         try {
-            begin(fromExecutionId, participant, session, account);
+            start();
             return true;
         } catch (final EverbookException e) {
             return refuse(QueryResult.FORGOTTEN);
@@ -160,7 +174,7 @@ public final class DropCopyPublisher {
     }
 
     /**
-     * Starts or repositions the subscription.
+     * Starts or repositions the subscription, without balance changes.
      *
      * @param newFromExecutionId the first execution id to report, at least 1.
      * @param newParticipant the participant, or 0 for all.
@@ -171,10 +185,15 @@ public final class DropCopyPublisher {
     public void begin(
         final long newFromExecutionId, final int newParticipant, final int newSession, final int newAccount) {
         ask(newFromExecutionId, newParticipant, newSession, newAccount);
-        final long first = reader.seekExecution(newFromExecutionId);
+        withBalances = false;
+        start();
+    }
+
+    private void start() {
+        final long first = reader.seekExecution(fromExecutionId);
         learnBefore(first);
         reader.seek(learntSequence + 1);
-        lastExecutionId = newFromExecutionId - 1;
+        lastExecutionId = fromExecutionId - 1;
         throughExecutionId = lastExecutionId;
         begun = true;
     }
@@ -242,7 +261,12 @@ public final class DropCopyPublisher {
     private void take(final DirectBuffer buffer, final int offset, final EventHeaderDecoder event) {
         final long executionId = event.executionId();
         throughExecutionId = Math.max(throughExecutionId, executionId);
-        if (executionId >= fromExecutionId - 1 && executionId > 0 && isWanted(event.session())) {
+        if (events.templateId() == BalanceChangedDecoder.TEMPLATE_ID) {
+            if (withBalances && executionId >= fromExecutionId) {
+                takeChange(buffer, offset, executionId);
+            }
+        } else if (executionId >= fromExecutionId - 1 && executionId > 0 && isWanted(event.session())
+            && (withBalances || !hasMoneyReason(buffer, offset))) {
             reports.begin(lastExecutionId);
             dispatcher.dispatch(buffer, offset, reports);
             if (executionId >= fromExecutionId && reports.isPresent() && isWantedAccount(reports.account())) {
@@ -250,6 +274,28 @@ public final class DropCopyPublisher {
                 sink.message(reports.buffer(), 0, ExecutionReports.LENGTH);
             }
         }
+    }
+
+    /** A change belongs to the account's owner, even if the engine addressed it to the operator's session. */
+    private void takeChange(final DirectBuffer buffer, final int offset, final long executionId) {
+        change.wrapAndApplyHeader(buffer, offset, header);
+        if ((participant == 0 || change.participant() == participant) && (account == 0 || change.account() == account)
+            && (session == 0 ? change.duplicate() == 0 : change.header().session() == session)) {
+            encodeHeartbeat(executionId - 1);
+            heartbeatBuffer.putBytes(HEARTBEAT_LENGTH, buffer, offset, CHANGE_LENGTH);
+            heartbeatHeader.wrap(heartbeatBuffer, HEARTBEAT_LENGTH).blockLength(BalanceChangedDecoder.BLOCK_LENGTH);
+            lastExecutionId = executionId;
+            sink.message(heartbeatBuffer, 0, HEARTBEAT_LENGTH + CHANGE_LENGTH);
+        }
+    }
+
+    /** The decoder of an older subscriber throws on these reasons, which never concern an order. */
+    private boolean hasMoneyReason(final DirectBuffer buffer, final int offset) {
+        if (events.templateId() != CommandRejectedDecoder.TEMPLATE_ID) {
+            return false;
+        }
+        final int reason = rejected.wrapAndApplyHeader(buffer, offset, header).reasonRaw();
+        return reason >= Reason.UNKNOWN_CHANNEL.value() && reason <= Reason.WITHDRAWAL_LIMIT.value();
     }
 
     private boolean isWanted(final int ofSession) {
@@ -292,13 +338,17 @@ public final class DropCopyPublisher {
     /** Sends a heartbeat if there is a subscription. Call it at a fixed interval, regardless of other traffic. */
     public void heartbeat() {
         if (begun) {
-            heartbeat.wrapAndApplyHeader(heartbeatBuffer, 0, heartbeatHeader)
-                .lastExecutionId(lastExecutionId)
-                .throughExecutionId(throughExecutionId)
-                .sequence(sequence)
-                .timeNs(timeNs)
-                .epoch(epoch);
+            encodeHeartbeat(throughExecutionId);
             sink.message(heartbeatBuffer, 0, HEARTBEAT_LENGTH);
         }
+    }
+
+    private void encodeHeartbeat(final long through) {
+        heartbeat.wrapAndApplyHeader(heartbeatBuffer, 0, heartbeatHeader)
+            .lastExecutionId(lastExecutionId)
+            .throughExecutionId(through)
+            .sequence(sequence)
+            .timeNs(timeNs)
+            .epoch(epoch);
     }
 }

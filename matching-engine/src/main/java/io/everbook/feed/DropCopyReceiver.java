@@ -1,5 +1,6 @@
 package io.everbook.feed;
 
+import io.everbook.protocol.BalanceChangedDecoder;
 import io.everbook.protocol.DropCopyBeginningDecoder;
 import io.everbook.protocol.DropCopyHeartbeatDecoder;
 import io.everbook.protocol.DropCopyRefusedDecoder;
@@ -39,12 +40,14 @@ public final class DropCopyReceiver {
     private final ReportedOrderDecoder order = new ReportedOrderDecoder();
     private final DropCopyHeartbeatDecoder heartbeat = new DropCopyHeartbeatDecoder();
     private final DropCopyRefusedDecoder refusal = new DropCopyRefusedDecoder();
+    private final BalanceChangedDecoder change = new BalanceChangedDecoder();
     private final int participant;
     private final int session;
     private final int account;
     private final long retryNs;
     private final SourceWatch source;
     private final DropCopyListener listener;
+    private final DropCopyBalanceListener balances;
     private final MessageSink requests;
     private ReceiverState state = ReceiverState.JOINING;
     private boolean missing = true;
@@ -65,7 +68,7 @@ public final class DropCopyReceiver {
      * @param retryNs the time to wait for a response before repeating a request, in nanoseconds.
      * @param silenceNs the time without messages after which the receiver is STALE and subscribes again, in
      *     nanoseconds; use several heartbeat intervals.
-     * @param listener receives the reports.
+     * @param listener receives the reports, and balance changes too if it is a {@link DropCopyBalanceListener}.
      * @param requests sends requests to the publisher.
      */
     public DropCopyReceiver(
@@ -83,6 +86,7 @@ public final class DropCopyReceiver {
         this.retryNs = retryNs;
         source = new SourceWatch(silenceNs);
         this.listener = listener;
+        balances = listener instanceof DropCopyBalanceListener both ? both : null;
         this.requests = requests;
         lastExecutionId = fromExecutionId - 1;
         throughExecutionId = lastExecutionId;
@@ -110,7 +114,12 @@ public final class DropCopyReceiver {
         }
         if (FeedInput.is(header, DropCopyHeartbeatDecoder.TEMPLATE_ID, DropCopyHeartbeatDecoder.BLOCK_LENGTH)) {
             hear(nowNs);
-            onHeartbeat(heartbeat.wrapAndApplyHeader(buffer, offset, header));
+            heartbeat.wrapAndApplyHeader(buffer, offset, header);
+            if (balances == null || !wrapChangeBehind(buffer, offset, length)) {
+                onHeartbeat(heartbeat);
+            } else if (advance(change.header().executionId(), heartbeat.lastExecutionId())) {
+                balances.onBalanceChanged(change);
+            }
             settle();
             return true;
         }
@@ -127,6 +136,16 @@ public final class DropCopyReceiver {
         return FeedInput.isMessage(behind, buffer, offset + end, length - end)
             && FeedInput.is(behind, ReportedOrderDecoder.TEMPLATE_ID, ReportedOrderDecoder.BLOCK_LENGTH)
             ? order.wrapAndApplyHeader(buffer, offset + end, behind) : null;
+    }
+
+    private boolean wrapChangeBehind(final DirectBuffer buffer, final int offset, final int length) {
+        final int end = MessageHeaderDecoder.ENCODED_LENGTH + header.blockLength();
+        final boolean isPresent = FeedInput.isMessage(behind, buffer, offset + end, length - end)
+            && FeedInput.is(behind, BalanceChangedDecoder.TEMPLATE_ID, BalanceChangedDecoder.BLOCK_LENGTH);
+        if (isPresent) {
+            change.wrapAndApplyHeader(buffer, offset + end, behind);
+        }
+        return isPresent;
     }
 
     private long beginningBehind(final DirectBuffer buffer, final int offset, final int length) {
@@ -159,14 +178,22 @@ public final class DropCopyReceiver {
     }
 
     private void onReport(final ExecutionReportDecoder message, final ReportedOrderDecoder itsOrder) {
-        if (message.executionId() > lastExecutionId) {
-            missing = message.previousExecutionId() > lastExecutionId;
-            if (!missing) {
-                lastExecutionId = message.executionId();
-                throughExecutionId = lastExecutionId;
-                listener.onExecutionReport(message, itsOrder);
-            }
+        if (advance(message.executionId(), message.previousExecutionId())) {
+            listener.onExecutionReport(message, itsOrder);
         }
+    }
+
+    /** Moves on to a message if it is the next one. Returns false for a duplicate, and after a gap. */
+    private boolean advance(final long executionId, final long previousExecutionId) {
+        if (executionId <= lastExecutionId) {
+            return false;
+        }
+        missing = previousExecutionId > lastExecutionId;
+        if (!missing) {
+            lastExecutionId = executionId;
+            throughExecutionId = executionId;
+        }
+        return !missing;
     }
 
     private void onHeartbeat(final DropCopyHeartbeatDecoder message) {
@@ -197,7 +224,7 @@ public final class DropCopyReceiver {
             .participant(participant)
             .session(session)
             .account(account)
-            .pad1(0);
+            .pad1(balances == null ? 0 : DropCopyPublisher.WITH_BALANCES);
         requests.message(requestBuffer, 0, REQUEST_LENGTH);
         return 1;
     }
@@ -216,7 +243,7 @@ public final class DropCopyReceiver {
         return source.heardNs();
     }
 
-    /** {@return the execution id of the last delivered report; initially the requested first id minus 1} */
+    /** {@return the execution id of the last report or balance change; initially the requested first id minus 1} */
     public long lastExecutionId() {
         return lastExecutionId;
     }

@@ -6,9 +6,11 @@ import io.everbook.api.JournalRecord;
 import io.everbook.protocol.AccountChangedDecoder;
 import io.everbook.protocol.AccountDefinedDecoder;
 import io.everbook.protocol.BalanceAdjustedDecoder;
+import io.everbook.protocol.ChannelStatusDecoder;
 import io.everbook.protocol.CommandAcceptedDecoder;
 import io.everbook.protocol.CommandRejectedDecoder;
 import io.everbook.protocol.DeadMansSwitchSetDecoder;
+import io.everbook.protocol.EntryAppliedDecoder;
 import io.everbook.protocol.EventHeaderDecoder;
 import io.everbook.protocol.FeesSetDecoder;
 import io.everbook.protocol.InstrumentDefinedDecoder;
@@ -36,6 +38,8 @@ import io.everbook.protocol.PolicyChangedDecoder;
 import io.everbook.protocol.SessionChangedDecoder;
 import io.everbook.protocol.SessionDefinedDecoder;
 import io.everbook.protocol.TradeBustedDecoder;
+import io.everbook.protocol.TransferBookedDecoder;
+import io.everbook.protocol.WithdrawalUpdatedDecoder;
 
 /**
  * Applies the events of records to the maps of a generation. The same records and settings always produce the same
@@ -230,6 +234,26 @@ final class RecordApplier {
 
         @Override
         public void onCommandAccepted(final CommandAcceptedDecoder event) {
+            done(event.header(), event.commandNumber());
+        }
+
+        @Override
+        public void onWithdrawalUpdated(final WithdrawalUpdatedDecoder event) {
+            done(event.header(), event.commandNumber());
+        }
+
+        @Override
+        public void onEntryApplied(final EntryAppliedDecoder event) {
+            done(event.header(), event.commandNumber());
+        }
+
+        @Override
+        public void onChannelStatus(final ChannelStatusDecoder event) {
+            done(event.header(), event.commandNumber());
+        }
+
+        @Override
+        public void onTransferBooked(final TransferBookedDecoder event) {
             done(event.header(), event.commandNumber());
         }
 

@@ -11,6 +11,8 @@ import io.everbook.gateway.state.Order;
 import io.everbook.gateway.state.Symbol;
 import io.everbook.protocol.AdjustBalanceDecoder;
 import io.everbook.protocol.BalanceAdjustedDecoder;
+import io.everbook.protocol.BalanceChange;
+import io.everbook.protocol.BalanceChangedDecoder;
 import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.protocol.NewOrderListDecoder;
 import io.everbook.protocol.SessionChangedDecoder;
@@ -31,6 +33,7 @@ import java.util.function.Predicate;
  */
 final class UserStreams {
     private static final int SUBSCRIPTIONS_MAX = 1_000;
+    private static final int BALANCE_EVENTS_VERSION = 7;
 
     private final Map<Integer, Set<Subscription>> bySession = new HashMap<>();
     private final Map<Integer, Set<Subscription>> byAccount = new HashMap<>();
@@ -132,12 +135,16 @@ final class UserStreams {
             sendPosition(account, AccountApi.balances(exchange, account, symbols), decision.timeNs()));
     }
 
-    /** Follows the operator's commands that change a balance, or the account of a session. */
+    /** Follows changes of a balance outside trading, and changes of a session's account. */
     void onRecord(final JournalRecord record) {
         for (events.wrap(record); !bySession.isEmpty() && events.next();) {
-            if (events.templateId() == BalanceAdjustedDecoder.TEMPLATE_ID && events.header().flags().terminal()) {
-                onAdjusted(new AdjustBalanceDecoder()
-                    .wrapAndApplyHeader(record.buffer(), record.commandOffset(), header), record.timeNs());
+            if (events.templateId() == BalanceChangedDecoder.TEMPLATE_ID) {
+                onChanged(new BalanceChangedDecoder().wrapAndApplyHeader(events.buffer(), events.offset(), header));
+            } else if (events.templateId() == BalanceAdjustedDecoder.TEMPLATE_ID && events.header().flags().terminal()
+                && exchange.engine().logicVersion() < BALANCE_EVENTS_VERSION) {
+                final AdjustBalanceDecoder command =
+                    new AdjustBalanceDecoder().wrapAndApplyHeader(record.buffer(), record.commandOffset(), header);
+                sendChange(command.account(), command.asset(), command.amount(), record.timeNs());
             } else if (events.templateId() == SessionChangedDecoder.TEMPLATE_ID) {
                 final int session = new SessionChangedDecoder()
                     .wrapAndApplyHeader(events.buffer(), events.offset(), header).targetSession();
@@ -149,15 +156,24 @@ final class UserStreams {
         }
     }
 
-    private void onAdjusted(final AdjustBalanceDecoder command, final long timeNs) {
-        final int account = command.account();
+    private void onChanged(final BalanceChangedDecoder event) {
+        if (event.duplicate() == 0) {
+            final boolean keepsTotal = event.change() == BalanceChange.HOLD || event.change() == BalanceChange.RETURN;
+            sendChange(event.account(), event.asset(), keepsTotal ? 0 : event.amount(), event.header().timeNs());
+        }
+    }
+
+    /** The position is that after the whole record. */
+    private void sendChange(final int account, final int asset, final long delta, final long timeNs) {
         if (!byAccount.containsKey(account)) {
             return;
         }
         for (final AccountApi.Balance balance : AccountApi.balances(exchange, account, exchange.symbols().all())) {
-            if (balance.id() == command.asset()) {
-                send(byAccount, account, Json.object("e", "balanceUpdate", "E", Json.time(timeNs), "a", balance.asset(),
-                    "d", balance.units().of(command.amount()), "T", Json.time(timeNs)));
+            if (balance.id() == asset) {
+                if (delta != 0) {
+                    send(byAccount, account, Json.object("e", "balanceUpdate", "E", Json.time(timeNs),
+                        "a", balance.asset(), "d", balance.units().of(delta), "T", Json.time(timeNs)));
+                }
                 sendPosition(account, List.of(balance), timeNs);
             }
         }

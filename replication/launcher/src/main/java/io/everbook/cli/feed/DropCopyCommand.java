@@ -1,13 +1,15 @@
 package io.everbook.cli.feed;
 
 import io.aeron.driver.MediaDriver;
+import io.everbook.api.Bytes32;
 import io.everbook.api.EverbookException;
 import io.everbook.cli.support.ExitCode;
 import io.everbook.cli.support.OwnCredentials;
 import io.everbook.cli.support.Report;
 import io.everbook.engine.Genesis;
-import io.everbook.feed.DropCopyListener;
+import io.everbook.feed.DropCopyBalanceListener;
 import io.everbook.feed.ReceiverState;
+import io.everbook.protocol.BalanceChangedDecoder;
 import io.everbook.protocol.DropCopyRefusedDecoder;
 import io.everbook.protocol.ExecutionReportDecoder;
 import io.everbook.protocol.ReportedOrderDecoder;
@@ -20,13 +22,13 @@ import picocli.CommandLine.Option;
 import java.util.concurrent.Callable;
 
 /**
- * {@code everbook drop-copy} is a sample subscriber that prints a firm's execution reports.
+ * {@code everbook drop-copy} is a sample subscriber that prints a firm's execution reports and balance changes.
  */
 @Command(
     name = "drop-copy",
-    description = "Subscribe to a firm's execution reports and print them. Exits with 1 if the subscription is"
-        + " refused.")
-public final class DropCopyCommand implements Callable<Integer>, DropCopyListener {
+    description = "Subscribe to a firm's execution reports and balance changes, and print them. Exits with 1 if the"
+        + " subscription is refused.")
+public final class DropCopyCommand implements Callable<Integer>, DropCopyBalanceListener {
     @Mixin
     private SubscriberOptions options;
 
@@ -58,6 +60,7 @@ public final class DropCopyCommand implements Callable<Integer>, DropCopyListene
     private Report report;
 
     private long reports;
+    private long balanceChanges;
 
     /**
      * Creates the command.
@@ -95,6 +98,7 @@ public final class DropCopyCommand implements Callable<Integer>, DropCopyListene
 
     private int end(final DropCopySubscriber subscriber) {
         report.field("reports", reports)
+            .field("balanceChanges", balanceChanges)
             .field("lastExecutionId", subscriber.receiver().lastExecutionId())
             .field("throughExecutionId", subscriber.receiver().throughExecutionId())
             .field("refused", subscriber.receiver().isRefused())
@@ -125,6 +129,15 @@ public final class DropCopyCommand implements Callable<Integer>, DropCopyListene
             message.executionId(), message.execType(), message.session(), account(message), message.orderId(),
             message.instrument(), side, text(message.price()), text(message.lastPrice()), message.lastQuantity(),
             text(leaves), text(executed), message.reason());
+    }
+
+    @Override
+    public void onBalanceChanged(final BalanceChangedDecoder event) {
+        final Bytes32 reference = Bytes32.read(event::reference);
+        balanceChanges++;
+        report.line("%d %s account %d asset %d amount %d available %d reserved %d held %d reference %s",
+            event.header().executionId(), event.change(), event.account(), event.asset(), event.amount(),
+            event.available(), event.reserved(), event.held(), Bytes32.ZERO.equals(reference) ? "-" : reference);
     }
 
     @Override

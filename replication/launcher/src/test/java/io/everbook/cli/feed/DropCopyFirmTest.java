@@ -9,6 +9,7 @@ import io.everbook.api.TradingSession;
 import io.everbook.cli.Everbook;
 import io.everbook.embedded.EmbeddedConfig;
 import io.everbook.embedded.EmbeddedExchange;
+import io.everbook.embedded.MoneyFlow;
 import io.everbook.engine.Genesis;
 import io.everbook.protocol.Side;
 import io.everbook.publish.Readers;
@@ -56,10 +57,12 @@ class DropCopyFirmTest {
                 .conclude());
             try (readers) {
                 trade(exchange);
+                MoneyFlow.playOnNew(exchange);
                 assertThat(reports(driver, "2:two")).contains("session 20 ").doesNotContain("session 30 ", "refused");
                 assertThat(reports(driver, "2:" + TWO_OWN)).as("by its key").contains("session 20 ");
                 assertThat(reports(driver, "1:" + TWO_OWN)).as("of another firm").doesNotContain("session 20 ");
-                assertThat(reports(driver, "1:one")).contains("session 20 ", "session 30 ");
+                assertThat(reports(driver, "1:one")).contains("session 20 ", "session 30 ",
+                    "DEPOSIT account 700 asset 3 amount 1000 available 1000 reserved 0 held 0 reference tx-1");
             }
         } finally {
             IoUtil.delete(aeron.toFile(), true);

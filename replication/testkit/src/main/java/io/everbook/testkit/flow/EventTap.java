@@ -5,11 +5,14 @@ import io.everbook.api.Xxh64;
 import io.everbook.protocol.AccountChangedDecoder;
 import io.everbook.protocol.AccountDefinedDecoder;
 import io.everbook.protocol.BalanceAdjustedDecoder;
+import io.everbook.protocol.BalanceChangedDecoder;
 import io.everbook.protocol.CancelFailedDecoder;
+import io.everbook.protocol.ChannelStatusDecoder;
 import io.everbook.protocol.CommandAcceptedDecoder;
 import io.everbook.protocol.CommandAttributedDecoder;
 import io.everbook.protocol.CommandRejectedDecoder;
 import io.everbook.protocol.DeadMansSwitchSetDecoder;
+import io.everbook.protocol.EntryAppliedDecoder;
 import io.everbook.protocol.EventHeaderDecoder;
 import io.everbook.protocol.FeesSetDecoder;
 import io.everbook.protocol.FillSettledDecoder;
@@ -40,11 +43,14 @@ import io.everbook.protocol.OrderInstructionsDecoder;
 import io.everbook.protocol.OrderRepeatedDecoder;
 import io.everbook.protocol.OrderTriggeredDecoder;
 import io.everbook.protocol.ParticipantDefinedDecoder;
+import io.everbook.protocol.SafeReachedDecoder;
 import io.everbook.protocol.SessionChangedDecoder;
 import io.everbook.protocol.SessionDefinedDecoder;
 import io.everbook.protocol.SettlementFailedDecoder;
 import io.everbook.protocol.TradeBustedDecoder;
+import io.everbook.protocol.TransferBookedDecoder;
 import io.everbook.protocol.UncrossedDecoder;
+import io.everbook.protocol.WithdrawalUpdatedDecoder;
 
 /**
  * Reduces each numbered event to a {@link SeenEvent} and each fill to a {@link Fill}. The same code processes the
@@ -275,6 +281,36 @@ public abstract class EventTap implements EventListener {
     @Override
     public void onCommandAttributed(final CommandAttributedDecoder event) {
         see(event.header(), event.commandNumber(), 0, 0);
+    }
+
+    @Override
+    public void onWithdrawalUpdated(final WithdrawalUpdatedDecoder event) {
+        see(event.header(), event.commandNumber(), 0, 0);
+    }
+
+    @Override
+    public void onEntryApplied(final EntryAppliedDecoder event) {
+        see(event.header(), event.commandNumber(), 0, 0);
+    }
+
+    @Override
+    public void onChannelStatus(final ChannelStatusDecoder event) {
+        see(event.header(), event.commandNumber(), 0, 0);
+    }
+
+    @Override
+    public void onTransferBooked(final TransferBookedDecoder event) {
+        see(event.header(), event.commandNumber(), 0, 0);
+    }
+
+    @Override
+    public void onBalanceChanged(final BalanceChangedDecoder event) {
+        see(event.header(), 0, 0, 0);
+    }
+
+    @Override
+    public void onSafeReached(final SafeReachedDecoder event) {
+        see(event.header(), 0, 0, 0);
     }
 
     private void see(

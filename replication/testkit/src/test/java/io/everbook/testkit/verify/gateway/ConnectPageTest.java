@@ -1,8 +1,14 @@
 package io.everbook.testkit.verify.gateway;
 
+import io.everbook.api.Bytes32;
+import io.everbook.api.RequestWithdrawal;
+import io.everbook.api.Withdrawal;
 import io.everbook.cli.support.SystemCommand;
+import io.everbook.embedded.MoneyFlow;
 import io.everbook.gateway.sandbox.GatewayFixture;
+import io.everbook.gateway.sandbox.SandboxMarket;
 import io.everbook.gateway.sandbox.Signer;
+import io.everbook.site.access.NewKey;
 import io.everbook.testing.Suite;
 import io.everbook.testing.Tools;
 import io.everbook.testkit.process.ChildProcess;
@@ -17,6 +23,7 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 
@@ -47,6 +54,21 @@ class ConnectPageTest extends GatewayFixture {
     }
 
     @Test
+    void shouldKeepTheBalanceOfCcxtUpToDate() throws IOException {
+        Tools.assumeInstalled("node", "npm");
+        final MoneyFlow flow = new MoneyFlow(served.exchange(), served::administer);
+        final NewKey key = NewKey.pair();
+        served.administer(SandboxMarket.key(MoneyFlow.FIRM, SandboxMarket.KEY, key));
+        assertThat(run(directory, script("balance.mjs", served.gateway().jsonPort(), new Signer(key)), line -> {
+            if ("SUBSCRIBED".equals(line)) {
+                flow.play();
+                served.administer(new RequestWithdrawal().terms(
+                    new Withdrawal(new UUID(0, 9), MoneyFlow.ACCOUNT, MoneyFlow.ASSET, 40, 0, 1, Bytes32.ZERO)));
+            }
+        })).contains("free 0.00046 used 0.00004 total 0.0005");
+    }
+
+    @Test
     void shouldServeCcxtOverAFailover() throws IOException {
         Tools.assumeInstalled("node", "npm");
         final Workspace workspace = new Workspace("ccxt", directory.resolve("providers"));
@@ -66,8 +88,12 @@ class ConnectPageTest extends GatewayFixture {
     }
 
     private List<String> check(final int port, final Signer signer) throws IOException {
-        final Path script = ccxt().resolve("check.mjs");
-        try (InputStream in = getClass().getResourceAsStream("check.mjs")) {
+        return script("check.mjs", port, signer);
+    }
+
+    private List<String> script(final String name, final int port, final Signer signer) throws IOException {
+        final Path script = ccxt().resolve(name);
+        try (InputStream in = getClass().getResourceAsStream(name)) {
             Files.write(script, in.readAllBytes());
         }
         return List.of("node", script.toString(), Integer.toString(port),
