@@ -2,7 +2,9 @@ package io.everbook.cli.journal;
 
 import io.everbook.api.EverbookException;
 import io.everbook.engine.command.Templates;
+import io.everbook.engine.session.Role;
 import io.everbook.protocol.ExplainDecoder;
+import io.everbook.protocol.QueryChannelDecoder;
 
 import java.util.Map;
 
@@ -11,9 +13,15 @@ import java.util.Map;
  */
 public final class AdminCommands {
     private static final Map<Integer, String> NAMES = Schema.load().commands(
-        template -> Templates.administers(template) && template != ExplainDecoder.TEMPLATE_ID);
+        template -> isAdministrative(template) && template != ExplainDecoder.TEMPLATE_ID);
 
     private AdminCommands() {
+    }
+
+    /** Excludes a wallet service's routine commands, which no person sends and dual control does not hold. */
+    static boolean isAdministrative(final int template) {
+        return Templates.administers(template) && Templates.roles(template) != Role.CUSTODY
+            && template != QueryChannelDecoder.TEMPLATE_ID;
     }
 
     /**

@@ -3,7 +3,6 @@ package io.everbook.cli.journal;
 import io.everbook.api.JournalRecord;
 import io.everbook.api.ParticipantKey;
 import io.everbook.client.Credentials;
-import io.everbook.engine.command.Templates;
 import io.everbook.protocol.GenerationStartedDecoder;
 import io.everbook.protocol.LeaderMoveDecoder;
 import io.everbook.protocol.MassCancelDecoder;
@@ -34,7 +33,7 @@ final class AuditTrail {
             return null;
         }
         final int template = header.wrap(record.buffer(), record.commandOffset()).templateId();
-        return Templates.administers(template) || template == MassCancelDecoder.TEMPLATE_ID
+        return AdminCommands.isAdministrative(template) || template == MassCancelDecoder.TEMPLATE_ID
             || template == SiteDecreeDecoder.TEMPLATE_ID || template == GenerationStartedDecoder.TEMPLATE_ID
             || template == LeaderMoveDecoder.TEMPLATE_ID ? DecodedRecord.of(schema, record) : null;
     }

@@ -1,5 +1,6 @@
 package io.everbook.cli.journal;
 
+import io.everbook.api.Bytes32;
 import org.agrona.DirectBuffer;
 import uk.co.real_logic.sbe.PrimitiveType;
 import uk.co.real_logic.sbe.ir.Encoding;
@@ -13,6 +14,7 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
@@ -21,6 +23,9 @@ import java.util.stream.IntStream;
  * number. A field that is newer than the message's version is omitted.
  */
 final class FieldCollector extends AbstractTokenListener {
+    /** The types that are shown as {@link Bytes32} text. A member of a composite is a type of its own. */
+    private static final Set<String> BYTES_32 = Set.of("bytes32", "destination");
+
     private final Deque<Map<String, Object>> open = new ArrayDeque<>();
     private Map<String, Object> message;
 
@@ -58,6 +63,10 @@ final class FieldCollector extends AbstractTokenListener {
         final Encoding encoding = type.encoding();
         if (encoding.primitiveType() == PrimitiveType.CHAR) {
             put(field, buffer.getStringWithoutLengthUtf8(index, type.arrayLength()).trim());
+            return;
+        }
+        if (BYTES_32.contains(type.name())) {
+            put(field, Bytes32.read(word -> Types.getLong(buffer, index + word * Long.BYTES, encoding)).toString());
             return;
         }
         if (type.arrayLength() > 1) {

@@ -1,6 +1,7 @@
 package io.everbook.cli.journal;
 
 import io.everbook.api.EverbookException;
+import io.everbook.api.KeyRight;
 import io.everbook.protocol.ChangePolicyDecoder;
 import io.everbook.protocol.CommandAcceptedDecoder;
 import io.everbook.protocol.DefineAssetDecoder;
@@ -26,6 +27,7 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -74,8 +76,25 @@ final class Schema {
         if (tokens == null) {
             return unknown(buffer, offset, length);
         }
-        return new DecodedMessage(tokens.get(0).name(),
-            fields(tokens, buffer, offset + HEADER_LENGTH, header.version(), header.blockLength()));
+        final Map<String, Object> fields =
+            fields(tokens, buffer, offset + HEADER_LENGTH, header.version(), header.blockLength());
+        if (header.templateId() == DefineKeyDecoder.TEMPLATE_ID) {
+            nameFurtherRights(fields);
+        }
+        return new DecodedMessage(tokens.get(0).name(), fields);
+    }
+
+    /** Moves the rights that DefineKey carries in its former padding to the others. */
+    private static void nameFurtherRights(final Map<String, Object> fields) {
+        for (final KeyRight right : List.of(KeyRight.CUSTODY, KeyRight.WITHDRAW)) {
+            final long bit = right.bit() >>> Byte.SIZE;
+            if (fields.get("pad1") instanceof Long further && (further & bit) != 0
+                && fields.get("rights") instanceof List<?> names) {
+                fields.put("rights",
+                    Stream.concat(names.stream(), Stream.of(right.name().toLowerCase(Locale.ROOT))).toList());
+                fields.put("pad1", further & ~bit);
+            }
+        }
     }
 
     /** Decodes the header of the journal record that starts at the offset. */
@@ -93,6 +112,8 @@ final class Schema {
         final PathCollector collected = new PathCollector(paths);
         recordable().sorted(Comparator.comparingInt(tokens -> logicVersionOf(tokens.get(0).id())))
             .forEach(collected::collect);
+        // The reserved part of a balance has the name that padding has in headers.
+        paths.add("reserved");
         return paths;
     }
 

@@ -68,6 +68,9 @@ final class DefineKeyCommand implements Callable<Integer> {
         require(IntStream.of(sessions).allMatch(session -> session > 0), "--sessions: ids must be 1 or greater");
         require(expires == null || expires.timeNs() > TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis()),
             "--expires must be in the future");
+        if ((KeyRight.bits(rights) & KeyRight.bits(KeyRight.CUSTODY, KeyRight.WITHDRAW)) != 0) {
+            ParticipantsCommand.requireMoneyRules(runner);
+        }
         return runner.step("key " + name, new DefineKey().participant(participant).name(name).proof(known)
             .rights(rights).sessions(sessions).networks(String.join(",", networks))
             .expireTimeNs(expires == null ? 0 : expires.timeNs())).run();

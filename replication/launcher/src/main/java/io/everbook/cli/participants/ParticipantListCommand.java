@@ -78,8 +78,9 @@ final class ParticipantListCommand implements Callable<Integer> {
     }
 
     private Map<String, Object> add(final AccessView.Seat entry) {
-        table.row(Tone.PLAIN, "", "session " + entry.session(), words(rights(entry.roles())), "");
-        return new TreeMap<>(Map.of("session", entry.session(), "roles", rights(entry.roles())));
+        final List<KeyRight> roles = rights(KeyRight.ofRoles(entry.roles()));
+        table.row(Tone.PLAIN, "", "session " + entry.session(), words(roles), "");
+        return new TreeMap<>(Map.of("session", entry.session(), "roles", roles));
     }
 
     private Map<String, Object> add(final ParticipantKey key) {

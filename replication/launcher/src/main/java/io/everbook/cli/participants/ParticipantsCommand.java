@@ -1,7 +1,9 @@
 package io.everbook.cli.participants;
 
+import io.everbook.api.AwaitSafe;
 import io.everbook.api.DefineParticipant;
 import io.everbook.api.DefineSession;
+import io.everbook.api.EverbookException;
 import io.everbook.api.LogOutParticipant;
 import io.everbook.api.RequireApproval;
 import io.everbook.api.RevokeKey;
@@ -32,7 +34,7 @@ public final class ParticipantsCommand {
     }
 
     /** The roles that a session can have. */
-    enum SessionRole { TRADER, RISK, MARKET_OPS, SYSTEM }
+    enum SessionRole { TRADER, RISK, MARKET_OPS, SYSTEM, CUSTODY, WITHDRAW }
 
     @Command(description = "Add a participant.")
     int add(
@@ -53,11 +55,26 @@ public final class ParticipantsCommand {
             description = "Maximum number of commands in flight, a power of two (default:"
                 + " ${DEFAULT-VALUE}).") final int window,
         @Mixin final AdminCommandRunner runner) {
+        if (roles.contains(SessionRole.CUSTODY) && roles.size() > 1) {
+            throw new EverbookException("--roles is " + roles + ", but CUSTODY must be a session's only role");
+        }
+        if (roles.contains(SessionRole.CUSTODY) || roles.contains(SessionRole.WITHDRAW)) {
+            requireMoneyRules(runner);
+        }
         sessions.forEach(session -> runner.step("session " + session, new DefineSession()
             .newSession(session).participant(participant).window(window)
             .trader(roles.contains(SessionRole.TRADER)).risk(roles.contains(SessionRole.RISK))
-            .marketOps(roles.contains(SessionRole.MARKET_OPS)).system(roles.contains(SessionRole.SYSTEM))));
+            .marketOps(roles.contains(SessionRole.MARKET_OPS)).system(roles.contains(SessionRole.SYSTEM))
+            .custody(roles.contains(SessionRole.CUSTODY)).withdraw(roles.contains(SessionRole.WITHDRAW))));
         return runner.run();
+    }
+
+    /**
+     * Adds a harmless first step that earlier logic versions reject. They would define a key without CUSTODY and
+     * WITHDRAW, because those rights occupy what is padding to them.
+     */
+    static void requireMoneyRules(final AdminCommandRunner runner) {
+        runner.step("check for logic version 7", new AwaitSafe());
     }
 
     @Command(description = "Revoke a key and close its connections.")

@@ -6,6 +6,7 @@ import io.everbook.api.EventListener;
 import io.everbook.api.NewOrder;
 import io.everbook.cli.admin.SiteOptions;
 import io.everbook.client.ClientCounter;
+import io.everbook.client.ClientState;
 import io.everbook.client.ExchangeClient;
 import io.everbook.publish.DropCopySubscriber;
 import io.everbook.publish.Readers;
@@ -79,10 +80,13 @@ class ParticipantsCommandTest {
     @Test
     void shouldChangeWhoComesInWhileTheSitesRun() throws IOException {
         assertThat(as("auth", "participants key 1 alice " + key(1, "early"))).contains("upgrade commit", "exit 1");
+        assertThat(as("auth", "participants key 1 alice " + key(1, "earlier") + " --rights trader,withdraw"))
+            .contains("check for logic version 7: UNKNOWN_TEMPLATE", "exit 1");
         sites.await(() -> "the newest rules", () -> as("auth", "upgrade commit").endsWith("exit 0"));
         operatorsGetKeysOfTheirOwn();
         final ExchangeClient desk = aNewCustomerComesIn();
         lesserKeysDoLesserWork();
+        onlyAKeyWithTheRightOpensASessionThatWithdraws();
         quotasBoundIt(desk);
         aRevokedKeyStaysOutOverAFailover(desk);
         twoPersonsMoveTheLeadership();
@@ -145,6 +149,20 @@ class ParticipantsCommandTest {
             await("reports", () -> books.poll() >= 0 && books.receiver().lastExecutionId() > 0);
             done("alice", "participants revoke 7 books");
             await("the end of the drop copy", () -> books.poll() >= 0 && books.receiver().isRefused());
+        }
+    }
+
+    private void onlyAKeyWithTheRightOpensASessionThatWithdraws() throws IOException {
+        assertThat(as("alice", "participants session 7 72 --roles trader,custody")).contains("only role", "exit 2");
+        done("alice", "participants session 7 72 --roles withdraw");
+        done("alice", "participants key 7 treasury " + key(FIRM, "treasury") + " --rights withdraw");
+        await("the session and the key in the list", () -> run("participants list --config " + config)
+            .matches("(?s).*session 72 +WITHDRAW\n.*key treasury +WITHDRAW\n.*"));
+
+        assertThat(run("participants add 9 --as-session 72 --reason none --config " + config + " --credentials-file "
+            + directory.resolve("desk"))).contains("session 72 was refused: WRONG_CREDENTIALS");
+        try (ExchangeClient treasury = client("treasury", 72)) {
+            await("a logon", () -> treasury.state() == ClientState.LOGGED_ON);
         }
     }
 

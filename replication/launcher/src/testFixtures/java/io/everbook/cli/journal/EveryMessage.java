@@ -153,6 +153,7 @@ final class EveryMessage implements AutoCloseable {
             day.appendKeys();
             day.appendVenueRules();
             day.appendOutage();
+            new MoneyMessages(day, day.buffer).append();
         }
         return directory.resolve("journal");
     }
@@ -310,7 +311,7 @@ final class EveryMessage implements AutoCloseable {
         appendWithoutAnswer(remark);
     }
 
-    private void appendWithoutAnswer(final DirectBuffer command) {
+    void appendWithoutAnswer(final DirectBuffer command) {
         clear();
         RecordLayout.putCommand(buffer, 0, command, 0, command.capacity());
         new RecordHeaderEncoder().wrap(buffer, 0).sequence(writer.lastSequence() + 1).epoch(3).timeNs(now())
@@ -318,13 +319,13 @@ final class EveryMessage implements AutoCloseable {
         writer.append(buffer, 0, RecordLayout.length(command.capacity(), 0));
     }
 
-    private void appendAccepted(final Command<?> sent) {
+    void appendAccepted(final Command<?> sent) {
         append(sent, start -> new CommandAttributedEncoder().wrapAndApplyHeader(buffer, start, message)
             .commandNumber(operatorNumber).name("bob").proposer("alice").participant(1).limit());
     }
 
     /** With an event, which is written from an offset to the one that it gives, and CommandAccepted. */
-    private void append(final Command<?> sent, final IntUnaryOperator event) {
+    void append(final Command<?> sent, final IntUnaryOperator event) {
         clear();
         final int command = sent.encode(buffer, RecordLayout.HEADER_LENGTH, 1, 1, ++operatorNumber, now());
         final int start = RecordLayout.length(command, 0);
