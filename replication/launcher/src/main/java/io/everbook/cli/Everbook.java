@@ -16,6 +16,8 @@ import io.everbook.cli.feed.MarketDataCommand;
 import io.everbook.cli.init.InitCommand;
 import io.everbook.cli.journal.AuditCommand;
 import io.everbook.cli.journal.JournalCommand;
+import io.everbook.cli.money.ReconcileCommand;
+import io.everbook.cli.money.StatementCommand;
 import io.everbook.cli.participants.KeyCommand;
 import io.everbook.cli.participants.ParticipantsCommand;
 import io.everbook.cli.run.ClassesCommand;
@@ -61,7 +63,8 @@ public final class Everbook implements Runnable {
         SiteCommand.class, StatusCommand.class, SwitchoverCommand.class, UpgradeCommand.class,
         PromoteCommand.class, ReopenCommand.class, StandbyCommand.class, GatewayCommand.class, ConsoleCommand.class,
         DoctorCommand.class, LimitsCommand.class, ReplaceCommand.class, ConfigCommand.class, InitCommand.class,
-        ClassesCommand.class, ServeCommand.class);
+        ClassesCommand.class, ServeCommand.class,
+        StatementCommand.class, ReconcileCommand.class);
 
     @Spec
     private CommandSpec spec;

@@ -61,6 +61,10 @@ record CsvLayout(CSVFormat format, int linesAbove, List<String> heading, Map<Str
         return cells[0].startsWith("# ") || cells.length == 1 && cells[0].startsWith("#");
     }
 
+    boolean names(final String column) {
+        return heading.stream().anyMatch(name -> plain(name).equals(plain(column)));
+    }
+
     private long found() {
         return places.values().stream().filter(place -> place >= 0).count();
     }

@@ -1,9 +1,11 @@
 package io.everbook.cli.csv;
 
 import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
@@ -19,6 +21,10 @@ public final class CsvRow {
     /** A single comma or point before three digits is rejected: it could be a thousands or a decimal separator. */
     private static final Pattern SPELLED = Pattern.compile(
         "([-+]?(?:\\d+|\\d{1,3}(?:(?:[\\h'\u2019]\\d{3})+|(?:,\\d{3}){2,}|(?:\\.\\d{3}){2,})))(?:[.,]00?)?");
+
+    /** The whole part, its thousands separator if it has one, and the fraction after another separator. */
+    private static final Pattern DECIMAL = Pattern.compile(
+        "([-+]?(?:\\d*|[1-9]\\d{0,2}([\\h'\u2019,.])\\d{3}(?:\\2\\d{3})*))(?:(?!\\2)[.,](\\d+))?");
 
     private final CsvLayout layout;
     private final long line;
@@ -120,6 +126,50 @@ public final class CsvRow {
      */
     public static <E extends Enum<E>> Map<String, E> byName(final Set<E> constants) {
         return constants.stream().collect(Collectors.toMap(Enum::name, constant -> constant));
+    }
+
+    /**
+     * {@return whether the header names an optional column, and this row has a value in it}
+     *
+     * @param column the column's name.
+     */
+    public boolean has(final String column) {
+        return layout.names(column) && !text(column).isEmpty();
+    }
+
+    /**
+     * {@return a decimal amount in its smallest units, without rounding}
+     *
+     * @param column the column's name.
+     * @param decimals the decimals of the unit.
+     */
+    public BigInteger units(final String column, final int decimals) {
+        final String text = text(column).replace('\u2212', '-');
+        final Matcher parts = DECIMAL.matcher(text);
+        if (!parts.matches() || !text.matches(".*\\d")) {
+            throw fault(column, "expected an amount in plain digits, such as 1234.5, not", text);
+        }
+        final boolean hasDecimalPoint =
+            text.contains(".") && decimals >= 3 && ",".equals(layout.format().getDelimiterString());
+        if (text.matches("[-+]?[1-9]\\d{0,2}[.,]\\d{3}") && !hasDecimalPoint) {
+            throw fault(column, "remove the thousands separator, or add a zero after the decimals, in", text);
+        }
+        final BigDecimal units = new BigDecimal(parts.group(1).replaceAll("[^-\\d]", "") + '.'
+            + Objects.toString(parts.group(3), "0")).movePointRight(decimals);
+        if (units.stripTrailingZeros().scale() > 0) {
+            throw fault(column, "expected at most " + decimals + " decimals, not", text);
+        }
+        return units.toBigInteger();
+    }
+
+    /**
+     * {@return an exception that gives a cell's place and value, and what was expected instead}
+     *
+     * @param column the column's name.
+     * @param expected describes the valid values.
+     */
+    public IllegalArgumentException unexpected(final String column, final String expected) {
+        return fault(column, "expected " + expected + ", not", text(column));
     }
 
     private long number(final Object column, final String text) {

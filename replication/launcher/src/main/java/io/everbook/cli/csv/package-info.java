@@ -1,4 +1,2 @@
-/**
- * Reads CSV files of recorded orders for {@code everbook serve} and for the test kit.
- */
+/** Reads CSV files, such as recorded orders and holdings. */
 package io.everbook.cli.csv;

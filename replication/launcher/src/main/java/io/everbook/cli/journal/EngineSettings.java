@@ -63,9 +63,13 @@ final class EngineSettings {
             .map(line -> "engine." + line).toList();
     }
 
+    boolean areGuessed() {
+        return source.equals(DEFAULTS);
+    }
+
     /** A replay that differs under guessed settings proves nothing about the journal. */
     void requireKnown(final long sequence) {
-        if (source.equals(DEFAULTS)) {
+        if (areGuessed()) {
             throw new EverbookException("cannot check sequence " + sequence + ": its checksum is right, but the"
                 + " default settings do not reproduce it, and no " + EngineFile.NAME + " is alongside the journal."
                 + " Pass --config with the file that has the exchange's engine settings and policies");

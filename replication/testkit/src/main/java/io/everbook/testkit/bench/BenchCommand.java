@@ -8,6 +8,7 @@ import io.everbook.testkit.bench.engine.PipelineBenchCommand;
 import io.everbook.testkit.bench.gateway.GatewayBenchCommand;
 import io.everbook.testkit.bench.journal.JournalBenchCommand;
 import io.everbook.testkit.bench.journal.OpeningBenchCommand;
+import io.everbook.testkit.bench.scale.ReconcileBenchCommand;
 import io.everbook.testkit.bench.scale.ScaleCommand;
 import io.everbook.testkit.bench.snapshot.SnapshotCommand;
 import picocli.CommandLine.Command;
@@ -24,7 +25,8 @@ import picocli.CommandLine.Spec;
     subcommands = {
         ClusterCommand.class,
         EngineBenchCommand.class, FailoverCommand.class, GatewayBenchCommand.class, JournalBenchCommand.class,
-        OpeningBenchCommand.class, PipelineBenchCommand.class, ReplicationCommand.class, ScaleCommand.class,
+        OpeningBenchCommand.class, PipelineBenchCommand.class, ReplicationCommand.class,
+        ReconcileBenchCommand.class, ScaleCommand.class,
         SnapshotCommand.class})
 public final class BenchCommand implements Runnable {
     @Spec

@@ -1,0 +1,44 @@
+package io.everbook.cli.money;
+
+import io.everbook.cli.csv.CsvFile;
+
+import java.math.BigInteger;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * What the wallets and bank accounts really hold, according to a CSV file.
+ *
+ * @param totals the sum of all channels per asset, in units.
+ * @param entries per channel, the last entry of its log that the amounts include, if the file gives it.
+ */
+record Holdings(Map<Integer, BigInteger> totals, Map<Integer, Long> entries) {
+    private static final List<String> COLUMNS = List.of("channel", "asset", "amount", "entry");
+
+    static Holdings read(final Path file, final Amounts amounts, final Set<Integer> channels) {
+        final Holdings holdings = new Holdings(new TreeMap<>(), new TreeMap<>());
+        final Set<List<Integer>> seen = new HashSet<>();
+        CsvFile.read(file, COLUMNS, COLUMNS.size() - 1, row -> {
+            final int channel = row.index("channel");
+            final int asset = row.index("asset");
+            if (channel != 0 && !channels.contains(channel)) {
+                throw row.unexpected("channel", "0 or one of the channels " + channels);
+            }
+            if (asset <= 0 || !seen.add(List.of(channel, asset))) {
+                throw row.unexpected("asset", "an id above 0 that has no other row for channel " + channel);
+            }
+            if (row.has("entry")) {
+                final long entry = row.number("entry");
+                if (entry < 0 || holdings.entries.computeIfAbsent(channel, any -> entry) != entry) {
+                    throw row.unexpected("entry", "the same number, at least 0, in all rows of channel " + channel);
+                }
+            }
+            return holdings.totals.merge(asset, row.units("amount", amounts.decimals(asset)), BigInteger::add);
+        });
+        return holdings;
+    }
+}

@@ -1,0 +1,103 @@
+package io.everbook.cli.money;
+
+import io.everbook.api.Bytes32;
+import io.everbook.cli.support.Report;
+import io.everbook.cli.support.Table;
+import io.everbook.engine.Posting;
+
+import java.io.PrintWriter;
+import java.time.Instant;
+import java.util.HexFormat;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Writes the lines of a statement as they arise, so that its length does not affect memory. */
+final class StatementWriter {
+    private static final String[] COLUMNS = {
+        ">sequence", ">index", "time", "kind", ">asset", ">amount", ">balance", "reference", "external"};
+    private static final int LINES_PER_FLUSH = 1_000;
+    private static final Pattern HARMLESS = Pattern.compile("\\w[\\w.:/-]*( \\w[\\w.:/-]*)*");
+
+    enum Format { TABLE, CSV, JSON }
+
+    private final Table table = new Table(COLUMNS);
+    private final PrintWriter out;
+    private final Format format;
+    private final Amounts amounts;
+    private long lines;
+
+    StatementWriter(final PrintWriter out, final Format format, final Amounts amounts) {
+        this.out = out;
+        this.format = format;
+        this.amounts = amounts;
+    }
+
+    void begin(final int account, final long from, final long until) {
+        out.print(switch (format) {
+            case TABLE -> "Statement of account " + account
+                + (from > until ? ", for a period without records\n" : ", sequences " + from + " to " + until + '\n');
+            case CSV -> String.join(",", COLUMNS).replace(">", "") + '\n';
+            case JSON -> "{\"account\":" + account + ",\"from\":" + from + ",\"until\":" + until + ",\"lines\":[";
+        });
+    }
+
+    void balance(final String kind, final long sequence, final int asset, final long balance) {
+        line(sequence, null, null, kind, asset, null, amounts.text(asset, balance), null, null);
+    }
+
+    void posting(final Posting posting) {
+        final int asset = posting.asset();
+        line(posting.sequence(), posting.index(), Instant.EPOCH.plusNanos(posting.timeNs()).toString(), posting.kind(),
+            asset, amounts.text(asset, posting.amount()), amounts.text(asset, posting.balance()), reference(posting),
+            external(posting.reference().external()));
+    }
+
+    void end() {
+        if (format == Format.JSON) {
+            out.println("]}");
+        }
+        flush();
+    }
+
+    private static String reference(final Posting posting) {
+        final Posting.Reference cause = posting.reference();
+        return switch (posting.kind()) {
+            case TRADE, FEE, BUST -> "instrument " + cause.instrument() + " trade " + cause.number();
+            case DEPOSIT, REVERSAL -> "channel " + cause.counterparty() + " deposit " + cause.number();
+            case WITHDRAWAL, WITHDRAWAL_FEE -> "channel " + cause.counterparty() + " request " + cause.requestId();
+            case TRANSFER -> "account " + cause.counterparty() + " request " + cause.requestId();
+            case CORRECTION, POLICY -> null;
+        };
+    }
+
+    /** A payer can choose this text. Quotes would not stop a formula in a spreadsheet that splits at semicolons. */
+    private String external(final Bytes32 value) {
+        if (value.equals(Bytes32.ZERO)) {
+            return null;
+        }
+        final String text = value.toString();
+        return format != Format.CSV || HARMLESS.matcher(text).matches()
+            ? text : HexFormat.of().formatHex(value.bytes());
+    }
+
+    private void line(final Object... cells) {
+        switch (format) {
+            case CSV -> out.print(
+                Stream.of(cells).map(cell -> Objects.toString(cell, "")).collect(Collectors.joining(",", "", "\n")));
+            case JSON -> out.print((lines == 0 ? "" : ",") + Report.toJson(Section.object(COLUMNS, cells)));
+            default -> table.row(Table.Tone.PLAIN, cells);
+        }
+        if (++lines % LINES_PER_FLUSH == 0) {
+            flush();
+        }
+    }
+
+    private void flush() {
+        if (format == Format.TABLE) {
+            table.take(Table.isTerminal()).forEach(out::println);
+        }
+        out.flush();
+    }
+}
