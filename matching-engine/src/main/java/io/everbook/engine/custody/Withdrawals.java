@@ -198,6 +198,13 @@ public final class Withdrawals {
         return row;
     }
 
+    /** Sets the account in which an open withdrawal's money is held. */
+    public void payer(final int row, final int account) {
+        byPayer.remove(get(row, Column.PAYER), row);
+        set(row, Column.PAYER, account);
+        byPayer.add(account, row);
+    }
+
     /** Moves an open withdrawal to another state. */
     public void move(final int row, final WithdrawalState next) {
         openCounts[getInt(row, Column.STATE)]--;

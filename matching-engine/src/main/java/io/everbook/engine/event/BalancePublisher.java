@@ -75,13 +75,15 @@ public final class BalancePublisher {
     public void changed(final BalanceChange change, final int account, final int asset, final long amount) {
         final BalanceTable balances = state.ledger().balances();
         final long held = state.ledger().custody().withdrawals().held(account, asset);
+        // Long.MIN_VALUE is the schema's null value.
+        final long available = Math.max(balances.available(account, asset), -Long.MAX_VALUE);
         final int key = state.accounts().keyOf(account);
         final int sessions = Math.min(state.sessions().selectOfAccount(key), MAX_SESSIONS);
         for (int i = 0; i < Math.max(1, sessions); i++) {
             final int offset = frame.claimZeroed(BalanceChangedEncoder.BLOCK_LENGTH);
             changed.wrapAndApplyHeader(frame.buffer(), offset, messageHeader)
                 .amount(amount)
-                .available(balances.available(account, asset))
+                .available(available)
                 .reserved(balances.reserved(account, asset) - held)
                 .held(held)
                 .putReference(reference[0], reference[1], reference[2], reference[3])

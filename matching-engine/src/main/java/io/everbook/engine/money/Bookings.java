@@ -87,11 +87,17 @@ final class Bookings {
 
     /** Adds the draft as a held withdrawal, and returns its row. */
     int holdDraft(final int payer) {
-        final int row = rows.set(Withdrawals.DRAFT, Column.PAYER, payer).addDraft(WithdrawalState.HELD);
-        balances.reserve(payer, rows.getInt(row, Column.ASSET), rows.total(row));
-        events.cause(row).changed(BalanceChange.HOLD, payer, rows.getInt(row, Column.ASSET), -rows.total(row));
+        final int row = rows.addDraft(WithdrawalState.HELD);
+        hold(row, payer);
         scheduleExpiry();
         return row;
+    }
+
+    /** Holds an account's money for an open withdrawal that holds none yet. */
+    void hold(final int row, final int payer) {
+        rows.payer(row, payer);
+        balances.reserve(payer, rows.getInt(row, Column.ASSET), rows.total(row));
+        events.cause(row).changed(BalanceChange.HOLD, payer, rows.getInt(row, Column.ASSET), -rows.total(row));
     }
 
     /** Moves a withdrawal to a state in which its money stays where it is. */

@@ -149,11 +149,11 @@ final class WalletEntries {
         final int refund =
             rows.draft(Withdrawals.REFUND, reversal.account(), channel.id(), reversal.deposit()).findDraft();
         if (refund != Withdrawals.NONE && isUnpaidRefund(refund)) {
-            channel.applied(digest(command), EntryResult.REFUSED);
-            if (rows.isUnclaimed(refund)) {
-                bookings.end(refund, WithdrawalState.CANCELLED);
-                events.withdrawalChanged(refund, null);
+            if (rows.state(refund) == WithdrawalState.CLAIMED && !canHold(account, refund)) {
+                return Reason.AMOUNT_OVERFLOW;
             }
+            channel.applied(digest(command), EntryResult.REFUSED);
+            stopRefund(refund, account);
         } else if (bookings.fits(account, asset, -reversal.amount())) {
             channel.applied(digest(command), resultFor(account));
             bookings.events().cause(channel.id(), reversal.deposit(), channel.id())
@@ -166,9 +166,25 @@ final class WalletEntries {
         return Reason.NONE;
     }
 
-    /** Whether the reversed money was neither credited nor sent back, so that the customer owes nothing. */
+    /** A claimed refund may still fail, so the money is held, and its settlement decides whether it is debited. */
+    private void stopRefund(final int refund, final int account) {
+        if (rows.isUnclaimed(refund)) {
+            bookings.end(refund, WithdrawalState.CANCELLED);
+            events.withdrawalChanged(refund, null);
+        } else if (rows.state(refund) == WithdrawalState.CLAIMED) {
+            bookings.hold(refund, account);
+            bookings.stopIfOverdrawn(account, reversal.asset());
+        }
+    }
+
+    private boolean canHold(final int payer, final int row) {
+        final long reserved = state.ledger().balances().reserved(payer, rows.getInt(row, Column.ASSET));
+        return WideSums.fits(reserved, rows.total(row));
+    }
+
+    /** Whether the reversed money was never credited, and is not known to have been sent back. */
     private boolean isUnpaidRefund(final int row) {
-        return rows.get(row, Column.PAYER) == 0 && (rows.isUnclaimed(row) || rows.state(row) == WithdrawalState.FAILED)
+        return rows.get(row, Column.PAYER) == 0 && rows.state(row) != WithdrawalState.PAID
             && rows.get(row, Column.ASSET) == reversal.asset() && rows.get(row, Column.AMOUNT) == reversal.amount();
     }
 
@@ -180,8 +196,7 @@ final class WalletEntries {
         int row = rows.findDraft();
         if (row == Withdrawals.NONE || !rows.isUnclaimed(row) || !rows.matchesDraft(row)) {
             final int payer = bookings.accountOrSuspense(terms.account());
-            final long reserved = state.ledger().balances().reserved(payer, terms.asset());
-            if (!WideSums.fits(reserved, rows.total(Withdrawals.DRAFT))) {
+            if (!canHold(payer, Withdrawals.DRAFT)) {
                 return Reason.AMOUNT_OVERFLOW;
             }
             row = bookings.holdDraft(payer);
