@@ -3,7 +3,8 @@ package io.everbook.engine.fuzz;
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.everbook.engine.MatchingEngine;
 import io.everbook.engine.reference.PlayedWorld;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.SplittableRandom;
 
@@ -31,9 +32,11 @@ class CommandFuzzTest {
         }
     }
 
-    @Test
-    void shouldAnswerSeededRandomBytes() {
-        final PlayedWorld world = new PlayedWorld(WORLD);
+    /** The world of a negative seed has wallet services. */
+    @ParameterizedTest
+    @ValueSource(ints = {WORLD, -WORLD})
+    void shouldAnswerSeededRandomBytes(final int seed) {
+        final PlayedWorld world = new PlayedWorld(seed);
         final SplittableRandom random = new SplittableRandom(1);
         for (int i = 0; i < RANDOM_INPUTS; i++) {
             final byte[] data = new byte[random.nextInt(600)];

@@ -34,7 +34,7 @@ final class Campaign {
     Failure run(final long seed, final int commands) {
         final Limits limits = CommandGenerator.limitsOf(seed);
         final DifferentialRun run = new DifferentialRun(limits, makeReference, tally, HASHES_EVERY);
-        final CommandGenerator generator = new CommandGenerator(seed, run.reference.state, run.player);
+        final CommandGenerator generator = new CommandGenerator(seed, run.reference, run.player);
         final List<Step> played = new ArrayList<>(commands);
         try {
             for (int i = 0; i < commands; i++) {

@@ -72,6 +72,7 @@ public final class CommandBytes {
     static final int SET_CLIENT_ID_WINDOW = 56;
     static final int CHANGE_INSTRUMENT_TERMS = 57;
     static final int GENERATION_STARTED = 58;
+    static final int SITE_DECREE = 59;
     static final int REMARK = 63;
     static final int RAISE_LIMITS = 64;
     static final int DEFINE_ASSET = 65;
@@ -79,6 +80,21 @@ public final class CommandBytes {
     static final int SET_BUST_WINDOW = 67;
     static final int CLOSE_ACCOUNT = 70;
     static final int GATEWAY_REMARK = 71;
+    static final int SET_SAFETY = 72;
+    static final int MARK_SAFE = 73;
+    static final int AWAIT_SAFE = 74;
+    static final int DEFINE_CHANNEL = 75;
+    static final int QUERY_CHANNEL = 76;
+    static final int RESUME_CHANNEL = 77;
+    static final int DEPOSIT = 78;
+    static final int REVERSE_DEPOSIT = 79;
+    static final int REQUEST_WITHDRAWAL = 80;
+    static final int CANCEL_WITHDRAWAL = 81;
+    static final int COMMIT_WITHDRAWAL = 82;
+    static final int CLAIM_WITHDRAWAL = 83;
+    static final int SETTLE_WITHDRAWAL = 84;
+    static final int SET_WITHDRAWAL_LIMIT = 85;
+    static final int TRANSFER = 86;
 
     static final int SCHEMA = 17730;
     static final int VERSION = 2;

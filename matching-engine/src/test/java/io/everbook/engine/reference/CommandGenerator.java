@@ -8,7 +8,8 @@ import java.util.stream.Collectors;
 
 /**
  * Makes the next random step from a seed and the reference's state: order flow of several participants, sessions and
- * instruments over several connections, and everything that goes wrong on the way.
+ * instruments over several connections, and everything that goes wrong on the way. A negative seed adds wallet
+ * services and promotions, which then make up most of the commands.
  */
 final class CommandGenerator {
     private static final int REMEMBERED = 100;
@@ -26,15 +27,19 @@ final class CommandGenerator {
     private final AmountGenerator amounts;
     private final InstrumentGenerator instruments;
     private final DefinitionGenerator definitions;
+    private final WalletGenerator wallets;
+    private final boolean hasWallets;
     private final List<Step> setup = new ArrayList<>();
     private final List<Step> numbered = new ArrayList<>();
     private final List<Integer> entered = new ArrayList<>();
     private long timeNs = START_NS;
     private int steps;
 
-    CommandGenerator(final long seed, final ReferenceState state, final Player player) {
+    CommandGenerator(final long seed, final ReferenceEngine reference, final Player player) {
         this.chance = new Chance(seed);
-        this.state = state;
+        this.state = reference.state;
+        this.hasWallets = seed < 0 && state.limits.has(Family.CUSTODY) && state.limits.has(Family.VENUES);
+        this.wallets = new WalletGenerator(chance, reference);
         this.player = player;
         this.orders = new OrderGenerator(chance, state);
         this.accounts = new AccountGenerator(chance, state, orders);
@@ -46,19 +51,25 @@ final class CommandGenerator {
         final BiConsumer<CommandBytes, Long> add = (command, connection) ->
             setup.add(step(connection, command).numberFromNext(command.session() == 0 ? NO_NUMBER : 0));
         definitions.world(chance.oneOf(1, 2, 8, 64)).forEach(add);
-        venues.world().forEach(add);
+        if (hasWallets) {
+            ChannelGenerator.beforeUpgrade().forEach(add);
+        }
+        venues.world(hasWallets).forEach(add);
         accounts.world().forEach(add);
+        if (hasWallets) {
+            ChannelGenerator.world().forEach(add);
+        }
     }
 
     static Limits limitsOf(final long seed) {
         final Chance chance = new Chance(~seed);
         final int partition = chance.oneOf(1, 1, 1, 2, 32_767);
-        final Limits limits = chance.percent(50)
+        final Limits limits = seed >= 0 && chance.percent(50)
             ? new Limits(partition, chance.between(3, 30), chance.between(5, 7), chance.between(8, 10),
                 chance.between(7, 9), chance.between(3, 5))
             : new Limits(partition, 1 << 12, 64, 64, 64, 16);
         final Limits known = limits.with(Family.OF_ENGINE);
-        return known.has(Family.BALANCES) && chance.percent(35) ? known.withBalances()
+        return known.has(Family.BALANCES) && chance.percent(seed < 0 ? 65 : 35) ? known.withBalances()
             : known.has(Family.VENUES) && chance.percent(40) ? known.withPositions() : known;
     }
 
@@ -92,10 +103,28 @@ final class CommandGenerator {
         if (dice < 110 && !numbered.isEmpty()) {
             return resend();
         }
-        final Step step = dice < 115 ? garbage() : command();
+        final Step step = dice < 115 ? garbage() : hasWallets && chance.percent(70) ? ofWallets() : command();
         if (chance.percent(3)) {
             malform(step);
         }
+        return step;
+    }
+
+    private Step ofWallets() {
+        if (chance.percent(2)) {
+            timeNs += ReferenceDailyLimits.HOUR_NS * chance.oneOf(1, 1, 1, 2, 11, 23);
+        }
+        final CommandBytes c = wallets.command();
+        final ReferenceSession session = state.sessions.get(c.session());
+        if (session == null) {
+            final boolean fromLog = chance.percent(c.template() == CommandBytes.GENERATION_STARTED ? 95 : 20);
+            return step(chance.percent(3) ? 1 : fromLog ? 0 : DefinitionGenerator.SITES_CONNECTION, c);
+        }
+        if (session.connection == 0) {
+            return logon(session);
+        }
+        final Step step = step(connectionOf(session), c.putI64(40, validUntil())).numberFromNext(0);
+        remember(step);
         return step;
     }
 

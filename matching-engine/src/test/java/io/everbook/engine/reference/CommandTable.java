@@ -5,10 +5,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
+import static io.everbook.engine.reference.ReferenceSession.CUSTODY;
 import static io.everbook.engine.reference.ReferenceSession.MARKET_OPS;
 import static io.everbook.engine.reference.ReferenceSession.RISK;
 import static io.everbook.engine.reference.ReferenceSession.SYSTEM;
 import static io.everbook.engine.reference.ReferenceSession.TRADER;
+import static io.everbook.engine.reference.ReferenceSession.WITHDRAW;
 
 /**
  * The commands, taken from the schema by hand: template, name, length with the message header, who may send it.
@@ -50,12 +52,29 @@ enum CommandTable {
     CANCEL_REPLACE(CommandBytes.CANCEL_REPLACE, "CancelReplace", 184, TRADER),
     SET_CLIENT_ID_WINDOW(CommandBytes.SET_CLIENT_ID_WINDOW, "SetClientIdWindow", 56, TRADER),
     CHANGE_INSTRUMENT_TERMS(CommandBytes.CHANGE_INSTRUMENT_TERMS, "ChangeInstrumentTerms", 408, MARKET_OPS),
+    GENERATION_STARTED(CommandBytes.GENERATION_STARTED, "GenerationStarted", 352, 0),
+    SITE_DECREE(CommandBytes.SITE_DECREE, "SiteDecree", 368, 0),
     RAISE_LIMITS(CommandBytes.RAISE_LIMITS, "RaiseLimits", 72, SYSTEM),
     DEFINE_ASSET(CommandBytes.DEFINE_ASSET, "DefineAsset", 56, MARKET_OPS | SYSTEM),
     SET_ORDER_LIMITS(CommandBytes.SET_ORDER_LIMITS, "SetOrderLimits", 56, MARKET_OPS),
     SET_BUST_WINDOW(CommandBytes.SET_BUST_WINDOW, "SetBustWindow", 56, SYSTEM),
     CLOSE_ACCOUNT(CommandBytes.CLOSE_ACCOUNT, "CloseAccount", 56, SYSTEM),
-    GATEWAY_REMARK(CommandBytes.GATEWAY_REMARK, "GatewayRemark", 80, 0);
+    GATEWAY_REMARK(CommandBytes.GATEWAY_REMARK, "GatewayRemark", 80, 0),
+    SET_SAFETY(CommandBytes.SET_SAFETY, "SetSafety", 64, SYSTEM),
+    MARK_SAFE(CommandBytes.MARK_SAFE, "MarkSafe", 64, 0),
+    AWAIT_SAFE(CommandBytes.AWAIT_SAFE, "AwaitSafe", 48, TRADER | RISK | MARKET_OPS | SYSTEM | CUSTODY | WITHDRAW),
+    DEFINE_CHANNEL(CommandBytes.DEFINE_CHANNEL, "DefineChannel", 64, SYSTEM),
+    QUERY_CHANNEL(CommandBytes.QUERY_CHANNEL, "QueryChannel", 64, CUSTODY | SYSTEM),
+    RESUME_CHANNEL(CommandBytes.RESUME_CHANNEL, "ResumeChannel", 64, CUSTODY),
+    DEPOSIT(CommandBytes.DEPOSIT, "Deposit", 112, CUSTODY),
+    REVERSE_DEPOSIT(CommandBytes.REVERSE_DEPOSIT, "ReverseDeposit", 120, CUSTODY),
+    REQUEST_WITHDRAWAL(CommandBytes.REQUEST_WITHDRAWAL, "RequestWithdrawal", 136, WITHDRAW | SYSTEM),
+    CANCEL_WITHDRAWAL(CommandBytes.CANCEL_WITHDRAWAL, "CancelWithdrawal", 72, WITHDRAW | CUSTODY | SYSTEM),
+    COMMIT_WITHDRAWAL(CommandBytes.COMMIT_WITHDRAWAL, "CommitWithdrawal", 128, CUSTODY),
+    CLAIM_WITHDRAWAL(CommandBytes.CLAIM_WITHDRAWAL, "ClaimWithdrawal", 136, CUSTODY),
+    SETTLE_WITHDRAWAL(CommandBytes.SETTLE_WITHDRAWAL, "SettleWithdrawal", 104, CUSTODY),
+    SET_WITHDRAWAL_LIMIT(CommandBytes.SET_WITHDRAWAL_LIMIT, "SetWithdrawalLimit", 64, SYSTEM),
+    TRANSFER(CommandBytes.TRANSFER, "Transfer", 88, WITHDRAW | SYSTEM);
 
     private static final Map<Integer, CommandTable> ROWS =
         Arrays.stream(values()).collect(Collectors.toMap(row -> row.template, row -> row));
@@ -78,11 +97,12 @@ enum CommandTable {
     }
 
     boolean isFromLog() {
-        return List.of(CONNECTION_OPENED, CONNECTION_CLOSED, TERM_STARTED, TIME_ADVANCED).contains(this);
+        return List.of(CONNECTION_OPENED, CONNECTION_CLOSED, TERM_STARTED, TIME_ADVANCED, GENERATION_STARTED)
+            .contains(this);
     }
 
     boolean isFromSite() {
-        return this == SITE_REPORT || this == LEADER_MOVE;
+        return this == SITE_REPORT || this == LEADER_MOVE || this == SITE_DECREE || this == MARK_SAFE;
     }
 
     boolean isOutsideTheCount() {

@@ -34,6 +34,7 @@ final class Coverage {
         tally.count("command", template < 0 ? "shorter than its header" : CommandBytes.lengthOf(template) < 0
             ? "of no known template" : CommandBytes.nameOf(template));
         events.forEach(this::count);
+        events.forEach(event -> CustodyCoverage.count(tally, template, event));
     }
 
     private void count(final Event event) {
@@ -131,6 +132,9 @@ final class Coverage {
             expected.addAll(List.of("done DefineAsset", "done SetOrderLimits", "done SetBustWindow", "rule SIZ-1",
                 "rule SIZ-2", "rule SIZ-3", "rule SIZ-4", "rule SIZ-5", "rule AST-2", "rule AST-3 at entry",
                 "rule AST-3 in a correction", "rule AST-3 above 2^62", "done CloseAccount"));
+        }
+        if (families.contains(Family.CUSTODY)) {
+            expected.addAll(CustodyCoverage.expected());
         }
         if (families.contains(Family.BALANCES)) {
             expected.add("end INSUFFICIENT_BALANCE");

@@ -28,7 +28,11 @@ final class DifferentialRun {
         "LogicVersionChanged", "CommandRejected", "MassQuoteAccepted", "DeadMansSwitchSet", "MarketMakerProtectionSet",
         "InstrumentRulesChanged", "InstrumentRemoved", "InstrumentStateScheduled", "AccountDefined", "AccountChanged",
         "SessionChanged", "BalanceAdjusted", "FeesSet", "TradeBusted",
-        "CommandAccepted", "InstrumentTermsChanged");
+        "CommandAccepted", "InstrumentTermsChanged", "WithdrawalUpdated", "EntryApplied", "ChannelStatus",
+        "TransferBooked");
+    private static final Set<String> BEFORE_A_REJECT = Set.of("OrderRepeated", "ChannelStatus");
+    private static final Set<Integer> UNNUMBERED_WITH_EVENTS =
+        Set.of(CommandBytes.CONNECTION_CLOSED, CommandBytes.MARK_SAFE, CommandBytes.GENERATION_STARTED);
 
     final ReferenceEngine reference;
     final Player player;
@@ -36,6 +40,7 @@ final class DifferentialRun {
     private final FastEngine twin;
     private final Ledger ledger;
     private final MoneyLedger money;
+    private final CustodyInvariants custody;
     private final Coverage coverage;
     private final Tally tally;
     private final int hashesEvery;
@@ -60,6 +65,7 @@ final class DifferentialRun {
         this.twin = new FastEngine(limits, (byte) 0xFF);
         this.ledger = new Ledger(tally);
         this.money = new MoneyLedger(reference);
+        this.custody = new CustodyInvariants(tally);
         this.coverage = new Coverage(tally);
         this.tally = tally;
         this.hashesEvery = hashesEvery;
@@ -93,6 +99,7 @@ final class DifferentialRun {
         }
         ledger.record(events);
         money.record(command, events);
+        custody.record(fast.engine(), events);
         ledger.compareBooks(fast::book, sequence % ALL_BOOKS_EVERY == 0);
         responses(events);
         if (step.restoreAfter) {
@@ -143,18 +150,17 @@ final class DifferentialRun {
         }
         final boolean equal = fast.engine().businessHash() == hashBefore;
         if (events.stream().anyMatch(event -> event.is("CommandRejected"))) {
-            require("I21 reject", events.size() == (events.get(0).is("OrderRepeated") ? 2 : 1) && equal,
+            require("I21 reject", events.size() == (BEFORE_A_REJECT.contains(events.get(0).name()) ? 2 : 1) && equal,
                 () -> "a reject changed the business hash");
-        } else if (events.stream().noneMatch(event -> event.flag("terminal")) && !isDisconnect(command)) {
+        } else if (events.stream().noneMatch(event -> event.flag("terminal")) && !actsUnnumbered(command)) {
             require("I21 undecided", equal && events.stream().noneMatch(Event::numbered),
                 () -> "an undecided command changed the business hash");
         }
     }
 
-    /** The one command outside the count that may end orders. */
-    private static boolean isDisconnect(final byte[] command) {
+    private static boolean actsUnnumbered(final byte[] command) {
         return command.length >= CommandBytes.HEADER_END
-            && new CommandBytes(command).template() == CommandBytes.CONNECTION_CLOSED;
+            && UNNUMBERED_WITH_EVENTS.contains(new CommandBytes(command).template());
     }
 
     private void state() {
@@ -169,6 +175,9 @@ final class DifferentialRun {
             engine.connectionOf(session.id) == session.connection, () -> "connection of session " + session.id));
         final String wrong = money.difference(engine);
         require("I15", wrong == null, () -> wrong);
+        // No periodic mark is due at time 0.
+        final long awaited = engine.money().awaitedSequence(0);
+        require("SAF-2 awaited", awaited == reference.safety.awaitedSequence(), () -> "the engine awaits " + awaited);
     }
 
     private void restoreTwin() {
@@ -206,6 +215,6 @@ final class DifferentialRun {
             "I19 reasons",
             "I20", "I20 snapshot", "I24", "I21 one response", "I21 kind", "I21 reject", "I21 undecided", "R15 links",
             "R15 signals", "R15 last of record", "ID-1 order ids", "ID-2 client ids", "I4 sequence and time",
-            "connection of session", "CAP-1");
+            "connection of session", "CAP-1", "SAF-2 awaited");
     }
 }

@@ -34,6 +34,15 @@ class DifferentialTest {
             assertThat(campaign.tally().of("check " + check)).as("times checked: " + check).isPositive());
     }
 
+    @Test
+    void shouldEqualTheReferenceInEveryCaseOfMovingMoney() {
+        final Campaign campaign = new Campaign(ReferenceEngine::new);
+        for (long seed = -1; seed >= -FIXED_SEEDS; seed--) {
+            assertThat(campaign.run(seed, COMMANDS)).isNull();
+        }
+        assertThat(CustodyCoverage.expected()).filteredOn(what -> campaign.tally().of(what) == 0).isEmpty();
+    }
+
     private static List<Long> seeds() {
         final Long one = Long.getLong("everbook.seed");
         if (one != null) {

@@ -20,6 +20,8 @@ public final class EngineVerification {
     private static final int WORLD = 20_000;
     /** The first quarter of each world is played again with small budgets. */
     private static final int SLICED_SHARE = 4;
+    /** Each world is followed by one with wallet services, a fifth as long. */
+    private static final int WALLETS_SHARE = 5;
     private static final int PROGRESS_MS = 500;
     /** So many commands meet everything a thousand times, each legal way to enter an order a hundred times. */
     private static final long WHOLE_RUN = 20_000_000;
@@ -86,8 +88,10 @@ public final class EngineVerification {
                 world = worlds.getAndIncrement()) {
                 final int size = (int) Math.min(WORLD, commands - world * WORLD);
                 final long worldSeed = new SplittableRandom(seed + world).nextLong() >>> 1;
-                final Object found = hostile
-                    ? HostileRun.failure(worldSeed, size, others) : play(campaign, worldSeed, size, others);
+                Object found = play(campaign, worldSeed, size, others);
+                if (found == null) {
+                    found = play(campaign, ~worldSeed, size / WALLETS_SHARE, others);
+                }
                 if (found != null) {
                     failure.compareAndSet(null, found);
                 }
@@ -102,9 +106,12 @@ public final class EngineVerification {
         }
     }
 
-    private static Object play(final Campaign campaign, final long seed, final int size, final Tally others) {
-        final Object failure = campaign.run(seed, size);
-        return failure != null ? failure : SlicedRun.failure(seed, size / SLICED_SHARE, others);
+    private Object play(final Campaign campaign, final long worldSeed, final int size, final Tally others) {
+        if (hostile) {
+            return HostileRun.failure(worldSeed, size, others);
+        }
+        final Object found = campaign.run(worldSeed, size);
+        return found != null ? found : SlicedRun.failure(worldSeed, size / SLICED_SHARE, others);
     }
 
     private long toldRare() {

@@ -3,9 +3,11 @@ package io.everbook.engine.reference;
 import io.everbook.api.Xxh64;
 import io.everbook.protocol.Allocation;
 import io.everbook.protocol.BalanceChange;
+import io.everbook.protocol.ChannelState;
 import io.everbook.protocol.Contingency;
 import io.everbook.protocol.DisconnectPolicy;
 import io.everbook.protocol.EndReason;
+import io.everbook.protocol.EntryResult;
 import io.everbook.protocol.InstrumentState;
 import io.everbook.protocol.Liquidity;
 import io.everbook.protocol.OrderType;
@@ -14,6 +16,7 @@ import io.everbook.protocol.SelfTradePrevention;
 import io.everbook.protocol.Side;
 import io.everbook.protocol.StateReason;
 import io.everbook.protocol.TimeInForce;
+import io.everbook.protocol.WithdrawalState;
 import org.agrona.DirectBuffer;
 
 import java.nio.ByteOrder;
@@ -38,6 +41,7 @@ final class EventReader {
         Map.entry(102, "CommandRefused commandNumber:8 expectedCommandNumber:8 commandTemplate:2 reason:Reason -:1 "
             + "-:4"),
         Map.entry(103, "AlreadyDecided commandNumber:8 decidedSequence:8 orderId:8 result:Reason -:1 -:2 -:4"),
+        Map.entry(106, "SessionRestated lastSequence:8 lastCommandNumber:8 lastEventNumber:8 generation:4 -:4"),
         Map.entry(110, "CommandRejected commandNumber:8 orderId:8 clientOrderId:16 commandTemplate:2 reason:Reason "
             + "-:1 instrument:4"),
         Map.entry(111, "OrderAccepted commandNumber:8 orderId:8 clientOrderId:16 price:8 quantity:8 instrument:4 "
@@ -95,7 +99,15 @@ final class EventReader {
         Map.entry(160, "MatchingResumed orderId:8 instrument:4 -:4"),
         Map.entry(161, "SettlementFailed tradeId:8 instrument:4 reason:Reason -:1 -:2"),
         Map.entry(162, "BalanceChanged amount:8 available:8 reserved:8 held:8 requestId:16 referenceHigh:16 "
-            + "referenceLow:16 account:4 asset:4 participant:4 counterparty:4 change:Change duplicate:1 -:2 -:4"));
+            + "referenceLow:16 account:4 asset:4 participant:4 counterparty:4 change:Change duplicate:1 -:2 -:4"),
+        Map.entry(163, "WithdrawalUpdated commandNumber:8 withdrawalId:8 requestId:16 amount:8 fee:8 "
+            + "destinationHigh:16 destinationLow:16 account:4 asset:4 channel:4 refund:4 expireTimeNs:8 "
+            + "commitSequence:8 claim:8 lastEntry:8 generation:4 state:Withdrawal restated:1 -:2"),
+        Map.entry(164, "EntryApplied commandNumber:8 entry:8 channel:4 result:Result repeated:1 -:2"),
+        Map.entry(165, "ChannelStatus commandNumber:8 lastEntry:8 continueAfter:8 safeSequence:8 channel:4 "
+            + "generation:4 state:Channel -:1 -:2 -:4"),
+        Map.entry(166, "SafeReached safeSequence:8"),
+        Map.entry(167, "TransferBooked commandNumber:8 requestId:16 repeated:1 -:1 -:2 -:4"));
 
     private static final Map<Integer, List<Field>> FIELDS = LAYOUTS.entrySet().stream()
         .collect(Collectors.toMap(Map.Entry::getKey, layout -> Field.of(layout.getValue())));
@@ -172,6 +184,9 @@ final class EventReader {
             case "Contingency" -> Contingency.get(value);
             case "Allocation" -> Allocation.get(value);
             case "Policy" -> DisconnectPolicy.get(value);
+            case "Withdrawal" -> WithdrawalState.get(value);
+            case "Result" -> EntryResult.get(value);
+            case "Channel" -> ChannelState.get(value);
             case "Change" -> BalanceChange.get(value);
             default -> throw new IllegalStateException(type);
         };

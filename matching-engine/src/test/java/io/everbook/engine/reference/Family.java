@@ -39,6 +39,13 @@ enum Family {
     /** What comes with logic version 7: assets, checked amounts, order limits, the bust window, closed accounts. */
     AMOUNTS("DefineAsset SetOrderLimits SetBustWindow CloseAccount GatewayRemark", "SettlementFailed",
         "AMOUNT_OVERFLOW OPEN_POSITIONS ACCOUNT_IN_USE ACCOUNT_NOT_EMPTY ACCOUNT_CLOSED"),
+    /** Deposits, withdrawals, transfers, the safe mark, and the promotions that affect them. */
+    CUSTODY("SetSafety MarkSafe AwaitSafe DefineChannel QueryChannel ResumeChannel Deposit ReverseDeposit "
+        + "RequestWithdrawal CancelWithdrawal CommitWithdrawal ClaimWithdrawal SettleWithdrawal SetWithdrawalLimit "
+        + "Transfer GenerationStarted SiteDecree",
+        "BalanceChanged WithdrawalUpdated EntryApplied ChannelStatus SafeReached TransferBooked SessionRestated",
+        "UNKNOWN_CHANNEL CHANNEL_CLOSED ENTRY_GAP ID_REUSED UNKNOWN_WITHDRAWAL NOT_HELD ACCOUNT_OVERDRAWN "
+        + "WITHDRAWAL_LIMIT"),
     /** Work that spans several records. The reference does all work at once. */
     WORK("", "MatchingPaused MatchingResumed", "BUSY WORK_LIMIT"),
     /** What policies of an integrator bring about, of which the reference has none. */

@@ -13,7 +13,7 @@ class HostilePoliciesTest {
 
     /** By the last, a hidden order comes to rest and expires in one record. */
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4, 5, 6, 1948435567717149574L})
+    @ValueSource(longs = {-1, 1, 2, 3, 4, 5, 6, 1948435567717149574L})
     void shouldKeepEveryInvariantWhateverPoliciesDo(final long seed) {
         final Tally tally = new Tally();
         assertThat(HostileRun.failure(seed, COMMANDS, tally)).isNull();

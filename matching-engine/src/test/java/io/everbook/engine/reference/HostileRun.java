@@ -44,7 +44,7 @@ final class HostileRun {
     static String failure(final long seed, final int commands, final Tally tally) {
         final Limits limits = CommandGenerator.limitsOf(seed);
         final HostileRun run = new HostileRun(limits, seed, tally);
-        final CommandGenerator generator = new CommandGenerator(seed, run.reference.state, run.player);
+        final CommandGenerator generator = new CommandGenerator(seed, run.reference, run.player);
         final List<Step> played = new ArrayList<>(commands);
         try {
             for (int i = 0; i < commands; i++) {

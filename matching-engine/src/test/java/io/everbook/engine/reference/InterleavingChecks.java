@@ -26,16 +26,21 @@ final class InterleavingChecks {
     private final Map<Integer, List<Long>> frozen = new HashMap<>();
     private final Map<Long, Event> accepted = new HashMap<>();
     private final Set<Integer> disabled = new HashSet<>();
+    private final CustodyInvariants custody;
     private boolean wasDue;
 
     InterleavingChecks(final MatchingEngine engine, final boolean isHostile, final Tally tally) {
         this.engine = engine;
         this.isHostile = isHostile;
         this.tally = tally;
+        this.custody = new CustodyInvariants(tally);
     }
 
     void record(final List<Event> events) {
         events.forEach(this::see);
+        if (!isHostile) {
+            custody.record(engine, events);
+        }
         frozen.forEach((id, book) -> tally.require("WRK-2 frozen book", book.equals(levels(id)), events::toString));
         final boolean isDue = engine.nextDueNs() <= engine.timeNs();
         if (wasDue && !isDue) {

@@ -75,7 +75,7 @@ class LedgerTest {
 
     private void feed(final ReferenceEngine reference, final Change change) {
         final Player player = new Player(reference.state);
-        final CommandGenerator generator = new CommandGenerator(SEED, reference.state, player);
+        final CommandGenerator generator = new CommandGenerator(SEED, reference, player);
         for (int i = 1; i <= COMMANDS; i++) {
             final Step step = generator.next();
             final byte[] command = player.resolve(step);

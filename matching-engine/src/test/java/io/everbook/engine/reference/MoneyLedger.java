@@ -3,16 +3,20 @@ package io.everbook.engine.reference;
 import io.everbook.engine.MatchingEngine;
 
 import java.math.BigInteger;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * I15 of the fast engine: what all accounts own of an asset, the exchange's own account 0 with its fees included, is
- * what was paid in less what was paid out; and what an account has reserved is what its open orders tie up, summed up
- * anew.
+ * what was paid in less what was paid out; and what an account has reserved is what its open orders and withdrawals
+ * tie up, summed up anew.
  */
 final class MoneyLedger {
+    private static final Set<String> EXTERNAL = Set.of("DEPOSIT", "REVERSAL", "WITHDRAWAL");
+
     private final ReferenceEngine reference;
     private final Map<Integer, BigInteger> deposits = new HashMap<>();
 
@@ -24,6 +28,9 @@ final class MoneyLedger {
         for (final Event event : events) {
             if (event.is("BalanceAdjusted")) {
                 deposits.merge(event.integer("asset"), Sums.big(new CommandBytes(command).i64(56)), BigInteger::add);
+            } else if (event.is("BalanceChanged") && !event.flag("duplicate")) {
+                deposits.merge(event.integer("asset"),
+                    Sums.big(EXTERNAL.contains(event.text("change")) ? event.number("amount") : 0), BigInteger::add);
             } else if (event.is("LogicVersionChanged") && event.integer("logicVersion") == 7) {
                 // Earlier versions conserve money modulo 2^64 only.
                 deposits.replaceAll((asset, before) -> reference.money.total(asset));
@@ -33,10 +40,12 @@ final class MoneyLedger {
 
     /** What is wrong; null: nothing. */
     String difference(final MatchingEngine engine) {
+        final List<Integer> accounts = new ArrayList<>(reference.state.accounts.keySet());
+        accounts.add(ReferenceFunds.SUSPENSE);
         for (final Map.Entry<Integer, BigInteger> deposit : deposits.entrySet()) {
             final int asset = deposit.getKey();
             BigInteger sum = Sums.big(engine.balance(0, asset));
-            for (final int account : reference.state.accounts.keySet()) {
+            for (final int account : accounts) {
                 sum = sum.add(Sums.big(engine.balance(account, asset)));
                 if (engine.balance(account, asset) != reference.money.balance(account, asset)) {
                     return "account " + account + " owns " + engine.balance(account, asset) + " of asset " + asset
@@ -45,7 +54,7 @@ final class MoneyLedger {
                 final long open = reference.money.reserved(account, asset);
                 if (engine.reserved(account, asset) != open) {
                     return "account " + account + " has " + engine.reserved(account, asset) + " of asset " + asset
-                        + " reserved, its open orders tie up " + open;
+                        + " reserved, its open orders and withdrawals tie up " + open;
                 }
             }
             if (engine.venue().outstanding(asset) != Sums.capped(sum)) {

@@ -14,6 +14,14 @@ record Outcome(Reason reason, long orderId) {
         return new Outcome(reason, 0);
     }
 
+    /** Makes a change unless there is a reason against it. */
+    static Outcome unless(final Reason reason, final Runnable change) {
+        if (reason == Reason.NONE) {
+            change.run();
+        }
+        return new Outcome(reason, 0);
+    }
+
     boolean isAccepted() {
         return reason == Reason.NONE;
     }

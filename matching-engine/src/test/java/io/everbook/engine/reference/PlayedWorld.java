@@ -12,6 +12,7 @@ import java.util.List;
  */
 public final class PlayedWorld {
     private static final int COMMANDS = 80;
+    private static final int COMMANDS_WITH_WALLETS = 400;
     private static final long STEP_NS = 100;
 
     private final long seed;
@@ -28,8 +29,8 @@ public final class PlayedWorld {
     public PlayedWorld(final long seed) {
         this.seed = seed;
         this.run = new DifferentialRun(CommandGenerator.limitsOf(seed), ReferenceEngine::new, new Tally(), 1);
-        final CommandGenerator generator = new CommandGenerator(seed, run.reference.state, run.player);
-        for (steps = 0; steps < COMMANDS; steps++) {
+        final CommandGenerator generator = new CommandGenerator(seed, run.reference, run.player);
+        for (steps = 0; steps < (seed < 0 ? COMMANDS_WITH_WALLETS : COMMANDS); steps++) {
             final Step step = generator.next();
             run.play(step);
             sound.add(run.player.sent(step));

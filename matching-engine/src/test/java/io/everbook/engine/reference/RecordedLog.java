@@ -22,7 +22,7 @@ final class RecordedLog {
     static void write(final Path file, final long seed, final int commands) throws IOException {
         final ReferenceEngine reference = new ReferenceEngine(CommandGenerator.limitsOf(seed));
         final Player player = new Player(reference.state);
-        final CommandGenerator generator = new CommandGenerator(seed, reference.state, player);
+        final CommandGenerator generator = new CommandGenerator(seed, reference, player);
         try (DataOutputStream out = new DataOutputStream(new BufferedOutputStream(Files.newOutputStream(file)))) {
             out.writeLong(seed);
             out.writeInt(commands);

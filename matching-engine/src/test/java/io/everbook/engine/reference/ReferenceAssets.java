@@ -32,6 +32,11 @@ final class ReferenceAssets {
         return parts.state.carryOut(c, reason, () -> defined.put(asset, decimals));
     }
 
+    boolean isKnown(final int asset) {
+        return defined.containsKey(asset)
+            || instruments(true).anyMatch(i -> i.rules.baseAsset() == asset || i.rules.quoteAsset() == asset);
+    }
+
     void beforeRemoval(final ReferenceInstrument i) {
         Stream.of(true, false).map(i.rules::asset)
             .forEach(asset -> decimals(asset).ifPresent(decimals -> defined.put(asset, decimals)));

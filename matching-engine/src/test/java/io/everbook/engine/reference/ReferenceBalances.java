@@ -44,8 +44,7 @@ final class ReferenceBalances {
         final long reserved = money.reserved(account, asset);
         final boolean isCovered = amount > 0
             || Sums.big(balance).subtract(Sums.big(reserved)).add(Sums.big(amount)).signum() >= 0;
-        if (state.meets("AST-2", state.isBounded() && amount > 0 && (!Sums.fits(Sums.big(balance).add(Sums.big(amount)))
-            || money.total(asset).add(Sums.big(amount)).compareTo(BigInteger.TWO.pow(62)) > 0))) {
+        if (state.meets("AST-2", state.isBounded() && amount > 0 && !money.admits(account, asset, amount))) {
             return Outcome.rejected(Reason.AMOUNT_OVERFLOW);
         }
         if (!isCovered || Sums.big(balance).add(Sums.big(amount)).bitLength() > 63) {
@@ -64,7 +63,7 @@ final class ReferenceBalances {
         final BalanceChange change, final ReferenceCause cause, final int id, final int asset, final long amount) {
         final List<ReferenceSession> owners = state.sessions.values().stream()
             .filter(session -> id != 0 && session.account == id).limit(64).toList();
-        final long held = 0;
+        final long held = money.held(id, asset);
         final long reserved = money.reserved(id, asset);
         for (final ReferenceSession session : owners.isEmpty() ? List.of(state.operator()) : owners) {
             cause.describe(state.event("BalanceChanged", session)).with("change", change).with("amount", amount)

@@ -12,6 +12,8 @@ final class ReferenceCommands {
     private final ReferenceAmends amends;
     private final ReferenceDefinitions definitions;
     private final ReferenceInstruments instruments;
+    private final ReferenceWalletLog walletLog;
+    private final ReferenceTransfers transfers;
 
     ReferenceCommands(final ReferenceParts parts) {
         this.parts = parts;
@@ -20,6 +22,8 @@ final class ReferenceCommands {
         this.amends = new ReferenceAmends(parts);
         this.definitions = new ReferenceDefinitions(parts.state);
         this.instruments = new ReferenceInstruments(parts);
+        this.walletLog = new ReferenceWalletLog(parts);
+        this.transfers = new ReferenceTransfers(parts);
     }
 
     Outcome execute(final ReferenceSession sender, final CommandBytes c) {
@@ -62,6 +66,26 @@ final class ReferenceCommands {
             case CommandBytes.ADJUST_BALANCE -> parts.balances.adjust(c);
             case CommandBytes.SET_FEES -> parts.balances.setFees(c);
             case CommandBytes.BUST_TRADE -> parts.balances.bust(c);
+            default -> ofCustody(c);
+        };
+    }
+
+    private Outcome ofCustody(final CommandBytes c) {
+        return switch (c.template()) {
+            case CommandBytes.SET_SAFETY -> parts.safety.configure(c);
+            case CommandBytes.AWAIT_SAFE -> parts.safety.await(c);
+            case CommandBytes.DEFINE_CHANNEL -> parts.channels.define(c);
+            case CommandBytes.QUERY_CHANNEL -> parts.channels.query(c);
+            case CommandBytes.RESUME_CHANNEL -> parts.channels.resume(c);
+            case CommandBytes.DEPOSIT -> walletLog.deposit(c);
+            case CommandBytes.REVERSE_DEPOSIT -> walletLog.reverse(c);
+            case CommandBytes.CLAIM_WITHDRAWAL -> walletLog.claim(c);
+            case CommandBytes.SETTLE_WITHDRAWAL -> walletLog.settle(c);
+            case CommandBytes.REQUEST_WITHDRAWAL -> parts.withdrawals.request(c);
+            case CommandBytes.CANCEL_WITHDRAWAL -> parts.withdrawals.cancel(c);
+            case CommandBytes.COMMIT_WITHDRAWAL -> parts.withdrawals.commit(c);
+            case CommandBytes.SET_WITHDRAWAL_LIMIT -> parts.withdrawals.limits.set(c);
+            case CommandBytes.TRANSFER -> transfers.transfer(c);
             default -> throw new IllegalStateException("template " + c.template());
         };
     }

@@ -44,14 +44,20 @@ final class ReferenceDecode {
         return c.partition() == state.limits.partition() ? Reason.NONE : Reason.WRONG_PARTITION;
     }
 
-    Reason reason(final CommandBytes c) {
+    /** Returns null if the template is unknown at the current logic version. */
+    CommandTable rowOf(final CommandBytes c) {
+        return c.template() >= CommandBytes.CANCEL_REPLACE && !state.hasVenueRules()
+            || c.template() == CommandBytes.RAISE_LIMITS && !state.canRaiseLimits()
+            || c.template() > CommandBytes.RAISE_LIMITS && !state.isBounded() ? null : CommandTable.of(c.template());
+    }
+
+    Reason reason(final CommandBytes c, final long connection) {
         if (c.length() > MAX_LENGTH) {
             return Reason.MESSAGE_TOO_LONG;
         }
-        final CommandTable row = CommandTable.of(c.template());
-        if (row == null || row.template >= CommandBytes.CANCEL_REPLACE && !state.hasVenueRules()
-            || row == CommandTable.RAISE_LIMITS && !state.canRaiseLimits()
-            || row.template > CommandBytes.RAISE_LIMITS && !state.isBounded()) {
+        final CommandTable row = connection == 0 && c.template() == CommandBytes.GENERATION_STARTED
+            ? CommandTable.GENERATION_STARTED : rowOf(c);
+        if (row == null) {
             return Reason.UNKNOWN_TEMPLATE;
         }
         final int expected = row.lengthIn(c.version());
@@ -83,6 +89,7 @@ final class ReferenceDecode {
             case CHANGE_INSTRUMENT_RULES -> isWithin(c.u8(128), 1, 3);
             case CHANGE_SESSION -> c.u8(76) <= MOST_MODE && c.u8(77) <= 2;
             case CONNECTION_CLOSED -> c.u8(56) <= 3;
+            case SITE_DECREE -> isWithin(c.u8(72), 1, 5);
             default -> true;
         };
     }

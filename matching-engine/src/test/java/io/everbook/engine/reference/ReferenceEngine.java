@@ -14,6 +14,8 @@ class ReferenceEngine {
 
     final ReferenceState state;
     final ReferenceMoney money;
+    final ReferenceSafety safety;
+    private final ReferenceGenerations generations;
     private final ReferenceDecode decode;
     private final ReferenceTimers timers;
     private final ReferencePegs pegs;
@@ -27,6 +29,8 @@ class ReferenceEngine {
         this.decode = new ReferenceDecode(state);
         final ReferenceParts parts = parts(state);
         this.money = parts.money;
+        this.safety = parts.safety;
+        this.generations = new ReferenceGenerations(parts);
         this.phases = parts.phases;
         this.timers = new ReferenceTimers(parts);
         this.pegs = new ReferencePegs(parts);
@@ -46,7 +50,7 @@ class ReferenceEngine {
         if (unreadable != Reason.NONE) {
             refuseUnread(unreadable);
         } else {
-            route(connection, c, decode.reason(c));
+            route(connection, c, decode.reason(c, connection));
         }
         return end();
     }
@@ -78,8 +82,8 @@ class ReferenceEngine {
         return end();
     }
 
-    private static CommandTable rowOf(final CommandBytes c) {
-        return CommandTable.of(c.template());
+    private CommandTable rowOf(final CommandBytes c) {
+        return decode.rowOf(c);
     }
 
     private void skip(final ReferenceSession session, final CommandBytes c) {
@@ -95,7 +99,7 @@ class ReferenceEngine {
 
     /** The reference has no keys, so only an embedded gateway can send a GatewayRemark. */
     private boolean isFromLog(final CommandBytes c) {
-        return rowOf(c) != null && rowOf(c).isFromLog() || rowOf(c) == CommandTable.GATEWAY_REMARK && state.isBounded();
+        return rowOf(c) != null && rowOf(c).isFromLog() || rowOf(c) == CommandTable.GATEWAY_REMARK;
     }
 
     private void route(final long connection, final CommandBytes c, final Reason fault) {
@@ -115,9 +119,11 @@ class ReferenceEngine {
     }
 
     private void fromLog(final CommandBytes c, final Reason fault) {
+        final boolean isAllowed =
+            isFromLog(c) || c.template() == CommandBytes.MARK_SAFE || c.template() == CommandBytes.GENERATION_STARTED;
         if (fault != Reason.NONE) {
             refuse(c, fault);
-        } else if (!isFromLog(c) || c.session() != 0 || c.number() != 0) {
+        } else if (!isAllowed || c.session() != 0 || c.number() != 0) {
             refuse(c, Reason.NOT_AUTHORISED);
         } else if (c.template() == CommandBytes.CONNECTION_OPENED) {
             open(c.i64(48), c.i32(56));
@@ -125,16 +131,13 @@ class ReferenceEngine {
             accounts.connectionClosed(c.i64(48), c.u8(56));
             pegs.follow();
         } else if (c.template() == CommandBytes.TERM_STARTED) {
-            startTerm(c.i64(48));
+            generations.startTerm(c.i64(48));
         } else if (c.template() == CommandBytes.GATEWAY_REMARK) {
             accounts.gatewayRemark(c);
-        }
-    }
-
-    private void startTerm(final long epoch) {
-        if (epoch > state.epoch) {
-            state.epoch = epoch;
-            state.sessions.values().forEach(session -> session.heardInTerm = false);
+        } else if (c.template() == CommandBytes.GENERATION_STARTED) {
+            generations.start(c);
+        } else if (c.template() == CommandBytes.MARK_SAFE) {
+            safety.mark(c);
         }
     }
 
@@ -150,6 +153,10 @@ class ReferenceEngine {
             refuse(c, fault);
         } else if (!fromSite || c.session() != 0 || c.number() != 0) {
             refuse(c, Reason.NOT_AUTHORISED);
+        } else if (c.template() == CommandBytes.MARK_SAFE) {
+            safety.mark(c);
+        } else if (c.template() == CommandBytes.SITE_DECREE) {
+            generations.decree(c);
         } else if (c.template() == CommandBytes.SITE_REPORT) {
             state.voting = c.i32(84);
             if (state.siteVersions.size() < 64 || state.siteVersions.containsKey(c.i32(80))) {
@@ -171,6 +178,7 @@ class ReferenceEngine {
             session.connection = connection;
             session.heardInTerm = true;
             session.graceDueNs = ReferenceInstrument.NEVER;
+            generations.restate(session, c.i32(36));
             lastNumbers("LogonAccepted", session).with("connection", connection)
                 .with("participant", participant).with("window", session.window);
         }
@@ -269,16 +277,16 @@ class ReferenceEngine {
         return absent ? Reason.UNKNOWN_INSTRUMENT : Reason.NONE;
     }
 
-    private static boolean names(final CommandBytes c, final Reason fault) {
+    private boolean names(final CommandBytes c, final Reason fault) {
         return rowOf(c) != null && c.length() >= rowOf(c).lengthIn(c.version())
             && (fault == Reason.NONE || fault == Reason.INVALID_FIELD);
     }
 
-    private static long namedOrder(final CommandBytes c, final Reason fault) {
+    private long namedOrder(final CommandBytes c, final Reason fault) {
         return names(c, fault) && NAMING.contains(c.template()) ? c.i64(48) : 0;
     }
 
-    private static ClientId namedClientId(final CommandBytes c, final Reason fault) {
+    private ClientId namedClientId(final CommandBytes c, final Reason fault) {
         if (!names(c, fault)) {
             return ClientId.NONE;
         }

@@ -8,6 +8,7 @@ import java.math.BigInteger;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 import static io.everbook.engine.reference.CommandBytes.NULL;
 
@@ -31,7 +32,8 @@ final class ReferenceMoney {
     }
 
     boolean holdsAny(final int account) {
-        return balances.entrySet().stream().anyMatch(each -> each.getKey().get(0) == account && each.getValue() != 0);
+        return balances.entrySet().stream().anyMatch(each -> each.getKey().get(0) == account && each.getValue() != 0)
+            || state.withdrawals.stream().anyMatch(w -> w.payer == account);
     }
 
     void add(final int account, final int asset, final long amount) {
@@ -49,8 +51,33 @@ final class ReferenceMoney {
             .map(entry -> Sums.big(entry.getValue())).reduce(BigInteger.ZERO, BigInteger::add);
     }
 
-    /** What live orders tie up; of the two legs of an OCO the larger alone. */
+    Stream<Integer> overdrawnAssets(final int account) {
+        return Stream.concat(balances.keySet().stream().filter(key -> key.get(0) == account).map(key -> key.get(1)),
+            state.withdrawals.stream().map(w -> w.terms.asset()))
+            .distinct().sorted().filter(asset -> available(account, asset) < 0);
+    }
+
+    boolean fits(final int account, final int asset, final long amount) {
+        return Sums.fits(Sums.big(balance(account, asset)).add(Sums.big(amount)));
+    }
+
+    /** Whether money may enter the exchange (AST-2). */
+    boolean admits(final int account, final int asset, final long amount) {
+        return fits(account, asset, amount)
+            && total(asset).add(Sums.big(amount)).compareTo(BigInteger.TWO.pow(62)) <= 0;
+    }
+
+    long held(final int account, final int asset) {
+        return state.withdrawals.stream().filter(w -> w.holdsMoney() && w.payer == account && w.terms.asset() == asset)
+            .mapToLong(w -> w.terms.total()).sum();
+    }
+
     long reserved(final int account, final int asset) {
+        return Sums.plus(reservedByOrders(account, asset), held(account, asset));
+    }
+
+    /** What live orders tie up; of the two legs of an OCO the larger alone. */
+    private long reservedByOrders(final int account, final int asset) {
         return account == 0 || !state.limits.spot() ? 0 : Sums.capped(state.sessions.values().stream()
             .flatMap(session -> session.orders.stream())
             .filter(order -> order.account == account && assetOf(order) == asset)
@@ -58,8 +85,11 @@ final class ReferenceMoney {
     }
 
     private long available(final ReferenceOrder order) {
-        final int asset = assetOf(order);
-        return Sums.minus(balance(order.account, asset), reserved(order.account, asset));
+        return available(order.account, assetOf(order));
+    }
+
+    long available(final int account, final int asset) {
+        return Sums.minus(balance(account, asset), reserved(account, asset));
     }
 
     private static int assetOf(final ReferenceOrder order) {

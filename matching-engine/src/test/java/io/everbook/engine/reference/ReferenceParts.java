@@ -19,6 +19,10 @@ class ReferenceParts {
     final ReferenceStops stops;
     final ReferenceAuction auction;
     final ReferenceChecks checks;
+    final ReferenceFunds funds;
+    final ReferenceChannels channels;
+    final ReferenceWithdrawals withdrawals;
+    final ReferenceSafety safety;
     final ReferencePositions positions = new ReferencePositions(this);
     final ReferenceAssets assets = new ReferenceAssets(this);
     final ReferenceSizes sizes = new ReferenceSizes(this);
@@ -39,6 +43,10 @@ class ReferenceParts {
         this.phases = new ReferencePhases(this);
         this.matching = new ReferenceMatching(this);
         this.stops = new ReferenceStops(this);
+        this.funds = new ReferenceFunds(this);
+        this.channels = new ReferenceChannels(state);
+        this.withdrawals = new ReferenceWithdrawals(this);
+        this.safety = new ReferenceSafety(this);
     }
 
     ReferenceBooks books(final ReferenceState shared, final ReferenceEvents told) {

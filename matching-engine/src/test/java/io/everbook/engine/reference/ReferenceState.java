@@ -24,6 +24,9 @@ final class ReferenceState {
     final TreeMap<Integer, ReferenceInstrument> instruments = new TreeMap<>();
     final TreeSet<Integer> removedInstruments = new TreeSet<>();
     final TreeMap<Integer, ReferenceAccount> accounts = new TreeMap<>();
+    final Map<Integer, ReferenceChannel> channels = new LinkedHashMap<>();
+    /** The open withdrawals, oldest first. */
+    final List<ReferenceWithdrawal> withdrawals = new ArrayList<>();
     final List<Event> events = new ArrayList<>();
     /** The rules that made a difference in this record where its events don't show that. */
     final Set<String> rulesMet = new TreeSet<>();
@@ -32,6 +35,10 @@ final class ReferenceState {
     long sequence;
     long timeNs;
     long epoch;
+    long safeSequence;
+    /** The standby with the promotion right, and the record that named it. */
+    int standby = -1;
+    long standbyNamedAt;
     long executions;
     final TreeMap<Integer, Integer> siteVersions = new TreeMap<>();
     int voting;
@@ -59,6 +66,10 @@ final class ReferenceState {
         didDueWork = false;
         rulesMet.clear();
         unsettled.clear();
+    }
+
+    int generation() {
+        return (int) (epoch >>> 48);
     }
 
     boolean hasVenueRules() {

@@ -2,6 +2,7 @@ package io.everbook.engine.reference;
 
 import io.everbook.protocol.EndReason;
 import io.everbook.protocol.TimeInForce;
+import io.everbook.protocol.WithdrawalState;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -15,6 +16,7 @@ final class ReferenceTimers {
     private static final int DEAD_MAN = 2;
     private static final int STATE = 3;
     private static final int INDICATIVE = 4;
+    private static final int WITHDRAWAL = 5;
 
     private final ReferenceParts parts;
     private final ReferenceState state;
@@ -59,6 +61,8 @@ final class ReferenceTimers {
             due.add(new Due(i.scheduledAt, STATE, i.id, () -> parts.phases.arriveAsScheduled(i)));
             due.add(new Due(i.indicativeAt, INDICATIVE, i.id, () -> parts.phases.tellIndicativePrice(i)));
         });
+        state.withdrawals.stream().filter(w -> w.state == WithdrawalState.HELD && w.expireTimeNs != 0)
+            .forEach(w -> due.add(new Due(w.expireTimeNs, WITHDRAWAL, w.id, () -> parts.withdrawals.expire(w))));
         return due.stream().filter(item -> item.atNs != ReferenceInstrument.NEVER)
             .min(Comparator.comparingLong(Due::atNs).thenComparing(Due::kind).thenComparing(Due::id)).orElse(null);
     }
@@ -66,6 +70,6 @@ final class ReferenceTimers {
     /**
      * One thing to be done, and when.
      */
-    private record Due(long atNs, int kind, int id, Runnable work) {
+    private record Due(long atNs, int kind, long id, Runnable work) {
     }
 }

@@ -12,6 +12,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -55,9 +56,9 @@ final class SlicedRun {
         final Limits limits = CommandGenerator.limitsOf(seed);
         final EngineConfig config = FastEngine.configOf(limits).beginningWith(MatchingEngine.LOGIC_VERSION);
         final int budget = 1 + new SplittableRandom(seed).nextInt(BUDGETS);
-        final boolean isHostile = seed % WORLD_KINDS == 1;
+        final boolean isHostile = Math.floorMod(seed, WORLD_KINDS) == 1;
         this.tally = tally;
-        reopens = seed % WORLD_KINDS == 2;
+        reopens = Math.floorMod(seed, WORLD_KINDS) == 2;
         reference = new ReferenceEngine(limits);
         player = new Player(reference.state);
         whole = new SlicedEngine(config, Budget.EVENTS_PER_RECORD, tally);
@@ -69,7 +70,7 @@ final class SlicedRun {
     /** Returns null, or the failure with the shortest list of commands that shows it. */
     static String failure(final long seed, final int commands, final Tally tally) {
         final SlicedRun run = new SlicedRun(seed, tally);
-        final CommandGenerator generator = new CommandGenerator(seed, run.reference.state, run.player);
+        final CommandGenerator generator = new CommandGenerator(seed, run.reference, run.player);
         final List<Step> played = new ArrayList<>(commands);
         final Throwable failure = run.play(Stream.generate(generator::next).limit(commands).peek(played::add));
         if (failure == null) {
@@ -103,6 +104,10 @@ final class SlicedRun {
         final byte[] command = reopens ? withReopenings(new CommandBytes(generated), step.id) : generated;
         if (whole.isDue(step.timeNs)) {
             compare(whole.drain(step.timeNs), drained.drain(step.timeNs), true);
+        }
+        // A withdrawal stores the sequence of its commit, so both engines must have written as many records.
+        while (!reference.state.channels.isEmpty() && whole.engine().sequence() != drained.engine().sequence()) {
+            (whole.engine().sequence() < drained.engine().sequence() ? whole : drained).advance(step.timeNs);
         }
         final List<Event> expected = applyAndDrain(whole, step, command);
         player.played(step, expected);
@@ -176,7 +181,8 @@ final class SlicedRun {
         if (expected.stream().anyMatch(e -> e.is("SettlementFailed") || isDueWork && e.is("IndicativePrice"))) {
             return true;
         }
-        final boolean hasMoreWork = actual.stream().anyMatch(event -> event.is("OrderCancelled")
+        final boolean expires = isDueWork && actual.stream().anyMatch(event -> event.is("WithdrawalUpdated"));
+        final boolean hasMoreWork = expires || actual.stream().anyMatch(event -> event.is("OrderCancelled")
             && Set.of("WORK_LIMIT", "DISCONNECTED", "DEAD_MANS_SWITCH").contains(event.text("reason")));
         return actual.stream().anyMatch(event -> event.is("MatchingPaused"))
             && (hasMoreWork || spansInstruments(actual));
@@ -192,6 +198,8 @@ final class SlicedRun {
         return events.stream()
             .filter(event -> event.numbered() && !FRAMING.contains(event.name()))
             .filter(event -> !event.is("OrderDisplayed") || !plainOrders.contains(event.number("orderId")))
+            // The events of a wallet's entry do not wait for the cancellations that it causes.
+            .sorted(Comparator.comparing(event -> event.is("EntryApplied") || event.is("WithdrawalUpdated")))
             .map(event -> event.is("InstrumentStateChanged") ? event.with("session", 0) : event)
             .map(event -> event.without(Set.of("sequence", "executionId", "eventNumber", "previousSequence",
                 "commandNumber", "terminal", "lastOfRecord")))

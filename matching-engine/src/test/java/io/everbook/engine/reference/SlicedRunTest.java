@@ -2,6 +2,8 @@ package io.everbook.engine.reference;
 
 import org.junit.jupiter.api.Test;
 
+import java.util.List;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** {@code ./everbook verify --engine} plays millions of commands. {@code -Deverbook.seed=N} repeats one seed. */
@@ -19,5 +21,17 @@ class SlicedRunTest {
         }
 
         assertThat(SlicedRun.EXPECTED).allMatch(what -> tally.of(what) > 0);
+    }
+
+    @Test
+    void shouldMoveTheSameMoneyHoweverWorkIsDividedIntoRecords() {
+        final Tally tally = new Tally();
+
+        for (long seed = -1; seed >= -3; seed--) {
+            assertThat(SlicedRun.failure(seed, COMMANDS / 2, tally)).isNull();
+        }
+
+        assertThat(List.of("check M1", "check M4", "check M5", "check WRK-1 same state"))
+            .allMatch(what -> tally.of(what) > 0);
     }
 }

@@ -1,5 +1,7 @@
 package io.everbook.engine.reference;
 
+import io.everbook.protocol.DecreeKind;
+
 import java.util.Arrays;
 
 /**
@@ -80,12 +82,19 @@ final class Step {
         return shaped;
     }
 
-    /** The reference has no promotion and no re-opening: damage that would make such a command makes an unknown one. */
+    /** The reference has no outages and no re-opening: damage that would make such a command makes an unknown one. */
     private static void avoidOutageCommands(final CommandBytes c) {
-        if (c.length() >= CommandBytes.HEADER_END
-            && (c.template() >= CommandBytes.GENERATION_STARTED && c.template() <= CommandBytes.REMARK
-            || c.template() > CommandBytes.GATEWAY_REMARK)) {
+        if (c.length() >= CommandBytes.HEADER_END && isOfOutage(c)) {
             c.putU16(2, 0xFF00 | c.template());
         }
+    }
+
+    private static boolean isOfOutage(final CommandBytes c) {
+        final boolean isWhole = c.length() == CommandBytes.lengthOf(c.template());
+        return switch (c.template()) {
+            case CommandBytes.GENERATION_STARTED -> isWhole && c.i32(60) == 1;
+            case CommandBytes.SITE_DECREE -> isWhole && c.u8(72) == DecreeKind.OUTAGE.value();
+            default -> c.template() > CommandBytes.SITE_DECREE && c.template() <= CommandBytes.REMARK;
+        };
     }
 }

@@ -27,10 +27,10 @@ final class VenueGenerator {
     }
 
     /** Most worlds go over at once, half of those with scales; the others later, amid their orders, or never. */
-    Map<CommandBytes, Long> world() {
+    Map<CommandBytes, Long> world(final boolean hasWallets) {
         final Map<CommandBytes, Long> world = new LinkedHashMap<>();
-        if (state.limits.has(Family.VENUES) && chance.percent(80)) {
-            final int newest = chance.percent(75) ? 7 : chance.between(4, 6);
+        if (state.limits.has(Family.VENUES) && (hasWallets || chance.percent(80))) {
+            final int newest = hasWallets || chance.percent(75) ? 7 : chance.between(4, 6);
             world.put(CommandBytes.of(CommandBytes.SITE_REPORT, 0, 0, 0).putI32(84, 1).putI32(88, newest),
                 DefinitionGenerator.SITES_CONNECTION);
             IntStream.rangeClosed(2, newest).forEach(version ->
