@@ -49,6 +49,8 @@ final class EngineRig {
     static final int RISK = 2;
     static final int MARKET_OPS = 4;
     static final int SYSTEM = 8;
+    static final int CUSTODY = 16;
+    static final int WITHDRAW = 32;
 
     final UnsafeBuffer command = new UnsafeBuffer(new byte[4096]);
     final EventBuffer events = new EventBuffer();
@@ -105,7 +107,8 @@ final class EngineRig {
     void session(final int session, final int participant, final int roles, final int window) {
         send(OPERATOR, new DefineSession().newSession(session).participant(participant).window(window)
             .trader((roles & TRADER) != 0).risk((roles & RISK) != 0)
-            .marketOps((roles & MARKET_OPS) != 0).system((roles & SYSTEM) != 0));
+            .marketOps((roles & MARKET_OPS) != 0).system((roles & SYSTEM) != 0)
+            .custody((roles & CUSTODY) != 0).withdraw((roles & WITHDRAW) != 0));
         open(session, participant);
         logon(session, session);
     }

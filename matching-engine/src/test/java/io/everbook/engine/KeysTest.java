@@ -71,6 +71,27 @@ class KeysTest {
     }
 
     @Test
+    void shouldOpenSessionsThatMoveMoneyOnlyWithRightsGivenSinceLogicVersion7() {
+        send(key(10, "early").rights(KeyRight.TRADER, KeyRight.CUSTODY, KeyRight.WITHDRAW));
+        rig.open(500, Genesis.SITES);
+        IntStream.range(0, 3).forEach(member -> rig.report(500, member, 7));
+        IntStream.rangeClosed(4, 7).forEach(version -> send(new ChangeLogicVersion().logicVersion(version)));
+        rig.session(104, 10, EngineRig.CUSTODY, 4);
+        rig.session(105, 10, EngineRig.WITHDRAW, 4);
+        rig.session(106, 10, EngineRig.WITHDRAW | EngineRig.TRADER, 4);
+        send(key(10, "desk").rights(KeyRight.TRADER, KeyRight.DROP_COPY, KeyRight.STATUS));
+        send(key(10, "wallet").rights(KeyRight.CUSTODY));
+        send(key(10, "treasurer").rights(KeyRight.WITHDRAW));
+        send(key(10, "both").rights(KeyRight.TRADER, KeyRight.WITHDRAW));
+
+        assertThat(opened(10, "early")).containsExactly(101, 102);
+        assertThat(opened(10, "desk")).containsExactly(101, 102);
+        assertThat(opened(10, "wallet")).containsExactly(104);
+        assertThat(opened(10, "treasurer")).containsExactly(105);
+        assertThat(opened(10, "both")).containsExactly(101, 102, 105, 106);
+    }
+
+    @Test
     void shouldGiveAGatewaysNewSessionsAWindowOfIdsSinceLogicVersion4() {
         final NewOrder order = EngineRig.limit(1, Side.BUY, 100, 10).timeInForce(TimeInForce.IOC);
         send(key(10, "gateway").rights(KeyRight.TRADER, KeyRight.GATEWAY));

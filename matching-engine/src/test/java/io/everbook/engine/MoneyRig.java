@@ -50,7 +50,7 @@ final class MoneyRig implements EventListener {
     static final int TREASURER = 104;
     static final long SITES = 500;
 
-    private static final EngineConfig CONFIG =
+    static final EngineConfig CONFIG =
         EngineConfig.builder().spotRisk().logicVersion(7).maxOrders(64).conclude().amongSites();
 
     final EngineRig log = new EngineRig(CONFIG).readyToTrade();

@@ -1,27 +1,46 @@
 package io.everbook.engine;
 
+import io.everbook.api.AdjustBalance;
+import io.everbook.api.AwaitSafe;
+import io.everbook.api.Bytes32;
+import io.everbook.api.CancelWithdrawal;
 import io.everbook.api.ChangeInstrumentTerms;
 import io.everbook.api.ChangeLogicVersion;
+import io.everbook.api.ClaimWithdrawal;
 import io.everbook.api.CloseAccount;
 import io.everbook.api.Command;
+import io.everbook.api.CommitWithdrawal;
 import io.everbook.api.DefineAccount;
 import io.everbook.api.DefineAsset;
+import io.everbook.api.DefineChannel;
+import io.everbook.api.Deposit;
 import io.everbook.api.Explain;
+import io.everbook.api.QueryChannel;
 import io.everbook.api.RaiseLimits;
 import io.everbook.api.Remark;
 import io.everbook.api.Reopen;
+import io.everbook.api.RequestWithdrawal;
+import io.everbook.api.ResumeChannel;
+import io.everbook.api.ReverseDeposit;
 import io.everbook.api.SetBustWindow;
 import io.everbook.api.SetOrderLimits;
+import io.everbook.api.SetSafety;
+import io.everbook.api.SetWithdrawalLimit;
+import io.everbook.api.SettleWithdrawal;
 import io.everbook.api.SteerReopening;
+import io.everbook.api.Transfer;
+import io.everbook.api.Withdrawal;
 import io.everbook.engine.SentCommands.Whom;
 import io.everbook.engine.reference.CommandBytes;
 import io.everbook.protocol.ChangePolicyDecoder;
 import io.everbook.protocol.DecreeKind;
 import io.everbook.protocol.InstrumentState;
+import io.everbook.protocol.SafetyLevel;
 import io.everbook.protocol.Side;
 import io.everbook.protocol.Steering;
 
 import java.util.List;
+import java.util.UUID;
 import java.util.function.Function;
 
 import static io.everbook.engine.EngineRig.OPERATOR;
@@ -38,10 +57,13 @@ final class Reach {
     private static final String FIRM = "firm";
     private static final String TIGHTEN = "tighten";
     private static final String ALL = "all";
-    private static final List<String> REFUSALS = List.of("NOT_AUTHORISED", "NOT_OWNER", "UNKNOWN_TEMPLATE");
+    /** A wallet service is not told that another channel's withdrawal exists. */
+    private static final List<String> REFUSALS =
+        List.of("NOT_AUTHORISED", "NOT_OWNER", "UNKNOWN_TEMPLATE", "UNKNOWN_WITHDRAWAL");
 
     private static final long SITES = 500;
     private static final int SENDER = 110;
+    private static final int WALLET = 310;
     private static final Whom ITSELF = new Whom(SENDER, 10, 5, EngineRig.id(0, 1));
     private static final Whom COLLEAGUE = new Whom(101, 10, 5, EngineRig.id(1, 1));
     private static final Whom STRANGER = new Whom(201, 20, 6, EngineRig.id(2, 1));
@@ -92,8 +114,51 @@ final class Reach {
                 passes(new ChangeLogicVersion().logicVersion(logicVersion + 1)) ? ALL : NOBODY;
             case "Logon" -> isTaken(exchange().logon(SENDER, SENDER)) ? OWN : NOBODY;
             case "TestRequest" -> isTaken(exchange().testRequest(SENDER, SENDER)) ? OWN : NOBODY;
+            default -> ofMoney();
+        };
+    }
+
+    private String ofMoney() {
+        return switch (command) {
+            case "SetSafety" -> passes(new SetSafety().level(SafetyLevel.DISK)) ? ALL : NOBODY;
+            case "AwaitSafe" -> passes(new AwaitSafe()) ? OWN : NOBODY;
+            case "SetWithdrawalLimit" -> passes(new SetWithdrawalLimit().asset(1)) ? ALL : NOBODY;
+            case "DefineChannel" -> widest(whom -> new DefineChannel().channel(1).custodySession(WALLET));
+            case "QueryChannel" -> widest(whom -> new QueryChannel().channel(whom.session()));
+            case "ResumeChannel" -> widest(whom -> new ResumeChannel().channel(whom.session()).lastEntry(1));
+            case "Deposit" ->
+                widest(whom -> new Deposit().channel(whom.session()).entry(2).account(6).asset(1).amount(1));
+            case "ReverseDeposit" -> widest(whom ->
+                new ReverseDeposit().channel(whom.session()).entry(2).deposit(1).account(6).asset(1).amount(1));
+            case "RequestWithdrawal" -> widest(whom -> new RequestWithdrawal().terms(terms(whom, 3)));
+            case "CancelWithdrawal" ->
+                widest(whom -> new CancelWithdrawal().account(whom.account()).requestId(new UUID(whom.session(), 1)));
+            case "CommitWithdrawal" -> widest(whom -> new CommitWithdrawal().terms(terms(whom, 1)));
+            case "ClaimWithdrawal" -> widest(whom -> new ClaimWithdrawal().entry(2).terms(terms(whom, 1)));
+            case "SettleWithdrawal" -> widest(whom -> new SettleWithdrawal().channel(whom.session()).entry(2).claim(1));
+            case "Transfer" -> widest(whom -> new Transfer().requestId(new UUID(0, 1)).fromAccount(whom.account())
+                .toAccount(whom.session()).asset(1).amount(1));
             default -> isTaken(blank(exchange())) ? ALL : NOBODY;
         };
+    }
+
+    private static Withdrawal terms(final Whom whom, final long id) {
+        return new Withdrawal(
+            new UUID(whom.session(), id), whom.account(), 1, 1, 0, whom.session(), Bytes32.parse("address"));
+    }
+
+    /** Each whom gets a channel and a second account under its session's id, and a held and a claimed withdrawal. */
+    private void addChannels(final EngineRig rig) {
+        rig.session(WALLET, 10, EngineRig.CUSTODY, 4);
+        for (final Whom whom : List.of(ITSELF, COLLEAGUE, STRANGER)) {
+            final int wallet = whom == ITSELF && role == EngineRig.CUSTODY ? SENDER : WALLET;
+            rig.send(OPERATOR, new DefineAccount().account(whom.session()).participant(whom.participant()));
+            rig.send(OPERATOR, new AdjustBalance().account(whom.account()).asset(1).deposit(100));
+            rig.send(OPERATOR, new DefineChannel().channel(whom.session()).custodySession(wallet));
+            rig.send(wallet, new ResumeChannel().channel(whom.session()));
+            rig.send(OPERATOR, new RequestWithdrawal().terms(terms(whom, 1)));
+            rig.send(wallet, new ClaimWithdrawal().entry(1).terms(terms(whom, 2)));
+        }
     }
 
     private String widest(final Function<Whom, Command<?>> concerning) {
@@ -155,6 +220,9 @@ final class Reach {
         rig.send(201, limit(9, Side.SELL, 110, 20));
         rig.send(102, limit(8, Side.SELL, 100, 10));
         rig.send(201, limit(8, Side.BUY, 100, 10));
+        if (template >= new SetSafety().templateId()) {
+            addChannels(rig);
+        }
         return rig;
     }
 }

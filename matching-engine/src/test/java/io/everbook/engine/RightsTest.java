@@ -22,7 +22,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class RightsTest {
     private static final Path ROOT = Path.of(System.getProperty("everbook.root"));
-    private static final List<String> ROLES = List.of("TRADER", "RISK", "MARKET_OPS", "SYSTEM");
+    private static final List<String> ROLES = List.of("TRADER", "RISK", "MARKET_OPS", "SYSTEM", "CUSTODY", "WITHDRAW");
+    private static final List<String> SINCE_VERSION_7 = List.of("CUSTODY", "WITHDRAW");
     private static final String TITLE = row("command", ROLES);
     /** A batch has no row, because its commands are checked individually. */
     private static final String BATCH = "CommandBatch";
@@ -57,7 +58,7 @@ class RightsTest {
     /** The newest rules, and those of logic version 1 where they differ. */
     private static String cell(final Element command, final String role) {
         final String newest = reach(command, role, MatchingEngine.LOGIC_VERSION);
-        final String first = reach(command, role, 1);
+        final String first = SINCE_VERSION_7.contains(role) ? newest : reach(command, role, 1);
         if (newest.equals(first)) {
             return newest;
         }

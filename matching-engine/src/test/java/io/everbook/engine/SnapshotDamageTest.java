@@ -1,10 +1,12 @@
 package io.everbook.engine;
 
+import io.everbook.api.AwaitSafe;
 import io.everbook.api.ChangeSession;
 import io.everbook.api.EverbookException;
 import io.everbook.api.MassQuote;
 import io.everbook.api.NewOrderList;
 import io.everbook.api.OrderLeg;
+import io.everbook.api.RequestWithdrawal;
 import io.everbook.api.SetDeadMansSwitch;
 import io.everbook.api.SetMarketMakerProtection;
 import io.everbook.protocol.SelfTradePrevention;
@@ -45,8 +47,28 @@ class SnapshotDamageTest {
 
     @Test
     void shouldRefuseWhateverHasChanged() {
-        final List<byte[]> original = SnapshotCopy.records(rig.rig.engine());
-        final List<byte[]> records = SnapshotCopy.records(rig.rig.engine());
+        damage(rig.rig.engine(), CONFIG);
+    }
+
+    @Test
+    void shouldRefuseAnyChangeToChannelsWithdrawalsAndTheSafeMark() {
+        final MoneyRig money = new MoneyRig();
+        money.accept(MoneyRig.WALLET, MoneyRig.deposit(1, MoneyRig.ALICE, 1_000));
+        money.requestAndCommit(MoneyRig.terms(1, 10));
+        money.mark();
+        money.claim(2, MoneyRig.terms(2, 10));
+        money.accept(MoneyRig.WALLET, MoneyRig.deposit(3, MoneyRig.ALICE, 50).asset(9));
+        money.accept(OPERATOR, new RequestWithdrawal().terms(MoneyRig.terms(3, 10)).expireTimeNs(9_000));
+        money.request(MoneyRig.terms(4, 10));
+        money.cancel(4);
+        money.accept(101, new AwaitSafe());
+
+        damage(money.log.engine(), MoneyRig.CONFIG);
+    }
+
+    private static void damage(final MatchingEngine engine, final EngineConfig config) {
+        final List<byte[]> original = SnapshotCopy.records(engine);
+        final List<byte[]> records = SnapshotCopy.records(engine);
         final Random random = new Random(12);
         int refused = 0;
         for (int i = 0; i < 12_000; i++) {
@@ -54,15 +76,16 @@ class SnapshotDamageTest {
             final int at = random.nextInt(record.length);
             final byte before = record[at];
             record[at] = (byte) random.nextInt();
-            refused += restoresTo(records, original) ? 0 : 1;
+            refused += restoresTo(records, original, config) ? 0 : 1;
             record[at] = before;
         }
         assertThat(refused).isGreaterThan(6_000);
     }
 
-    private static boolean restoresTo(final List<byte[]> records, final List<byte[]> original) {
+    private static boolean restoresTo(
+        final List<byte[]> records, final List<byte[]> original, final EngineConfig config) {
         try {
-            assertThat(SnapshotCopy.records(SnapshotCopy.restore(records, CONFIG)))
+            assertThat(SnapshotCopy.records(SnapshotCopy.restore(records, config)))
                 .usingElementComparator(Arrays::compare).containsExactlyElementsOf(original);
             return true;
         } catch (final EverbookException expected) {
