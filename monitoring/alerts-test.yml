@@ -142,6 +142,42 @@ tests:
         eval_time: 30m
         exp_samples: [{labels: '{alertname="EverbookChainsUnequal"}', value: 1}]
 
+  - name: a withdrawal that waits
+    interval: 1m
+    input_series:
+      - {series: 'everbook_leader_present', values: '1x40'}
+      - {series: 'everbook_site_leader{site="a"}', values: '1x40'}
+      - {series: 'everbook_withdrawal_wait_seconds{site="a"}', values: '61x40'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 30m
+        exp_samples: [{labels: '{alertname="EverbookWithdrawalsWaiting"}', value: 1}]
+
+  - name: a channel that stays closed
+    interval: 1m
+    input_series:
+      - {series: 'everbook_leader_present', values: '1x40'}
+      - {series: 'everbook_site_leader{site="a"}', values: '1x40'}
+      - {series: 'everbook_channels_closed{site="a"}', values: '1x40'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 30m
+        exp_samples: [{labels: '{alertname="EverbookChannelClosed"}', value: 1}]
+
+  - name: withdrawals and channels as a stale site last saw them
+    interval: 1m
+    input_series:
+      - {series: 'everbook_leader_present', values: '1x40'}
+      - {series: 'everbook_site_leader{site="a"}', values: '1x40'}
+      - {series: 'everbook_withdrawal_wait_seconds{site="a"}', values: '60x40'}
+      - {series: 'everbook_site_leader{site="b"}', values: '0x40'}
+      - {series: 'everbook_withdrawal_wait_seconds{site="b"}', values: '900x40'}
+      - {series: 'everbook_channels_closed{site="b"}', values: '1x40'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 30m
+        exp_samples: []
+
   - name: no console
     interval: 1m
     input_series:

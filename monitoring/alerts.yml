@@ -83,6 +83,30 @@ groups:
             Run 'everbook status --config FILE', then 'everbook doctor --config FILE' on the standby's host.
           runbook: docs/operate/disaster-recovery.md#how-a-standby-replicates
 
+      - alert: EverbookWithdrawalsWaiting
+        expr: max(everbook_withdrawal_wait_seconds and everbook_site_leader == 1) > 60
+        for: 10s
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            A withdrawal has waited more than a minute for the safe mark. Trading is not affected.
+          action: >-
+            Run 'everbook status --config FILE', and restore the standby that holds the promotion right.
+          runbook: docs/operate/troubleshooting.md#withdrawals-wait-for-the-safe-mark
+
+      - alert: EverbookChannelClosed
+        expr: max(everbook_channels_closed and everbook_site_leader == 1) > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            A wallet service has not resumed its channel since a promotion, so no withdrawal can be committed.
+          action: >-
+            Start the wallet service. If it cannot return, suspend its channel.
+          runbook: docs/operate/troubleshooting.md#alerts
+
       - alert: EverbookClocksApart
         expr: max by (site) (abs(everbook_clock_ahead_seconds)) > 0.05
         for: 1m

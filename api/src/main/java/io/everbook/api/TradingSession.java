@@ -18,7 +18,7 @@ public interface TradingSession extends AutoCloseable {
     long CLOSED = -4;
     /**
      * Returned by {@link #submit(Command)} when an embedded exchange is short of disk space. Only commands that cancel
-     * orders or halt trading can still be submitted.
+     * orders, halt trading or stop withdrawals can still be submitted.
      */
     long NO_SPACE = -5;
 

@@ -1,5 +1,6 @@
 package io.everbook.console;
 
+import io.everbook.site.MoneyStatus;
 import io.everbook.site.PeerStatus;
 import io.everbook.site.SiteConfig;
 
@@ -13,6 +14,7 @@ import java.util.List;
  */
 final class HealthWarnings {
     private static final long STANDBY_LAG_MS = 5_000;
+    private static final long WITHDRAWAL_WAIT_MS = 5_000;
     private static final int FULL_PERCENT = 90;
 
     private final List<Concern> found = new ArrayList<>();
@@ -29,6 +31,7 @@ final class HealthWarnings {
         cluster.sites().forEach(site -> cluster.of(site).ifPresentOrElse(concerns::ofSite,
             () -> concerns.add(site.name() + " does not respond.", "Start it on its host: ./everbook site --config"
                 + " FILE")));
+        cluster.leader().map(PeerStatus::money).ifPresent(concerns::ofMoney);
         local.forEach(concerns::ofDisk);
         return concerns.found;
     }
@@ -54,6 +57,17 @@ final class HealthWarnings {
         if (status.standby() != null && status.standby().lagMs() > STANDBY_LAG_MS) {
             add(status.name() + " is " + status.standby().lagMs() / 1_000 + " s behind.",
                 "./everbook doctor --config FILE");
+        }
+    }
+
+    private void ofMoney(final MoneyStatus money) {
+        if (money.waitingMs() > WITHDRAWAL_WAIT_MS) {
+            add("A withdrawal has waited " + money.waitingMs() / 1_000 + " s for the safe mark.",
+                "Check the standby with the promotion right, and the disks: ./everbook status --config FILE");
+        }
+        if (money.closedChannels() > 0) {
+            add("A channel has not resumed since the promotion, so no withdrawal can be committed.",
+                "Start its wallet service, or suspend the channel.");
         }
     }
 

@@ -1,7 +1,9 @@
 package io.everbook.console;
 
 import io.everbook.api.Epoch;
+import io.everbook.protocol.SafetyLevel;
 import io.everbook.site.CommandStage;
+import io.everbook.site.MoneyStatus;
 import io.everbook.site.PeerStatus;
 import io.everbook.site.StandbyStatus;
 import io.prometheus.metrics.model.registry.Collector;
@@ -37,6 +39,7 @@ final class SiteMetrics {
         ofRoles();
         ofLog();
         ofStandbys();
+        ofMoney();
         ofNetwork();
         ofJvm();
         registry.register((Collector) this::stages);
@@ -86,6 +89,26 @@ final class SiteMetrics {
             standby -> standby.proven() == null ? 0 : standby.proven().getEpochSecond());
     }
 
+    private void ofMoney() {
+        money("safe_sequence", "Sequence of the last safe record.", MoneyStatus::safeSequence);
+        money("safety_level_standby", "1 if the safety level is STANDBY, 0 if it is DISK.",
+            money -> money.level() == SafetyLevel.STANDBY ? 1 : 0);
+        money("withdrawal_wait_seconds", "Time for which the oldest committed withdrawal has awaited the safe mark.",
+            money -> money.waitingMs() * MS);
+        money("channels_closed", "Channels that have not resumed since a promotion.", MoneyStatus::closedChannels);
+        new MetricFamily(registry, "site", "state").add("withdrawals_open", "Open withdrawals by state.", to -> {
+            for (final PeerStatus status : cluster.get().answers().values()) {
+                final MoneyStatus money = status.money();
+                if (money != null) {
+                    to.add(money.held(), status.name(), "held");
+                    to.add(money.committed(), status.name(), "committed");
+                    to.add(money.released(), status.name(), "released");
+                    to.add(money.claimed(), status.name(), "claimed");
+                }
+            }
+        });
+    }
+
     private void ofNetwork() {
         new MetricFamily(registry, "site", "peer").add("round_trip_seconds", "Round-trip time to a peer.", to -> {
             final ClusterView now = cluster.get();
@@ -133,6 +156,10 @@ final class SiteMetrics {
     private void figure(final String figure, final double unit, final String name, final String help) {
         add(name, help, status -> status.figures().containsKey(figure),
             status -> ClusterView.figure(status, figure) * unit);
+    }
+
+    private void money(final String name, final String help, final ToDoubleFunction<MoneyStatus> value) {
+        add(name, help, status -> status.money() != null, status -> value.applyAsDouble(status.money()));
     }
 
     private void standby(final String name, final String help, final ToDoubleFunction<StandbyStatus> value) {

@@ -2,6 +2,7 @@ package io.everbook.cli;
 
 import io.everbook.cli.admin.LimitsCommand;
 import io.everbook.cli.admin.ReopenCommand;
+import io.everbook.cli.admin.SafetyCommand;
 import io.everbook.cli.admin.UpgradeCommand;
 import io.everbook.cli.cluster.ConfigCommand;
 import io.everbook.cli.cluster.PromoteCommand;
@@ -63,7 +64,7 @@ public final class Everbook implements Runnable {
         SiteCommand.class, StatusCommand.class, SwitchoverCommand.class, UpgradeCommand.class,
         PromoteCommand.class, ReopenCommand.class, StandbyCommand.class, GatewayCommand.class, ConsoleCommand.class,
         DoctorCommand.class, LimitsCommand.class, ReplaceCommand.class, ConfigCommand.class, InitCommand.class,
-        ClassesCommand.class, ServeCommand.class,
+        ClassesCommand.class, ServeCommand.class, SafetyCommand.class,
         StatementCommand.class, ReconcileCommand.class);
 
     @Spec

@@ -6,6 +6,7 @@ import io.everbook.protocol.SiteStatusDecoder;
 import io.everbook.site.generation.PromotionBlocker;
 import io.everbook.site.protocol.Beacon;
 import io.everbook.site.state.KnownSites;
+import io.everbook.site.state.MoneyMetrics;
 import io.everbook.site.state.RoleProbe;
 import io.everbook.site.state.Roster;
 import io.everbook.site.state.StatusMetrics;
@@ -214,6 +215,11 @@ public record PeerStatus(
             figures.getOrDefault(STANDBY + "LagBytes", 0L), figures.getOrDefault(STANDBY + "LagMs", 0L),
             PromotionBlocker.words(figures.getOrDefault(OBSTACLE, -1L)),
             provenMs == 0 ? null : Instant.ofEpochMilli(provenMs));
+    }
+
+    /** {@return the safe mark and the open withdrawals, or null if the site has no engine yet or an older build} */
+    public MoneyStatus money() {
+        return MoneyMetrics.decode(figures, clockNs);
     }
 
     /** {@return how many instruments are in OUTAGE, how many in each state of a plan, and how many are HELD} */

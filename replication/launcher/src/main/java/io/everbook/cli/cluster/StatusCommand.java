@@ -3,6 +3,7 @@ package io.everbook.cli.cluster;
 import io.everbook.api.Epoch;
 import io.everbook.cli.admin.SiteOptions;
 import io.everbook.cli.support.ExitCode;
+import io.everbook.cli.support.MoneySummary;
 import io.everbook.cli.support.OwnCredentials;
 import io.everbook.cli.support.Report;
 import io.everbook.cli.support.Table;
@@ -70,6 +71,9 @@ public final class StatusCommand implements Callable<Integer> {
         answers.values().stream().filter(each -> each.standby() != null).forEach(this::printStandby);
         if (leader != null && !leader.reopening().isEmpty()) {
             report.field("reopening", leader.reopening()).line("instruments reopening: %s", leader.reopening());
+        }
+        if (leader != null && MoneySummary.isIn(leader)) {
+            MoneySummary.print(leader.money(), report);
         }
         final boolean ready = leader != null && sites.stream().allMatch(each -> Boolean.TRUE.equals(each.get("ready")));
         report.field("leader", leader == null ? null : leader.name()).field("ready", ready).field("sites", sites).end();

@@ -1,10 +1,15 @@
 package io.everbook.cli.journal;
 
+import io.everbook.api.EventCursor;
+import io.everbook.api.EverbookException;
 import io.everbook.cli.support.ExitCode;
 import io.everbook.cli.support.Report;
 import io.everbook.journal.JournalCut;
+import io.everbook.journal.JournalException;
 import io.everbook.journal.JournalReader;
 import io.everbook.journal.RecordView;
+import io.everbook.protocol.MessageHeaderDecoder;
+import io.everbook.protocol.SafeReachedDecoder;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -35,6 +40,10 @@ public final class JournalCutCommand implements Callable<Integer> {
         description = "Directory for the copy. It must be new or empty.")
     private Path out;
 
+    @Option(names = "--force", description = "Also omit records that are marked safe. Withdrawals in them may have"
+        + " been paid.")
+    private boolean isForced;
+
     @Mixin
     private Report report;
 
@@ -46,6 +55,12 @@ public final class JournalCutCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        final long safe = isForced ? 0 : newestOmittedMark();
+        if (safe > 0 && safe > to) {
+            throw new EverbookException("--to " + to + " is below the safe mark, " + safe + ", so withdrawals in the"
+                + " omitted records may have been paid. Keep at least " + safe + " records, or use --force and then"
+                + " reconcile with the wallet services");
+        }
         final long chain = JournalCut.copy(directory, to, out);
         report.line("%s holds sequences 1 to %d, chain 0x%x.", out, to, chain);
         final List<Map<String, Object>> omitted = omitted();
@@ -56,6 +71,31 @@ public final class JournalCutCommand implements Callable<Integer> {
         report.field("out", out.toString()).field("lastSequence", to).field("chain", Long.toHexString(chain))
             .field("told", omitted).end();
         return ExitCode.DONE;
+    }
+
+    /** A mark lies below its own record, so the kept records need not be read. */
+    private long newestOmittedMark() {
+        final RecordView record = new RecordView();
+        final EventCursor events = new EventCursor();
+        final SafeReachedDecoder mark = new SafeReachedDecoder();
+        long safe = 0;
+        try (JournalReader reader = JournalReader.open(directory)) {
+            if (to < 0 || to >= reader.lastSequence() || reader.firstSequence() > 1) {
+                return 0;
+            }
+            reader.seek(to + 1);
+            while (reader.next(record)) {
+                for (events.wrap(record); events.next();) {
+                    if (events.templateId() == SafeReachedDecoder.TEMPLATE_ID) {
+                        safe = mark.wrapAndApplyHeader(record.buffer(), events.offset(), new MessageHeaderDecoder())
+                            .safeSequence();
+                    }
+                }
+            }
+        } catch (final JournalException damage) {
+            report.line("Safe marks after the damage cannot be checked: %s", damage.getMessage());
+        }
+        return safe;
     }
 
     private List<Map<String, Object>> omitted() {

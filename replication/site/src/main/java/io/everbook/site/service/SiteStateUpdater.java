@@ -4,6 +4,7 @@ import io.everbook.engine.EngineLimits;
 import io.everbook.engine.OutageView;
 import io.everbook.site.PeerStatus;
 import io.everbook.site.protocol.GenerationState;
+import io.everbook.site.state.MoneyMetrics;
 import io.everbook.site.state.SiteState;
 import org.agrona.DirectBuffer;
 
@@ -20,6 +21,7 @@ public final class SiteStateUpdater {
     private final SiteState state;
     private final GenerationState standing;
     private final OutageView view;
+    private final MoneyMetrics money;
     private long reopeningChanges = -1;
     private EngineLimits limits;
 
@@ -29,12 +31,14 @@ public final class SiteStateUpdater {
         this.state = state;
         standing = state.standing();
         view = records.engine().outage();
+        money = new MoneyMetrics(records.engine().money(), state.figures());
         standing.onEngine(records.engine(), records.chain());
     }
 
     /** After each record. */
     public void onApplied(final DirectBuffer command, final int offset) {
         standing.onRecord(records.engine(), records.chain(), command, offset);
+        money.onRecord(records.engine().templateTaken());
     }
 
     /** Call it after each batch of records. */
@@ -44,6 +48,7 @@ public final class SiteStateUpdater {
         if (limits != records.engine().limits()) {
             lookAtLimits();
         }
+        money.publish();
         state.update(records.sequence(), records.chain(), records.engine().epoch());
         if (reopeningChanges != view.reopeningChanges()) {
             reopeningChanges = view.reopeningChanges();

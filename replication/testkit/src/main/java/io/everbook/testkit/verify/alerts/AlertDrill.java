@@ -37,6 +37,8 @@ public final class AlertDrill {
     public static final String NAME = "alerts";
 
     private static final List<String> SITES = List.of("aws-tokyo", "azure-singapore", "onprem-equinix", "standby-a");
+    /** The drill has no wallet service, so only the promtool tests cover these. */
+    private static final Set<String> NOT_CAUSED = Set.of("EverbookWithdrawalsWaiting", "EverbookChannelClosed");
     private static final long PATIENCE_MS = 45_000;
     private static final long AFTER_MS = 3_000;
     private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(250);
@@ -116,7 +118,7 @@ public final class AlertDrill {
             expect("a follower forgets a command, and halts", "EverbookChainsUnequal", "EverbookOneLossFromStop");
         }
         Prometheus.alerts().stream().filter(alert -> fired.values().stream().noneMatch(some -> some.contains(alert)))
-            .forEach(alert -> failures.add(alert + " never fired"));
+            .filter(alert -> !NOT_CAUSED.contains(alert)).forEach(alert -> failures.add(alert + " never fired"));
         report.field("fired", fired);
         return failures;
     }
