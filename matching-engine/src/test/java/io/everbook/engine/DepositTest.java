@@ -71,6 +71,15 @@ class DepositTest {
     }
 
     @Test
+    @Rule("DEP-2")
+    void shouldNotRefundADepositBecauseAPromotionLostItsAsset() {
+        rig.log.generation(0, 35, false);
+
+        assertThat(rig.send(WALLET, deposit(1, ALICE, 50).asset(9)))
+            .containsExactly("101 DEPOSIT 50 to 5: 50/0/0", "BOOKED");
+    }
+
+    @Test
     @Rule("DEP-3")
     void shouldCancelTheRefundOfAReversedDepositInsteadOfDebiting() {
         rig.send(WALLET, deposit(1, ALICE, 50).asset(9));

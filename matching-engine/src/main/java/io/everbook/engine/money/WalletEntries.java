@@ -10,6 +10,7 @@ import io.everbook.engine.partition.EngineState;
 import io.everbook.engine.state.Hasher;
 import io.everbook.engine.state.WideSums;
 import io.everbook.protocol.BalanceChange;
+import io.everbook.protocol.ChannelState;
 import io.everbook.protocol.ClaimWithdrawalDecoder;
 import io.everbook.protocol.DepositDecoder;
 import io.everbook.protocol.EntryResult;
@@ -114,8 +115,9 @@ final class WalletEntries {
         if (asset <= 0 || amount <= 0) {
             return Reason.INVALID_FIELD;
         }
-        if (isKnownAsset.test(asset) && state.ledger().assets().admits(asset, amount)
-            && bookings.fits(account, asset, amount)) {
+        // A promotion can lose an asset's definition. A refund would then repeat money that was already withdrawn.
+        final boolean takesAsset = isKnownAsset.test(asset) || channel.state() == ChannelState.CLOSED;
+        if (takesAsset && state.ledger().assets().admits(asset, amount) && bookings.fits(account, asset, amount)) {
             channel.applied(digest(command), resultFor(account));
             bookings.events().cause(channel.id(), deposit.entry(), channel.id())
                 .reference(command, DepositDecoder.referenceEncodingOffset());

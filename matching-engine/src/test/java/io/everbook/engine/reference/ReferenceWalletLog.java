@@ -1,6 +1,7 @@
 package io.everbook.engine.reference;
 
 import io.everbook.protocol.BalanceChange;
+import io.everbook.protocol.ChannelState;
 import io.everbook.protocol.EntryResult;
 import io.everbook.protocol.Reason;
 import io.everbook.protocol.WithdrawalState;
@@ -65,7 +66,9 @@ final class ReferenceWalletLog {
         final int asset = c.i32(104);
         final ClientId id = new ClientId(channel, c.i64(48));
         final Reason fault = when(asset <= 0 || amount <= 0, Reason.INVALID_FIELD);
-        if (parts.assets.isKnown(asset) && money.admits(account, asset, amount)) {
+        final boolean isClosed =
+            state.channels.containsKey(channel) && state.channels.get(channel).state == ChannelState.CLOSED;
+        if ((isClosed || parts.assets.isKnown(asset)) && money.admits(account, asset, amount)) {
             return apply(c, channel, fault, bookedTo(account), () -> parts.funds.book(
                 BalanceChange.DEPOSIT, new ReferenceCause(id, channel).withReference(c, 64), account, asset, amount));
         }
