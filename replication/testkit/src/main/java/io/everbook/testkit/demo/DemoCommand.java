@@ -5,6 +5,7 @@ import io.everbook.cli.support.Report;
 import io.everbook.console.ConsoleConfig;
 import io.everbook.testkit.process.BuildOutput;
 import io.everbook.testkit.process.RunComponents;
+import io.everbook.testkit.verify.money.WithdrawalDemo;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -75,6 +76,11 @@ public final class DemoCommand implements Callable<Integer> {
             + " the test classes of a source build.")
     private String broken;
 
+    @Option(names = "--withdrawal",
+        description = "Instead of killing leaders, show a withdrawal that waits while the standby is down, and is paid"
+            + " when it returns. --steady sets how long the standby stays down.")
+    private boolean withdrawal;
+
     private final RunComponents parts;
 
     /**
@@ -95,6 +101,13 @@ public final class DemoCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        if (withdrawal) {
+            for (final String option : List.of("--seed", "--rate", "--kills", "--orders", "--page", "--break")) {
+                check(!spec.commandLine().getParseResult().hasMatchedOption(option),
+                    option + " cannot be combined with --withdrawal");
+            }
+            return new WithdrawalDemo(directory, report).run(steadyMs, keep);
+        }
         check(rate >= DemoConfig.MIN_RATE, "--rate must be at least " + DemoConfig.MIN_RATE + ", not " + rate);
         check(kills >= MIN_KILLS, "--kills must be at least " + MIN_KILLS + ", not " + kills);
         check(orders == null || Files.isReadable(orders), "cannot read " + orders);

@@ -101,6 +101,15 @@ public final class CpuShares implements AutoCloseable {
         limit(host, 0);
     }
 
+    /**
+     * {@return the same hosts, which run their commands within their shares}
+     *
+     * @param hosts the hosts.
+     */
+    public Hosts on(final Hosts hosts) {
+        return new SharedHosts(hosts, this);
+    }
+
     private void limit(final String host, final int quotaUs) {
         if (parent == null) {
             return;
@@ -177,5 +186,22 @@ public final class CpuShares implements AutoCloseable {
     /** Fails while a process is inside still, which does no harm. */
     private static boolean remove(final Path group) {
         return group.toFile().delete();
+    }
+
+    private record SharedHosts(Hosts network, CpuShares shares) implements Hosts {
+        @Override
+        public String address(final String name) {
+            return network.address(name);
+        }
+
+        @Override
+        public String strangerAddress(final String name) {
+            return network.strangerAddress(name);
+        }
+
+        @Override
+        public List<String> inside(final String name, final List<String> command) {
+            return shares.inside(name, network.inside(name, command));
+        }
     }
 }

@@ -12,6 +12,7 @@ import io.everbook.testkit.verify.alerts.AlertDrill;
 import io.everbook.testkit.verify.fault.FaultKind;
 import io.everbook.testkit.verify.gateway.GatewayFailover;
 import io.everbook.testkit.verify.journal.CrashVerification;
+import io.everbook.testkit.verify.money.WithdrawalScenario;
 import io.everbook.testkit.verify.run.RunScript;
 import io.everbook.testkit.verify.scenario.Scenario;
 import io.everbook.testkit.verify.simulation.SimulationReport;
@@ -86,6 +87,10 @@ public final class VerifyCommand implements Callable<Integer> {
         description = "Number of runs of each scenario (default: ${DEFAULT-VALUE}).")
     private int runs;
 
+    @Option(names = "--promotions", paramLabel = "N", defaultValue = "5",
+        description = "Number of promotions in the scenario withdrawals (default: ${DEFAULT-VALUE}).")
+    private int promotions;
+
     @Option(names = "--journal",
         description = "Test the journal of an embedded exchange with process kills, power cuts, a full disk, bit flips"
             + " and forged records.")
@@ -144,7 +149,8 @@ public final class VerifyCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        OptionRange.positive(spec, "--minutes", "--rate", "--commands", "--kills", "--cuts", "--runs", "--seeds");
+        OptionRange.positive(
+            spec, "--minutes", "--rate", "--commands", "--kills", "--cuts", "--runs", "--seeds", "--promotions");
         if (simulate) {
             return new SimulationReport(report, spec.commandLine().getErr()).run(chosenSeed(), seeds, planted);
         }
@@ -168,6 +174,10 @@ public final class VerifyCommand implements Callable<Integer> {
             report.field("verdict", Verdict.UNKNOWN.name()).field("reason", unavailable).end();
             spec.commandLine().getErr().println("verify cannot run on this host: " + unavailable);
             return ExitCode.NOT_ABLE;
+        }
+        if (WithdrawalScenario.NAME.equals(scenario)) {
+            return new WithdrawalScenario(chosenSeed(), directory, spec.commandLine().getErr())
+                .run(promotions, keep, report);
         }
         if (scenario != null && parts != null) {
             final Scenario shown = scenarios().get(0);
@@ -232,7 +242,7 @@ public final class VerifyCommand implements Callable<Integer> {
         } catch (final IllegalArgumentException e) {
             throw new ParameterException(spec.commandLine(), "--scenario is '" + scenario + "'; expected all, or one"
                 + " of " + Stream.of(Scenario.values()).map(Scenario::label).toList() + ", " + GatewayFailover.NAMES
-                + " and " + AlertDrill.NAME);
+                + ", " + WithdrawalScenario.NAME + " and " + AlertDrill.NAME);
         }
     }
 

@@ -84,7 +84,7 @@ final class VerifyRun implements AutoCloseable {
             Stream.concat(config.sites().stream(), Stream.of(ClientHost.NAME)).toList(), config.seed());
         // Under a load that takes the whole machine, an equal share is less than a leader needs.
         shares = new CpuShares(!config.isHeavy());
-        final Hosts hosts = new NetworkHosts(network, shares);
+        final Hosts hosts = shares.on(network);
         shares.join(ClientHost.NAME);
         standstills = new HostStalls(shares, workspace.logs());
         cleanup.alsoClose(shares);
@@ -304,22 +304,5 @@ final class VerifyRun implements AutoCloseable {
         final Map<String, Integer> lengths = new LinkedHashMap<>();
         config.sites().forEach(site -> lengths.put(site, SiteLogs.length(site, workspace.logs())));
         return lengths;
-    }
-
-    private record NetworkHosts(VirtualNetwork network, CpuShares shares) implements Hosts {
-        @Override
-        public String address(final String name) {
-            return network.address(name);
-        }
-
-        @Override
-        public String strangerAddress(final String name) {
-            return network.strangerAddress(name);
-        }
-
-        @Override
-        public List<String> inside(final String name, final List<String> command) {
-            return shares.inside(name, network.inside(name, command));
-        }
     }
 }

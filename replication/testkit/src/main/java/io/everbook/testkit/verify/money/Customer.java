@@ -1,0 +1,104 @@
+package io.everbook.testkit.verify.money;
+
+import io.everbook.api.Bytes32;
+import io.everbook.api.EventListener;
+import io.everbook.api.EverbookException;
+import io.everbook.api.NewOrder;
+import io.everbook.api.RequestWithdrawal;
+import io.everbook.api.Withdrawal;
+import io.everbook.api.wallet.Receipt;
+import io.everbook.client.ExchangeClient;
+import io.everbook.protocol.Side;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.UUID;
+
+/**
+ * A customer who deposits, trades and withdraws at random. After a promotion it repeats its recent withdrawal requests
+ * under their original ids, including those that were paid. Used by one thread.
+ */
+final class Customer implements AutoCloseable {
+    private static final long INTERVAL_NS = 25_000_000;
+    private static final long FIRST_DEPOSIT = 1_000_000_000;
+    private static final int REPEATED_REQUESTS = 100;
+
+    private final List<Withdrawal> requests = new ArrayList<>();
+    private final int account;
+    private final SplittableRandom random;
+    private final ModelBank bank;
+    private final ExchangeClient client;
+    private int nextRequest;
+    private long orders;
+    private long dueNs = System.nanoTime();
+    private Receipt reversible;
+
+    Customer(final int account, final SplittableRandom random, final Deployment deployment) {
+        this.account = account;
+        this.random = random;
+        bank = deployment.bank();
+        bank.deposit(account, MoneyMarket.BASE, FIRST_DEPOSIT);
+        bank.deposit(account, MoneyMarket.QUOTE, FIRST_DEPOSIT);
+        client = new ExchangeClient(deployment.clientConfig(account).listener(new EventListener() { })
+            .lossListener(loss -> nextRequest = Math.max(0, nextRequest - REPEATED_REQUESTS)));
+    }
+
+    int poll(final boolean isActive) {
+        final int work = client.poll();
+        if (client.state().isFinal()) {
+            throw new EverbookException("the client of account " + account + " stopped in the state " + client.state());
+        }
+        if (nextRequest < requests.size()) {
+            nextRequest += client.submit(new RequestWithdrawal().terms(requests.get(nextRequest))) > 0 ? 1 : 0;
+        } else if (isActive && System.nanoTime() - dueNs >= 0) {
+            dueNs = System.nanoTime() + INTERVAL_NS;
+            act();
+        }
+        return work;
+    }
+
+    boolean isIdle() {
+        return nextRequest == requests.size() && client.unanswered() == 0;
+    }
+
+    private void act() {
+        final int asset = random.nextBoolean() ? MoneyMarket.BASE : MoneyMarket.QUOTE;
+        final long amount = random.nextLong(1, 10_000);
+        switch (random.nextInt(8)) {
+            case 0 -> deposit(asset, amount);
+            case 1 -> requests.add(new Withdrawal(new UUID(account, requests.size() + 1), account, asset, amount,
+                random.nextInt(10), MoneyMarket.CHANNEL, destination()));
+            default -> client.submit(new NewOrder().instrument(MoneyMarket.INSTRUMENT).clientOrderId(account, ++orders)
+                .side(random.nextBoolean() ? Side.BUY : Side.SELL).limit(random.nextLong(99, 102))
+                .quantity(random.nextLong(1, 50)));
+        }
+    }
+
+    private void deposit(final int asset, final long amount) {
+        final int kind = random.nextInt(10);
+        if (kind == 0) {
+            bank.deposit(MoneyMarket.UNKNOWN_ACCOUNT, asset, amount);
+        } else if (kind == 1) {
+            bank.deposit(account, MoneyMarket.UNKNOWN_ASSET, amount);
+        } else if (kind == 2 && reversible != null) {
+            bank.reverse(reversible);
+            reversible = null;
+        } else {
+            reversible = bank.deposit(account, asset, amount);
+        }
+    }
+
+    private Bytes32 destination() {
+        return switch (random.nextInt(8)) {
+            case 0 -> ModelBank.CLOSED_ACCOUNT;
+            case 1 -> ModelBank.SLOW_ACCOUNT;
+            default -> ModelBank.OPEN_ACCOUNT;
+        };
+    }
+
+    @Override
+    public void close() {
+        client.close();
+    }
+}

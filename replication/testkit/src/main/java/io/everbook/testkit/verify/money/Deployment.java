@@ -1,0 +1,209 @@
+package io.everbook.testkit.verify.money;
+
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
+import io.everbook.api.Command;
+import io.everbook.api.EventListener;
+import io.everbook.api.EverbookException;
+import io.everbook.cli.Everbook;
+import io.everbook.client.ClientConfig;
+import io.everbook.client.ClientTimeouts;
+import io.everbook.client.ExchangeClient;
+import io.everbook.gateway.sandbox.SandboxMarket;
+import io.everbook.journal.JournalReader;
+import io.everbook.protocol.Reason;
+import io.everbook.site.SiteConfig;
+import io.everbook.testkit.process.ChildProcess;
+import io.everbook.testkit.process.Hosts;
+import io.everbook.testkit.process.RunComponents;
+import io.everbook.testkit.process.SiteGroup;
+import io.everbook.testkit.process.SiteLogs;
+import io.everbook.testkit.process.SiteProcess;
+import io.everbook.testkit.process.Waiting;
+import io.everbook.testkit.process.Workspace;
+import io.everbook.testkit.verify.client.ClientHost;
+import io.everbook.testkit.verify.client.DriverProcess;
+import org.agrona.CloseHelper;
+
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * The processes of a run: three members, a standby, the clients' media driver and the wallet service. Used by the
+ * thread that runs the script.
+ */
+final class Deployment implements AutoCloseable {
+    static final List<String> MEMBERS = List.of("aws", "gcp", "onprem");
+    static final String STANDBY = "standby-oslo";
+    static final List<String> SITES = Stream.concat(MEMBERS.stream(), Stream.of(STANDBY)).toList();
+
+    private static final String WALLET = "wallet";
+    private static final long TIMEOUT_MS = 90_000;
+    /** The runs measure no times, so their timeouts suit a busy machine. */
+    private static final Map<String, String> SETTINGS =
+        Map.of("engine.risk", "SPOT", "site.idleUs", "1000", "timers.profile", "WAN", "gray.commitMs", "0");
+
+    private final MoneyMarket market = new MoneyMarket();
+    private final Workspace workspace;
+    private final Hosts hosts;
+    private final SiteGroup sites;
+    private final Path custody;
+    private final ModelBank bank;
+    private volatile ChildProcess driver;
+    private volatile ChildProcess wallet;
+    private volatile boolean isWalletStopped;
+
+    Deployment(final Workspace workspace, final Hosts hosts) {
+        this.workspace = workspace;
+        this.hosts = hosts;
+        custody = workspace.home(WALLET);
+        if (!custody.toFile().mkdir()) {
+            throw new EverbookException("cannot create " + custody + ": --dir must not hold the files of another run");
+        }
+        bank = new ModelBank(custody);
+        sites = new SiteGroup(SITES, workspace, Map.of(MoneyMarket.OPERATOR, market.secret(MoneyMarket.OPERATOR)),
+            RunComponents.real().with(SETTINGS), hosts);
+    }
+
+    void start() {
+        final AtomicBoolean isReady = new AtomicBoolean();
+        driver = launch(ClientHost.NAME, ClientHost.NAME, line -> isReady.set(true), DriverProcess.class,
+            driverDirectory());
+        sites.start();
+        await("the clients' media driver", isReady::get);
+        send(MoneyMarket.OPERATOR, market.definitions());
+        startWallet();
+    }
+
+    ModelBank bank() {
+        return bank;
+    }
+
+    Path walletLog() {
+        return custody.resolve("wallet.log");
+    }
+
+    void startWallet() {
+        isWalletStopped = false;
+        wallet = launch(WALLET, ClientHost.NAME, line -> isWalletStopped |= line.equals(WalletMain.STOPPED),
+            WalletMain.class, custody.toString(), walletLog().toString(), sites.members(), sites.standbys(),
+            hosts.address(ClientHost.NAME), driverDirectory(), market.secret(MoneyMarket.CUSTODIAN));
+    }
+
+    void killWallet(final KillPoint point) {
+        wallet.say(point.name());
+        await("the wallet service to reach " + point, () -> isWalletStopped);
+        wallet.kill();
+    }
+
+    SiteProcess site(final String name) {
+        return sites.sites().get(SITES.indexOf(name));
+    }
+
+    List<SiteProcess> members() {
+        return MEMBERS.stream().map(this::site).toList();
+    }
+
+    /** Replays the journal of the member that has the most records. */
+    ExchangeBooks membersBooks() {
+        return books(MEMBERS.stream().max(Comparator.comparingLong(this::lastSequence)).orElseThrow());
+    }
+
+    ExchangeBooks books(final String site) {
+        return new ExchangeBooks(workspace.journal(site), SiteConfig.load(workspace.configuration(site)).engine());
+    }
+
+    long lastSequence(final String site) {
+        try (JournalReader reader = JournalReader.open(workspace.journal(site))) {
+            return reader.lastSequence();
+        }
+    }
+
+    ClientConfig clientConfig(final int participant) {
+        return new ClientConfig().members(sites.members()).standbys(sites.standbys()).participant(participant)
+            .session(participant).secret(market.secret(participant)).resumeFromEvent(ClientConfig.NEW_EVENTS)
+            .localAddress(hosts.address(ClientHost.NAME)).aeronDirectory(driverDirectory()).timeouts(clientTimeouts());
+    }
+
+    static ClientTimeouts clientTimeouts() {
+        return new ClientTimeouts().connectTimeoutNs(TimeUnit.SECONDS.toNanos(5));
+    }
+
+    /** Sends commands that must be accepted. A logic upgrade is refused until every site has reported its support. */
+    void send(final int participant, final List<Command<?>> commands) {
+        final AtomicReference<Reason> outcome = new AtomicReference<>();
+        final EventListener listener = new EventListener() {
+            @Override
+            public void onCommandDecided(final long number, final Reason reason, final long sequence) {
+                outcome.set(reason);
+            }
+        };
+        try (ExchangeClient client = new ExchangeClient(clientConfig(participant).listener(listener))) {
+            for (final Command<?> command : commands) {
+                await("the response to " + command.getClass().getSimpleName(), () -> {
+                    client.poll();
+                    final boolean isOpen = outcome.get() == null || outcome.get() == Reason.LOGIC_VERSION_UNSUPPORTED;
+                    if (isOpen && client.unanswered() == 0) {
+                        client.submit(command);
+                    }
+                    return !isOpen;
+                });
+                SandboxMarket.require(command, outcome.getAndSet(null));
+            }
+        }
+    }
+
+    /** Runs a launcher command on a host. Returns its report, with the exit code under the key {@code exitCode}. */
+    JsonObject everbook(final String host, final List<String> words) {
+        final AtomicReference<String> last = new AtomicReference<>("");
+        final ChildProcess operator = launch("operator", host, last::set, Everbook.class,
+            Stream.concat(words.stream(), Stream.of("--json")).toArray(String[]::new));
+        operator.awaitExit(TIMEOUT_MS);
+        operator.kill();
+        final JsonObject report =
+            last.get().startsWith("{") ? JsonParser.parseString(last.get()).getAsJsonObject() : new JsonObject();
+        report.addProperty("exitCode", operator.exitCode());
+        return report;
+    }
+
+    /** Waits for a condition, and throws if it times out or the wallet service exits by itself. */
+    void await(final String what, final BooleanSupplier condition) {
+        Waiting.until(() -> {
+            if (wallet != null && !wallet.isAlive() && !isWalletStopped) {
+                throw new EverbookException("the wallet service exited; see " + workspace.logs());
+            }
+            return condition.getAsBoolean();
+        }, TIMEOUT_MS, () -> what);
+    }
+
+    /** Returns the errors that the processes have logged. A site whose peer was not ready for seeding tries again. */
+    List<String> unexpectedErrors() {
+        return Stream.concat(SITES.stream(), Stream.of(WALLET)).flatMap(name -> SiteLogs
+            .unexplained(name, workspace.logs(), (number, line) -> line.startsWith("FATAL cannot seed from"))
+            .stream().map(line -> name + ": " + line)).toList();
+    }
+
+    private String driverDirectory() {
+        return workspace.shm().resolve(ClientHost.NAME).toString();
+    }
+
+    private ChildProcess launch(
+        final String name, final String host, final Consumer<String> onLine, final Class<?> main,
+        final String... arguments) {
+        return ChildProcess.start(
+            name, hosts.inside(host, RunComponents.siteJava().of(main.getName(), arguments)), workspace.logs(), onLine);
+    }
+
+    @Override
+    public void close() {
+        CloseHelper.quietCloseAll(wallet, sites, driver);
+    }
+}
