@@ -67,11 +67,10 @@ public final class GenerationHistory {
         return nextMembers;
     }
 
-    /** The right to be promoted ends with the generation that gave it. */
+    /** Sets the target of a planned migration. */
     public void handOver(final int generation, final int members) {
         next = generation;
         nextMembers = members;
-        name(NOBODY, 0);
     }
 
     /** Stores the sessions' numbers as of a generation's last record, excluding the events of due work since then. */

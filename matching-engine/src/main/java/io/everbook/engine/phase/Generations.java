@@ -45,6 +45,7 @@ public final class Generations {
         started.wrap(command.buffer(), command.bodyOffset(), GenerationStartedDecoder.BLOCK_LENGTH, command.version());
         if (started.generation() > generation() && started.generation() <= Epoch.GENERATION_MAX) {
             succession.end(generation(), state.sequence() - 1, state.sessions(), frame::forEachNumberedEvent);
+            endRight(started.planned() == 1);
             state.raiseEpoch(Epoch.of(started.generation(), 0));
             state.siteVersions().clear();
             if (started.planned() != 1) {
@@ -81,6 +82,17 @@ public final class Generations {
     private void handOver(final int next) {
         if (next <= Epoch.GENERATION_MAX && (decree.members() >>> decree.target() & 1) != 0) {
             succession.handOver(next, decree.members());
+            endRight(true);
+        }
+    }
+
+    /**
+     * The holder may miss a planned migration and still be promoted. From logic version 7 it therefore keeps the right,
+     * so that the safe mark continues to wait for it (SAF-4).
+     */
+    private void endRight(final boolean isPlanned) {
+        if (!isPlanned || !state.isBounded()) {
+            succession.name(GenerationHistory.NOBODY, 0);
         }
     }
 

@@ -7,6 +7,7 @@ import io.everbook.engine.MatchingEngine;
 import io.everbook.engine.OutageView;
 import io.everbook.protocol.ChangeLogicVersionDecoder;
 import io.everbook.protocol.CommandHeaderDecoder;
+import io.everbook.protocol.DefineChannelDecoder;
 import io.everbook.protocol.GenerationStartedDecoder;
 import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.protocol.SiteDecreeDecoder;
@@ -54,9 +55,10 @@ public final class GenerationState {
         return state;
     }
 
-    /** The site with the promotion right as of the last record, or {@link Beacon#NONE}. */
+    /** The standby with the promotion right as of the last record, or {@link Beacon#NONE}. */
     public int heirSite() {
-        return heir.site;
+        final int site = heir.site;
+        return (generation().members() & SiteIds.bit(site)) == 0 ? site : Beacon.NONE;
     }
 
     /** The message that tells a client the site's lineage. */
@@ -107,7 +109,8 @@ public final class GenerationState {
                 new CommandHeaderDecoder().wrap(command, offset + MessageHeaderDecoder.ENCODED_LENGTH).sendTimeNs();
             onEngine(engine, checksum);
             decrees.removeIf(decree -> decree.id() == id);
-        } else if (taken == GenerationStartedDecoder.TEMPLATE_ID || taken == ChangeLogicVersionDecoder.TEMPLATE_ID) {
+        } else if (taken == GenerationStartedDecoder.TEMPLATE_ID || taken == ChangeLogicVersionDecoder.TEMPLATE_ID
+            || taken == DefineChannelDecoder.TEMPLATE_ID) {
             onEngine(engine, checksum);
         } else if (engine.sequence() == 1) {
             onFirstRecord(checksum);

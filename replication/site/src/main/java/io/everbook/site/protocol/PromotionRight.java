@@ -50,14 +50,20 @@ final class PromotionRight {
         view.ports.disk().write(FILE, renounced);
     }
 
-    /** A leader gives the promotion right to the first standby that responds, unless a listed site holds it. */
+    /**
+     * A leader gives the promotion right to the first standby that responds, unless a listed site holds it. A holder
+     * that a planned migration has made a member passes it on itself, which proves that it knows of the migration.
+     */
     void nameHeir() {
         final GenerationState.RightHolder heir = view.shared.heir();
-        if (view.ownLeader == view.self && heir.isInForce() && !view.shared.isEnding()
-            && view.shared.decrees().isEmpty() && !view.ports.lists().current().ids().contains(heir.site())) {
+        final boolean passesOn = heir.site() == view.self && view.ownLeader != Beacon.NONE
+            && view.ports.log().isCaughtUp() && view.end.generation() == view.history().number();
+        if ((passesOn || view.ownLeader == view.self && !view.ports.lists().current().ids().contains(heir.site()))
+            && heir.isInForce() && !view.shared.isEnding() && view.shared.decrees().isEmpty()) {
+            final DecreeKind kind = passesOn || heir.site() < 0 ? DecreeKind.NAME_HEIR : DecreeKind.FORCE_HEIR;
             view.standbys().stream().filter(id -> id < Epoch.SITES && view.shows(id, peer -> true)).findFirst()
-                .ifPresent(id -> view.decree(heir.site() < 0 ? DecreeKind.NAME_HEIR : DecreeKind.FORCE_HEIR, id, 0,
-                    new Attribution("", "the first standby that answers"), false));
+                .ifPresent(
+                    id -> view.decree(kind, id, 0, new Attribution("", "the first standby that answers"), false));
         }
     }
 
@@ -66,7 +72,7 @@ final class PromotionRight {
         final int heir = view.shared.heirSite();
         if (heir < 0) {
             return view.standbys().equals(List.of(view.self)) && view.safe.sequence() == 0
-                ? PromotionBlocker.NONE : PromotionBlocker.NOBODY_NAMED;
+                && !view.shared.safeMark().hasChannels() ? PromotionBlocker.NONE : PromotionBlocker.NOBODY_NAMED;
         }
         if (heir != view.self) {
             return PromotionBlocker.OF_ANOTHER;

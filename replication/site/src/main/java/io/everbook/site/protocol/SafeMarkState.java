@@ -11,6 +11,7 @@ import io.everbook.protocol.SafetyLevel;
 final class SafeMarkState {
     private MoneyView money;
     private volatile SafetyLevel level = SafetyLevel.STANDBY;
+    private volatile boolean hasChannels;
     private volatile long sequence;
     private volatile long intervalNs;
     private volatile long awaited;
@@ -18,6 +19,7 @@ final class SafeMarkState {
 
     void onEngine(final MatchingEngine engine) {
         money = engine.money();
+        hasChannels = !money.channels().isEmpty();
         onRecord();
     }
 
@@ -32,6 +34,10 @@ final class SafeMarkState {
             awaited = now;
             awaitedAfterInterval = later;
         }
+    }
+
+    boolean hasChannels() {
+        return hasChannels;
     }
 
     SafetyLevel level() {

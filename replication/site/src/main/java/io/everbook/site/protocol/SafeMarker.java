@@ -55,7 +55,7 @@ final class SafeMarker {
 
     private SafeMarkCommand mark() {
         final int generation = view.history().number();
-        final int holder = view.shared.heirSite();
+        final int holder = view.shared.heir().site();
         if (!view.applies(Safeguard.SYNC_BEFORE_MARK)) {
             return new SafeMarkCommand(generation, view.end.sequence(), holder);
         }
