@@ -28,6 +28,9 @@ enum Action {
     JOURNAL_STALL(Kind.FAULT, 2),
     CLOCK_STEP(Kind.FAULT, 1),
     RETENTION(Kind.FAULT, 1),
+    WALLET_CRASH(Kind.FAULT, 1),
+    /** The wallet service dies just before or after one of its next writes or payments. */
+    WALLET_CRASH_MID_STEP(Kind.FAULT, 3),
     /** Stops a site cleanly, copies its directory and starts it again. */
     BACKUP(Kind.OPERATOR, 2),
     PROMOTE(Kind.LOSSY_OPERATOR, 5),

@@ -3,7 +3,6 @@ package io.everbook.testkit.verify.simulation;
 import io.everbook.client.Loss;
 import io.everbook.client.history.Lineage;
 import io.everbook.protocol.MessageHeaderDecoder;
-import io.everbook.protocol.NewOrderDecoder;
 import io.everbook.protocol.OrderExecutedDecoder;
 import io.everbook.site.protocol.History;
 import io.everbook.site.protocol.JournalEnd;
@@ -143,7 +142,7 @@ final class Checks {
                     require(Violation.Check.EXACTLY_ONCE, decided.put(event.answers(), record.end().sequence()) == null,
                         () -> "command " + event.answers() + " of " + client + " was executed twice");
                     require(Violation.Check.NO_SILENT_LOSS,
-                        record.is(NewOrderDecoder.TEMPLATE_ID) != client.lost.contains(event.answers()),
+                        Customer.isSenderOf(record) != client.lost.contains(event.answers()),
                         () -> client + " is wrong about whether its command " + event.answers() + " was lost");
                 }
             }

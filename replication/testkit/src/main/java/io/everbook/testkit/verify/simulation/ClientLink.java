@@ -1,6 +1,9 @@
 package io.everbook.testkit.verify.simulation;
 
 import io.aeron.Publication;
+import io.everbook.client.ClientConfig;
+import io.everbook.client.ClientTimeouts;
+import io.everbook.client.ExchangeClient;
 import io.everbook.client.link.ClusterLink;
 import io.everbook.site.generation.Generation;
 import io.everbook.site.protocol.Beacon;
@@ -15,8 +18,10 @@ import java.util.function.Predicate;
 final class ClientLink implements ClusterLink {
     private static final int LEADER_TIMEOUT_TICKS = 10;
 
+    /** Also the client's session. */
+    final int node;
+
     private final World world;
-    private final int node;
     private final Queue<byte[]> received = new ArrayDeque<>();
     private SimulatedProcess leader;
     private Generation generation;
@@ -32,8 +37,18 @@ final class ClientLink implements ClusterLink {
         this.node = node;
     }
 
-    long connection() {
-        return connection;
+    /** Creates a production client on this link, from a configuration that has only its listeners. */
+    ExchangeClient newClient(final ClientConfig config) {
+        config.member(0, "127.0.0.1:1", "127.0.0.1:2").session(node).participant(Market.PARTICIPANT)
+            .secret("simulated").window(SimulatedClient.WINDOW).heldEventsLength(4_096)
+            .aeronDirectory("unused").nanoClock(world::nowNs).epochClock(world::nowNs)
+            .timeouts(new ClientTimeouts().logonTimeoutNs(6 * World.TICK_NS).answerTimeoutNs(8 * World.TICK_NS));
+        return new ExchangeClient(config.conclude(), this, new ReplayLink(world, node));
+    }
+
+    /** A new generation has a new log, and so cannot send on a connection that its engine has yet to close. */
+    long connectionIn(final Generation of) {
+        return of.equals(generation) ? connection : 0;
     }
 
     void receive(final long to, final byte[] message) {

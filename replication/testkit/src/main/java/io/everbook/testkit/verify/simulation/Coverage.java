@@ -25,12 +25,14 @@ final class Coverage {
     final Map<String, Long> faults = new TreeMap<>();
     final Map<String, Long> operatorActions = new TreeMap<>();
     final Map<String, Long> transitions = new TreeMap<>();
+    final Map<String, Long> moneyCases = new TreeMap<>();
     final Map<String, Long> outcomes = new TreeMap<>();
 
     private final long[] checks = new long[Violation.Check.values().length];
 
     Coverage() {
         Stream.of(Action.values()).forEach(action -> groupOf(action).put(action.label(), 0L));
+        Stream.of(MoneyCase.values()).forEach(each -> moneyCases.put(each.label, 0L));
         TRANSITIONS.lines().map(line -> line.split(":? "))
             .forEach(states -> Stream.of(states).skip(1).forEach(to -> transitions.put(states[0] + " to " + to, 0L)));
     }
@@ -41,6 +43,10 @@ final class Coverage {
 
     void onTransition(final SiteProtocol.State from, final SiteProtocol.State to) {
         transitions.merge(from + " to " + to, 1L, Long::sum);
+    }
+
+    void onCase(final MoneyCase which) {
+        moneyCases.merge(which.label, 1L, Long::sum);
     }
 
     void onOutcome(final String name) {
@@ -58,7 +64,8 @@ final class Coverage {
     }
 
     List<String> neverSeen() {
-        return Stream.of(faults, operatorActions, transitions, checks()).flatMap(group -> group.entrySet().stream())
+        return Stream.of(faults, operatorActions, transitions, moneyCases, checks())
+            .flatMap(group -> group.entrySet().stream())
             .filter(count -> count.getValue() == 0).map(Map.Entry::getKey).toList();
     }
 

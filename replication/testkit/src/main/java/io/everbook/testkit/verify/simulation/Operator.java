@@ -147,7 +147,8 @@ final class Operator {
             case MOVE -> () -> ask(target.process, StandbyAction.MOVE, aroundTarget, false);
             case REPLACE -> () -> replace(members.get(target.id % members.size()), other);
             case REMOVE_STANDBYS -> () -> removeStandbys(target, coin ? -1 : 1 << standby.id);
-            case PASS_RIGHT -> () -> ask(standby.process, StandbyAction.PASS_RIGHT, 1 << target.id, coin);
+            case PASS_RIGHT -> () -> ask(standby.process, StandbyAction.PASS_RIGHT, 1 << others.stream()
+                .filter(each -> each != standby && each.process != null).findFirst().orElse(target).id, coin);
             case OVERRIDE -> this::override;
             default -> () -> reseed(world.schedule.isCovered() ? null : world.leader());
         };

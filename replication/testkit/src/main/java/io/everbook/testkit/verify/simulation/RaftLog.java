@@ -146,6 +146,7 @@ final class RaftLog implements Ports.Log {
     @Override
     public void mark(final SafeMarkCommand mark) {
         final byte[] command = mark.command(SimulatedService.PARTITION).byteArray();
+        world.money.marks.onSubmitted(site, command);
         site.send(site.id, to -> to.log.append(LogEntry.Kind.DECREE, 0, command));
     }
 

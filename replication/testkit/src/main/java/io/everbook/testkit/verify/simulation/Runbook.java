@@ -4,6 +4,7 @@ import io.everbook.client.ClientState;
 import io.everbook.protocol.StandbyAction;
 import io.everbook.site.generation.Generation;
 import io.everbook.site.protocol.Beacon;
+import io.everbook.site.protocol.SiteIds;
 
 import java.util.Comparator;
 import java.util.List;
@@ -115,6 +116,11 @@ final class Runbook {
         if (!areSitesReady || !world.clients.stream().allMatch(this::isSettled)) {
             return false;
         }
+        if (!world.money.isSettled(leader.disk.journal)) {
+            unblockWithdrawals();
+            return false;
+        }
+        world.money.compare(leader);
         for (final SimulatedClient client : world.clients) {
             if (isTrading(client)) {
                 world.checks.compare(client, leader.disk.journal);
@@ -124,6 +130,29 @@ final class Runbook {
         }
         world.coverage.onOutcome("service-restored");
         return true;
+    }
+
+    /** Withdrawals wait for a destroyed standby until it is removed, and for a generation that the wallet accepts. */
+    private void unblockWithdrawals() {
+        if (world.tick - Math.max(changedAt, actedAt) < ELECTION_TICKS) {
+            return;
+        }
+        actedAt = world.tick;
+        final List<Integer> listed = leader.lists.current().ids();
+        final List<Integer> kept =
+            listed.stream().filter(id -> leader.members().contains(id) || !world.machines.get(id).isDestroyed).toList();
+        final int holder = leader.journal.engine().outage().heir();
+        if (!kept.equals(listed)) {
+            operator.changeList(leader, SiteIds.bits(kept));
+        } else if (world.wallet.log.generation() > generation.number()) {
+            world.coverage.onOutcome("wallet-refuses-older-history");
+            operator.ask(leader, StandbyAction.MOVE, 1 << leader.id, false);
+        } else if (world.wallet.hasRefusedAHistory()) {
+            world.wallet.kill(0);
+        } else if (holder != Beacon.NONE && world.machines.get(holder).isDestroyed) {
+            listed.stream().filter(id -> !leader.members().contains(id)).findFirst()
+                .ifPresent(id -> operator.ask(leader, StandbyAction.PASS_RIGHT, 1 << id, true));
+        }
     }
 
     private boolean isReady(final SimulatedProcess site) {

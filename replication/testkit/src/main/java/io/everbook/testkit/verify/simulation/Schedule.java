@@ -1,10 +1,13 @@
 package io.everbook.testkit.verify.simulation;
 
+import io.everbook.protocol.SafetyLevel;
+
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -12,7 +15,8 @@ import java.util.stream.Stream;
  *
  * @param isCovered whether the faults stay within what the durability setting covers, so that nothing may be lost.
  */
-record Schedule(long seed, int members, int standbys, boolean syncsLog, boolean isCovered, List<Step> steps) {
+record Schedule(
+    long seed, int members, int standbys, boolean syncsLog, boolean isCovered, Money money, List<Step> steps) {
     /**
      * One action.
      *
@@ -21,6 +25,22 @@ record Schedule(long seed, int members, int standbys, boolean syncsLog, boolean 
      * @param choices the seed of its targets and durations.
      */
     record Step(int delay, boolean reacts, Action action, long choices) {
+    }
+
+    /**
+     * How a run moves money.
+     *
+     * @param meanTicks the mean interval between deposits, and between a trader's requests; 0 if there are none.
+     * @param markTicks the interval of periodic marks, or 0.
+     */
+    record Money(int meanTicks, SafetyLevel level, int markTicks) {
+    }
+
+    /** A run in which only trades move money after the opening deposits. */
+    Schedule(
+        final long seed, final int members, final int standbys, final boolean syncsLog, final boolean isCovered,
+        final List<Step> steps) {
+        this(seed, members, standbys, syncsLog, isCovered, new Money(0, SafetyLevel.STANDBY, 0), steps);
     }
 
     /** Each run uses a random subset of the actions, which reaches rare combinations sooner than a uniform mix. */
@@ -37,9 +57,26 @@ record Schedule(long seed, int members, int standbys, boolean syncsLog, boolean 
         }
         final List<Step> steps = Stream.generate(() -> new Step(random.nextInt(random.nextInt(4) == 0 ? 50 : 15),
             random.nextInt(3) == 0, mix.get(random.nextInt(mix.size())), random.nextLong()))
-            .limit(random.nextInt(4, 22)).toList();
+            .limit(random.nextInt(4, 22)).collect(Collectors.toCollection(ArrayList::new));
+        if (!isCovered && random.nextInt(4) == 0) {
+            steps.addAll(random.nextInt(steps.size()), disaster(random));
+        }
+        final Money money = new Money(6 << random.nextInt(4),
+            random.nextInt(8) == 0 ? SafetyLevel.DISK : SafetyLevel.STANDBY, random.nextInt(8) == 0 ? 20 : 0);
         return new Schedule(seed, members, Math.min(World.SITES - members, random.nextInt(1, 6) / 2),
-            random.nextBoolean(), isCovered, steps);
+            random.nextBoolean(), isCovered, money, steps);
+    }
+
+    /** The steps that lead to the promotion of a standby that is behind. A random mix seldom has them in order. */
+    private static List<Step> disaster(final SplittableRandom random) {
+        return Stream.of(Action.JOURNAL_STALL, Action.PASS_RIGHT, Action.STANDBYS_CUT_OFF, Action.QUORUM_DOWN,
+                Action.WALLET_CRASH, Action.PROMOTE)
+            .filter(action -> random.nextInt(4) < switch (action) {
+                case PROMOTE -> 4;
+                case JOURNAL_STALL, WALLET_CRASH -> 1;
+                default -> 3;
+            })
+            .map(action -> new Step(random.nextInt(15), false, action, random.nextLong())).toList();
     }
 
     /** Removes steps for as long as the schedule still fails. */
@@ -51,7 +88,7 @@ record Schedule(long seed, int members, int standbys, boolean syncsLog, boolean 
                 final Step next = fewer.get(i);
                 fewer.set(i, new Step(next.delay + removed.delay, next.reacts, next.action, next.choices));
             }
-            final Schedule smaller = new Schedule(seed, members, standbys, syncsLog, isCovered, fewer);
+            final Schedule smaller = new Schedule(seed, members, standbys, syncsLog, isCovered, money, fewer);
             if (fails.test(smaller)) {
                 return smaller.shrink(fails);
             }
@@ -61,6 +98,6 @@ record Schedule(long seed, int members, int standbys, boolean syncsLog, boolean 
 
     String describe() {
         return members + " members, " + standbys + " standbys, " + (syncsLog ? "DISK_QUORUM" : "MEMORY_QUORUM")
-            + (isCovered ? ", only faults that it covers" : "");
+            + ", safety level " + money.level + (isCovered ? ", only faults that it covers" : "");
     }
 }

@@ -1,18 +1,16 @@
 package io.everbook.testkit.verify.simulation;
 
+import io.everbook.api.Command;
 import io.everbook.api.Epoch;
 import io.everbook.api.EventListener;
-import io.everbook.api.NewOrder;
 import io.everbook.client.ClientConfig;
 import io.everbook.client.ClientCounter;
 import io.everbook.client.ClientObserver;
 import io.everbook.client.ClientState;
-import io.everbook.client.ClientTimeouts;
 import io.everbook.client.ExchangeClient;
 import io.everbook.client.Loss;
 import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.protocol.OrderExecutedDecoder;
-import io.everbook.protocol.Side;
 
 import java.nio.ByteBuffer;
 import java.util.NavigableMap;
@@ -42,26 +40,23 @@ final class SimulatedClient implements EventListener, ClientObserver {
     String lastReason = "";
 
     private final World world;
-    private final NewOrder order = new NewOrder().instrument(SimulatedService.INSTRUMENT);
+    private final Customer customer;
     private long refusals;
 
     SimulatedClient(final World world, final int session) {
         this.world = world;
         this.session = session;
         link = new ClientLink(world, session);
-        final ClientConfig config = new ClientConfig().member(0, "127.0.0.1:1", "127.0.0.1:2").session(session)
-            .participant(SimulatedService.PARTICIPANT).secret("simulated").window(WINDOW).heldEventsLength(4_096)
-            .aeronDirectory("unused").nanoClock(world::nowNs).epochClock(world::nowNs)
-            .listener(this).observer(this).lossListener(this::onLoss)
-            .timeouts(new ClientTimeouts().logonTimeoutNs(6 * World.TICK_NS).answerTimeoutNs(8 * World.TICK_NS));
-        client = new ExchangeClient(config.conclude(), link, new ReplayLink(world, session));
+        customer = new Customer(world, session);
+        client = link.newClient(new ClientConfig().listener(this).observer(this).lossListener(this::onLoss));
     }
 
     void step() {
         world.network.deliver(session);
-        if (world.random.nextInt(4) == 0 && client.state() == ClientState.LOGGED_ON) {
-            client.submit(order.clientOrderId(session, client.nextCommandNumber())
-                .side(session == World.SITES ? Side.BUY : Side.SELL).limit(5).quantity(world.random.nextInt(1, 4)));
+        final Command<?> command =
+            client.state() == ClientState.LOGGED_ON ? customer.next(client.nextCommandNumber()) : null;
+        if (command != null) {
+            client.submit(command);
         }
         client.poll();
         if (refusals != client.counter(ClientCounter.LOWER_GENERATIONS_REFUSED)) {

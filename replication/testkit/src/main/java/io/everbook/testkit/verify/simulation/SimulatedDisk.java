@@ -24,19 +24,19 @@ final class SimulatedDisk implements Ports.Disk {
     int votedFor = Beacon.NONE;
 
     private final Map<String, String> files = new TreeMap<>();
-    private final Runnable crashPoint;
+    private final SimulatedMachine machine;
     private int logGeneration;
     private boolean isLogOpen;
     private boolean hasLostUnsyncedLog;
     private boolean isCopy;
 
-    SimulatedDisk(final Runnable crashPoint) {
-        this.crashPoint = crashPoint;
+    SimulatedDisk(final SimulatedMachine machine) {
+        this.machine = machine;
     }
 
     /** A backup of the stopped site. */
     SimulatedDisk copy() {
-        final SimulatedDisk copy = new SimulatedDisk(crashPoint);
+        final SimulatedDisk copy = new SimulatedDisk(machine);
         copy.knownSites.addAll(knownSites);
         copy.files.putAll(files);
         copy.list = list;
@@ -83,8 +83,11 @@ final class SimulatedDisk implements Ports.Disk {
 
     @Override
     public void write(final String name, final String text) {
-        crashPoint.run();
+        machine.crashPoint();
         files.put(name, text.strip());
+        if (name.startsWith("promotion-")) {
+            machine.world.money.marks.onReport(machine.process, text);
+        }
     }
 
     @Override
@@ -99,7 +102,7 @@ final class SimulatedDisk implements Ports.Disk {
 
     @Override
     public void claim() {
-        crashPoint.run();
+        machine.crashPoint();
         isCopy = false;
     }
 
@@ -110,7 +113,7 @@ final class SimulatedDisk implements Ports.Disk {
 
     @Override
     public void useLogOf(final int generation) {
-        crashPoint.run();
+        machine.crashPoint();
         if (generation < logGeneration) {
             throw new IllegalStateException("generation " + generation + " is older than the log's, " + logGeneration);
         }

@@ -2,7 +2,6 @@ package io.everbook.testkit.verify.simulation;
 
 import io.everbook.api.Epoch;
 import io.everbook.api.EventCursor;
-import io.everbook.engine.EngineConfig;
 import io.everbook.engine.EventBuffer;
 import io.everbook.engine.MatchingEngine;
 import io.everbook.engine.OutageView;
@@ -22,9 +21,6 @@ import java.util.List;
 
 /** The production engine of a simulated site, the journal that it writes, and both ends of its feeds. */
 final class SimulatedJournal implements Ports.Journal {
-    private static final EngineConfig ENGINE = EngineConfig.builder().partition(SimulatedService.PARTITION)
-        .maxOrders(64).maxParticipants(4).maxSessions(4).maxConnections(8).maxInstruments(1).maxAccounts(4)
-        .logicVersion(MatchingEngine.LOGIC_VERSION).conclude().amongSites();
     private static final int RECORDS_PER_TICK = 40;
     private static final long MULTIPLIER = 0x9E3779B97F4A7C15L;
 
@@ -63,6 +59,9 @@ final class SimulatedJournal implements Ports.Journal {
     StoredRecord decide(final long timeNs, final long position, final long connection, final byte[] command) {
         final UnsafeBuffer buffer = new UnsafeBuffer(command);
         final long sequence = engine.sequence() + 1;
+        if (site.world.bug == InjectedBug.CANCEL_AFTER_COMMIT) {
+            engine = ForgottenCommit.engineFor(command, site);
+        }
         engine.apply(sequence, timeNs, connection, buffer, 0, command.length, site.world.events);
         final List<StoredRecord.Event> events = events();
         long checksum = (last.end().checksum() + timeNs + position) * MULTIPLIER + Arrays.hashCode(command);
@@ -195,11 +194,10 @@ final class SimulatedJournal implements Ports.Journal {
 
     private void restore(final Chain<StoredRecord> journal) {
         if (engine == null || engine.sequence() > journal.length) {
-            engine = new MatchingEngine(ENGINE);
+            engine = new MatchingEngine(Market.ENGINE);
         }
         for (final StoredRecord record : journal.after(engine.sequence())) {
-            engine.apply(record.end().sequence(), record.timeNs(), record.connection(),
-                new UnsafeBuffer(record.command()), 0, record.command().length, site.world.events);
+            record.applyTo(engine, site.world.events);
         }
         last = journal.last;
         site.shared.onEngine(engine, last.end().checksum());

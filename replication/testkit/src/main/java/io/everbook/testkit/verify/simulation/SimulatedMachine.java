@@ -2,15 +2,13 @@ package io.everbook.testkit.verify.simulation;
 
 import io.everbook.site.protocol.Beacon;
 
-import java.util.concurrent.TimeUnit;
-
 /** The machine of a site: its disk, its clock, and the supervisor that starts its process again. */
 final class SimulatedMachine {
     static final int NEVER = Integer.MAX_VALUE;
 
     final int id;
     final World world;
-    SimulatedDisk disk = new SimulatedDisk(this::crashPoint);
+    SimulatedDisk disk = new SimulatedDisk(this);
     SimulatedDisk backup;
     /** Null while the site is down. */
     SimulatedProcess process;
@@ -25,6 +23,8 @@ final class SimulatedMachine {
     /** Whether it has lost data and has not caught up since. */
     boolean isDamaged;
     int damagedAt = -1;
+    /** When its disk was last wiped or restored, which loses even synced data. */
+    int diskLostAt = -1;
 
     /** Ends the process wherever it is. */
     static final class Crash extends RuntimeException {
@@ -54,6 +54,7 @@ final class SimulatedMachine {
             world.trace(() -> "site" + id + " dies");
             kill(world.random.nextInt(20));
         }
+        world.money.inspect(this);
     }
 
     void crashPoint() {
@@ -78,13 +79,14 @@ final class SimulatedMachine {
 
     void damage(final SimulatedDisk left, final int downTicks) {
         kill(downTicks);
+        diskLostAt = left == disk ? diskLostAt : world.tick;
         disk = left;
         isDamaged = true;
         damagedAt = world.tick;
     }
 
     void wipe(final int downTicks) {
-        damage(new SimulatedDisk(this::crashPoint), downTicks);
+        damage(new SimulatedDisk(this), downTicks);
     }
 
     boolean isJournalStalled() {
@@ -92,6 +94,6 @@ final class SimulatedMachine {
     }
 
     long wallNs() {
-        return TimeUnit.DAYS.toNanos(20_000) + world.nowNs() + clockOffsetNs + id;
+        return world.wallNs() + clockOffsetNs + id;
     }
 }

@@ -2,9 +2,6 @@ package io.everbook.testkit.verify.simulation;
 
 import io.everbook.api.Command;
 import io.everbook.api.CommandBatchReader;
-import io.everbook.api.DefineInstrument;
-import io.everbook.api.DefineParticipant;
-import io.everbook.api.DefineSession;
 import io.everbook.api.Epoch;
 import io.everbook.embedded.LogCommands;
 import io.everbook.engine.Genesis;
@@ -15,7 +12,6 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.io.ByteArrayOutputStream;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongPredicate;
 import java.util.stream.IntStream;
@@ -23,10 +19,8 @@ import java.util.stream.IntStream;
 /** Turns committed log entries into records, as a site's service does, and sends the leader's events to the clients. */
 final class SimulatedService {
     static final int PARTITION = 1;
-    static final int INSTRUMENT = 1;
-    static final int PARTICIPANT = 2;
     /** The records that define the market. A simulated journal has all of them or none. */
-    static final int FIRST_RECORDS = 8;
+    static final int FIRST_RECORDS = 16;
 
     /** The connections of clients have higher ids. */
     private static final long OWN_CONNECTION = 1;
@@ -52,7 +46,7 @@ final class SimulatedService {
             case TERM -> beginTerm();
             case CONNECT -> {
                 closeConnections(id -> id % World.NODES == entry.source % World.NODES);
-                process(0, commands.opened(entry.source, PARTICIPANT));
+                process(0, commands.opened(entry.source, Market.PARTICIPANT));
             }
             case DECREE -> {
                 process(0, commands.opened(OWN_CONNECTION, Genesis.SITES));
@@ -85,10 +79,7 @@ final class SimulatedService {
     private void defineMarket() {
         process(0, commands.opened(OWN_CONNECTION, Genesis.OPERATOR_PARTICIPANT));
         process(OWN_CONNECTION, commands.logon(Genesis.OPERATOR_SESSION));
-        final List<Command<?>> definitions = new ArrayList<>(List.of(new DefineParticipant().participant(PARTICIPANT),
-            new DefineInstrument().instrument(INSTRUMENT).priceRange(1, 9).quantityRange(1, 9)));
-        site.world.clients.forEach(client -> definitions.add(
-            new DefineSession().newSession(client.session).participant(PARTICIPANT).window(SimulatedClient.WINDOW)));
+        final List<Command<?>> definitions = Market.definitions(site.world.schedule.money());
         for (int i = 0; i < definitions.size(); i++) {
             process(OWN_CONNECTION,
                 definitions.get(i).encode(commands.buffer(), 0, PARTITION, Genesis.OPERATOR_SESSION, i + 1, 0));
@@ -113,14 +104,16 @@ final class SimulatedService {
         if (!site.shared.isEnding()) {
             final StoredRecord record = site.journal.decide(timeNs, entry.position, connection, command);
             site.world.checks.onDecided(site, record);
+            site.world.money.onDecided(site, record);
             if (site.log.leads() && !record.events().isEmpty()) {
-                site.world.clients.forEach(client -> publish(record, client));
+                site.world.clients.forEach(client -> publish(record, client.link));
+                publish(record, site.world.wallet.link);
             }
         }
     }
 
-    private void publish(final StoredRecord record, final SimulatedClient client) {
-        final long connection = client.link.connection();
+    private void publish(final StoredRecord record, final ClientLink link) {
+        final long connection = link.connectionIn(site.shared.generation());
         final ByteArrayOutputStream message = new ByteArrayOutputStream();
         if (record.connection() == connection && record.is(LogonDecoder.TEMPLATE_ID)) {
             message.writeBytes(site.shared.announcement().byteArray());
@@ -132,8 +125,7 @@ final class SimulatedService {
             }
         }
         if (connection != 0 && message.size() > 0) {
-            site.world.network.send(
-                site.id, client.session, () -> client.link.receive(connection, message.toByteArray()));
+            site.world.network.send(site.id, link.node, () -> link.receive(connection, message.toByteArray()));
         }
     }
 }

@@ -62,6 +62,7 @@ public final class SimulationReport {
         counts("faults", coverage.faults);
         counts("operatorActions", coverage.operatorActions);
         counts("transitions", coverage.transitions);
+        counts("moneyCases", coverage.moneyCases);
         counts("outcomes", coverage.outcomes);
         counts("checks", coverage.checks());
         report.field("neverSeen", coverage.neverSeen()).line("never seen: %s", coverage.neverSeen());

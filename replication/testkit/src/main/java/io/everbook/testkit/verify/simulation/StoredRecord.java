@@ -1,10 +1,15 @@
 package io.everbook.testkit.verify.simulation;
 
+import io.everbook.engine.EventBuffer;
+import io.everbook.engine.MatchingEngine;
+import io.everbook.protocol.CancelWithdrawalDecoder;
+import io.everbook.protocol.ClientOrderIdDecoder;
 import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.site.protocol.JournalEnd;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.util.List;
+import java.util.UUID;
 
 /**
  * A record of a simulated journal.
@@ -21,7 +26,25 @@ record StoredRecord(
     record Event(int session, long number, long answers, byte[] bytes) {
     }
 
+    /** The request id that a command cancels, or null if it is not a CancelWithdrawal. */
+    static UUID cancelledRequest(final byte[] command) {
+        if (templateOf(command) != CancelWithdrawalDecoder.TEMPLATE_ID) {
+            return null;
+        }
+        final ClientOrderIdDecoder id = new CancelWithdrawalDecoder()
+            .wrapAndApplyHeader(new UnsafeBuffer(command), 0, new MessageHeaderDecoder()).requestId();
+        return new UUID(id.high(), id.low());
+    }
+
     boolean is(final int templateId) {
-        return new MessageHeaderDecoder().wrap(new UnsafeBuffer(command), 0).templateId() == templateId;
+        return templateOf(command) == templateId;
+    }
+
+    void applyTo(final MatchingEngine engine, final EventBuffer output) {
+        engine.apply(end.sequence(), timeNs, connection, new UnsafeBuffer(command), 0, command.length, output);
+    }
+
+    private static int templateOf(final byte[] command) {
+        return new MessageHeaderDecoder().wrap(new UnsafeBuffer(command), 0).templateId();
     }
 }

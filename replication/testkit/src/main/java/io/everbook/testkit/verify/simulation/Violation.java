@@ -20,6 +20,24 @@ final class Violation extends RuntimeException {
         ONE_HISTORY,
         /** After the faults have ended, the runbook restores the service. */
         RECOVERY,
+        /** In each asset, the balances sum to the outstanding amount. */
+        M1_CONSERVED,
+        /** The outstanding amount equals the sum of the wallet service's entries that the history has applied. */
+        M2_CREDITED_ONCE,
+        /** Only a truthful settlement ends a committed withdrawal, and a channel resumes only with all payments. */
+        M3_PAID_IS_GONE,
+        /** A payment follows a release, a release follows a mark, and a mark follows the syncs that it reports. */
+        M4_RELEASED_WHEN_SAFE,
+        /** The reserved amount equals that of the open withdrawals and orders. */
+        M5_HELD,
+        /** An account's postings sum to its balance. */
+        M6_POSTINGS,
+        /** An unforced promotion keeps every safe record, and needs no restatement. */
+        SAFE_RECORDS_KEPT,
+        /** No withdrawal is paid twice. */
+        PAID_ONCE,
+        /** In the end, the bank and the exchange agree on what has entered and left each account. */
+        BOOKS_AGREE,
         /** The production code throws no exception. */
         NO_EXCEPTION
     }

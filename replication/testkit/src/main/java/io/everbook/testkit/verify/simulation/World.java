@@ -13,10 +13,10 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** One run: five machines, two clients and an operator, advanced tick by tick in a random but repeatable order. */
+/** One run: five sites, two traders, a wallet service and an operator, advanced in a random but repeatable order. */
 final class World {
     static final int SITES = 5;
-    static final int NODES = SITES + 2;
+    static final int NODES = SITES + 3;
     /** The interval between beacons. */
     static final long TICK_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
@@ -29,17 +29,20 @@ final class World {
     final Coverage coverage;
     final EventBuffer events = new EventBuffer();
     final Checks checks = new Checks(this);
+    final MoneyChecks money = new MoneyChecks(this);
     final Operator operator = new Operator(this);
     final SimulatedNetwork network = new SimulatedNetwork(this);
     final List<Integer> firstMembers;
     final List<SimulatedMachine> machines;
     final List<SimulatedClient> clients;
+    final SimulatedWallet wallet;
     int tick;
     /** The machine that has most recently taken a step towards another generation. */
     SimulatedMachine changing;
 
     private final Faults faults = new Faults(this);
     private final List<String> trace;
+    private boolean isHealed;
 
     /** The trace is null if tracing is disabled. */
     World(final Schedule schedule, final InjectedBug bug, final Coverage coverage, final List<String> trace) {
@@ -50,7 +53,8 @@ final class World {
         random = new SplittableRandom(~schedule.seed());
         firstMembers = IntStream.range(0, schedule.members()).boxed().toList();
         machines = IntStream.range(0, SITES).mapToObj(id -> new SimulatedMachine(this, id)).toList();
-        clients = IntStream.range(SITES, NODES).mapToObj(node -> new SimulatedClient(this, node)).toList();
+        clients = Market.TRADERS.stream().map(node -> new SimulatedClient(this, node)).toList();
+        wallet = new SimulatedWallet(this);
     }
 
     /** Plays the schedule, ends all faults and follows the runbook. Returns null if every invariant has held. */
@@ -77,6 +81,7 @@ final class World {
         } finally {
             running().forEach(site -> trace(site::status));
             clients.forEach(each -> trace(() -> each + " " + each.client.state() + ": " + each.lastReason));
+            trace(wallet::status);
         }
     }
 
@@ -90,12 +95,22 @@ final class World {
                 machines.get((first + turn * stride) % SITES).step();
             }
             clients.forEach(SimulatedClient::step);
+            wallet.step();
             operator.step();
         }
     }
 
     long nowNs() {
         return tick * TICK_NS;
+    }
+
+    long wallNs() {
+        return TimeUnit.DAYS.toNanos(20_000) + nowNs();
+    }
+
+    /** Draws whether a customer moves money in this tick. None does once the faults have ended. */
+    boolean isMoneyDue() {
+        return !isHealed && schedule.money().meanTicks() > 0 && random.nextInt(schedule.money().meanTicks()) == 0;
     }
 
     List<SimulatedProcess> running() {
@@ -142,6 +157,8 @@ final class World {
 
     private void heal() {
         trace(() -> "* all faults end");
+        isHealed = true;
+        wallet.crashCountdown = 0;
         network.heal();
         operator.interrupt();
         for (final SimulatedMachine machine : machines) {

@@ -1,0 +1,105 @@
+package io.everbook.testkit.verify.simulation;
+
+import io.everbook.engine.MoneyView;
+import io.everbook.protocol.SafetyLevel;
+import io.everbook.protocol.StandbyAction;
+import io.everbook.protocol.WithdrawalState;
+import io.everbook.site.generation.PromotionBlocker;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Situations that random schedules reach seldom or never. */
+class SimulatedMoneyTest {
+    private static final int HOLDER = 3;
+    private static final int OTHER = 4;
+
+    private final World world = new World(
+        new Schedule(1, 3, 2, false, false, new Schedule.Money(10, SafetyLevel.STANDBY, 0), List.of()), null,
+        new Coverage(), null);
+
+    @ParameterizedTest
+    @CsvSource({"RELEASE_ON_ACKNOWLEDGEMENT, M4_RELEASED_WHEN_SAFE", "CANCEL_AFTER_COMMIT, M3_PAID_IS_GONE",
+        "MARK_WITHOUT_THE_RIGHT, M4_RELEASED_WHEN_SAFE"})
+    void shouldFindAnInjectedBug(final InjectedBug bug, final Violation.Check check) {
+        assertThat(new Campaign(bug).run(1, 200).check()).isEqualTo(check);
+    }
+
+    @Test
+    void shouldReleaseInOrderAfterTheStandbyWasAwayForTenMinutes() {
+        start();
+        world.machines.get(HOLDER).stop(6_000);
+        world.run(50);
+        final int paid = world.wallet.outside.paid.size();
+        final int fills = world.clients.get(0).fills.size();
+        world.run(5_950);
+        final List<MoneyView.OpenWithdrawal> waiting = new ArrayList<>();
+        money().forEachWithdrawal(waiting::add);
+        waiting.removeIf(each -> each.state() != WithdrawalState.COMMITTED || each.terms().isRefund());
+
+        assertThat(world.wallet.outside.paid).hasSize(paid);
+        assertThat(world.clients.get(0).fills).hasSizeGreaterThan(fills);
+        assertThat(world.wallNs() - money().waitingSinceNs()).isGreaterThan(TimeUnit.MINUTES.toNanos(9));
+
+        world.run(500);
+        assertThat(waiting).isNotEmpty();
+        money().forEachWithdrawal(open -> assertThat(waiting).noneMatch(each -> each.terms().equals(open.terms())));
+    }
+
+    @Test
+    void shouldKeepWaitingForAHolderThatMissedAPlannedMigration() {
+        start();
+        world.machines.get(HOLDER).stop(200);
+        final long held = world.machines.get(HOLDER).disk.journal.length;
+        world.operator.ask(world.leader(), StandbyAction.MOVE, 1 << world.leader().id, false);
+        world.run(150);
+
+        assertThat(world.members()).hasSize(1);
+        assertThat(money().safeSequence()).isLessThanOrEqualTo(held);
+
+        world.run(150);
+        assertThat(money().safeSequence()).isGreaterThan(held);
+    }
+
+    @Test
+    void shouldPassTheRightOnWhenItsHolderBecomesAMember() {
+        start();
+        world.operator.ask(world.machines.get(HOLDER).process, StandbyAction.MOVE, 0b1011, false);
+        world.run(60);
+
+        assertThat(world.leader().shared.heirSite()).isEqualTo(OTHER);
+    }
+
+    @Test
+    void shouldNotPromoteTheOnlyStandbyBeforeTheLogNamesIt() {
+        final World quiet = new World(new Schedule(1, 3, 1, false, false, List.of()), null, new Coverage(), null);
+        final SimulatedMachine standby = quiet.machines.get(2);
+        quiet.machines.subList(0, OTHER).forEach(machine -> machine.startAt = 0);
+        quiet.run(50);
+        quiet.operator.ask(quiet.machines.get(0).process, StandbyAction.MOVE, 0b1011, false);
+        while (!standby.process.shared.isEnding()) {
+            assertThat(quiet.tick).isLessThan(200);
+            quiet.run(1);
+        }
+        quiet.machines.get(HOLDER).kill(1_000);
+        quiet.run(50);
+
+        assertThat(standby.disk.journal.last.end().generation()).isPositive();
+        assertThat(standby.process.protocol.obstacle()).isEqualTo(PromotionBlocker.NOBODY_NAMED);
+    }
+
+    private void start() {
+        world.machines.forEach(machine -> machine.startAt = 0);
+        world.run(50);
+    }
+
+    private MoneyView money() {
+        return world.leader().journal.engine().money();
+    }
+}
