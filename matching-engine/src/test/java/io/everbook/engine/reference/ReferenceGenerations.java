@@ -45,7 +45,10 @@ final class ReferenceGenerations {
         }
         startTerm((long) c.i32(48) << 48);
         state.siteVersions.clear();
-        name(-1, 0);
+        // From logic version 7, the promotion right survives a planned migration (SAF-4).
+        if (c.i32(56) != 1 || !state.isBounded()) {
+            name(-1, 0);
+        }
         if (!state.meets("RES-1 planned", c.i32(56) == 1)) {
             parts.channels.closeAll();
         }
@@ -61,7 +64,7 @@ final class ReferenceGenerations {
             || kind == DecreeKind.NAME_HEIR && (state.standby == -1 || state.standby == c.i32(60));
         if (mayName && c.i64(48) == state.standbyNamedAt) {
             name(target, state.sequence);
-        } else if (kind == DecreeKind.HAND_OVER && (c.i32(68) & 1 << target) != 0
+        } else if (kind == DecreeKind.HAND_OVER && !state.isBounded() && (c.i32(68) & 1 << target) != 0
             && state.generation() + SITES <= Short.MAX_VALUE) {
             name(-1, 0);
         }
