@@ -144,11 +144,12 @@ class WithdrawalTest {
     void shouldCommitNothingAfterAPromotionUntilEveryChannelHasResumedOrIsSuspended() {
         rig.channel(2, 302);
         rig.request(first);
+        rig.request(terms(2, 1));
         rig.log.generation(0, 35, false);
         final ResumeChannel resume = new ResumeChannel().channel(1).lastEntry(1);
 
         assertThat(rig.events()).containsExactly("301 CLOSED at 1", "302 CLOSED at 0");
-        assertThat(rig.cancel(1)).containsExactly("CHANNEL_CLOSED");
+        assertThat(rig.cancel(2)).as("a lost cancellation can be repeated").endsWith("104 #2 CANCELLED");
         assertThat(rig.send(WALLET, resume)).containsExactly("301 CLOSED at 1", "ENTRY_GAP");
         assertThat(rig.send(WALLET, resume.generation(35).lastEntry(2))).endsWith("ENTRY_GAP");
         assertThat(rig.send(WALLET, resume.lastEntry(1))).containsExactly("301 OPEN at 1");

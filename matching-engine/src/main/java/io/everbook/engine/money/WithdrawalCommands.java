@@ -101,10 +101,6 @@ final class WithdrawalCommands {
         if (rows.state(row) != WithdrawalState.HELD) {
             return rows.state(row) == WithdrawalState.CANCELLED ? respond(command, row) : Reason.NOT_HELD;
         }
-        // The wallet service of a closed channel may have paid this withdrawal, and has yet to say so.
-        if (custody.channel(rows.getInt(row, Column.CHANNEL)).state() == ChannelState.CLOSED) {
-            return Reason.CHANNEL_CLOSED;
-        }
         bookings.events().cause(row);
         bookings.end(row, WithdrawalState.CANCELLED);
         return changed(command, row);

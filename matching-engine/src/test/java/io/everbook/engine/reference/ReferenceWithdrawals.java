@@ -94,9 +94,7 @@ final class ReferenceWithdrawals {
             () -> byWallet ? Reason.NONE : parts.funds.reachReason(c.i32(64)),
             () -> when(w == null || byWallet && channelOf(w.terms).session != state.deciding,
                 Reason.UNKNOWN_WITHDRAWAL),
-            () -> w.state == WithdrawalState.HELD
-                ? when(channelOf(w.terms).state == ChannelState.CLOSED, Reason.CHANNEL_CLOSED)
-                : when(w.state != WithdrawalState.CANCELLED, Reason.NOT_HELD));
+            () -> when(w.state != WithdrawalState.HELD && w.state != WithdrawalState.CANCELLED, Reason.NOT_HELD));
         return Outcome.unless(reason, () -> {
             if (w.state == WithdrawalState.CANCELLED) {
                 parts.channels.respond(w);
