@@ -2,6 +2,7 @@ package io.everbook;
 
 import io.everbook.testkit.verify.alerts.AlertDrill;
 import io.everbook.testkit.verify.gateway.GatewayFailover;
+import io.everbook.testkit.verify.money.WithdrawalScenario;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -39,7 +40,8 @@ class CiCoverageTest {
     @Test
     void shouldPlayEveryScenarioAndPlantedBugEachNight() throws IOException {
         assertThat(nightly()).contains("verify --scenario all --seed", "verify --planted all",
-            "for name in " + String.join(" ", GatewayFailover.NAMES) + " " + AlertDrill.NAME + "; do");
+            "for name in " + String.join(" ", GatewayFailover.NAMES) + " " + AlertDrill.NAME + " "
+                + WithdrawalScenario.NAME + "; do");
     }
 
     @Test
