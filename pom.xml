@@ -318,7 +318,7 @@
               <arg>-Werror</arg>
               <arg>-Xdoclint:all/protected</arg>
               <!-- Generated code, examples and internal packages do not need complete Javadoc tags. -->
-              <arg>-Xdoclint/package:-io.everbook.protocol,-io.everbook.examples,-io.everbook.engine.command,-io.everbook.engine.policy,-io.everbook.engine.partition,-io.everbook.engine.event,-io.everbook.engine.trade,-io.everbook.engine.order,-io.everbook.engine.gate,-io.everbook.engine.phase,-io.everbook.engine.custody,-io.everbook.engine.money,-io.everbook.engine.admin,-io.everbook.engine.snapshot,-io.everbook.engine.access,-io.everbook.engine.rules,-io.everbook.site.*,-io.everbook.client.*,-io.everbook.gateway.*</arg>
+              <arg>-Xdoclint/package:-io.everbook.protocol,-io.everbook.examples,-io.everbook.engine.command,-io.everbook.engine.policy,-io.everbook.engine.partition,-io.everbook.engine.event,-io.everbook.engine.trade,-io.everbook.engine.order,-io.everbook.engine.gate,-io.everbook.engine.phase,-io.everbook.engine.custody,-io.everbook.engine.directory,-io.everbook.engine.money,-io.everbook.engine.admin,-io.everbook.engine.snapshot,-io.everbook.engine.access,-io.everbook.engine.rules,-io.everbook.site.*,-io.everbook.client.*,-io.everbook.gateway.*</arg>
             </compilerArgs>
             <testCompilerArgument>-Xdoclint:none</testCompilerArgument>
           </configuration>

@@ -344,6 +344,8 @@
       <validValue name="NOT_HELD" sinceVersion="2" description="The withdrawal has already been committed or has ended (WDR-2, WDR-3).">88</validValue>
       <validValue name="ACCOUNT_OVERDRAWN" sinceVersion="2" description="The account's available balance is negative in some asset (WDR-3).">89</validValue>
       <validValue name="WITHDRAWAL_LIMIT" sinceVersion="2" description="The asset's daily limit would be exceeded, or its withdrawals are suspended (WDR-7).">90</validValue>
+      <validValue name="NAME_TAKEN" sinceVersion="2" description="Another object of the same kind has this name (NAM-2).">91</validValue>
+      <validValue name="UNKNOWN_CALENDAR" sinceVersion="2" description="There is no such calendar.">92</validValue>
     </enum>
     <composite name="feedHeader" description="The first field of a market data message about an instrument.">
       <type name="instrumentSequence" primitiveType="int64" description="The message's number for this instrument and channel, from 1. In a snapshot, every message has the last number that the snapshot includes."/>
@@ -367,6 +369,18 @@
       <validValue name="OUTAGE" sinceVersion="2" description="The instrument is halted until a plan reopens it (REO-1). This corresponds to value 7 of FIX tag 340.">8</validValue>
       <validValue name="REOPENING" sinceVersion="2" description="A reopening plan entered one of its steps (REO-2).">9</validValue>
     </enum>
+    <enum name="NameKind" encodingType="uint8" description="The kind of object that has a name (NAM-1).">
+      <validValue name="ASSET" description="An asset, such as BTC.">1</validValue>
+      <validValue name="INSTRUMENT" description="An instrument, whose name is its symbol, such as BTC/USDT.">2</validValue>
+      <validValue name="PARTICIPANT" description="A participant.">3</validValue>
+      <validValue name="ACCOUNT" description="An account.">4</validValue>
+      <validValue name="CALENDAR" description="A trading calendar.">5</validValue>
+    </enum>
+    <type name="nameText" primitiveType="char" length="40" characterEncoding="US-ASCII"/>
+    <type name="calendarSteps" primitiveType="int32" length="12"/>
+    <type name="zoneTransitions" primitiveType="int32" length="32"/>
+    <type name="zoneRules" primitiveType="int32" length="10"/>
+    <type name="holidayDates" primitiveType="int32" length="112"/>
     <enum name="Steering" encodingType="uint8" description="An operator's intervention in a reopening plan (REO-3).">
       <validValue name="HOLD" description="Holds the current step until further notice.">1</validValue>
       <validValue name="RESUME" description="Restarts the current step and continues the plan.">2</validValue>
@@ -1063,6 +1077,38 @@
     <field name="asset" id="6" type="id32"/>
     <field name="pad1" id="7" type="pad32"/>
   </sbe:message>
+  <sbe:message name="SetName" id="87" semanticType="MARKET_OPS SYSTEM" sinceVersion="2" description="Names an asset, instrument, participant, account or calendar (NAM-1). Since logic version 7.">
+    <field name="header" id="1" type="commandHeader"/>
+    <field name="id" id="2" type="id32" description="The id of the object."/>
+    <field name="kind" id="3" type="NameKind"/>
+    <field name="pad1" id="4" type="pad8"/>
+    <field name="pad2" id="5" type="pad16"/>
+    <field name="name" id="6" type="nameText" description="The name; empty for none."/>
+  </sbe:message>
+  <sbe:message name="DefineCalendar" id="88" semanticType="MARKET_OPS" sinceVersion="2" description="Defines a trading calendar, or changes its hours (CAL-1). Since logic version 7.">
+    <field name="header" id="1" type="commandHeader"/>
+    <field name="calendar" id="2" type="id32" description="The calendar, from 1 to 255."/>
+    <field name="weekdays" id="3" type="count32" description="The days on which the sequence starts: bit 0 is Monday, and bit 6 is Sunday."/>
+    <field name="zone" id="4" type="nameText" description="The name of the time zone, for information only."/>
+    <field name="stepSecond" id="5" type="calendarSteps" description="The local time of each step, in seconds after midnight. A time before that of the first step is on the next day."/>
+    <field name="stepState" id="6" type="calendarSteps" description="The InstrumentState of each step; 0 ends the sequence."/>
+    <field name="utcOffset" id="7" type="count32" description="The offset from UTC, in seconds, before the first transition."/>
+    <field name="pad1" id="8" type="pad32"/>
+    <field name="transitionMinute" id="9" type="zoneTransitions" description="The times at which the offset changes, in minutes since the Unix epoch, in ascending order; 0 ends the list."/>
+    <field name="transitionOffset" id="10" type="zoneTransitions" description="The offset, in seconds, from each transition on."/>
+    <field name="yearlyRules" id="11" type="zoneRules" description="Two yearly changes that apply after the last transition, or all 0. Each has five values: a month, a day of that month, the weekday (1 is Monday) on or after that day, the seconds after its midnight in UTC, and the new offset."/>
+  </sbe:message>
+  <sbe:message name="SetHolidays" id="89" semanticType="MARKET_OPS" sinceVersion="2" description="Replaces the holidays of a calendar (CAL-1). Since logic version 7.">
+    <field name="header" id="1" type="commandHeader"/>
+    <field name="calendar" id="2" type="id32"/>
+    <field name="pad1" id="3" type="pad32"/>
+    <field name="days" id="4" type="holidayDates" description="The local dates, in days since 1970-01-01, in ascending order; 0 ends the list."/>
+  </sbe:message>
+  <sbe:message name="AssignCalendar" id="90" semanticType="MARKET_OPS" sinceVersion="2" description="Makes an instrument follow a calendar (CAL-3). Since logic version 7.">
+    <field name="header" id="1" type="commandHeader"/>
+    <field name="calendar" id="2" type="id32" description="The calendar; 0 for none."/>
+    <field name="pad1" id="3" type="pad32"/>
+  </sbe:message>
   <sbe:message name="CommandBatch" id="46" semanticType="ANY" sinceVersion="2" description="Carries several commands in one message, in the layout of CommandBatchWriter. A site unpacks it; the engine itself does not accept it.">
     <field name="header" id="1" type="commandHeader" description="Only the partition is set. All other fields are 0."/>
   </sbe:message>
@@ -1592,6 +1638,14 @@
     <field name="pad1" id="5" type="pad8"/>
     <field name="pad2" id="6" type="pad16"/>
     <field name="pad3" id="7" type="pad32"/>
+  </sbe:message>
+  <sbe:message name="NameChanged" id="168" sinceVersion="2" description="Reports that an object has a new name, or no longer has one (NAM-1, NAM-3).">
+    <field name="header" id="1" type="eventHeader"/>
+    <field name="id" id="2" type="id32" description="The id of the object."/>
+    <field name="kind" id="3" type="NameKind"/>
+    <field name="pad1" id="4" type="pad8"/>
+    <field name="pad2" id="5" type="pad16"/>
+    <field name="name" id="6" type="nameText" description="The name; empty for none."/>
   </sbe:message>
 
   <!--

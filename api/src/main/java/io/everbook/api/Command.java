@@ -29,7 +29,8 @@ public abstract sealed class Command<C extends Command<C>> permits
     ChangeInstrumentTerms, Reopen, SteerReopening, Remark, RaiseLimits, DefineAsset, SetOrderLimits,
     SetBustWindow, CloseAccount,
     SetSafety, AwaitSafe, DefineChannel, QueryChannel, ResumeChannel, Deposit, ReverseDeposit, RequestWithdrawal,
-    CancelWithdrawal, CommitWithdrawal, ClaimWithdrawal, SettleWithdrawal, SetWithdrawalLimit, Transfer {
+    CancelWithdrawal, CommitWithdrawal, ClaimWithdrawal, SettleWithdrawal, SetWithdrawalLimit, Transfer,
+    SetName, DefineCalendar, SetHolidays, AssignCalendar {
     /** The maximum length of a command in this schema version, in bytes, including the message header. */
     public static final int MAX_ENCODED_LENGTH = 512;
 

@@ -33,6 +33,7 @@ import io.everbook.protocol.MatchPreventedDecoder;
 import io.everbook.protocol.MatchingPausedDecoder;
 import io.everbook.protocol.MatchingResumedDecoder;
 import io.everbook.protocol.MessageHeaderDecoder;
+import io.everbook.protocol.NameChangedDecoder;
 import io.everbook.protocol.OrderAcceptedDecoder;
 import io.everbook.protocol.OrderAmendedDecoder;
 import io.everbook.protocol.OrderCancelledDecoder;
@@ -123,6 +124,7 @@ public final class EventDispatcher {
     private final ChannelStatusDecoder channelStatus = new ChannelStatusDecoder();
     private final SafeReachedDecoder safeReached = new SafeReachedDecoder();
     private final TransferBookedDecoder transferBooked = new TransferBookedDecoder();
+    private final NameChangedDecoder nameChanged = new NameChangedDecoder();
 
     /**
      * Creates a dispatcher.
@@ -306,6 +308,8 @@ public final class EventDispatcher {
                 listener.onSafeReached(safeReached.wrapAndApplyHeader(buffer, offset, header));
             case TransferBookedDecoder.TEMPLATE_ID ->
                 listener.onTransferBooked(transferBooked.wrapAndApplyHeader(buffer, offset, header));
+            case NameChangedDecoder.TEMPLATE_ID ->
+                listener.onNameChanged(nameChanged.wrapAndApplyHeader(buffer, offset, header));
             default -> {
             }
         }

@@ -31,6 +31,7 @@ import io.everbook.protocol.MassQuoteAcceptedDecoder;
 import io.everbook.protocol.MatchPreventedDecoder;
 import io.everbook.protocol.MatchingPausedDecoder;
 import io.everbook.protocol.MatchingResumedDecoder;
+import io.everbook.protocol.NameChangedDecoder;
 import io.everbook.protocol.OrderAcceptedDecoder;
 import io.everbook.protocol.OrderAmendedDecoder;
 import io.everbook.protocol.OrderCancelledDecoder;
@@ -440,6 +441,13 @@ public interface EventListener {
      * @param event the event.
      */
     default void onTransferBooked(final TransferBookedDecoder event) {
+    }
+
+    /**
+     * Called after the response to {@link SetName}, and when a removed instrument or closed account loses its name.
+     * @param event the event.
+     */
+    default void onNameChanged(final NameChangedDecoder event) {
     }
 
     /**

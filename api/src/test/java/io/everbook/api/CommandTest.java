@@ -51,7 +51,7 @@ class CommandTest {
             new CloseAccount(), new SetSafety(), new AwaitSafe(), new DefineChannel(), new QueryChannel(),
             new ResumeChannel(), new Deposit(), new ReverseDeposit(), new RequestWithdrawal(), new CancelWithdrawal(),
             new CommitWithdrawal(), new ClaimWithdrawal(), new SettleWithdrawal(), new SetWithdrawalLimit(),
-            new Transfer());
+            new Transfer(), new SetName(), new DefineCalendar(), new SetHolidays(), new AssignCalendar());
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.everbook.engine;
 
 import io.everbook.engine.admin.AccountCommands;
 import io.everbook.engine.admin.Definitions;
+import io.everbook.engine.admin.DirectoryCommands;
 import io.everbook.engine.admin.InstrumentCommands;
 import io.everbook.engine.admin.LedgerCommands;
 import io.everbook.engine.admin.LimitCommands;
@@ -18,6 +19,7 @@ import io.everbook.engine.gate.Logons;
 import io.everbook.engine.money.MoneyCommands;
 import io.everbook.engine.partition.EngineState;
 import io.everbook.engine.phase.Auctions;
+import io.everbook.engine.phase.CalendarSteps;
 import io.everbook.engine.phase.DueWork;
 import io.everbook.engine.phase.Generations;
 import io.everbook.engine.phase.InstrumentSteering;
@@ -42,6 +44,7 @@ final class Assembly extends TradingAssembly {
     final Generations generations;
     final Definitions definitions;
     final InstrumentCommands instruments;
+    final DirectoryCommands directory;
     final AccountCommands accounts;
     final LedgerCommands ledger;
     final PolicyCommands policies;
@@ -63,8 +66,10 @@ final class Assembly extends TradingAssembly {
 
         // admin: what operators define and change.
         definitions = new Definitions(state, definitionEvents);
-        instruments = new InstrumentCommands(state, calls, sweeps, definitionEvents, marketEvents, accessEvents);
-        accounts = new AccountCommands(state, sweeps, accountEvents);
+        directory = new DirectoryCommands(state, accessEvents, definitionEvents);
+        instruments =
+            new InstrumentCommands(state, calls, sweeps, directory, definitionEvents, marketEvents, accessEvents);
+        accounts = new AccountCommands(state, sweeps, directory, accountEvents);
         ledger = new LedgerCommands(state, reductions, ledgerEvents, new BalancePublisher(state, frame));
         policies = new PolicyCommands(state, scheduler, calls, reserves, marketEvents);
         siteCommands = new SiteCommands(state, definitionEvents);
@@ -81,6 +86,7 @@ final class Assembly extends TradingAssembly {
         reopening = new ReopeningCommands(
             state, new InstrumentSteering(state, scheduler, steps), absentSessions, pegs, accessEvents);
         generations = new Generations(state, reopening, money, frame);
-        dueWork = new DueWork(state, scheduler, sweeps, phases, steps, absentSessions, pegs, money);
+        final CalendarSteps calendars = new CalendarSteps(state, command, phases, calls, sweeps);
+        dueWork = new DueWork(state, scheduler, sweeps, phases, steps, calendars, absentSessions, pegs, money);
     }
 }

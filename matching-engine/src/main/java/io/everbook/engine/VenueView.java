@@ -1,7 +1,10 @@
 package io.everbook.engine;
 
+import io.everbook.api.DefineCalendar;
+import io.everbook.api.InstrumentDecimals;
 import io.everbook.api.KeyRight;
 import io.everbook.api.ParticipantKey;
+import io.everbook.api.TradingCalendar;
 import io.everbook.api.internal.Internal;
 import io.everbook.engine.book.Instrument;
 import io.everbook.engine.book.OrderId;
@@ -9,12 +12,15 @@ import io.everbook.engine.book.OrderLimits;
 import io.everbook.engine.book.OrderSlab;
 import io.everbook.engine.book.Ratio;
 import io.everbook.engine.book.SpecialTerms;
+import io.everbook.engine.directory.Calendar;
+import io.everbook.engine.directory.Names;
 import io.everbook.engine.partition.EngineState;
 import io.everbook.engine.session.Session;
 import io.everbook.engine.trade.OrderLists;
 import io.everbook.protocol.Contingency;
 import io.everbook.protocol.DisconnectPolicy;
 import io.everbook.protocol.InstrumentState;
+import io.everbook.protocol.NameKind;
 import io.everbook.protocol.OrderType;
 import io.everbook.protocol.PegPrice;
 import io.everbook.protocol.SelfTradePrevention;
@@ -22,6 +28,7 @@ import io.everbook.protocol.Side;
 import io.everbook.protocol.TimeInForce;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
@@ -69,6 +76,11 @@ public final class VenueView {
     public record Listing(
         int id, InstrumentState state, long tickSize, long lotSize, long minPrice, long maxPrice, long minQuantity,
         long maxQuantity, long minNotional, Asset base, Asset quote) {
+        /** {@return the decimal places of prices and quantities} */
+        public InstrumentDecimals decimals() {
+            return InstrumentDecimals.of(
+                base.decimals, base.multiplier, base.divisor, quote.decimals, quote.multiplier, quote.divisor);
+        }
     }
 
     /**
@@ -209,6 +221,91 @@ public final class VenueView {
             filters.maxPrice(), filters.minQuantity(), filters.maxQuantity(), found.rules().minNotional(),
             asset(found.rules().baseAsset(), found.terms().base(), found),
             asset(found.rules().quoteAsset(), found.terms().quote(), found));
+    }
+
+    /**
+     * Looks up a name (NAM-1).
+     *
+     * @param kind the kind of object.
+     * @param id the object's id.
+     * @return its name, or null if it has none.
+     */
+    public String name(final NameKind kind, final int id) {
+        return state.directory().names(kind).nameOf(id);
+    }
+
+    /**
+     * Looks up an object by its name (NAM-2).
+     *
+     * @param kind the kind of object.
+     * @param name the name in any case; a symbol with or without its slash.
+     * @return its id, or 0 if no object has the name.
+     */
+    public int id(final NameKind kind, final String name) {
+        return state.directory().names(kind).idOf(name);
+    }
+
+    /**
+     * Lists the objects that have a name.
+     *
+     * @param kind the kind of object.
+     * @return their ids, in ascending order.
+     */
+    public List<Integer> named(final NameKind kind) {
+        final Names names = state.directory().names(kind);
+        final Integer[] ids = new Integer[names.count()];
+        Arrays.setAll(ids, names::idAt);
+        Arrays.sort(ids);
+        return List.of(ids);
+    }
+
+    /** {@return a count that grows whenever a name changes in this engine object, for invalidating caches} */
+    public long nameChanges() {
+        return state.directory().nameChanges();
+    }
+
+    /** {@return all calendars, by id} */
+    public List<TradingCalendar> calendars() {
+        final List<TradingCalendar> all = new ArrayList<>();
+        for (int id = 1; id <= DefineCalendar.MAX_ID; id++) {
+            if (state.directory().calendars().find(id) != null) {
+                all.add(calendar(id));
+            }
+        }
+        return all;
+    }
+
+    /**
+     * Looks up a calendar (CAL-1).
+     *
+     * @param id the calendar's id.
+     * @return the calendar, or null if it is not defined.
+     */
+    public TradingCalendar calendar(final int id) {
+        final Calendar found = state.directory().calendars().find(id);
+        return found == null ? null : TradingCalendar.decode(found.definition(), found.holidays());
+    }
+
+    /**
+     * Looks up the calendar that an instrument follows.
+     *
+     * @param instrument the instrument's id.
+     * @return the calendar's id, or 0 if there is none.
+     */
+    public int calendarOf(final int instrument) {
+        final Instrument found = state.instruments().find(instrument);
+        return found == null ? 0 : state.directory().calendars().idOf(found);
+    }
+
+    /**
+     * Returns the state that an instrument's calendar prescribes now. The actual state may differ (CAL-4).
+     *
+     * @param instrument the instrument's id.
+     * @return the state, or null if the instrument has no calendar.
+     */
+    public InstrumentState calendarState(final int instrument) {
+        final Calendar found = state.directory().calendars().find(calendarOf(instrument));
+        return found == null ? null : found.stateAt(state.timeNs());
     }
 
     /** {@return a count that grows whenever the engine itself ends a connection, for example by revoking its key} */

@@ -7,7 +7,7 @@
  * encodes the results. {@code phase} handles trading phases and timers, {@code admin} handles operator commands, and
  * {@code snapshot} serialises the state. {@code Assembly} connects the components.
  *
- * <p>The data is in the lower layers: {@code command}, {@code partition}, {@code policy}, {@code risk}, {@code book}
- * and {@code session}. No sub-package depends on a higher layer or on this package.
+ * <p>The data is in the lower layers: {@code command}, {@code partition}, {@code policy}, {@code risk}, {@code book},
+ * {@code directory} and {@code session}. No sub-package depends on a higher layer or on this package.
  */
 package io.everbook.engine;

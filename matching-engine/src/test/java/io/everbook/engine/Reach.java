@@ -1,6 +1,7 @@
 package io.everbook.engine;
 
 import io.everbook.api.AdjustBalance;
+import io.everbook.api.AssignCalendar;
 import io.everbook.api.AwaitSafe;
 import io.everbook.api.Bytes32;
 import io.everbook.api.CancelWithdrawal;
@@ -23,6 +24,8 @@ import io.everbook.api.RequestWithdrawal;
 import io.everbook.api.ResumeChannel;
 import io.everbook.api.ReverseDeposit;
 import io.everbook.api.SetBustWindow;
+import io.everbook.api.SetHolidays;
+import io.everbook.api.SetName;
 import io.everbook.api.SetOrderLimits;
 import io.everbook.api.SetSafety;
 import io.everbook.api.SetWithdrawalLimit;
@@ -35,6 +38,7 @@ import io.everbook.engine.reference.CommandBytes;
 import io.everbook.protocol.ChangePolicyDecoder;
 import io.everbook.protocol.DecreeKind;
 import io.everbook.protocol.InstrumentState;
+import io.everbook.protocol.NameKind;
 import io.everbook.protocol.SafetyLevel;
 import io.everbook.protocol.Side;
 import io.everbook.protocol.Steering;
@@ -109,6 +113,14 @@ final class Reach {
             case "SetOrderLimits" -> passes(new SetOrderLimits().instrument(SentCommands.INSTRUMENT)) ? ALL : NOBODY;
             case "CloseAccount" -> passes(new CloseAccount().account(STRANGER.account())) ? ALL : NOBODY;
             case "SetBustWindow" -> passes(new SetBustWindow()) ? ALL : NOBODY;
+            case "SetName" -> passes(new SetName().kind(NameKind.ACCOUNT).id(STRANGER.account())) ? ALL : NOBODY;
+            case "DefineCalendar" -> passes(CalendarTest.tradingDay()) ? ALL : NOBODY;
+            case "SetHolidays" -> {
+                final EngineRig exchange = exchange();
+                exchange.send(OPERATOR, CalendarTest.tradingDay());
+                yield isTaken(exchange.send(SENDER, new SetHolidays().calendar(1))) ? ALL : NOBODY;
+            }
+            case "AssignCalendar" -> passes(new AssignCalendar().instrument(SentCommands.INSTRUMENT)) ? ALL : NOBODY;
             case "Explain" -> passes(new Explain().text("why")) ? OWN : NOBODY;
             case "ChangeLogicVersion" ->
                 passes(new ChangeLogicVersion().logicVersion(logicVersion + 1)) ? ALL : NOBODY;

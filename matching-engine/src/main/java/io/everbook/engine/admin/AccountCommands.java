@@ -13,6 +13,7 @@ import io.everbook.protocol.ChangeAccountDecoder;
 import io.everbook.protocol.ChangeSessionDecoder;
 import io.everbook.protocol.CloseAccountDecoder;
 import io.everbook.protocol.DefineAccountDecoder;
+import io.everbook.protocol.NameKind;
 import io.everbook.protocol.Reason;
 
 /**
@@ -22,6 +23,7 @@ import io.everbook.protocol.Reason;
 public final class AccountCommands {
     private final EngineState state;
     private final BulkCancellations sweeps;
+    private final DirectoryCommands directory;
     private final AccountPublisher publisher;
     private final DefineAccountDecoder define = new DefineAccountDecoder();
     private final ChangeAccountDecoder change = new ChangeAccountDecoder();
@@ -30,9 +32,13 @@ public final class AccountCommands {
 
     /** Creates the handler. */
     public AccountCommands(
-        final EngineState state, final BulkCancellations sweeps, final AccountPublisher publisher) {
+        final EngineState state,
+        final BulkCancellations sweeps,
+        final DirectoryCommands directory,
+        final AccountPublisher publisher) {
         this.state = state;
         this.sweeps = sweeps;
+        this.directory = directory;
         this.publisher = publisher;
     }
 
@@ -80,6 +86,7 @@ public final class AccountCommands {
         }
         state.accounts().close(key, state.ledger().trades().count());
         publisher.closed(command);
+        directory.freeName(command, NameKind.ACCOUNT, id);
         return Reason.NONE;
     }
 

@@ -18,6 +18,7 @@ import io.everbook.protocol.ChangeInstrumentTermsDecoder;
 import io.everbook.protocol.DefineAssetDecoder;
 import io.everbook.protocol.EndReason;
 import io.everbook.protocol.InstrumentState;
+import io.everbook.protocol.NameKind;
 import io.everbook.protocol.Reason;
 import io.everbook.protocol.Side;
 
@@ -29,6 +30,7 @@ public final class InstrumentCommands {
     private final AssetUnits units;
     private final StateTransitions calls;
     private final BulkCancellations sweeps;
+    private final DirectoryCommands directory;
     private final DefinitionPublisher definitions;
     private final MarketPublisher events;
     private final AccessPublisher answers;
@@ -42,6 +44,7 @@ public final class InstrumentCommands {
         final EngineState state,
         final StateTransitions calls,
         final BulkCancellations sweeps,
+        final DirectoryCommands directory,
         final DefinitionPublisher definitions,
         final MarketPublisher events,
         final AccessPublisher answers) {
@@ -49,6 +52,7 @@ public final class InstrumentCommands {
         this.units = new AssetUnits(state);
         this.calls = calls;
         this.sweeps = sweeps;
+        this.directory = directory;
         this.definitions = definitions;
         this.events = events;
         this.answers = answers;
@@ -163,10 +167,12 @@ public final class InstrumentCommands {
         if (state.isBounded() && positions != null && positions.openIn(instrument.id()) > 0) {
             return Reason.OPEN_POSITIONS;
         }
+        state.directory().calendars().unassign(instrument);
         calls.enter(instrument, InstrumentState.CLOSED);
         sweeps.sweep(instrument, EndReason.INSTRUMENT_REMOVED);
         units.remove(instrument);
         events.removed(command, instrument, sweeps.untold());
+        directory.freeName(command, NameKind.INSTRUMENT, instrument.id());
         sweeps.tell();
         return Reason.NONE;
     }

@@ -22,6 +22,7 @@ import io.everbook.protocol.DisconnectPolicy;
 import io.everbook.protocol.InstrumentState;
 import io.everbook.protocol.InstrumentTermsDecoder;
 import io.everbook.protocol.MassCancelDecoder;
+import io.everbook.protocol.NameKind;
 import io.everbook.protocol.NewOrderDecoder;
 import io.everbook.protocol.NewOrderListDecoder;
 import io.everbook.protocol.NewSpecialOrderDecoder;
@@ -32,6 +33,7 @@ import io.everbook.protocol.PolicyKind;
 import io.everbook.protocol.Reason;
 import io.everbook.protocol.ScheduleInstrumentStateDecoder;
 import io.everbook.protocol.SelfTradePrevention;
+import io.everbook.protocol.SetNameDecoder;
 import io.everbook.protocol.Side;
 import io.everbook.protocol.SiteDecreeDecoder;
 import io.everbook.protocol.SteerReopeningDecoder;
@@ -98,6 +100,8 @@ public final class FieldCheck {
             case ChangeInstrumentTermsDecoder.TEMPLATE_ID -> areValidTerms(command);
             case SteerReopeningDecoder.TEMPLATE_ID ->
                 isUpTo(Steering.OUTAGE.value(), command.byteAt(SteerReopeningDecoder.steeringEncodingOffset()));
+            case SetNameDecoder.TEMPLATE_ID ->
+                isUpTo(NameKind.CALENDAR.value(), command.byteAt(SetNameDecoder.kindEncodingOffset()));
             case SiteDecreeDecoder.TEMPLATE_ID ->
                 isUpTo(DecreeKind.OUTAGE.value(), command.byteAt(SiteDecreeDecoder.kindEncodingOffset()));
             default -> true;

@@ -4,6 +4,7 @@ import io.everbook.engine.session.Role;
 import io.everbook.protocol.AdjustBalanceDecoder;
 import io.everbook.protocol.AmendOrderDecoder;
 import io.everbook.protocol.AmendSpecialOrderDecoder;
+import io.everbook.protocol.AssignCalendarDecoder;
 import io.everbook.protocol.AwaitSafeDecoder;
 import io.everbook.protocol.BustTradeDecoder;
 import io.everbook.protocol.CancelOrderDecoder;
@@ -24,6 +25,7 @@ import io.everbook.protocol.ConnectionClosedDecoder;
 import io.everbook.protocol.ConnectionOpenedDecoder;
 import io.everbook.protocol.DefineAccountDecoder;
 import io.everbook.protocol.DefineAssetDecoder;
+import io.everbook.protocol.DefineCalendarDecoder;
 import io.everbook.protocol.DefineChannelDecoder;
 import io.everbook.protocol.DefineInstrumentDecoder;
 import io.everbook.protocol.DefineKeyDecoder;
@@ -59,7 +61,9 @@ import io.everbook.protocol.SetBustWindowDecoder;
 import io.everbook.protocol.SetClientIdWindowDecoder;
 import io.everbook.protocol.SetDeadMansSwitchDecoder;
 import io.everbook.protocol.SetFeesDecoder;
+import io.everbook.protocol.SetHolidaysDecoder;
 import io.everbook.protocol.SetMarketMakerProtectionDecoder;
+import io.everbook.protocol.SetNameDecoder;
 import io.everbook.protocol.SetOrderLimitsDecoder;
 import io.everbook.protocol.SetQuotaDecoder;
 import io.everbook.protocol.SetSafetyDecoder;
@@ -185,6 +189,14 @@ public final class Templates {
             new CloseAccountDecoder().sbeSemanticType());
         add(GatewayRemarkDecoder.TEMPLATE_ID, GatewayRemarkDecoder.BLOCK_LENGTH,
             new GatewayRemarkDecoder().sbeSemanticType());
+        add(SetNameDecoder.TEMPLATE_ID, SetNameDecoder.BLOCK_LENGTH,
+            new SetNameDecoder().sbeSemanticType());
+        add(DefineCalendarDecoder.TEMPLATE_ID, DefineCalendarDecoder.BLOCK_LENGTH,
+            new DefineCalendarDecoder().sbeSemanticType());
+        add(SetHolidaysDecoder.TEMPLATE_ID, SetHolidaysDecoder.BLOCK_LENGTH,
+            new SetHolidaysDecoder().sbeSemanticType());
+        add(AssignCalendarDecoder.TEMPLATE_ID, AssignCalendarDecoder.BLOCK_LENGTH,
+            new AssignCalendarDecoder().sbeSemanticType());
         add(SetSafetyDecoder.TEMPLATE_ID, SetSafetyDecoder.BLOCK_LENGTH,
             new SetSafetyDecoder().sbeSemanticType());
         add(MarkSafeDecoder.TEMPLATE_ID, MarkSafeDecoder.BLOCK_LENGTH,

@@ -8,6 +8,8 @@ import io.everbook.protocol.InstrumentDefinedEncoder;
 import io.everbook.protocol.LogicVersionChangedEncoder;
 import io.everbook.protocol.MassCancelledEncoder;
 import io.everbook.protocol.MessageHeaderEncoder;
+import io.everbook.protocol.NameChangedEncoder;
+import io.everbook.protocol.NameKind;
 import io.everbook.protocol.ParticipantDefinedEncoder;
 import io.everbook.protocol.SessionDefinedEncoder;
 
@@ -16,6 +18,7 @@ import io.everbook.protocol.SessionDefinedEncoder;
  */
 public final class DefinitionPublisher {
     private final EventFrame frame;
+    private final NameChangedEncoder nameChanged = new NameChangedEncoder();
     private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();
     private final ParticipantDefinedEncoder participantDefined = new ParticipantDefinedEncoder();
     private final SessionDefinedEncoder sessionDefined = new SessionDefinedEncoder();
@@ -95,5 +98,12 @@ public final class DefinitionPublisher {
             .cancelled(cancelled)
             .remaining(remaining);
         frame.response(massCancelled.header(), command.session());
+    }
+
+    /** NameChanged, which follows the command's response. */
+    public void nameChanged(final IncomingCommand command, final NameKind kind, final int id, final String name) {
+        final int offset = frame.claimZeroed(NameChangedEncoder.BLOCK_LENGTH);
+        nameChanged.wrapAndApplyHeader(frame.buffer(), offset, messageHeader).id(id).kind(kind).name(name);
+        frame.event(nameChanged.header(), command.session());
     }
 }

@@ -7,10 +7,12 @@ import io.everbook.engine.work.PendingWork;
 import io.everbook.protocol.AdjustBalanceDecoder;
 import io.everbook.protocol.ChangePolicyDecoder;
 import io.everbook.protocol.CommitWithdrawalDecoder;
+import io.everbook.protocol.DefineCalendarDecoder;
 import io.everbook.protocol.MassCancelDecoder;
 import io.everbook.protocol.MassQuoteDecoder;
 import io.everbook.protocol.ReopenDecoder;
 import io.everbook.protocol.RequestWithdrawalDecoder;
+import io.everbook.protocol.SetHolidaysDecoder;
 import io.everbook.protocol.SteerReopeningDecoder;
 import io.everbook.protocol.TransferDecoder;
 
@@ -66,6 +68,7 @@ public final class BusyCheck {
 
     private static boolean needsAllInstruments(final int template) {
         return template == ChangePolicyDecoder.TEMPLATE_ID || template == ReopenDecoder.TEMPLATE_ID
-            || template == SteerReopeningDecoder.TEMPLATE_ID;
+            || template == SteerReopeningDecoder.TEMPLATE_ID || template == DefineCalendarDecoder.TEMPLATE_ID
+            || template == SetHolidaysDecoder.TEMPLATE_ID;
     }
 }

@@ -8,6 +8,7 @@ import io.everbook.engine.book.OrderId;
 import io.everbook.engine.book.OrderLimits;
 import io.everbook.engine.book.OrderSlab;
 import io.everbook.engine.book.Orders;
+import io.everbook.engine.directory.Directory;
 import io.everbook.engine.policy.Policies;
 import io.everbook.engine.policy.PolicyFaults;
 import io.everbook.engine.risk.Accounts;
@@ -27,8 +28,6 @@ import io.everbook.engine.state.DueTimes;
 import io.everbook.engine.work.PendingWork;
 import io.everbook.protocol.CancelReplaceDecoder;
 import io.everbook.protocol.RaiseLimitsDecoder;
-
-import java.util.Arrays;
 
 /**
  * The complete state of the engine: everything on which the events of the next command depend.
@@ -69,14 +68,14 @@ public class EngineState {
     private final DueTimes expiries = new DueTimes();
     private final DueTimes timers = new DueTimes();
     private final DueTimes indicatives = new DueTimes();
+    private final Reopenings reopenings = new Reopenings(timers);
+    private final Directory directory;
     private final PendingWork work;
     private final Budget budget;
     private final WithdrawnOrders withdrawn = new WithdrawnOrders();
     private Limits limits;
     private boolean areLimitsRaised;
     private int logicVersion;
-    private Reopening[] reopenings = {};
-    private long reopeningChanges;
     private long sequence;
     private long timeNs;
     private long epoch;
@@ -107,6 +106,7 @@ public class EngineState {
         connections = new Connections(bounds.maxConnections());
         orders = new Orders(bounds.maxOrders(), maxGeneration);
         instruments = new Instruments(bounds.maxInstruments(), orders);
+        directory = new Directory(instruments, timers, Timer.CALENDAR::of);
         work = new PendingWork(orders.slab(), instruments);
         accounts = new Accounts(bounds.maxAccounts());
         policies = new Policies(bounds.policies());
@@ -193,6 +193,11 @@ public class EngineState {
         return ledger;
     }
 
+    /** {@return the names and calendars} */
+    public Directory directory() {
+        return directory;
+    }
+
     /** {@return the order limit options of the instruments} */
     public OrderLimits orderLimits() {
         return orderLimits;
@@ -245,24 +250,17 @@ public class EngineState {
 
     /** {@return null where an instrument is neither in an outage nor in a plan} */
     public Reopening reopening(final Instrument instrument) {
-        return instrument.slot() < reopenings.length ? reopenings[instrument.slot()] : null;
+        return reopenings.of(instrument);
     }
 
     /** Sets an instrument's reopening state and its timer. */
     public void reopening(final Instrument instrument, final Reopening now) {
-        if (now != reopening(instrument)) {
-            if (instrument.slot() >= reopenings.length) {
-                reopenings = Arrays.copyOf(reopenings, instruments.count());
-            }
-            reopenings[instrument.slot()] = now;
-            timers.set(Timer.REOPENING.of(instrument.id()), now == null ? DueTimes.NEVER : now.dueNs());
-            reopeningChanges++;
-        }
+        reopenings.set(instrument, now);
     }
 
     /** {@return a modification count for observers, which is not part of the state} */
     public long reopeningChanges() {
-        return reopeningChanges;
+        return reopenings.changes();
     }
 
     /** Returns the inclusive expiry times by order id, which are derived from the orders. */

@@ -17,7 +17,10 @@ public enum Timer {
     /** A step of a reopening ends, if its conditions hold (REO-2). */
     REOPENING,
     /** The next held withdrawal expires (WDR-2). There is one such timer, with id 0. */
-    WITHDRAWAL;
+    WITHDRAWAL,
+
+    /** An instrument moves towards the state of its calendar (CAL-3). */
+    CALENDAR;
 
     private static final Timer[] ALL = values();
 

@@ -29,6 +29,7 @@ public final class DueWork {
     private final BulkCancellations sweeps;
     private final Phases phases;
     private final ReopeningSteps steps;
+    private final CalendarSteps calendars;
     private final AbsentSessions absent;
     private final Pegs pegs;
     private final MoneyCommands money;
@@ -40,6 +41,7 @@ public final class DueWork {
         final BulkCancellations sweeps,
         final Phases phases,
         final ReopeningSteps steps,
+        final CalendarSteps calendars,
         final AbsentSessions absent,
         final Pegs pegs,
         final MoneyCommands money) {
@@ -54,6 +56,7 @@ public final class DueWork {
         this.sweeps = sweeps;
         this.phases = phases;
         this.steps = steps;
+        this.calendars = calendars;
         this.absent = absent;
         this.pegs = pegs;
         this.money = money;
@@ -138,6 +141,7 @@ public final class DueWork {
             case KEY -> absent.keyEnded(id);
             case REOPENING -> steps.onDue(state.instruments().ofId(id));
             case WITHDRAWAL -> money.onExpiry();
+            case CALENDAR -> calendars.onDue(state.instruments().ofId(id));
             default -> throw new IllegalStateException("no such timer: " + key);
         }
     }

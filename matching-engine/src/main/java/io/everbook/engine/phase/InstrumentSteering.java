@@ -99,6 +99,9 @@ public final class InstrumentSteering {
     }
 
     private void startPlan(final Instrument instrument) {
+        if (steps.returnToCalendar(instrument)) {
+            return;
+        }
         final LongQueue words = state.work().plan();
         final Reopening plan = Reopening.read(words::take);
         plan.write(words::add);

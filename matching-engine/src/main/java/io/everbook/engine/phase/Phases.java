@@ -67,7 +67,9 @@ public final class Phases {
         if (instrument == null) {
             return Reason.UNKNOWN_INSTRUMENT;
         }
-        if (!InstrumentStates.isMove(instrument.state(), change.state())) {
+        final boolean preventsOpening = instrument.state() == InstrumentState.CLOSED
+            && change.state() == InstrumentState.HALTED && state.directory().calendars().of(instrument) != null;
+        if (!preventsOpening && !InstrumentStates.isMove(instrument.state(), change.state())) {
             return Reason.ILLEGAL_TRANSITION;
         }
         unanswered = command;
@@ -104,7 +106,7 @@ public final class Phases {
         }
     }
 
-    private void move(final Instrument instrument, final InstrumentState next, final StateReason reason) {
+    void move(final Instrument instrument, final InstrumentState next, final StateReason reason) {
         state.work().task().push(Step.CHANGE_STATE).set(NEXT_STATE, next.value()).set(REASON, reason.value());
         scheduler.run(instrument);
     }

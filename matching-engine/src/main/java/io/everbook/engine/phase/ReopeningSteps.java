@@ -2,6 +2,8 @@ package io.everbook.engine.phase;
 
 import io.everbook.engine.book.Book;
 import io.everbook.engine.book.Instrument;
+import io.everbook.engine.directory.Calendar;
+import io.everbook.engine.directory.Calendars;
 import io.everbook.engine.event.MarketPublisher;
 import io.everbook.engine.partition.EngineState;
 import io.everbook.engine.partition.Reopening;
@@ -58,7 +60,10 @@ public final class ReopeningSteps {
         });
     }
 
-    /** A closed or halted instrument keeps its state. One in a closing auction is halted and left to the operator. */
+    /**
+     * A halted instrument keeps its state, as does a closed one that no calendar would open. One in a closing auction
+     * is halted and left to the operator.
+     */
     void outage(final Instrument instrument) {
         final InstrumentState now = instrument.state();
         if (instrument.isFrozen()) {
@@ -68,9 +73,23 @@ public final class ReopeningSteps {
         } else if (now == InstrumentState.CLOSING_AUCTION) {
             calls.enter(instrument, InstrumentState.HALTED);
             events.stateChanged(instrument, StateReason.OUTAGE, null);
-        } else if (instrument.isMatching() || instrument.isCollecting()) {
+        } else if (instrument.isMatching() || instrument.isCollecting()
+            || now != InstrumentState.HALTED && state.directory().calendars().of(instrument) != null) {
             enter(instrument, InstrumentState.HALTED, Reopening.WAITING);
         }
+    }
+
+    /** Outside its calendar's trading hours, a halted instrument skips the plan. Returns whether it did (CAL-4). */
+    boolean returnToCalendar(final Instrument instrument) {
+        final Calendars calendars = state.directory().calendars();
+        final Calendar calendar = calendars.find(calendars.idOf(instrument));
+        if (calendar == null || instrument.state() != InstrumentState.HALTED
+            || !CalendarSteps.takesPrecedence(calendar.stateAt(state.timeNs()))) {
+            return false;
+        }
+        calls.enter(instrument, InstrumentState.OPENING_AUCTION);
+        events.stateChanged(instrument, StateReason.REOPENING, null);
+        return true;
     }
 
     /** Is called when a step's duration has elapsed. */

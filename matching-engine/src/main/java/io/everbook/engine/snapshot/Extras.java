@@ -38,6 +38,7 @@ final class Extras {
     private static final int WORK = 8;
     private static final int ASSET = 9;
     private static final int ORDER_LIMITS = 10;
+    private static final int DIRECTORY = 11;
     private static final int OVERDUE_KEY = 15;
     private static final int TIED_SWITCH = 16;
     private static final int CUSTODY = 17;
@@ -73,6 +74,10 @@ final class Extras {
     void writeBooks(final LongConsumer out) {
         if (state.isBounded()) {
             state.ledger().assets().write(ASSET, out);
+        }
+        if (state.directory().isUsed()) {
+            out.accept(DIRECTORY);
+            state.directory().write(out);
         }
         if (state.ledger().custody().isUsed()) {
             out.accept(CUSTODY);
@@ -178,6 +183,7 @@ final class Extras {
                 case ASSET -> state.ledger().assets().read(in);
                 case ORDER_LIMITS ->
                     state.orderLimits().set(instrument(in), Words.within("order limits", in, 1, OrderLimits.ALL));
+                case DIRECTORY -> state.directory().read(in);
                 case OVERDUE_KEY -> readOverdueKey((int) in.getAsLong());
                 case CLIENT_IDS -> readClientIds(in);
                 case TIED_SWITCH -> state.sessions().leases().read(session(in), in);

@@ -82,6 +82,7 @@ public final class Scheduler {
         setTimer(state.timers(), Timer.SCHEDULE, instrument, orNever(instrument.scheduledNs()));
         setTimer(state.indicatives(), Timer.INDICATIVE, instrument, orNever(instrument.indicativeNs()));
         setTimer(state.timers(), Timer.REOPENING, instrument, reopening == null ? DueTimes.NEVER : reopening.dueNs());
+        state.directory().calendars().setTimer(instrument);
     }
 
     private static void setTimer(final DueTimes times, final Timer timer, final Instrument of, final long dueNs) {

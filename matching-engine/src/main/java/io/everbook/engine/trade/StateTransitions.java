@@ -44,6 +44,7 @@ public final class StateTransitions {
     public void enter(final Instrument instrument, final InstrumentState next) {
         instrument.state(next);
         state.work().moved(instrument);
+        state.directory().calendars().entered(instrument, state.timeNs());
         state.reopening(instrument, null);
         schedule(instrument, 0, InstrumentState.NULL_VAL);
         planIndicative(instrument);

@@ -2,6 +2,7 @@ package io.everbook.engine.reference;
 
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
 
 /**
  * A command's bytes, read and written by offsets taken from the schema by hand, so that neither generated codecs nor
@@ -95,6 +96,10 @@ public final class CommandBytes {
     static final int SETTLE_WITHDRAWAL = 84;
     static final int SET_WITHDRAWAL_LIMIT = 85;
     static final int TRANSFER = 86;
+    static final int SET_NAME = 87;
+    static final int DEFINE_CALENDAR = 88;
+    static final int SET_HOLIDAYS = 89;
+    static final int ASSIGN_CALENDAR = 90;
 
     static final int SCHEMA = 17730;
     static final int VERSION = 2;
@@ -283,6 +288,10 @@ public final class CommandBytes {
      */
     public CommandBytes put(final int at, final ClientId value) {
         return putI64(at, value.high()).putI64(at + 8, value.low());
+    }
+
+    String text(final int at, final int length) {
+        return new String(array(), at, length, StandardCharsets.ISO_8859_1).split("\0", -1)[0];
     }
 
     byte[] content() {

@@ -12,6 +12,9 @@ import java.util.stream.Collectors;
  * services and promotions, which then make up most of the commands.
  */
 final class CommandGenerator {
+    /** Seeds up to this one add names and calendars to the wallet services, in whose worlds days pass. */
+    static final long CALENDAR_SEEDS = -1_000;
+
     private static final int REMEMBERED = 100;
     private static final long START_NS = 1_700_000_000_000_000_000L;
 
@@ -29,6 +32,7 @@ final class CommandGenerator {
     private final DefinitionGenerator definitions;
     private final WalletGenerator wallets;
     private final boolean hasWallets;
+    private final DirectoryGenerator directory;
     private final List<Step> setup = new ArrayList<>();
     private final List<Step> numbered = new ArrayList<>();
     private final List<Integer> entered = new ArrayList<>();
@@ -40,6 +44,8 @@ final class CommandGenerator {
         this.state = reference.state;
         this.hasWallets = seed < 0 && state.limits.has(Family.CUSTODY) && state.limits.has(Family.VENUES);
         this.wallets = new WalletGenerator(chance, reference);
+        this.directory =
+            seed <= CALENDAR_SEEDS && state.limits.has(Family.DIRECTORY) ? new DirectoryGenerator(chance, state) : null;
         this.player = player;
         this.orders = new OrderGenerator(chance, state);
         this.accounts = new AccountGenerator(chance, state, orders);
@@ -114,7 +120,7 @@ final class CommandGenerator {
         if (chance.percent(2)) {
             timeNs += ReferenceDailyLimits.HOUR_NS * chance.oneOf(1, 1, 1, 2, 11, 23);
         }
-        final CommandBytes c = wallets.command();
+        final CommandBytes c = directory != null && chance.percent(6) ? directory.command() : wallets.command();
         final ReferenceSession session = state.sessions.get(c.session());
         if (session == null) {
             final boolean fromLog = chance.percent(c.template() == CommandBytes.GENERATION_STARTED ? 95 : 20);

@@ -74,7 +74,11 @@ enum CommandTable {
     CLAIM_WITHDRAWAL(CommandBytes.CLAIM_WITHDRAWAL, "ClaimWithdrawal", 136, CUSTODY),
     SETTLE_WITHDRAWAL(CommandBytes.SETTLE_WITHDRAWAL, "SettleWithdrawal", 104, CUSTODY),
     SET_WITHDRAWAL_LIMIT(CommandBytes.SET_WITHDRAWAL_LIMIT, "SetWithdrawalLimit", 64, SYSTEM),
-    TRANSFER(CommandBytes.TRANSFER, "Transfer", 88, WITHDRAW | SYSTEM);
+    TRANSFER(CommandBytes.TRANSFER, "Transfer", 88, WITHDRAW | SYSTEM),
+    SET_NAME(CommandBytes.SET_NAME, "SetName", 96, MARKET_OPS | SYSTEM),
+    DEFINE_CALENDAR(CommandBytes.DEFINE_CALENDAR, "DefineCalendar", 496, MARKET_OPS),
+    SET_HOLIDAYS(CommandBytes.SET_HOLIDAYS, "SetHolidays", 504, MARKET_OPS),
+    ASSIGN_CALENDAR(CommandBytes.ASSIGN_CALENDAR, "AssignCalendar", 56, MARKET_OPS);
 
     private static final Map<Integer, CommandTable> ROWS =
         Arrays.stream(values()).collect(Collectors.toMap(row -> row.template, row -> row));

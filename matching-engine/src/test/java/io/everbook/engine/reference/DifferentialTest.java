@@ -43,6 +43,18 @@ class DifferentialTest {
         assertThat(CustodyCoverage.expected()).filteredOn(what -> campaign.tally().of(what) == 0).isEmpty();
     }
 
+    @Test
+    void shouldEqualTheReferenceWithNamesAndCalendars() {
+        final Campaign campaign = new Campaign(ReferenceEngine::new);
+        for (int i = 0; i < Integer.getInteger("everbook.seeds", 2); i++) {
+            assertThat(campaign.run(CommandGenerator.CALENDAR_SEEDS - i, COMMANDS)).isNull();
+            assertThat(SlicedRun.failure(CommandGenerator.CALENDAR_SEEDS - i, COMMANDS / 2, new Tally())).isNull();
+        }
+        assertThat(List.of("done SetName", "done SetHolidays", "reason NAME_TAKEN", "reason UNKNOWN_CALENDAR",
+            "rule CAL-3 missed close", "rule CAL-4 halted at the close", "rule CAL-4 auction continues"))
+            .filteredOn(what -> campaign.tally().of(what) == 0).isEmpty();
+    }
+
     private static List<Long> seeds() {
         final Long one = Long.getLong("everbook.seed");
         if (one != null) {

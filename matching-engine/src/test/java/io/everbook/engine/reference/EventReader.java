@@ -107,7 +107,8 @@ final class EventReader {
         Map.entry(165, "ChannelStatus commandNumber:8 lastEntry:8 continueAfter:8 safeSequence:8 channel:4 "
             + "generation:4 state:Channel -:1 -:2 -:4"),
         Map.entry(166, "SafeReached safeSequence:8"),
-        Map.entry(167, "TransferBooked commandNumber:8 requestId:16 repeated:1 -:1 -:2 -:4"));
+        Map.entry(167, "TransferBooked commandNumber:8 requestId:16 repeated:1 -:1 -:2 -:4"),
+        Map.entry(168, "NameChanged id:4 kind:1 -:1 -:2 name:40"));
 
     private static final Map<Integer, List<Field>> FIELDS = LAYOUTS.entrySet().stream()
         .collect(Collectors.toMap(Map.Entry::getKey, layout -> Field.of(layout.getValue())));

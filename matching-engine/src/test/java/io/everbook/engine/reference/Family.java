@@ -46,6 +46,9 @@ enum Family {
         "BalanceChanged WithdrawalUpdated EntryApplied ChannelStatus SafeReached TransferBooked SessionRestated",
         "UNKNOWN_CHANNEL CHANNEL_CLOSED ENTRY_GAP ID_REUSED UNKNOWN_WITHDRAWAL NOT_HELD ACCOUNT_OVERDRAWN "
         + "WITHDRAWAL_LIMIT"),
+    /** Names and trading calendars. */
+    DIRECTORY("SetName DefineCalendar SetHolidays AssignCalendar", "NameChanged", "NAME_TAKEN UNKNOWN_CALENDAR"),
+
     /** Work that spans several records. The reference does all work at once. */
     WORK("", "MatchingPaused MatchingResumed", "BUSY WORK_LIMIT"),
     /** What policies of an integrator bring about, of which the reference has none. */

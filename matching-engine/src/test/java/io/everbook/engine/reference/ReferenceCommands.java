@@ -1,5 +1,6 @@
 package io.everbook.engine.reference;
 
+import io.everbook.protocol.NameKind;
 import io.everbook.protocol.Reason;
 
 /**
@@ -51,11 +52,23 @@ final class ReferenceCommands {
             case CommandBytes.CHANGE_LOGIC_VERSION -> definitions.logicVersion(c);
             case CommandBytes.DEFINE_ASSET -> parts.assets.define(c);
             case CommandBytes.SET_ORDER_LIMITS -> parts.sizes.set(c);
-            case CommandBytes.CLOSE_ACCOUNT -> parts.balances.closeAccount(c);
+            case CommandBytes.CLOSE_ACCOUNT -> closeAccount(c);
             case CommandBytes.SET_BUST_WINDOW -> parts.balances.setWindow(c);
+            case CommandBytes.SET_NAME -> parts.directory.setName(c);
+            case CommandBytes.DEFINE_CALENDAR -> parts.directory.defineCalendar(c);
+            case CommandBytes.SET_HOLIDAYS -> parts.directory.setHolidays(c);
+            case CommandBytes.ASSIGN_CALENDAR -> parts.directory.assignCalendar(c);
             case CommandBytes.RAISE_LIMITS -> definitions.limits(c);
             default -> c.template() < CommandBytes.DEFINE_ACCOUNT ? ofInstrument(c) : ofAccount(sender, c);
         };
+    }
+
+    private Outcome closeAccount(final CommandBytes c) {
+        final Outcome outcome = parts.balances.closeAccount(c);
+        if (outcome.isAccepted()) {
+            parts.directory.freeName(NameKind.ACCOUNT, c.i32(48));
+        }
+        return outcome;
     }
 
     private Outcome ofAccount(final ReferenceSession sender, final CommandBytes c) {

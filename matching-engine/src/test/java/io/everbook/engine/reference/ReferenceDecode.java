@@ -89,6 +89,7 @@ final class ReferenceDecode {
             case CHANGE_INSTRUMENT_RULES -> isWithin(c.u8(128), 1, 3);
             case CHANGE_SESSION -> c.u8(76) <= MOST_MODE && c.u8(77) <= 2;
             case CONNECTION_CLOSED -> c.u8(56) <= 3;
+            case SET_NAME -> isWithin(c.u8(52), 1, 5);
             case SITE_DECREE -> isWithin(c.u8(72), 1, 5);
             default -> true;
         };

@@ -4,6 +4,7 @@ import io.everbook.api.Xxh64;
 import io.everbook.protocol.Allocation;
 import io.everbook.protocol.EndReason;
 import io.everbook.protocol.InstrumentState;
+import io.everbook.protocol.NameKind;
 import io.everbook.protocol.Reason;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -185,6 +186,7 @@ final class ReferenceInstruments {
             parts.endings.cancelAll(instrument.orders(), EndReason.INSTRUMENT_REMOVED);
         state.answer("InstrumentRemoved").with("instrument", instrument.id)
             .with("remaining", parts.endings.remainingOf(ended));
+        parts.directory.freeName(NameKind.INSTRUMENT, instrument.id);
         parts.endings.tell();
         return Outcome.accepted(0);
     }

@@ -25,6 +25,7 @@ class ReferenceParts {
     final ReferenceSafety safety;
     final ReferencePositions positions = new ReferencePositions(this);
     final ReferenceAssets assets = new ReferenceAssets(this);
+    final ReferenceDirectory directory = new ReferenceDirectory(this);
     final ReferenceSizes sizes = new ReferenceSizes(this);
 
     ReferenceParts(final ReferenceState state) {

@@ -59,7 +59,8 @@ final class ReferencePhases {
             return Outcome.rejected(Reason.UNKNOWN_INSTRUMENT);
         }
         final InstrumentState target = InstrumentState.get((short) c.u8(48));
-        if (!MOVES.get(instrument.state).contains(target)) {
+        if (!MOVES.get(instrument.state).contains(target)
+            && !(instrument.state == CLOSED && target == HALTED && parts.directory.hasCalendar(instrument))) {
             return Outcome.rejected(Reason.ILLEGAL_TRANSITION);
         }
         final ReferenceUncross plan = planOf(instrument, target);
@@ -84,8 +85,9 @@ final class ReferencePhases {
         return uncrosses(instrument.state, target) ? parts.auction.prepare(instrument) : null;
     }
 
-    private void enter(final ReferenceInstrument instrument, final InstrumentState target) {
+    void enter(final ReferenceInstrument instrument, final InstrumentState target) {
         instrument.state = target;
+        parts.directory.entered(instrument);
         instrument.scheduledAt = NEVER;
         restartIndicative(instrument);
     }
@@ -138,9 +140,12 @@ final class ReferencePhases {
     void arriveAsScheduled(final ReferenceInstrument instrument) {
         final InstrumentState target = instrument.scheduledState;
         instrument.scheduledAt = NEVER;
-        if (!MOVES.get(instrument.state).contains(target)) {
-            return;
+        if (MOVES.get(instrument.state).contains(target)) {
+            moveByTimer(instrument, target);
         }
+    }
+
+    void moveByTimer(final ReferenceInstrument instrument, final InstrumentState target) {
         final ReferenceUncross plan = planOf(instrument, target);
         if (isRefused(instrument, plan)) {
             parts.events.stateChanged(instrument, StateReason.BAND);

@@ -27,6 +27,7 @@ final class ReferenceState {
     final Map<Integer, ReferenceChannel> channels = new LinkedHashMap<>();
     /** The open withdrawals, oldest first. */
     final List<ReferenceWithdrawal> withdrawals = new ArrayList<>();
+    final Map<Integer, ReferenceCalendar> calendars = new TreeMap<>();
     final List<Event> events = new ArrayList<>();
     /** The rules that made a difference in this record where its events don't show that. */
     final Set<String> rulesMet = new TreeSet<>();

@@ -17,6 +17,7 @@ final class ReferenceTimers {
     private static final int STATE = 3;
     private static final int INDICATIVE = 4;
     private static final int WITHDRAWAL = 5;
+    private static final int CALENDAR = 6;
 
     private final ReferenceParts parts;
     private final ReferenceState state;
@@ -60,6 +61,7 @@ final class ReferenceTimers {
         state.instruments.values().forEach(i -> {
             due.add(new Due(i.scheduledAt, STATE, i.id, () -> parts.phases.arriveAsScheduled(i)));
             due.add(new Due(i.indicativeAt, INDICATIVE, i.id, () -> parts.phases.tellIndicativePrice(i)));
+            due.add(new Due(parts.directory.dueNs(i), CALENDAR, i.id, () -> parts.directory.step(i)));
         });
         state.withdrawals.stream().filter(w -> w.state == WithdrawalState.HELD && w.expireTimeNs != 0)
             .forEach(w -> due.add(new Due(w.expireTimeNs, WITHDRAWAL, w.id, () -> parts.withdrawals.expire(w))));

@@ -10,6 +10,7 @@ import io.everbook.protocol.JournalRecordDecoder;
 import io.everbook.protocol.MatchingPausedDecoder;
 import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.protocol.PolicyFailedDecoder;
+import io.everbook.protocol.SetHolidaysDecoder;
 import org.agrona.DirectBuffer;
 import uk.co.real_logic.sbe.ir.Ir;
 import uk.co.real_logic.sbe.ir.Signal;
@@ -22,6 +23,7 @@ import uk.co.real_logic.sbe.xml.XmlSchemaParser;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
@@ -80,6 +82,9 @@ final class Schema {
             fields(tokens, buffer, offset + HEADER_LENGTH, header.version(), header.blockLength());
         if (header.templateId() == DefineKeyDecoder.TEMPLATE_ID) {
             nameFurtherRights(fields);
+        }
+        if (header.templateId() == SetHolidaysDecoder.TEMPLATE_ID && fields.get("days") instanceof List<?> days) {
+            fields.put("days", days.stream().map(day -> LocalDate.ofEpochDay((Long) day).toString()).toList());
         }
         return new DecodedMessage(tokens.get(0).name(), fields);
     }

@@ -154,6 +154,7 @@ final class EveryMessage implements AutoCloseable {
             day.appendVenueRules();
             day.appendOutage();
             new MoneyMessages(day, day.buffer).append();
+            DirectoryMessages.append(day, day.buffer);
         }
         return directory.resolve("journal");
     }

@@ -32,6 +32,7 @@ import io.everbook.protocol.MatchPreventedDecoder;
 import io.everbook.protocol.MatchingPausedDecoder;
 import io.everbook.protocol.MatchingResumedDecoder;
 import io.everbook.protocol.MessageHeaderDecoder;
+import io.everbook.protocol.NameChangedDecoder;
 import io.everbook.protocol.NewOrderDecoder;
 import io.everbook.protocol.OrderAcceptedDecoder;
 import io.everbook.protocol.OrderAmendedDecoder;
@@ -305,6 +306,11 @@ public abstract class EventTap implements EventListener {
 
     @Override
     public void onBalanceChanged(final BalanceChangedDecoder event) {
+        see(event.header(), 0, 0, 0);
+    }
+
+    @Override
+    public void onNameChanged(final NameChangedDecoder event) {
         see(event.header(), 0, 0, 0);
     }
 

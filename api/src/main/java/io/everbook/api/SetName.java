@@ -1,0 +1,79 @@
+package io.everbook.api;
+
+import io.everbook.protocol.CommandHeaderEncoder;
+import io.everbook.protocol.MessageHeaderEncoder;
+import io.everbook.protocol.NameKind;
+import io.everbook.protocol.SetNameEncoder;
+import org.agrona.MutableDirectBuffer;
+
+/**
+ * Names an asset, instrument, participant, account or calendar (NAM-1). {@link NameSyntax} checks a name.
+ *
+ * <p>The response is CommandAccepted or CommandRejected. The command requires logic version 7 and the
+ * MARKET_OPS or SYSTEM role.
+ */
+public final class SetName extends Command<SetName> {
+    private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();
+    private final SetNameEncoder encoder = new SetNameEncoder();
+    private NameKind kind = NameKind.NULL_VAL;
+    private int id;
+    private String name = "";
+
+    /** Creates the command with every field at its default. */
+    public SetName() {
+    }
+
+    /**
+     * Sets the kind of object.
+     *
+     * @param kind the kind.
+     * @return this.
+     */
+    public SetName kind(final NameKind kind) {
+        this.kind = kind;
+        return this;
+    }
+
+    /**
+     * Sets the object.
+     *
+     * @param id its id, also if it is an instrument.
+     * @return this.
+     */
+    public SetName id(final int id) {
+        this.id = id;
+        return this;
+    }
+
+    /**
+     * Sets the name.
+     *
+     * @param name at most 40 ASCII characters, or empty, the default, to remove the name.
+     * @return this.
+     */
+    public SetName name(final String name) {
+        this.name = FieldText.ascii("a name", name, SetNameEncoder.nameLength());
+        return this;
+    }
+
+    @Override
+    public int templateId() {
+        return SetNameEncoder.TEMPLATE_ID;
+    }
+
+    @Override
+    int blockLength() {
+        return SetNameEncoder.BLOCK_LENGTH;
+    }
+
+    @Override
+    CommandHeaderEncoder encodeBody(final MutableDirectBuffer buffer, final int offset) {
+        encoder.wrapAndApplyHeader(buffer, offset, messageHeader).id(id).kind(kind).name(name);
+        return encoder.header();
+    }
+
+    @Override
+    SetName self() {
+        return this;
+    }
+}

@@ -1,0 +1,4 @@
+/**
+ * The names of assets, instruments and their owners, and the trading calendars. This package is internal.
+ */
+package io.everbook.engine.directory;
