@@ -1903,6 +1903,25 @@
   <sbe:message name="SiteFigures" id="307" description="The site's metrics. It follows a SiteStatus in the same message, except from older sites.">
     <data name="figures" id="1" type="varDataEncoding" description="One line 'name=value' per metric, with integer values."/>
   </sbe:message>
+  <sbe:message name="StateRequest" id="340" sinceVersion="2" description="Requests one page of the leader's engine state, for the operator's commands. It is not journaled.">
+    <field name="correlationId" id="1" type="id64"/>
+    <field name="requiredSequence" id="2" type="id64" description="The sequence that the site must have applied; 0 for no requirement."/>
+    <field name="cursor" id="3" type="id64" description="0 for the first page, and then the previous page's 'next'."/>
+    <field name="responseStream" id="4" type="id32"/>
+    <field name="pad1" id="5" type="pad32"/>
+    <data name="responseChannel" id="6" type="varDataEncoding"/>
+    <data name="credentials" id="7" type="varDataEncoding"/>
+    <data name="topic" id="8" type="varDataEncoding"/>
+    <data name="argument" id="9" type="varDataEncoding"/>
+  </sbe:message>
+  <sbe:message name="StatePage" id="341" sinceVersion="2" description="Responds to a StateRequest. Only a leader that has applied the required sequence responds.">
+    <field name="correlationId" id="1" type="id64"/>
+    <field name="sequence" id="2" type="id64" description="The sequence at which the page was read."/>
+    <field name="next" id="3" type="id64" description="The cursor of the next page; 0 if this is the last."/>
+    <field name="result" id="4" type="count32" description="0 a page, 1 refused."/>
+    <field name="pad1" id="5" type="pad32"/>
+    <data name="bytes" id="6" type="varDataEncoding" description="The page, in a layout that is internal to the topic, or the reason for a refusal."/>
+  </sbe:message>
   <sbe:message name="SiteBeacon" id="330" sinceVersion="2" description="The state that each site sends to the others ten times per second. An HMAC with the cluster secret follows it.">
     <field name="sentNs" id="1" type="count64" description="The send time on the sender's clock."/>
     <field name="echoNs" id="2" type="count64" description="The last sentNs from the receiver, plus the time since it arrived; 0 if none has arrived."/>

@@ -34,6 +34,10 @@ public final class MoneyView {
         safe = custody.safeMark();
     }
 
+    EngineState state() {
+        return state;
+    }
+
     /**
      * A channel.
      *

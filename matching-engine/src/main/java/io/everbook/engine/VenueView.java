@@ -412,7 +412,7 @@ public final class VenueView {
         }
     }
 
-    private LiveOrder order(final OrderSlab slab, final int slot) {
+    LiveOrder order(final OrderSlab slab, final int slot) {
         final boolean isParked = slab.isAnyOf(slot, OrderSlab.PARKED) && slab.isAnyOf(slot, OrderSlab.SPECIAL);
         final SpecialTerms specials = state.orders().specials();
         final OrderType running = slab.isMarket(slot) ? OrderType.MARKET : OrderType.LIMIT;

@@ -35,8 +35,8 @@ class ModulesTest {
     private static final int MAX_FILES_PER_PACKAGE = 60;
     /** From the top down. The root package holds both entry points and value types, so it has no place here. */
     private static final List<String> SITE_LAYERS = List.of(
-        "lifecycle", "promotion", "health", "service", "recovery", "inquiry", "consensus", "log", "driver", "state",
-        "idle", "replication", "protocol", "generation", "access", "validation", "aeron");
+        "lifecycle", "promotion", "health", "service", "recovery", "inquiry", "query", "consensus", "log", "driver",
+        "state", "idle", "replication", "protocol", "generation", "access", "validation", "aeron");
 
     @ArchTest
     static final LayeredArchitecture PACKAGES_POINT_ONE_WAY = layeredArchitecture()

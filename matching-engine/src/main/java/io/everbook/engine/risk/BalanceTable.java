@@ -4,6 +4,8 @@ import io.everbook.api.Balances;
 import io.everbook.engine.state.LongTable;
 import io.everbook.engine.state.WideSums;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
@@ -158,6 +160,20 @@ public final class BalanceTable implements Balances {
             final long key = rows.keyOf(row);
             visitor.accept((int) (key >> Integer.SIZE), (int) key, rows.get(row, BALANCE), rows.get(row, RESERVED));
         }
+    }
+
+    /**
+     * Lists the assets that an account has ever held.
+     *
+     * @param account the account's id.
+     * @return the assets, in the order in which the account first held them.
+     */
+    public List<Integer> assetsOf(final int account) {
+        final List<Integer> held = new ArrayList<>();
+        for (int row = rows.firstOfAccount(account); row != AccountRows.NONE; row = rows.nextOfAccount(row)) {
+            held.add((int) rows.keyOf(row));
+        }
+        return held;
     }
 
     Assets assets() {

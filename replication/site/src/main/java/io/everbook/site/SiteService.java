@@ -290,7 +290,8 @@ public final class SiteService implements ClusteredService {
         if (streams != null) {
             streams.prepareFor(moves.newest(), nowNs);
         }
-        return 0;
+        // Another thread takes the engine over when the generation ends.
+        return records == null || state.standing().isEnding() ? 0 : state.reads().poll(records.engine(), nowNs);
     }
 
     @Override

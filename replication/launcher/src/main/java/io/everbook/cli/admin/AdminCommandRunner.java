@@ -5,6 +5,7 @@ import io.everbook.cli.support.ExitCode;
 import io.everbook.cli.support.Report;
 import io.everbook.protocol.Reason;
 import io.everbook.site.PeerStatus;
+import io.everbook.site.query.StateClient;
 import picocli.CommandLine.Mixin;
 
 import java.util.ArrayList;
@@ -56,6 +57,11 @@ public final class AdminCommandRunner {
      */
     public Map<Integer, PeerStatus> statuses(final long timeoutMs) {
         return sites.statuses(person.credentials(), timeoutMs);
+    }
+
+    /** {@return a new client for queries of the leader's state, which the caller closes} */
+    public StateClient state() {
+        return sites.state(person.credentials());
     }
 
     /**

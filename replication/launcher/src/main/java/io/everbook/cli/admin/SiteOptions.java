@@ -8,6 +8,7 @@ import io.everbook.site.SiteConfig;
 import io.everbook.site.SiteList;
 import io.everbook.site.SiteMember;
 import io.everbook.site.SiteStatuses;
+import io.everbook.site.query.StateClient;
 import picocli.CommandLine.Option;
 
 import java.nio.file.Path;
@@ -89,9 +90,20 @@ public final class SiteOptions {
         return SiteStatuses.ask(members(), credentials.read(), host, timeoutNs);
     }
 
+    /**
+     * Opens a client for queries of the leader's state.
+     *
+     * @param credentials the operator's key.
+     * @return the client, which the caller closes.
+     */
+    public StateClient state(final OwnCredentials credentials) {
+        return new StateClient(members(), credentials.read(), host == null ? SiteConfig.load(config).host() : host);
+    }
+
     private boolean isConfigured() {
         if (config == null ? members == null || host == null : members != null) {
-            throw new EverbookException("specify the sites either with --config, or with both --members and --host");
+            throw new EverbookException("specify the sites either with --config, or with both --members and --host,"
+                + " or in a profile (EVERBOOK_PROFILE)");
         }
         return config != null;
     }

@@ -13,6 +13,7 @@ import io.everbook.protocol.EventReplayRequestDecoder;
 import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.protocol.SiteCopyRequestDecoder;
 import io.everbook.protocol.SiteStatusRequestDecoder;
+import io.everbook.protocol.StateRequestDecoder;
 import io.everbook.site.Halt;
 import io.everbook.site.SiteClock;
 import io.everbook.site.SiteConfig;
@@ -35,21 +36,25 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
 /**
  * Serves the inquiry port, which handles requests outside the log: status, replay of a session's events, and copies for
  * recovering sites. It also logs changes of the site's state.
  *
- * <p>It has its own thread, Aeron client and journal reader, so requests never reach the engine's thread. Requests are
- * untrusted: each must fit into one packet and is validated before it is decoded. Responses in flight are limited in
- * number and duration, with separate slots for other sites. Excess requests are dropped and counted, and the requester
- * retries.
+ * <p>It has its own thread, Aeron client and journal reader, so only the operator's queries of the state reach the
+ * engine's thread.
+ *
+ * <p>Requests are untrusted: each must fit into one packet and is validated before it is decoded. Responses in flight
+ * are limited in number and duration, with separate slots for other sites. Excess requests are dropped and counted, and
+ * the requester retries.
  */
 public final class InquiryAgent implements Agent {
     private static final MessageShape STATUS = MessageShape.of(SiteStatusRequestDecoder.class);
     private static final MessageShape REPLAY = MessageShape.of(EventReplayRequestDecoder.class);
     private static final MessageShape COPY = MessageShape.of(SiteCopyRequestDecoder.class);
+    private static final MessageShape STATE = MessageShape.of(StateRequestDecoder.class);
     private static final int FRAGMENT_LIMIT = 8;
 
     private final MessageHeaderDecoder messageHeader = new MessageHeaderDecoder();
@@ -150,6 +155,8 @@ public final class InquiryAgent implements Agent {
             replay(source, buffer, offset, length);
         } else if (COPY.measure(buffer, offset, length) != MessageShape.REFUSED) {
             copy(source, buffer, offset);
+        } else if (STATE.measure(buffer, offset, length) != MessageShape.REFUSED) {
+            query(source, StateRequest.of(new StateRequestDecoder().wrapAndApplyHeader(buffer, offset, messageHeader)));
         } else if (AdminRequestAdapter.SHAPE.measure(buffer, offset, length) != MessageShape.REFUSED) {
             places(source).begin(() -> orders.take(aeron, source, buffer, offset, length));
         } else if (!config.known().hear(buffer, offset, length)) {
@@ -201,6 +208,23 @@ public final class InquiryAgent implements Agent {
                 () -> CopyJob.forReader(aeron, request, System.nanoTime(), config)));
         } else {
             places(source).begin(() -> CopyJob.of(aeron, request, System.nanoTime(), config));
+        }
+    }
+
+    /** A leader that has applied the start of its own term has applied every acknowledged command. */
+    private void query(final String source, final StateRequest request) {
+        if (probe.role(state.standing()) == Beacon.LEADER && state.leader() == config.member()) {
+            final InquirySlots places = places(source);
+            authenticator.state(source, request, () -> sendPage(places, request), refusal -> places.begin(
+                () -> new StateJob(aeron, request, CompletableFuture.failedFuture(new EverbookException(refusal)),
+                    System.nanoTime())));
+        }
+    }
+
+    private void sendPage(final InquirySlots places, final StateRequest request) {
+        final long nowNs = System.nanoTime();
+        if (!places.continues(job -> job instanceof StateJob open && open.takes(request, state.reads(), nowNs))) {
+            places.begin(() -> new StateJob(aeron, request, state.reads().submit(request::read), nowNs));
         }
     }
 

@@ -12,6 +12,7 @@ import io.everbook.site.SiteConfig;
 import io.everbook.site.access.Claim;
 import io.everbook.site.access.CredentialVerifier;
 import io.everbook.site.access.Keyring;
+import io.everbook.site.query.Topics;
 import io.everbook.site.state.SiteState;
 import io.everbook.site.validation.MessageShape;
 import io.everbook.site.validation.Refusals;
@@ -21,6 +22,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -125,6 +127,23 @@ final class InquiryAuthenticator {
             .thenAccept(verdict -> checked.add(verdict.key() != null && verdict.key().has(KeyRight.JOURNAL) ? begin
                 : () -> refusals.add(verdict.key() == null ? verdict.refusal() : "the key is not authorised to read"
                     + " the journal", source)));
+    }
+
+    /** Serves or refuses a query of the engine's state once its key is checked. A throttled one gets no response. */
+    void state(final String source, final StateRequest request, final Runnable serve, final Consumer<String> refuse) {
+        keeper.request(Claim.of(request.credentials()), source, request.responseChannel(), clock.readNs())
+            .thenAccept(verdict -> checked.add(() -> {
+                if (verdict.key() != null && Topics.allows(verdict.key(), request.topic())) {
+                    serve.run();
+                    return;
+                }
+                final String refusal = verdict.key() == null ? verdict.refusal() : "it requires a key of the operator"
+                    + " (participant 1) with the right SYSTEM or, except for the venue's definitions, MARKET_OPS";
+                refusals.add(refusal, source);
+                if (verdict != CredentialVerifier.Verdict.LATER) {
+                    refuse.accept(verdict.key() == null ? "the credentials are wrong or no longer valid" : refusal);
+                }
+            }));
     }
 
     /** Whether a replay request may be checked now. Otherwise it is counted as refused. */

@@ -51,6 +51,11 @@ final class InquirySlots implements AutoCloseable {
         }
     }
 
+    /** Offers an authorised request to the running jobs. That opens nothing, so its rate is not limited. */
+    boolean continues(final Predicate<InquiryJob> goesOn) {
+        return jobs.stream().anyMatch(goesOn);
+    }
+
     private boolean removeUnheard() {
         for (int i = 0; i < jobs.size(); i++) {
             if (!jobs.get(i).isHeard()) {

@@ -31,6 +31,7 @@ public final class SiteState {
     private final AtomicBoolean isWorkDue = new AtomicBoolean();
     private final StatusMetrics figures = new StatusMetrics();
     private final CommandTimes times = new CommandTimes();
+    private final EngineReads reads = new EngineReads();
     private final Map<Integer, Usage> usages = new ConcurrentHashMap<>();
     private long sequence;
     private long chain;
@@ -296,6 +297,11 @@ public final class SiteState {
     /** The latency histograms of commands. */
     public CommandTimes times() {
         return times;
+    }
+
+    /** The queries that wait for the engine's thread. */
+    public EngineReads reads() {
+        return reads;
     }
 
     /** Publishes the connection limit in force. */

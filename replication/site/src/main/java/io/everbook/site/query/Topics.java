@@ -1,0 +1,54 @@
+package io.everbook.site.query;
+
+import io.everbook.api.EverbookException;
+import io.everbook.api.KeyRight;
+import io.everbook.api.ParticipantKey;
+import io.everbook.engine.Genesis;
+import io.everbook.engine.MatchingEngine;
+import io.everbook.engine.OperatorView;
+
+import java.io.ByteArrayOutputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+
+/** Selects the code that reads a topic. A page takes a bounded amount of work and changes nothing. Stateless. */
+public final class Topics {
+    /** The most bytes in a page. */
+    public static final int MAX_PAGE_LENGTH = 60_000;
+
+    private Topics() {
+    }
+
+    /** Whether a key may read a topic. The venue's definitions include the proofs of keys, so they need SYSTEM. */
+    public static boolean allows(final ParticipantKey key, final String topic) {
+        return key.participant() == Genesis.OPERATOR_PARTICIPANT
+            && (key.has(KeyRight.SYSTEM) || key.has(KeyRight.MARKET_OPS) && !"venue".equals(topic));
+    }
+
+    /** Reads one page, on the engine's thread between commands. */
+    public static StateClient.Page read(
+        final MatchingEngine engine, final String topic, final String argument, final long cursor) {
+        final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try {
+            final long next = page(engine, topic, argument, cursor, new DataOutputStream(bytes));
+            if (bytes.size() > MAX_PAGE_LENGTH) {
+                throw new EverbookException("a page has " + bytes.size() + " bytes; the limit is " + MAX_PAGE_LENGTH);
+            }
+            return new StateClient.Page(engine.sequence(), next, bytes.toByteArray());
+        } catch (final IOException ex) {
+            throw new UncheckedIOException(ex);
+        }
+    }
+
+    private static long page(
+        final MatchingEngine engine,
+        final String topic,
+        final String argument,
+        final long cursor,
+        final DataOutputStream out) throws IOException {
+        return switch (topic) {
+            default -> new OperatorView(engine, new RowWriter(out)).page(topic, argument, cursor);
+        };
+    }
+}
