@@ -18,6 +18,8 @@ public interface Balances {
     int FEE_ACCOUNT = 0;
     /** The internal account that receives the deposits for unknown accounts (rule DEP-2). */
     int SUSPENSE_ACCOUNT = -1;
+    /** The counter-account of corrections, which only a {@link Transfer} can name. It has no balance (rule TRF-2). */
+    int CORRECTIONS_ACCOUNT = -2;
 
     /**
      * Returns an account's balance, including the reserved part.

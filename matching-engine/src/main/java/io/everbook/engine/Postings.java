@@ -63,7 +63,8 @@ public final class Postings {
             final Bytes32 external = Bytes32.read(word -> words[word]);
             kind = Kind.valueOf(change.name());
             reference = switch (kind) {
-                case DEPOSIT, REVERSAL, CORRECTION -> new Reference(0, low, counterparty, null, external);
+                case CORRECTION -> new Reference(0, 0, 0, (high | low) == 0 ? null : new UUID(high, low), external);
+                case DEPOSIT, REVERSAL -> new Reference(0, low, counterparty, null, external);
                 default -> new Reference(0, 0, counterparty, new UUID(high, low), external);
             };
         }

@@ -1,6 +1,7 @@
 package io.everbook.engine;
 
 import io.everbook.api.AdjustBalance;
+import io.everbook.api.Balances;
 import io.everbook.api.Bytes32;
 import io.everbook.api.ChangeSession;
 import io.everbook.api.DefineChannel;
@@ -139,6 +140,25 @@ class DepositTest {
 
         assertThat(rig.send(OPERATOR, new AdjustBalance().account(ALICE).asset(QUOTE).deposit(7)))
             .containsExactly("101 CORRECTION 7 to 5: 7/0/0", "102 CORRECTION 7 to 5: 7/0/0 duplicate");
+    }
+
+    @Test
+    @Rule("TRF-2")
+    void shouldBookACorrectionWithAnIdOnce() {
+        final Transfer credit = new Transfer().requestId(new UUID(0, 1)).fromAccount(Balances.CORRECTIONS_ACCOUNT)
+            .toAccount(ALICE).asset(QUOTE).amount(7);
+        final Transfer debit = new Transfer().requestId(new UUID(0, 1)).fromAccount(ALICE)
+            .toAccount(Balances.CORRECTIONS_ACCOUNT).asset(QUOTE).amount(8);
+
+        assertThat(rig.send(MoneyRig.TREASURER, credit)).containsExactly("UNKNOWN_ACCOUNT");
+        assertThat(rig.send(OPERATOR, credit)).containsExactly("101 CORRECTION 7 to 5: 7/0/0", "BOOKED");
+        assertThat(rig.send(OPERATOR, credit)).containsExactly("BOOKED before");
+        assertThat(rig.send(OPERATOR, credit.amount(1L << 62))).containsExactly("ID_REUSED");
+        assertThat(rig.send(OPERATOR, credit.requestId(new UUID(0, 2)))).containsExactly("AMOUNT_OVERFLOW");
+        assertThat(rig.send(OPERATOR, debit)).containsExactly("INSUFFICIENT_BALANCE");
+        assertThat(rig.send(MoneyRig.TREASURER, debit.amount(2))).containsExactly("UNKNOWN_ACCOUNT");
+        assertThat(rig.send(OPERATOR, debit)).containsExactly("101 CORRECTION -2 to 5: 5/0/0", "BOOKED");
+        assertThat(rig.outstanding()).isEqualTo(5);
     }
 
     private static ReverseDeposit reversal(final long entry, final long amount) {

@@ -1,5 +1,6 @@
 package io.everbook.engine.gate;
 
+import io.everbook.api.Balances;
 import io.everbook.api.ParticipantKey;
 import io.everbook.engine.access.Approvals;
 import io.everbook.engine.access.Keys;
@@ -7,7 +8,9 @@ import io.everbook.engine.command.IncomingCommand;
 import io.everbook.engine.event.AccessPublisher;
 import io.everbook.engine.partition.EngineState;
 import io.everbook.engine.session.Role;
+import io.everbook.protocol.AdjustBalanceDecoder;
 import io.everbook.protocol.Reason;
+import io.everbook.protocol.TransferDecoder;
 
 /**
  * Records which key sent an administrative command, and holds the command for approval if it requires dual control.
@@ -19,6 +22,7 @@ public final class DualControlCheck {
     private final Keys keys;
     private final Approvals approvals;
     private final AccessPublisher publisher;
+    private final TransferDecoder transfer = new TransferDecoder();
 
     /** Creates the check, which publishes the key names for the audit trail. */
     public DualControlCheck(final EngineState state, final AccessPublisher publisher) {
@@ -31,7 +35,7 @@ public final class DualControlCheck {
     /** {@return why a command is not carried out: the fault found before, or that it lacks a person; else NONE} */
     public Reason judge(final IncomingCommand command, final Reason fault) {
         final ParticipantKey key = keys.find(state.connections().keyOf(command.connection()));
-        final boolean takesTwo = fault == Reason.NONE && approvals.isRequired(command.templateId())
+        final boolean takesTwo = fault == Reason.NONE && isRequired(command)
             && command.session().hasAnyOf(Role.MARKET_OPS | Role.SYSTEM);
         if (key == null) {
             return takesTwo ? Reason.NOT_AUTHORISED : fault;
@@ -41,6 +45,18 @@ public final class DualControlCheck {
         }
         publisher.attributed(command, key, NOBODY);
         return fault;
+    }
+
+    /** A transfer that is a correction must not bypass the dual control of AdjustBalance (TRF-2). */
+    private boolean isRequired(final IncomingCommand command) {
+        return approvals.isRequired(command.templateId()) || command.templateId() == TransferDecoder.TEMPLATE_ID
+            && approvals.isRequired(AdjustBalanceDecoder.TEMPLATE_ID) && isCorrection(command);
+    }
+
+    private boolean isCorrection(final IncomingCommand command) {
+        transfer.wrap(command.buffer(), command.bodyOffset(), TransferDecoder.BLOCK_LENGTH, command.version());
+        return transfer.fromAccount() == Balances.CORRECTIONS_ACCOUNT
+            || transfer.toAccount() == Balances.CORRECTIONS_ACCOUNT;
     }
 
     private Reason approveOrPropose(final IncomingCommand command, final ParticipantKey key) {

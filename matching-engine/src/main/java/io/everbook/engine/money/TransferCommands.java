@@ -13,7 +13,7 @@ import io.everbook.protocol.Reason;
 import io.everbook.protocol.TransferDecoder;
 import io.everbook.protocol.WithdrawalState;
 
-/** Moves available money between two accounts (TRF-1). */
+/** Moves available money between two accounts (TRF-1), or books a correction that has an id (TRF-2). */
 final class TransferCommands {
     private final EngineState state;
     private final Withdrawals rows;
@@ -65,7 +65,8 @@ final class TransferCommands {
     }
 
     private boolean exists(final int account) {
-        return account == Balances.FEE_ACCOUNT || bookings.accountOrSuspense(account) == account;
+        return account == Balances.FEE_ACCOUNT || account == Balances.CORRECTIONS_ACCOUNT
+            || bookings.accountOrSuspense(account) == account;
     }
 
     private Reason book(final IncomingCommand command, final int from, final int to) {
@@ -73,10 +74,12 @@ final class TransferCommands {
         if (reason != Reason.NONE) {
             return reason;
         }
-        if (state.ledger().balances().available(from, transfer.asset()) < transfer.amount()) {
+        final boolean isNewMoney = from == Balances.CORRECTIONS_ACCOUNT;
+        if (!isNewMoney && state.ledger().balances().available(from, transfer.asset()) < transfer.amount()) {
             return Reason.INSUFFICIENT_BALANCE;
         }
-        if (!bookings.fits(to, transfer.asset(), transfer.amount())) {
+        if (!bookings.fits(to, transfer.asset(), transfer.amount())
+            || isNewMoney && !state.ledger().assets().admits(transfer.asset(), transfer.amount())) {
             return Reason.AMOUNT_OVERFLOW;
         }
         rows.addDraft(WithdrawalState.PAID);
@@ -86,7 +89,12 @@ final class TransferCommands {
     }
 
     private void bookSide(final int account, final int other, final long amount) {
+        if (account == Balances.CORRECTIONS_ACCOUNT) {
+            state.ledger().assets().add(transfer.asset(), -amount);
+            return;
+        }
         bookings.events().cause(transfer.requestId().high(), transfer.requestId().low(), other);
-        bookings.book(BalanceChange.TRANSFER, account, transfer.asset(), amount);
+        bookings.book(other == Balances.CORRECTIONS_ACCOUNT ? BalanceChange.CORRECTION : BalanceChange.TRANSFER,
+            account, transfer.asset(), amount);
     }
 }

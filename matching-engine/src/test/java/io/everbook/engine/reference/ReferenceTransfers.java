@@ -15,6 +15,8 @@ import static io.everbook.engine.reference.ReferenceChecks.when;
  * Transfers between accounts (TRF-1).
  */
 final class ReferenceTransfers {
+    private static final int CORRECTIONS = -2;
+
     private final ReferenceParts parts;
     private final ReferenceState state;
     /** The latest transfers by debited account and request id, oldest first. */
@@ -43,7 +45,8 @@ final class ReferenceTransfers {
 
     private Reason accountsReason(final Move move) {
         if (state.deciding.hasAny(ReferenceSession.SYSTEM)) {
-            return when(Stream.of(move.from, move.to).anyMatch(id -> id != ReferenceFunds.FEES
+            return when(Stream.of(move.from, move.to).filter(id -> id != CORRECTIONS)
+                .anyMatch(id -> id != ReferenceFunds.FEES
                 && id != ReferenceFunds.SUSPENSE && !state.accounts.containsKey(id)), Reason.UNKNOWN_ACCOUNT);
         }
         final ReferenceAccount to = state.accounts.get(move.to);
@@ -56,7 +59,10 @@ final class ReferenceTransfers {
     private Reason moneyReason(final Move move) {
         return first(
             () -> state.deciding.hasAny(ReferenceSession.SYSTEM) ? Reason.NONE : parts.funds.debitReason(move.from),
-            () -> when(parts.money.available(move.from, move.asset) < move.amount, Reason.INSUFFICIENT_BALANCE),
+            () -> when(move.from == CORRECTIONS && !parts.money.admits(move.to, move.asset, move.amount),
+                Reason.AMOUNT_OVERFLOW),
+            () -> when(move.from != CORRECTIONS && parts.money.available(move.from, move.asset) < move.amount,
+                Reason.INSUFFICIENT_BALANCE),
             () -> when(!parts.money.fits(move.to, move.asset, move.amount), Reason.AMOUNT_OVERFLOW));
     }
 
@@ -65,6 +71,12 @@ final class ReferenceTransfers {
         booked.put(move.key(), move);
         if (booked.size() > ReferenceWithdrawals.REMEMBERED) {
             booked.remove(booked.keySet().iterator().next());
+        }
+        if (move.from == CORRECTIONS || move.to == CORRECTIONS) {
+            final boolean isCredit = move.from == CORRECTIONS;
+            parts.funds.book(BalanceChange.CORRECTION, new ReferenceCause(move.id, CORRECTIONS),
+                isCredit ? move.to : move.from, move.asset, isCredit ? move.amount : -move.amount);
+            return;
         }
         parts.funds.book(
             BalanceChange.TRANSFER, new ReferenceCause(move.id, move.to), move.from, move.asset, -move.amount);

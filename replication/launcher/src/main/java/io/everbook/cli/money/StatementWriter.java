@@ -68,7 +68,8 @@ final class StatementWriter {
             case DEPOSIT, REVERSAL -> "channel " + cause.counterparty() + " deposit " + cause.number();
             case WITHDRAWAL, WITHDRAWAL_FEE -> "channel " + cause.counterparty() + " request " + cause.requestId();
             case TRANSFER -> "account " + cause.counterparty() + " request " + cause.requestId();
-            case CORRECTION, POLICY -> null;
+            case CORRECTION -> cause.requestId() == null ? null : "request " + cause.requestId();
+            case POLICY -> null;
         };
     }
 
