@@ -332,6 +332,10 @@
             <argLine>@{argLine} ${jvm.flags.opens} ${jvm.flags.exports} ${jvm.other} ${jvm.flags.newer} -Ddisable.ctl.orphan.tracking=true -Djdk.attach.allowAttachSelf=true</argLine>
             <groups>${everbook.suite}</groups>
             <trimStackTrace>false</trimStackTrace>
+            <!-- Commands that tests start must not reach the exchange in a developer's profile. -->
+            <environmentVariables>
+              <EVERBOOK_PROFILE>/dev/null</EVERBOOK_PROFILE>
+            </environmentVariables>
             <systemPropertyVariables>
               <everbook.root>${maven.multiModuleProjectDirectory}</everbook.root>
               <everbook.full>${everbook.full}</everbook.full>

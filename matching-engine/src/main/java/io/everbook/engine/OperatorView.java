@@ -61,6 +61,7 @@ public final class OperatorView {
             case "asset" -> asset(id(NameKind.ASSET, argument));
             case "participant" -> participant(id(NameKind.PARTICIPANT, argument));
             case "account" -> account(id(NameKind.ACCOUNT, argument));
+            case "session" -> session(Integer.parseInt(argument));
             case "instruments" -> instruments(from);
             case "balances" -> balances(Integer.parseInt(argument), from);
             case "positions" -> positions(Integer.parseInt(argument), from);
@@ -128,6 +129,13 @@ public final class OperatorView {
     private int participant(final int id) {
         if (state.participants().contains(id)) {
             named(NameKind.PARTICIPANT, id);
+        }
+        return 0;
+    }
+
+    private int session(final int id) {
+        if (id > 0 && venue.session(id) != null) {
+            out.row().put("id", id);
         }
         return 0;
     }

@@ -11,6 +11,15 @@ import io.everbook.cli.cluster.ReplaceCommand;
 import io.everbook.cli.cluster.StandbyCommand;
 import io.everbook.cli.cluster.StatusCommand;
 import io.everbook.cli.cluster.SwitchoverCommand;
+import io.everbook.cli.daily.CancelCommand;
+import io.everbook.cli.daily.ChannelCommand;
+import io.everbook.cli.daily.DepositCommand;
+import io.everbook.cli.daily.HaltCommand;
+import io.everbook.cli.daily.KillSwitchCommand;
+import io.everbook.cli.daily.ResumeCommand;
+import io.everbook.cli.daily.ShowCommand;
+import io.everbook.cli.daily.TradeCommand;
+import io.everbook.cli.daily.TransferCommand;
 import io.everbook.cli.doctor.DoctorCommand;
 import io.everbook.cli.feed.DropCopyCommand;
 import io.everbook.cli.feed.MarketDataCommand;
@@ -36,6 +45,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.Spec;
 
+import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.ServiceLoader;
@@ -59,6 +69,8 @@ import java.util.stream.Stream;
         "2 usage error, or the command could not run."})
 public final class Everbook implements Runnable {
     private static final List<Class<?>> OPERATORS = List.of(
+        HaltCommand.class, ResumeCommand.class, CancelCommand.class, KillSwitchCommand.class, TradeCommand.class,
+        DepositCommand.class, TransferCommand.class, ChannelCommand.class, ShowCommand.class, CompletionCommand.class,
         AuditCommand.class, DropCopyCommand.class, JournalCommand.class, KeyCommand.class, MarketDataCommand.class,
         NetworkCommand.class, ParticipantsCommand.class, QuarantineCommand.class, ReadersCommand.class,
         SiteCommand.class, StatusCommand.class, SwitchoverCommand.class, UpgradeCommand.class,
@@ -82,7 +94,8 @@ public final class Everbook implements Runnable {
      * @param args the command-line arguments.
      */
     public static void main(final String[] args) {
-        System.exit(commandLineFor(args).execute(args));
+        final Profile profile = new Profile(System.getenv(), Path.of("/etc/everbook/profile"));
+        System.exit(profile.applyTo(commandLineFor(args)).execute(args));
     }
 
     /**

@@ -32,6 +32,11 @@ class EverbookTest {
             .endsWith("exit 2");
     }
 
+    @Test
+    void shouldCompleteOtherCommandsAndTheirOptions() {
+        assertThat(run("completion")).contains("complete -F", "kill-switch", "--depth").endsWith("exit 0");
+    }
+
     private static String run(final String... args) {
         final StringWriter text = new StringWriter();
         final PrintWriter writer = new PrintWriter(text, true);

@@ -1,6 +1,9 @@
 package io.everbook.cli.admin;
 
+import io.everbook.api.ChangeInstrumentState;
 import io.everbook.api.Command;
+import io.everbook.api.MassCancel;
+import io.everbook.api.Transfer;
 import io.everbook.cli.support.ExitCode;
 import io.everbook.cli.support.Report;
 import io.everbook.protocol.Reason;
@@ -74,8 +77,7 @@ public final class AdminCommandRunner {
         boolean done = true;
         try (OperatorSession session = person.logOn(sites.client())) {
             for (final Map.Entry<String, Command<?>> step : steps.entrySet()) {
-                final Reason outcome = session.send(step.getValue());
-                report.line("%s: %s", step.getKey(), OperatorSession.explain(outcome));
+                final Reason outcome = send(session, step.getKey(), step.getValue());
                 results.add(Map.of("step", step.getKey(), "outcome", outcome == Reason.NONE ? "DONE" : outcome.name()));
                 done &= outcome == Reason.NONE;
                 if (outcome != Reason.NONE && outcome != Reason.AWAITS_APPROVAL) {
@@ -88,5 +90,22 @@ public final class AdminCommandRunner {
         }
         report.field("done", done).field("steps", results).end();
         return done ? ExitCode.DONE : ExitCode.CHECK_FAILED;
+    }
+
+    private Reason send(final OperatorSession session, final String what, final Command<?> command) {
+        final long before = session.cancelled();
+        final Reason outcome = command instanceof MassCancel cancel ? session.cancelAll(cancel) : session.send(command);
+        String result = OperatorSession.explain(outcome);
+        if (command instanceof MassCancel) {
+            report.field("cancelled", session.cancelled());
+            result += "; " + (session.cancelled() - before) + " cancelled";
+        } else if (command instanceof Transfer && outcome == Reason.NONE) {
+            report.field("repeated", session.isRepeat());
+            result = session.isRepeat() ? "already booked with this id; nothing has changed" : result;
+        } else if (command instanceof ChangeInstrumentState && outcome == Reason.ILLEGAL_TRANSITION) {
+            result = outcome + ": the instrument's state does not allow this";
+        }
+        report.line("%s: %s", what, result);
+        return outcome;
     }
 }

@@ -46,7 +46,8 @@ public final class OperatorOptions {
     public OperatorSession logOn(final ClientConfig sites) {
         if (reason == null || reason.isBlank()) {
             throw new EverbookException("--reason is required; it is recorded in the log" + (session == null ? ""
-                : " for every command of session " + session + " (set by --as-session or EVERBOOK_SESSION)"));
+                : " for every command of session " + session + " (set by --as-session, EVERBOOK_SESSION or the"
+                    + " profile)"));
         }
         if (session == null) {
             throw new EverbookException("no session: pass --as-session or set EVERBOOK_SESSION, with a session that no"

@@ -7,12 +7,15 @@ import io.everbook.api.Command;
 import io.everbook.api.EventListener;
 import io.everbook.api.EverbookException;
 import io.everbook.api.Explain;
+import io.everbook.api.MassCancel;
 import io.everbook.client.ClientConfig;
 import io.everbook.client.ClientObserver;
 import io.everbook.client.ClientState;
 import io.everbook.client.ExchangeClient;
 import io.everbook.protocol.CommandRefusedDecoder;
+import io.everbook.protocol.MassCancelledDecoder;
 import io.everbook.protocol.Reason;
+import io.everbook.protocol.TransferBookedDecoder;
 import io.everbook.site.IpOnlyResolver;
 import io.everbook.site.driver.PrivateDrivers;
 import org.agrona.CloseHelper;
@@ -37,6 +40,9 @@ public final class OperatorSession implements AutoCloseable, EventListener, Clie
     private ExchangeClient client;
     private String refusal;
     private Reason outcome;
+    private long cancelled;
+    private int remaining;
+    private boolean isRepeat;
 
     private OperatorSession() {
     }
@@ -76,6 +82,27 @@ public final class OperatorSession implements AutoCloseable, EventListener, Clie
         return outcome;
     }
 
+    /** Repeats a mass cancel, which is limited to 10,000 orders, for as long as fewer orders remain each time. */
+    Reason cancelAll(final MassCancel command) {
+        for (int before = Integer.MAX_VALUE; send(command) == Reason.NONE && remaining > 0; before = remaining) {
+            if (remaining >= before) {
+                throw new EverbookException(cancelled + " orders were cancelled, but " + remaining + " of one session"
+                    + " remain; run the command again, or use 'everbook kill-switch'");
+            }
+        }
+        return outcome;
+    }
+
+    /** The number of orders that all mass cancels have cancelled. */
+    long cancelled() {
+        return cancelled;
+    }
+
+    /** Whether the last transfer had been booked before. */
+    boolean isRepeat() {
+        return isRepeat;
+    }
+
     private Reason sendOnce(final Command<?> command) {
         await(() -> client.submit(command) > 0, "the command was not sent");
         await(() -> client.unanswered() == 0, "the command may have been executed; check with 'everbook audit'");
@@ -107,6 +134,9 @@ public final class OperatorSession implements AutoCloseable, EventListener, Clie
             case WOULD_LOCK_OUT -> outcome + ": you cannot revoke the key that you logged on with or set a quota for"
                 + " the operator, and the operator must keep one SYSTEM key without expiry (two personal keys under"
                 + " dual control)";
+            case ID_REUSED -> outcome + ": this id was used for another account, asset or amount; nothing was booked";
+            case UNKNOWN_TRADE -> outcome + ": the trade does not exist, is already busted, or has left the bust"
+                + " window";
             default -> outcome.name();
         };
     }
@@ -125,6 +155,17 @@ public final class OperatorSession implements AutoCloseable, EventListener, Clie
     @Override
     public void onCommandDecided(final long commandNumber, final Reason reason, final long sequence) {
         outcome = reason;
+    }
+
+    @Override
+    public void onMassCancelled(final MassCancelledDecoder event) {
+        cancelled += event.cancelled();
+        remaining = event.remaining();
+    }
+
+    @Override
+    public void onTransferBooked(final TransferBookedDecoder event) {
+        isRepeat = event.repeated() == 1;
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.everbook.cli.participants;
 import io.everbook.api.EverbookException;
 import io.everbook.cli.support.ExitCode;
 import io.everbook.cli.support.Report;
+import io.everbook.client.Credentials;
 import io.everbook.site.access.NewKey;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -15,8 +16,12 @@ import picocli.CommandLine.Spec;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Base64;
+import java.util.HexFormat;
+import java.util.List;
 import java.util.concurrent.Callable;
 
 /**
@@ -26,6 +31,8 @@ import java.util.concurrent.Callable;
     name = "key",
     description = "Generate a participant's private key, and the public 'auth' line with which the sites verify it.")
 public final class KeyCommand implements Callable<Integer> {
+    private static final String PUBLIC_KEY_HEADER = "302a300506032b6570032100";
+
     @Spec
     private CommandSpec spec;
 
@@ -42,6 +49,11 @@ public final class KeyCommand implements Callable<Integer> {
             + " them.")
     private Path file;
 
+    @Option(names = "--pem",
+        description = "With --to NAME.key, also write the private key to NAME.pem and the public key to NAME.pub, in"
+            + " the PEM format that OpenSSL and JSON clients read.")
+    private boolean pem;
+
     @Mixin
     private Report report;
 
@@ -56,7 +68,13 @@ public final class KeyCommand implements Callable<Integer> {
         if (participant < 1) {
             throw new ParameterException(spec.commandLine(), "PARTICIPANT must be 1 or greater, not " + participant);
         }
+        if (pem && (secret || file == null)) {
+            throw new ParameterException(spec.commandLine(), "--pem requires --to, and excludes --secret");
+        }
         final NewKey key = secret ? NewKey.secret() : NewKey.pair();
+        if (pem) {
+            writePem(key);
+        }
         print(key.own(), key.known());
         return ExitCode.DONE;
     }
@@ -67,7 +85,7 @@ public final class KeyCommand implements Callable<Integer> {
                 + " secret):");
             report.line("%d:%s", participant, own);
         } else {
-            write(participant + ":" + own + "\n");
+            write(file, participant + ":" + own + "\n");
             report.line("private credentials (for --credentials-file): %s", file);
         }
         report.line("add this line to every site's configuration, or pass its value to 'everbook participants key':");
@@ -75,7 +93,27 @@ public final class KeyCommand implements Callable<Integer> {
         report.field("participant", participant).field("secret", file == null ? own : null).field("auth", known).end();
     }
 
-    private void write(final String credentials) {
+    private void writePem(final NewKey key) {
+        final String stem = file.toString().replaceFirst("\\.key$", "");
+        final Path own = Path.of(stem + ".pem");
+        final Path known = Path.of(stem + ".pub");
+        for (final Path each : List.of(file, own, known)) {
+            if (Files.exists(each, LinkOption.NOFOLLOW_LINKS)) {
+                throw new EverbookException(each + " already exists and may contain a key; choose another file");
+            }
+        }
+        write(own, pem("PRIVATE", Credentials.pkcs8(key.own())));
+        write(known, pem("PUBLIC", HexFormat.of().parseHex(key.known().replace(Credentials.KEY, PUBLIC_KEY_HEADER))));
+        report.field("privatePem", own.toString()).field("publicPem", known.toString())
+            .line("private key in PEM format: %s%npublic key in PEM format: %s", own, known);
+    }
+
+    private static String pem(final String kind, final byte[] encoded) {
+        return "-----BEGIN " + kind + " KEY-----\n" + Base64.getEncoder().encodeToString(encoded) + "\n-----END " + kind
+            + " KEY-----\n";
+    }
+
+    private static void write(final Path file, final String credentials) {
         try {
             Files.writeString(Files.createFile(file,
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))), credentials);
