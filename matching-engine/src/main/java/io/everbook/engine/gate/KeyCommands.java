@@ -19,6 +19,7 @@ import io.everbook.engine.state.DueTimes;
 import io.everbook.protocol.DefineKeyDecoder;
 import io.everbook.protocol.ExplainDecoder;
 import io.everbook.protocol.LogOutParticipantDecoder;
+import io.everbook.protocol.MassCancelDecoder;
 import io.everbook.protocol.Reason;
 import io.everbook.protocol.RequireApprovalDecoder;
 import io.everbook.protocol.RevokeKeyDecoder;
@@ -173,7 +174,9 @@ public final class KeyCommands {
     public Reason requireApproval(final IncomingCommand command) {
         approval.wrap(command.buffer(), command.bodyOffset(), RequireApprovalDecoder.BLOCK_LENGTH, command.version());
         final int template = approval.commandTemplate();
-        if (approval.required() > 1 || !Templates.administers(template) || template == ExplainDecoder.TEMPLATE_ID
+        final boolean isSelectable =
+            Templates.administers(template) || template == MassCancelDecoder.TEMPLATE_ID && state.isBounded();
+        if (approval.required() > 1 || !isSelectable || template == ExplainDecoder.TEMPLATE_ID
             || state.awaitsItsRules(template)) {
             return Reason.INVALID_FIELD;
         }

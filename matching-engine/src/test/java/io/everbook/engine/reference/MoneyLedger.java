@@ -29,8 +29,10 @@ final class MoneyLedger {
             if (event.is("BalanceAdjusted")) {
                 deposits.merge(event.integer("asset"), Sums.big(new CommandBytes(command).i64(56)), BigInteger::add);
             } else if (event.is("BalanceChanged") && !event.flag("duplicate")) {
+                final boolean isExternal = EXTERNAL.contains(event.text("change"))
+                    || event.integer("counterparty") == ReferenceTransfers.CORRECTIONS;
                 deposits.merge(event.integer("asset"),
-                    Sums.big(EXTERNAL.contains(event.text("change")) ? event.number("amount") : 0), BigInteger::add);
+                    Sums.big(isExternal ? event.number("amount") : 0), BigInteger::add);
             } else if (event.is("LogicVersionChanged") && event.integer("logicVersion") == 7) {
                 // Earlier versions conserve money modulo 2^64 only.
                 deposits.replaceAll((asset, before) -> reference.money.total(asset));

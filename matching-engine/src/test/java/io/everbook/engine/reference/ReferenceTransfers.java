@@ -15,7 +15,7 @@ import static io.everbook.engine.reference.ReferenceChecks.when;
  * Transfers between accounts (TRF-1).
  */
 final class ReferenceTransfers {
-    private static final int CORRECTIONS = -2;
+    static final int CORRECTIONS = -2;
 
     private final ReferenceParts parts;
     private final ReferenceState state;

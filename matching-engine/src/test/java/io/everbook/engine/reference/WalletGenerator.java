@@ -173,8 +173,8 @@ final class WalletGenerator {
     private CommandBytes transfer(final WithdrawalTerms terms) {
         final int ofSameOwner = terms.account() == 11 ? 12 : 11;
         return of(CommandBytes.TRANSFER, chance.oneOf(1, requester())).put(48, terms.id()).putI64(64, terms.amount())
-            .putI32(72, terms.account() == UNKNOWN ? chance.oneOf(0, -1) : terms.account())
-            .putI32(76, terms.asset() == HUGE || chance.percent(25) ? chance.oneOf(0, -1, 31) : ofSameOwner)
+            .putI32(72, terms.account() == UNKNOWN ? chance.oneOf(0, -1, -2) : terms.account())
+            .putI32(76, terms.asset() == HUGE || chance.percent(25) ? chance.oneOf(0, -1, -2, 31) : ofSameOwner)
             .putI32(80, terms.asset());
     }
 

@@ -4,6 +4,7 @@ import io.everbook.api.EverbookException;
 import io.everbook.engine.command.Templates;
 import io.everbook.engine.session.Role;
 import io.everbook.protocol.ExplainDecoder;
+import io.everbook.protocol.MassCancelDecoder;
 import io.everbook.protocol.QueryChannelDecoder;
 
 import java.util.Map;
@@ -13,7 +14,8 @@ import java.util.Map;
  */
 public final class AdminCommands {
     private static final Map<Integer, String> NAMES = Schema.load().commands(
-        template -> isAdministrative(template) && template != ExplainDecoder.TEMPLATE_ID);
+        template -> isAdministrative(template) && template != ExplainDecoder.TEMPLATE_ID
+            || template == MassCancelDecoder.TEMPLATE_ID);
 
     private AdminCommands() {
     }

@@ -132,6 +132,9 @@ class DailyCommandsTest {
         assertThat(change("halt BTC/USDT")).endsWith("exit 0");
         assertThat(change("resume BTC/USDT")).isEqualTo("resume BTC/USDT: done\nexit 0");
         assertThat(as("alice", "show instruments")).contains("BTC/USDT CONTINUOUS 0.01 0.0001");
+        assertThat(change("participants approval MassCancel")).contains("AWAITS_APPROVAL");
+        assertThat(as("bob", "participants approval MassCancel --reason checked")).endsWith("exit 0");
+        assertThat(as("bob", "cancel --account 80 --reason asked")).contains("AWAITS_APPROVAL");
         assertThat(change("cancel --account 80 --json")).contains("\"cancelled\":1,");
         assertThat(as("alice", "show orders --participant 1")).contains(" bid ").doesNotContain(" ask ");
         assertThat(change("kill-switch on carol")).endsWith("exit 0");
