@@ -100,7 +100,7 @@ public final class OperatorView {
         final VenueView.Listing listing = venue.instrument(id);
         if (listing != null) {
             final InstrumentDecimals decimals = listing.decimals();
-            named(NameKind.INSTRUMENT, id).put("state", listing.state()).put("calendarState", venue.calendarState(id))
+            named(NameKind.INSTRUMENT, id).put("state", listing.state())
                 .put("tick", listing.tickSize()).put("lot", listing.lotSize())
                 .put("priceDecimals", decimals.price()).put("quantityDecimals", decimals.quantity())
                 .put("base", listing.base().id()).put("baseDecimals", listing.base().decimals())

@@ -1,6 +1,5 @@
 package io.everbook.cli.daily;
 
-import io.everbook.api.ChangeInstrumentState;
 import io.everbook.api.EverbookException;
 import io.everbook.api.Reopen;
 import io.everbook.cli.admin.AdminCommandRunner;
@@ -49,15 +48,9 @@ public final class ResumeCommand implements Callable<Integer> {
         return runner.run();
     }
 
-    /** Outside continuous hours the instrument must not trade, so an auction hands it back to its calendar. */
+    /** Outside its calendar's trading hours, the engine skips the plan (CAL-4). */
     private void resume(final Row found) {
         final int id = found.integer("id");
-        final String due = found.text("calendarState");
-        if (due != null && !InstrumentState.CONTINUOUS.name().equals(due)) {
-            runner.step("resume " + Lookup.label(found) + ", whose calendar is at " + due,
-                new ChangeInstrumentState().instrument(id).state(InstrumentState.OPENING_AUCTION));
-            return;
-        }
         final Reopen plan = new Reopen().instruments(id, id);
         if (auctionS > 0) {
             plan.step(InstrumentState.OPENING_AUCTION, TimeUnit.SECONDS.toNanos(auctionS));
