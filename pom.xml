@@ -65,6 +65,7 @@
     <!-- Must equal the version that the Chronicle libraries depend on. -->
     <jnr-ffi.version>2.2.15</jnr-ffi.version>
     <slf4j.version>2.0.18</slf4j.version>
+    <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
     <picocli.version>4.7.7</picocli.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <commons-csv.version>1.14.1</commons-csv.version>
@@ -187,6 +188,11 @@
         <groupId>org.slf4j</groupId>
         <artifactId>slf4j-simple</artifactId>
         <version>${slf4j.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.snakeyaml</groupId>
+        <artifactId>snakeyaml-engine</artifactId>
+        <version>${snakeyaml-engine.version}</version>
       </dependency>
       <dependency>
         <groupId>info.picocli</groupId>

@@ -217,6 +217,7 @@
                   <exclude>org.quickfixj:*</exclude>
                   <exclude>org.apache.mina:*</exclude>
                   <exclude>uk.co.real-logic:*</exclude>
+                  <exclude>org.snakeyaml:*</exclude>
                   <exclude>info.picocli:*</exclude>
                   <exclude>me.tongfei:*</exclude>
                   <exclude>org.jline:*</exclude>

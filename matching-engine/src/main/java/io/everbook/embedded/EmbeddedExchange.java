@@ -396,7 +396,7 @@ public final class EmbeddedExchange implements AutoCloseable {
         return readable().money();
     }
 
-    private MatchingEngine readable() {
+    MatchingEngine readable() {
         guard.requireNotElsewhere();
         return core.engine();
     }

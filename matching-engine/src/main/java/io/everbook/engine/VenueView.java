@@ -176,6 +176,18 @@ public final class VenueView {
             legs.size() == 1 ? 0 : state.orderId(legs.get(0)), contingency(legs), hasRole(slot, OrderLists.PENDING));
     }
 
+    /**
+     * Describes the definitions that a venue file covers.
+     *
+     * @param cursor 0, or the previous page's {@link DefinitionPage#next()}.
+     * @return one page.
+     * @hidden
+     */
+    @Internal
+    public DefinitionPage definitions(final long cursor) {
+        return new DefinitionPage(state, cursor);
+    }
+
     private long term(final int slot, final int word, final long otherwise) {
         final long value = state.slab().isAnyOf(slot, OrderSlab.SPECIAL)
             ? state.orders().specials().get(slot, word) : SpecialTerms.NONE;

@@ -36,7 +36,7 @@ class SignaturesTest {
     @CsvSource({
         "api, io.everbook.api io.everbook.api.wallet",
         "matching-engine, io.everbook.embedded io.everbook.engine io.everbook.feed io.everbook.journal "
-            + "io.everbook.outcome io.everbook.testkit",
+            + "io.everbook.outcome io.everbook.testkit io.everbook.venue",
         "replication/client, io.everbook.client",
         "replication/console, io.everbook.console",
         "replication/gateway, io.everbook.gateway",

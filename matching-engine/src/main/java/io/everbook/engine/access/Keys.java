@@ -42,6 +42,11 @@ public final class Keys {
         return keys;
     }
 
+    /** {@return a participant's keys, the oldest first} */
+    public List<ParticipantKey> of(final int participant) {
+        return ofParticipant(keys, participant);
+    }
+
     /** {@return the id that the next key is to have} */
     public int nextId() {
         return lastId + 1;

@@ -98,6 +98,15 @@ public final class Accounts {
     }
 
     /**
+     * {@return an account's trade group, or 0}
+     *
+     * @param key the account's id
+     */
+    public int tradeGroup(final int key) {
+        return get(key, TRADE_GROUP);
+    }
+
+    /**
      * {@return whether a key, which may be {@link #NONE}, belongs to an account of a participant}
      *
      * @param key         the account's key.

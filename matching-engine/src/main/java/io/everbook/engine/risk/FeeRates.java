@@ -2,6 +2,7 @@ package io.everbook.engine.risk;
 
 import io.everbook.engine.state.Invariant;
 
+import java.util.function.IntPredicate;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
@@ -70,6 +71,24 @@ public final class FeeRates {
         at = at == AccountRows.NONE ? find(0, instrument) : at;
         at = at == AccountRows.NONE ? find(0, 0) : at;
         return rows.get(at, 0);
+    }
+
+    /**
+     * Visits the instruments, including 0, for which an account has rates, in the order in which they were first set.
+     *
+     * @param account the account
+     * @param skip the number of instruments to skip
+     * @param visitor returns false to stop
+     * @return false if the visitor stopped
+     */
+    public boolean forEachInstrument(final int account, final int skip, final IntPredicate visitor) {
+        int place = 0;
+        for (int row = rows.firstOfAccount(account); row != AccountRows.NONE; row = rows.nextOfAccount(row)) {
+            if (place++ >= skip && !visitor.test((int) rows.keyOf(row))) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private int find(final int account, final int instrument) {

@@ -4,6 +4,7 @@ import io.everbook.cli.admin.LimitsCommand;
 import io.everbook.cli.admin.ReopenCommand;
 import io.everbook.cli.admin.SafetyCommand;
 import io.everbook.cli.admin.UpgradeCommand;
+import io.everbook.cli.admin.VenueCommand;
 import io.everbook.cli.cluster.ConfigCommand;
 import io.everbook.cli.cluster.PromoteCommand;
 import io.everbook.cli.cluster.QuarantineCommand;
@@ -76,7 +77,7 @@ public final class Everbook implements Runnable {
         SiteCommand.class, StatusCommand.class, SwitchoverCommand.class, UpgradeCommand.class,
         PromoteCommand.class, ReopenCommand.class, StandbyCommand.class, GatewayCommand.class, ConsoleCommand.class,
         DoctorCommand.class, LimitsCommand.class, ReplaceCommand.class, ConfigCommand.class, InitCommand.class,
-        ClassesCommand.class, ServeCommand.class, SafetyCommand.class,
+        ClassesCommand.class, ServeCommand.class, VenueCommand.class, SafetyCommand.class,
         StatementCommand.class, ReconcileCommand.class);
 
     @Spec

@@ -33,11 +33,21 @@ public final class SandboxExchange implements AutoCloseable {
     public SandboxExchange(
         final Path directory, final EngineConfig engine, final GatewayConfig settings,
         final Consumer<String> warnings) {
+        this(directory, engine, settings, warnings, null);
+    }
+
+    /** Lets the caller define the market before the gateway starts. Null selects that of {@link SandboxMarket}. */
+    public SandboxExchange(
+        final Path directory, final EngineConfig engine, final GatewayConfig settings,
+        final Consumer<String> warnings, final Consumer<EmbeddedExchange> market) {
         exchange = EmbeddedExchange.open(EmbeddedConfig.builder().directory(directory).engine(engine)
             .messages(warnings).conclude());
         Gateway started = null;
         try {
-            final boolean isNew = exchange.book(1) == null;
+            if (market != null) {
+                market.accept(exchange);
+            }
+            final boolean isNew = market == null && exchange.book(1) == null;
             started = Gateway.launch(settings.messages(message -> { }), exchange);
             gateway = started;
             operator = exchange.submitter(SandboxMarket.OPERATOR);

@@ -37,6 +37,18 @@ public final class OperatorOptions {
         return reason != null || session != null;
     }
 
+    void defaultReason(final String text) {
+        reason = reason == null ? text : reason;
+    }
+
+    int session() {
+        if (session == null) {
+            throw new EverbookException("no session: pass --as-session or set EVERBOOK_SESSION, with a session that no"
+                + " program is using");
+        }
+        return session;
+    }
+
     /**
      * Logs on and records the reason.
      *
@@ -49,12 +61,9 @@ public final class OperatorOptions {
                 : " for every command of session " + session + " (set by --as-session, EVERBOOK_SESSION or the"
                     + " profile)"));
         }
-        if (session == null) {
-            throw new EverbookException("no session: pass --as-session or set EVERBOOK_SESSION, with a session that no"
-                + " program is using");
-        }
+        sites.session(session());
         final String[] shown = credentials.text().split(":", 2);
-        return OperatorSession.open(sites.session(session).participant(Integer.parseInt(shown[0])).secret(shown[1]),
+        return OperatorSession.open(sites.participant(Integer.parseInt(shown[0])).secret(shown[1]),
             new Explain().text(reason));
     }
 }

@@ -9,6 +9,7 @@ import io.everbook.api.EverbookException;
 import io.everbook.api.Explain;
 import io.everbook.api.MassCancel;
 import io.everbook.client.ClientConfig;
+import io.everbook.client.ClientCounter;
 import io.everbook.client.ClientObserver;
 import io.everbook.client.ClientState;
 import io.everbook.client.ExchangeClient;
@@ -22,6 +23,10 @@ import org.agrona.CloseHelper;
 import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
@@ -37,7 +42,12 @@ public final class OperatorSession implements AutoCloseable, EventListener, Clie
     private final MediaDriver driver = PrivateDrivers.launchEmbedded(new MediaDriver.Context()
         .dirDeleteOnShutdown(true).threadingMode(ThreadingMode.SHARED).termBufferSparseFile(true)
         .publicationTermBufferLength(1 << 16).nameResolver(new IpOnlyResolver()));
+    /** The outcomes by command number while {@link #sendAll} runs, and otherwise null. */
+    private Map<Long, Reason> outcomes;
     private ExchangeClient client;
+    private Explain explanation;
+    private long explainedConnects;
+    private long lastSequence;
     private String refusal;
     private Reason outcome;
     private long cancelled;
@@ -59,7 +69,8 @@ public final class OperatorSession implements AutoCloseable, EventListener, Clie
         try {
             session.client = new ExchangeClient(config.listener(session).observer(session)
                 .resumeFromEvent(ClientConfig.NEW_EVENTS).aeronDirectory(session.driver.aeronDirectoryName()));
-            session.send(reason);
+            session.explanation = reason;
+            session.sendReason();
             return session;
         } catch (final RuntimeException ex) {
             session.close();
@@ -101,6 +112,41 @@ public final class OperatorSession implements AutoCloseable, EventListener, Clie
     /** Whether the last transfer had been booked before. */
     boolean isRepeat() {
         return isRepeat;
+    }
+
+    /** Sends commands as fast as the window allows, and returns their outcomes in order. */
+    List<Reason> sendAll(final List<Command<?>> commands) {
+        final List<Long> numbers = new ArrayList<>();
+        final String inDoubt = "some of the commands may have been executed; run it again to continue";
+        outcomes = new HashMap<>();
+        for (final Command<?> command : commands) {
+            if (client.counter(ClientCounter.CONNECTS) != explainedConnects) {
+                sendReason();
+            }
+            await(() -> {
+                final long number = client.submit(command);
+                return number > 0 && numbers.add(number);
+            }, inDoubt);
+        }
+        await(() -> client.unanswered() == 0, inDoubt);
+        final List<Reason> all = numbers.stream().map(number -> outcomes.getOrDefault(number, Reason.LOST)).toList();
+        outcomes = null;
+        return all;
+    }
+
+    /** A reason applies to one connection. */
+    private void sendReason() {
+        send(explanation);
+        explainedConnects = client.counter(ClientCounter.CONNECTS);
+    }
+
+    void keepAlive() {
+        client.poll();
+    }
+
+    /** The sequence of the last decided command. */
+    long sequence() {
+        return lastSequence;
     }
 
     private Reason sendOnce(final Command<?> command) {
@@ -155,6 +201,10 @@ public final class OperatorSession implements AutoCloseable, EventListener, Clie
     @Override
     public void onCommandDecided(final long commandNumber, final Reason reason, final long sequence) {
         outcome = reason;
+        lastSequence = sequence;
+        if (outcomes != null) {
+            outcomes.put(commandNumber, reason);
+        }
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.everbook.cli.serve;
 
+import io.everbook.api.EverbookException;
 import io.everbook.cli.csv.OrderRow;
 import io.everbook.cli.support.ExitCode;
 import io.everbook.cli.support.OptionRange;
@@ -7,6 +8,7 @@ import io.everbook.cli.support.Report;
 import io.everbook.embedded.EngineFile;
 import io.everbook.engine.EngineConfig;
 import io.everbook.gateway.Gateway;
+import io.everbook.gateway.GatewayConfig;
 import io.everbook.gateway.sandbox.SandboxExchange;
 import io.everbook.gateway.sandbox.SandboxMarket;
 import io.everbook.site.access.NewKey;
@@ -17,6 +19,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -69,6 +73,11 @@ public final class ServeCommand implements Callable<Integer> {
             + " the settings recorded in --dir).")
     private Map<String, String> settings = new TreeMap<>();
 
+    @Option(names = "--venue", paramLabel = "FILE",
+        description = "Serve this venue file instead of the built-in instruments and traders. It is applied at each"
+            + " start, and the sessions' accounts receive funds.")
+    private Path venue;
+
     /** Creates the command. */
     public ServeCommand() {
     }
@@ -76,6 +85,12 @@ public final class ServeCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         OptionRange.positive(spec, "--rate");
+        if (venue != null) {
+            return serveVenue();
+        }
+        if (SandboxVenue.isIn(directory)) {
+            throw new EverbookException(directory + " was created with --venue; pass it again, or use another --dir");
+        }
         final List<OrderRow> rows = recorded == null ? List.of() : OrderRow.read(recorded);
         try (SandboxExchange served = new SandboxExchange(directory, engine(),
             SandboxMarket.gatewayConfig(directory.resolve("gateway"), fixPort, jsonPort), ServeCommand::warn)) {
@@ -88,6 +103,30 @@ public final class ServeCommand implements Callable<Integer> {
                 MarketReplay.start(served.exchange().submitter(MAKER), rows, rate);
             }
             served.gateway().awaitEnd();
+            return ExitCode.DONE;
+        }
+    }
+
+    private int serveVenue() {
+        if (recorded != null) {
+            throw new EverbookException("--replay needs the built-in instruments, and cannot be combined with --venue");
+        }
+        if (Files.exists(directory.resolve(EngineFile.NAME)) && !SandboxVenue.isIn(directory)) {
+            throw new EverbookException(directory + " was created without --venue; use another --dir");
+        }
+        final SandboxVenue market = new SandboxVenue(venue, line -> report.line("%s", line));
+        final InetAddress loopback = InetAddress.getLoopbackAddress();
+        final GatewayConfig config = new GatewayConfig().directory(directory.resolve("gateway"))
+            .fix(new InetSocketAddress(loopback, fixPort)).json(new InetSocketAddress(loopback, jsonPort));
+        try (SandboxExchange served =
+            new SandboxExchange(directory, engine(), config, ServeCommand::warn, market::setUp)) {
+            Runtime.getRuntime().addShutdownHook(new Thread(served::close, "serve-close"));
+            final Gateway gateway = served.gateway();
+            report.line("%s: FIX 4.4 at 127.0.0.1:%d, JSON at http://127.0.0.1:%d", venue, gateway.fixPort(),
+                gateway.jsonPort());
+            report.line("%ncurl http://127.0.0.1:%d/api/v3/exchangeInfo%n%nREADY", gateway.jsonPort());
+            report.field("fixPort", gateway.fixPort()).field("jsonPort", gateway.jsonPort()).end();
+            gateway.awaitEnd();
             return ExitCode.DONE;
         }
     }

@@ -3,6 +3,7 @@ package io.everbook.site.query;
 import io.everbook.api.EverbookException;
 import io.everbook.api.KeyRight;
 import io.everbook.api.ParticipantKey;
+import io.everbook.engine.DefinitionPage;
 import io.everbook.engine.Genesis;
 import io.everbook.engine.MatchingEngine;
 import io.everbook.engine.OperatorView;
@@ -48,6 +49,11 @@ public final class Topics {
         final long cursor,
         final DataOutputStream out) throws IOException {
         return switch (topic) {
+            case "venue" -> {
+                final DefinitionPage page = engine.venue().definitions(cursor);
+                out.write(page.bytes());
+                yield page.next();
+            }
             default -> new OperatorView(engine, new RowWriter(out)).page(topic, argument, cursor);
         };
     }

@@ -1,0 +1,99 @@
+package io.everbook.venue;
+
+import io.everbook.api.ChangeInstrument;
+import io.everbook.api.ChangeInstrumentRules;
+import io.everbook.api.ChangeInstrumentTerms;
+import io.everbook.api.ChangeSession;
+import io.everbook.api.DefineInstrument;
+import io.everbook.api.DefineKey;
+import io.everbook.api.DefineSession;
+import io.everbook.api.KeyRight;
+import io.everbook.api.ParticipantKey;
+import io.everbook.api.RaiseLimits;
+import io.everbook.api.SetOrderLimits;
+import io.everbook.engine.book.Instrument.Filters;
+import io.everbook.engine.book.InstrumentRules;
+import io.everbook.engine.book.OrderLimits;
+import io.everbook.engine.book.Ratio;
+import io.everbook.engine.partition.Limits;
+import io.everbook.engine.session.Role;
+import io.everbook.protocol.InstrumentState;
+import io.everbook.venue.VenueState.Session;
+import io.everbook.venue.VenueState.SessionSettings;
+import java.util.stream.Stream;
+
+/** Builds the commands that have many fields from the values of a {@link VenueState}. */
+final class Commands {
+    private Commands() {
+    }
+
+    static RaiseLimits limits(final Limits limits) {
+        return new RaiseLimits().maxParticipants(limits.participants()).maxSessions(limits.sessions())
+            .maxInstruments(limits.instruments()).maxAccounts(limits.accounts());
+    }
+
+    static DefineInstrument instrument(final Filters filters, final InstrumentState state) {
+        return new DefineInstrument().tickSize(filters.tickSize()).lotSize(filters.lotSize()).state(state)
+            .priceRange(filters.minPrice(), filters.maxPrice())
+            .quantityRange(filters.minQuantity(), filters.maxQuantity());
+    }
+
+    static ChangeInstrument filters(final Filters filters) {
+        return new ChangeInstrument().tickSize(filters.tickSize()).lotSize(filters.lotSize())
+            .priceRange(filters.minPrice(), filters.maxPrice())
+            .quantityRange(filters.minQuantity(), filters.maxQuantity());
+    }
+
+    static ChangeInstrumentTerms terms(final Terms terms) {
+        final Ratio base = terms.scale().base();
+        final Ratio quote = terms.scale().quote();
+        final ChangeInstrumentTerms command = new ChangeInstrumentTerms()
+            .base(base.decimals(), base.multiplier(), base.divisor())
+            .quote(quote.decimals(), quote.multiplier(), quote.divisor())
+            .callPrices(terms.prices()).callTies(terms.ties());
+        terms.ticks().forEach(command::tickFrom);
+        return command;
+    }
+
+    static ChangeInstrumentRules rules(final InstrumentRules rules) {
+        return new ChangeInstrumentRules().staticPrice(rules.staticPrice()).minNotional(rules.minNotional())
+            .bands(rules.entryBand(), rules.executionBand())
+            .circuitBreaker(rules.breakerBand(), rules.breakerBuckets(), rules.breakerBucketNs())
+            .callNs(rules.callNs()).indicativeIntervalNs(rules.indicativeIntervalNs())
+            .allocation(rules.allocation(), rules.minAllocation())
+            .maxOpenOrders(rules.maxOpenOrders()).maxElections(rules.maxElections())
+            .assets(rules.baseAsset(), rules.quoteAsset());
+    }
+
+    static SetOrderLimits orderLimits(final int bits) {
+        return new SetOrderLimits().minimumsOnMarket((bits & OrderLimits.MINIMUMS_ON_MARKET) != 0)
+            .minNotionalOnAmend((bits & OrderLimits.MIN_NOTIONAL_ON_AMEND) != 0)
+            .closeBelowMinimums((bits & OrderLimits.CLOSE_BELOW_MINIMUMS) != 0)
+            .feeWithinAmount((bits & OrderLimits.FEE_WITHIN_AMOUNT) != 0);
+    }
+
+    static DefineSession session(final Session session) {
+        final int roles = session.roles();
+        return new DefineSession().participant(session.firm()).window(session.window())
+            .trader((roles & Role.TRADER) != 0).risk((roles & Role.RISK) != 0)
+            .marketOps((roles & Role.MARKET_OPS) != 0).system((roles & Role.SYSTEM) != 0)
+            .custody((roles & Role.CUSTODY) != 0).withdraw((roles & Role.WITHDRAW) != 0);
+    }
+
+    static ChangeSession settings(final SessionSettings settings) {
+        final ChangeSession command = new ChangeSession().account(settings.account())
+            .selfTradePrevention(settings.selfTrade()).throttle(settings.throttle(), settings.throttleNs());
+        return switch (settings.onDisconnect()) {
+            case CANCEL -> command.cancelOnDisconnect();
+            case CANCEL_AFTER_GRACE -> command.cancelOnDisconnectAfter(settings.graceNs());
+            default -> command.keepOnDisconnect();
+        };
+    }
+
+    static DefineKey key(final ParticipantKey key) {
+        return new DefineKey().participant(key.participant()).name(key.name()).proof(key.proof())
+            .rights(Stream.of(KeyRight.values()).filter(key::has).toArray(KeyRight[]::new))
+            .sessions(key.sessions().stream().mapToInt(Integer::intValue).toArray())
+            .networks(key.networks()).expireTimeNs(key.expireTimeNs());
+    }
+}

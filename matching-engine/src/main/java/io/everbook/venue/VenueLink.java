@@ -1,0 +1,29 @@
+package io.everbook.venue;
+
+import io.everbook.api.Command;
+import io.everbook.api.internal.Internal;
+import io.everbook.protocol.Reason;
+
+import java.util.List;
+
+/**
+ * The access that {@link Venue} needs to an exchange. Its methods block.
+ *
+ * @hidden
+ */
+@Internal
+public interface VenueLink {
+    /** {@return every {@link io.everbook.engine.DefinitionPage}, from a state that includes every command sent before} */
+    List<byte[]> pages();
+
+    /** {@return the session that sends the commands} */
+    int session();
+
+    /**
+     * Sends commands without waiting in between.
+     *
+     * @param commands the commands.
+     * @return their outcomes, in the same order.
+     */
+    List<Reason> send(List<Command<?>> commands);
+}

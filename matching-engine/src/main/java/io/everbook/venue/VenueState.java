@@ -1,0 +1,161 @@
+package io.everbook.venue;
+
+import io.everbook.api.ParticipantKey;
+import io.everbook.api.Quota;
+import io.everbook.api.TradingHours;
+import io.everbook.engine.book.Instrument.Filters;
+import io.everbook.engine.book.InstrumentRules;
+import io.everbook.engine.partition.Limits;
+import io.everbook.engine.risk.Assets;
+import io.everbook.protocol.DisconnectPolicy;
+import io.everbook.protocol.InstrumentState;
+import io.everbook.protocol.SelfTradePrevention;
+import io.everbook.venue.Subject.Kind;
+import java.time.LocalDate;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** The definitions of a venue in the engine's units: those that are in force, or those that a file asks for. */
+final class VenueState {
+    final Map<Integer, Asset> assets = new TreeMap<>();
+    final Map<Integer, Calendar> calendars = new TreeMap<>();
+    final Map<Integer, Listing> instruments = new TreeMap<>();
+    final Set<Integer> removedInstruments = new HashSet<>();
+    final Map<Integer, Quota> firms = new TreeMap<>();
+    final Map<Integer, Account> accounts = new TreeMap<>();
+    final Map<Integer, Session> sessions = new TreeMap<>();
+    final NavigableMap<Subject, ParticipantKey> keys = new TreeMap<>();
+    final Map<Integer, Channel> channels = new TreeMap<>();
+    final NavigableMap<Long, Rates> fees = new TreeMap<>();
+    final Map<Subject, String> names = new HashMap<>();
+    /** The templates that need a second person. */
+    final Set<Integer> controlled = new HashSet<>();
+    int logicVersion;
+    boolean hasKeys;
+    Limits limits;
+
+    record Asset(int decimals, long withdrawalLimit) {
+        static final Asset UNDEFINED = new Asset(Assets.UNDEFINED, -1);
+    }
+
+    record Calendar(TradingHours hours, List<LocalDate> holidays) {
+    }
+
+    /**
+     * An instrument. A new one is first defined as a draft, whose filters admit no order, and gets its real filters
+     * last. It therefore cannot trade while incomplete, an interrupted apply recognises it, and no apply has to change
+     * a trading state.
+     */
+    record Listing(
+        InstrumentState state, Filters filters, Terms terms, InstrumentRules rules, int orderLimits, int calendar) {
+
+        /** The only quantity in range is odd, and the lot is even. */
+        Listing draft() {
+            final long max = Long.MAX_VALUE;
+            return new Listing(state, new Filters(filters.tickSize(), 2 * filters.lotSize(), max, max, max, max),
+                Terms.NONE, InstrumentRules.NONE, 0, 0);
+        }
+
+        boolean isDraft() {
+            return filters.minQuantity() == Long.MAX_VALUE && filters.lotSize() % 2 == 0;
+        }
+    }
+
+    record Account(int firm, int tradeGroup) {
+    }
+
+    record Session(int firm, int roles, int window, SessionSettings settings) {
+        static final int DEFAULT_WINDOW = 64;
+    }
+
+    record SessionSettings(
+        int account, SelfTradePrevention selfTrade, DisconnectPolicy onDisconnect, long graceNs, int throttle,
+        long throttleNs) {
+
+        static final SessionSettings NONE =
+            new SessionSettings(0, SelfTradePrevention.NONE, DisconnectPolicy.KEEP, 0, 0, 0);
+    }
+
+    record Channel(int session, boolean isSuspended) {
+    }
+
+    record Rates(int maker, int taker) {
+    }
+
+    static long feeKey(final int account, final int instrument) {
+        return (long) account << Integer.SIZE | instrument;
+    }
+
+    /** Returns the entry under which the file lists a rate. */
+    static Subject feeSubject(final long key) {
+        if (key >> Integer.SIZE != 0) {
+            return Kind.ACCOUNT.of((int) (key >> Integer.SIZE));
+        }
+        return key == 0 ? Subject.DEFAULT_FEES : Kind.INSTRUMENT.of((int) key);
+    }
+
+    VenueState copy() {
+        final VenueState copy = new VenueState();
+        copy.assets.putAll(assets);
+        copy.calendars.putAll(calendars);
+        copy.instruments.putAll(instruments);
+        copy.removedInstruments.addAll(removedInstruments);
+        copy.firms.putAll(firms);
+        copy.accounts.putAll(accounts);
+        copy.sessions.putAll(sessions);
+        copy.keys.putAll(keys);
+        copy.channels.putAll(channels);
+        copy.fees.putAll(fees);
+        copy.names.putAll(names);
+        copy.limits = limits;
+        return copy;
+    }
+
+    /** Returns the ids of a kind. Keys, limits and the default fees have none. */
+    Set<Integer> ids(final Kind kind) {
+        return switch (kind) {
+            case ASSET -> assets.keySet();
+            case CALENDAR -> calendars.keySet();
+            case INSTRUMENT -> instruments.keySet();
+            case FIRM -> firms.keySet();
+            case ACCOUNT -> accounts.keySet();
+            case SESSION -> sessions.keySet();
+            case CHANNEL -> channels.keySet();
+            default -> Set.of();
+        };
+    }
+
+    /** A draft does not count. */
+    boolean has(final Subject subject) {
+        return switch (subject.kind()) {
+            case LIMITS -> true;
+            case FEES -> fees.containsKey(0L);
+            case KEY -> keys.containsKey(subject);
+            case INSTRUMENT -> instruments.containsKey(subject.id()) && !instruments.get(subject.id()).isDraft();
+            default -> ids(subject.kind()).contains(subject.id());
+        };
+    }
+
+    Map<Subject, ParticipantKey> keysOf(final int firm) {
+        return keys.subMap(Subject.ofKey(firm, ""), Subject.ofKey(firm, "~"));
+    }
+
+    String nameOrId(final Subject subject) {
+        return names.getOrDefault(subject, Integer.toString(subject.id()));
+    }
+
+    String title(final Subject subject) {
+        return switch (subject.kind()) {
+            case LIMITS -> "capacity limits";
+            case FEES -> "default fees";
+            case KEY -> "key " + subject.key() + " of firm " + subject.id();
+            case FIRM, ACCOUNT -> Notation.word(subject.kind()) + " " + subject.id();
+            default -> Notation.word(subject.kind()) + " " + nameOrId(subject);
+        };
+    }
+}
