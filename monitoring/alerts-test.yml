@@ -164,6 +164,39 @@ tests:
         eval_time: 30m
         exp_samples: [{labels: '{alertname="EverbookChannelClosed"}', value: 1}]
 
+  - name: a current backup of one site
+    interval: 1m
+    input_series:
+      - {series: 'everbook_leader_present', values: '1x40'}
+      - {series: 'everbook_backup_timestamp_seconds{site="a"}', values: '0+60x40'}
+      - {series: 'everbook_backup_timestamp_seconds{site="b"}', values: '0x40'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 30m
+        exp_samples: []
+
+  - name: no backup was ever made
+    interval: 1m
+    input_series:
+      - {series: 'everbook_leader_present', values: '1x40'}
+      - {series: 'everbook_backup_timestamp_seconds{site="a"}', values: '0x40'}
+      - {series: 'everbook_backup_timestamp_seconds{site="b"}', values: '0x40'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 30m
+        exp_samples: []
+
+  - name: the site that was backed up is lost
+    interval: 1m
+    input_series:
+      - {series: 'everbook_leader_present', values: '1x40'}
+      - {series: 'everbook_backup_timestamp_seconds{site="a"}', values: '0+60x5'}
+      - {series: 'everbook_backup_timestamp_seconds{site="b"}', values: '0x40'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 30m
+        exp_samples: [{labels: '{alertname="EverbookBackupOld"}', value: 1}]
+
   - name: withdrawals and channels as a stale site last saw them
     interval: 1m
     input_series:

@@ -120,6 +120,18 @@ groups:
             site, run 'everbook doctor --config FILE'.
           runbook: docs/operate/troubleshooting.md#alerts
 
+      # The range keeps the alert firing when the site that was backed up no longer responds.
+      - alert: EverbookBackupOld
+        expr: time() - (max(max_over_time(everbook_backup_timestamp_seconds[7d])) > 0) > 900
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            The newest backup is more than 15 minutes old.
+          action: >-
+            Read the log of 'everbook backup --follow', and repair the target or start the command again.
+          runbook: docs/operate/backup.md#when-something-fails
+
       - alert: EverbookChainsUnequal
         expr: max(everbook_sites_differing) > 0 or max(everbook_halted_differing) > 0
         labels:

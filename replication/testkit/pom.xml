@@ -219,6 +219,7 @@
                   <exclude>uk.co.real-logic:*</exclude>
                   <exclude>org.snakeyaml:*</exclude>
                   <exclude>info.picocli:*</exclude>
+                  <exclude>com.github.davidmoten:*</exclude>
                   <exclude>me.tongfei:*</exclude>
                   <exclude>org.jline:*</exclude>
                   <exclude>org.hdrhistogram:*</exclude>

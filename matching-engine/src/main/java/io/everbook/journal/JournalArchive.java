@@ -3,6 +3,7 @@ package io.everbook.journal;
 import io.everbook.api.EverbookException;
 import io.everbook.api.JournalRecord;
 import io.everbook.api.RegisteredReader;
+import io.everbook.api.internal.Internal;
 import io.everbook.files.AtomicFiles;
 import io.everbook.files.PrivateDirectories;
 import io.everbook.journal.ArchiveManifest.Part;
@@ -49,6 +50,16 @@ public final class JournalArchive {
      */
     public static boolean isIn(final Path directory) {
         return ArchiveManifest.isIn(directory);
+    }
+
+    /**
+     * {@return the sequence of the first archived record, or 0 if there is none}
+     *
+     * @hidden
+     */
+    @Internal
+    public long firstSequence() {
+        return ArchiveManifest.read(directory).parts().stream().mapToLong(Part::first).findFirst().orElse(0);
     }
 
     /** {@return the sequence of the last archived record, or 0 if there is none} */

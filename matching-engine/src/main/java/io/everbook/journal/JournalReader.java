@@ -129,6 +129,16 @@ public final class JournalReader implements io.everbook.api.JournalReader {
         JournalBegin.read(directory).requireNothingLost(directory, index.firstSequence());
     }
 
+    /**
+     * {@return the period that one file of the journal covers}
+     *
+     * @hidden
+     */
+    @Internal
+    public JournalCycle cycle() {
+        return QueueFiles.cycle(directory, JournalCycle.DAILY);
+    }
+
     JournalIndex index() {
         return index;
     }

@@ -39,6 +39,7 @@ final class SiteMetrics {
         ofRoles();
         ofLog();
         ofStandbys();
+        ofBackups();
         ofMoney();
         ofNetwork();
         ofJvm();
@@ -87,6 +88,15 @@ final class SiteMetrics {
         standby("standby_proven_timestamp_seconds", "Time of the last successful promotion drill, or 0 if there was"
             + " none.",
             standby -> standby.proven() == null ? 0 : standby.proven().getEpochSecond());
+    }
+
+    private void ofBackups() {
+        figure(PeerStatus.BACKUP_MS, MS, "backup_timestamp_seconds", "Time at which a backup last held the site's"
+            + " whole journal, or 0 if none did.");
+        figure(PeerStatus.BACKUP_SEQUENCE, 1, "backup_sequence", "Last sequence of the site's newest backup.");
+        add("backup_age_seconds", "Age of the site's newest backup.",
+            status -> ClusterView.figure(status, PeerStatus.BACKUP_MS) > 0,
+            status -> Math.max(0, status.clockNs() / 1e9 - ClusterView.figure(status, PeerStatus.BACKUP_MS) * MS));
     }
 
     private void ofMoney() {

@@ -106,6 +106,20 @@ public record PeerStatus(
     @Internal
     public static final String PROVEN = "promotionProvenMs";
     /**
+     * Metric: when a backup last held the site's whole journal, in milliseconds since the epoch, or 0.
+     *
+     * @hidden
+     */
+    @Internal
+    public static final String BACKUP_MS = "backupMs";
+    /**
+     * Metric: the last sequence of that backup.
+     *
+     * @hidden
+     */
+    @Internal
+    public static final String BACKUP_SEQUENCE = "backupSequence";
+    /**
      * Metric: whether the site is a standby.
      *
      * @hidden

@@ -2,6 +2,7 @@ package io.everbook.site;
 
 import io.everbook.api.EverbookException;
 import io.everbook.api.Xxh64;
+import io.everbook.api.internal.Internal;
 import io.everbook.site.generation.SyncedFile;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -127,6 +128,20 @@ public final class Quarantine {
             buffer.putLong(i * Long.BYTES, sequences[i], ByteOrder.LITTLE_ENDIAN);
         }
         return String.format("%016x", Xxh64.hash(buffer, 0, buffer.capacity(), 0));
+    }
+
+    /**
+     * Removes the entries after the end of a restored journal, because other commands will take their sequences.
+     *
+     * @param siteDirectory the directory from which this list was loaded.
+     * @param lastSequence the journal's last sequence.
+     * @hidden
+     */
+    @Internal
+    public void cut(final Path siteDirectory, final long lastSequence) {
+        if (entries.higherKey(lastSequence) != null) {
+            new Quarantine(new TreeMap<>(entries.headMap(lastSequence, true))).write(siteDirectory.resolve(FILE));
+        }
     }
 
     String canonical() {

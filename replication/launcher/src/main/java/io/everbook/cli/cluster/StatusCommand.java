@@ -69,6 +69,8 @@ public final class StatusCommand implements Callable<Integer> {
         }
         table.print(report);
         answers.values().stream().filter(each -> each.standby() != null).forEach(this::printStandby);
+        answers.values().stream().filter(each -> each.figures().getOrDefault(PeerStatus.BACKUP_MS, 0L) > 0)
+            .max(Comparator.comparing(each -> each.figures().get(PeerStatus.BACKUP_MS))).ifPresent(this::printBackup);
         if (leader != null && !leader.reopening().isEmpty()) {
             report.field("reopening", leader.reopening()).line("instruments reopening: %s", leader.reopening());
         }
@@ -115,6 +117,13 @@ public final class StatusCommand implements Callable<Integer> {
             standby.lagMs(),
             standby.notPromotable().isEmpty() ? "can be promoted" : "cannot be promoted: " + standby.notPromotable(),
             standby.proven() == null ? "no successful drill yet" : "last successful drill " + standby.proven());
+    }
+
+    private void printBackup(final PeerStatus status) {
+        final long ageMs = Math.max(0, status.clockNs() / 1_000_000 - status.figures().get(PeerStatus.BACKUP_MS));
+        final Long sequence = status.figures().get(PeerStatus.BACKUP_SEQUENCE);
+        report.field("backupAgeMs", ageMs).field("backupSequence", sequence)
+            .line("newest backup: %d s old, up to sequence %d, from %s", ageMs / 1_000, sequence, status.name());
     }
 
     private String source(final StandbyStatus standby) {

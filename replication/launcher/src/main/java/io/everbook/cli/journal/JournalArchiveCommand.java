@@ -5,8 +5,10 @@ import io.everbook.cli.support.Report;
 import io.everbook.journal.JournalArchive;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
@@ -40,6 +42,11 @@ public final class JournalArchiveCommand implements Callable<Integer> {
     @Mixin
     private Report report;
 
+    @Spec
+    private CommandSpec spec;
+
+    private long first;
+
     /**
      * Creates the command.
      */
@@ -55,12 +62,19 @@ public final class JournalArchiveCommand implements Callable<Integer> {
             files += add(archive);
         }
         report.line("%s holds sequences up to %d.", to, archive.lastSequence());
-        report.field("files", files).field("lastSequence", archive.lastSequence()).end();
+        report.field("files", files).field("lastSequence", archive.lastSequence()).field("firstSequence", first).end();
         return ExitCode.DONE;
     }
 
     private int add(final JournalArchive archive) {
         final int added = archive.add(directory, reader);
+        if (first == 0) {
+            first = archive.firstSequence();
+            if (first > 1) {
+                spec.commandLine().getErr().println("WARN the archive begins with sequence " + first + " and holds no"
+                    + " snapshot, so it cannot be replayed alone; 'everbook backup' makes a copy that can be restored");
+            }
+        }
         if (added > 0) {
             report.line("%d files archived, up to sequence %d.", added, archive.lastSequence());
         }

@@ -9,6 +9,7 @@ import io.everbook.site.SiteConfig;
 import io.everbook.site.SiteMember;
 import io.everbook.site.SiteSeed;
 import io.everbook.site.driver.InquiryClient;
+import io.everbook.site.generation.BackupMarker;
 import io.everbook.site.generation.DrillMarker;
 import io.everbook.site.generation.PromotionBlocker;
 import io.everbook.site.idle.ParkingSleeper;
@@ -122,6 +123,8 @@ public final class SiteRoleAgent implements AutoCloseable {
         figures.add(PeerStatus.OBSTACLE, () -> obstacle.ordinal());
         figures.add(PeerStatus.HEIR, shared::heirSite);
         figures.add(PeerStatus.PROVEN, () -> DrillMarker.readMs(config.directory()));
+        figures.add(PeerStatus.BACKUP_MS, () -> BackupMarker.read(config.directory()).timeMs());
+        figures.add(PeerStatus.BACKUP_SEQUENCE, () -> BackupMarker.read(config.directory()).sequence());
         site.answer();
         beacons = Beacons.start(site, protocol, peers);
     }

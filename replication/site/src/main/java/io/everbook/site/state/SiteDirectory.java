@@ -32,6 +32,7 @@ import java.util.stream.Stream;
  *   renounced     the promotion right that the site has transferred
  *   promotion-N.txt  what was known when this site began generation N
  *   proven        the time of the last successful drill
+ *   last-backup   the time and sequence of the last backup
  *   log-N/        archive and cluster of generation N, which is over
  *   evidence-N/   all of the above, as it was when --seed-from brought the site to generation N
  *   journal/      records

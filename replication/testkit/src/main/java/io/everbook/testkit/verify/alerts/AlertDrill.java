@@ -37,8 +37,9 @@ public final class AlertDrill {
     public static final String NAME = "alerts";
 
     private static final List<String> SITES = List.of("aws-tokyo", "azure-singapore", "onprem-equinix", "standby-a");
-    /** The drill has no wallet service, so only the promtool tests cover these. */
-    private static final Set<String> NOT_CAUSED = Set.of("EverbookWithdrawalsWaiting", "EverbookChannelClosed");
+    /** The drill has no wallet service and no backup, so only the promtool tests cover these. */
+    private static final Set<String> NOT_CAUSED =
+        Set.of("EverbookBackupOld", "EverbookWithdrawalsWaiting", "EverbookChannelClosed");
     private static final long PATIENCE_MS = 45_000;
     private static final long AFTER_MS = 3_000;
     private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(250);

@@ -1,0 +1,228 @@
+package io.everbook.cli.backup;
+
+import io.everbook.api.EverbookException;
+import io.everbook.site.generation.BackupMarker;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/**
+ * Copies to a target what it lacks of an exchange's directory. Progress is derived from the target at the start and
+ * after every failure, so a writer can be killed at any time, and several can share a target. Not thread-safe.
+ */
+public final class BackupWriter {
+    private static final int OBJECT_BYTES = 8 << 20;
+    /** New records are copied after this many parts of a snapshot, so that a large one does not delay them. */
+    private static final int PARTS_PER_TURN = 8;
+
+    private final Path directory;
+    private final Source source;
+    private final ObjectStore store;
+    private final Consumer<String> warnings;
+    private final int objectBytes;
+    /** The segments of this history that the target already held, and that the copy has not passed yet. */
+    private final Deque<Segment> stored = new ArrayDeque<>();
+    private Set<String> storedParts;
+    private long exchange;
+    private long next;
+    private Point copied;
+    private Path copiedSnapshot;
+
+    /**
+     * Creates a writer.
+     *
+     * @param directory the directory of a site or an embedded exchange, which may be running.
+     * @param store the target.
+     * @param warnings receives problems that do not stop the backup.
+     */
+    public BackupWriter(final Path directory, final ObjectStore store, final Consumer<String> warnings) {
+        this(directory, store, warnings, OBJECT_BYTES);
+    }
+
+    BackupWriter(
+        final Path directory, final ObjectStore store, final Consumer<String> warnings, final int objectBytes) {
+        this.directory = directory;
+        this.store = store;
+        this.warnings = warnings;
+        this.objectBytes = objectBytes;
+        source = new Source(directory);
+    }
+
+    /**
+     * Copies the records that exist now, and the newest snapshot.
+     *
+     * @return the last sequence that was copied.
+     * @throws EverbookException if the directory or the target fails; the next call continues. Its category is
+     *     {@code FATAL} if the target belongs to another exchange.
+     */
+    public long copy() {
+        try {
+            if (copied == null || !source.holds(copied.sequence(), copied.checksum())
+                || store.read(copied.name()) == null) {
+                resume();
+            }
+            copyRecords();
+            copyNewestSnapshot();
+            return copied.sequence();
+        } catch (final RuntimeException ex) {
+            copied = null;
+            throw ex;
+        }
+    }
+
+    private void resume() {
+        final Source.Extent extent = source.extent();
+        final long owner = Catalogue.exchangeOf(store);
+        if (owner == 0 && exchange != 0) {
+            throw new EverbookException("the backup in " + store + " has disappeared; mount it again, or restart this"
+                + " command to begin a new one");
+        }
+        final Catalogue catalogue = new Catalogue(store);
+        stored.clear();
+        stored.addAll(source.matching(catalogue.segments, Segment::last, segment -> segment.end().checksum()));
+        exchange = claim(catalogue, owner);
+        storedParts = catalogue.snapshotParts;
+        copied = null;
+        copiedSnapshot = null;
+        next = Math.max(extent.first(), start(catalogue, extent));
+        final Point newest = catalogue.points.isEmpty() ? extent.end() : catalogue.points.get(0);
+        if (newest.compareTo(extent.end()) > 0 && (newest.generation() != extent.end().generation()
+            || newest.sequence() <= extent.end().sequence())) {
+            warnings.accept(store + " holds a newer history than " + directory + ", which a restore would use:"
+                + " generation " + newest.generation() + " up to sequence " + newest.sequence());
+        }
+    }
+
+    /** A shared record proves that the exchange is the same, even if its id is no longer known. */
+    private long claim(final Catalogue catalogue, final long found) {
+        final long known = source.exchange();
+        final long own = known != 0 ? known : BackupMarker.read(directory).exchange();
+        final boolean isUnused = catalogue.segments.isEmpty();
+        final long owner = found == 0 && (isUnused || !stored.isEmpty())
+            ? Catalogue.claim(store, own != 0 ? own : new SecureRandom().nextLong() | 1) : found;
+        if (stored.isEmpty() && (own == 0 ? !isUnused : own != owner)) {
+            throw new ForeignTargetException(store + " holds the backup of another exchange: its id is " + id(owner)
+                + ", and that of " + directory + " is " + id(own) + "; use an empty directory or prefix");
+        }
+        return owner;
+    }
+
+    private static String id(final long exchange) {
+        return exchange == 0 ? "unknown" : Long.toHexString(exchange);
+    }
+
+    /** Returns the sequence from which the target needs records, after uploading a snapshot to start from if needed. */
+    private long start(final Catalogue catalogue, final Source.Extent extent) {
+        final List<StoredSnapshot> starts = catalogue.starts.stream().filter(catalogue::isComplete).toList();
+        final List<StoredSnapshot> own = source.matching(starts, StoredSnapshot::sequence, StoredSnapshot::checksum);
+        if (!own.isEmpty()) {
+            return own.get(0).sequence();
+        }
+        if (extent.first() == 1) {
+            return 1;
+        }
+        final long before = extent.first() - 1;
+        final Segment first = source.read(extent.first(), extent.first(), 1).segment();
+        final Timeline older = new Timeline(catalogue,
+            new Point(before, first.before(), first.end().generation(), first.end().timeNs()), "");
+        if (older.unbrokenFrom(before) == 1 || older.firstLeadingTo(before, starts.stream()) != null) {
+            return extent.first();
+        }
+        return startAtOldestSnapshot(extent);
+    }
+
+    private long startAtOldestSnapshot(final Source.Extent extent) {
+        final List<Path> files = source.snapshots(extent.end().sequence());
+        for (int i = files.size() - 1; i >= 0; i--) {
+            final StoredSnapshot snapshot = describe(files.get(i));
+            if (snapshot != null) {
+                upload(files.get(i), snapshot, () -> { });
+                snapshot.declareStart(store);
+                warnings.accept("the journal begins with sequence " + extent.first() + ", and the target lacks earlier"
+                    + " records: the backup starts from the snapshot at sequence " + snapshot.sequence());
+                return snapshot.sequence();
+            }
+        }
+        throw new EverbookException("the journal in " + directory + " begins with sequence " + extent.first()
+            + ", and no valid snapshot covers the earlier records; wait for the next one, or back up another site");
+    }
+
+    private void copyRecords() {
+        final long startMs = System.currentTimeMillis();
+        final Point end = source.extent().end();
+        while (next <= end.sequence()) {
+            if (!stored.isEmpty() && stored.peek().first() <= next) {
+                next = Math.max(next, stored.poll().last() + 1);
+            } else {
+                final Source.Batch batch = read(next, stored.isEmpty() ? end.sequence() : stored.peek().first() - 1);
+                store.create(batch.segment().name(), Gzip.compress(batch.records()));
+                commit(batch);
+            }
+        }
+        if (!end.equals(copied)) {
+            commit(read(end.sequence(), end.sequence()));
+        }
+        try {
+            // In a directory that was emptied meanwhile, the marker would keep the site from being seeded.
+            if (Files.isDirectory(directory.resolve("journal"))) {
+                new BackupMarker(startMs, end.sequence(), exchange).write(directory);
+            }
+        } catch (final IOException ex) {
+            warnings.accept("cannot record the backup in " + directory + ", so the site cannot report its age: " + ex);
+        }
+    }
+
+    private Source.Batch read(final long first, final long last) {
+        final Source.Batch batch = source.read(first, last, objectBytes);
+        if (copied != null && (first <= copied.sequence()
+            || first == copied.sequence() + 1 && batch.segment().before() != copied.checksum())) {
+            throw new EverbookException("the journal in " + directory + " was replaced during the backup");
+        }
+        return batch;
+    }
+
+    private void commit(final Source.Batch batch) {
+        batch.segment().end().write(store, batch.settings());
+        copied = batch.segment().end();
+        next = copied.sequence() + 1;
+    }
+
+    private void copyNewestSnapshot() {
+        final List<Path> files = source.snapshots(copied.sequence());
+        if (!files.isEmpty() && !files.get(0).equals(copiedSnapshot)) {
+            final StoredSnapshot snapshot = describe(files.get(0));
+            if (snapshot != null) {
+                upload(files.get(0), snapshot, this::copyRecords);
+            }
+        }
+    }
+
+    /** Returns null if the snapshot is unusable. Either way it is not examined again. */
+    private StoredSnapshot describe(final Path file) {
+        copiedSnapshot = file;
+        try {
+            return source.describe(file, objectBytes);
+        } catch (final EverbookException ex) {
+            warnings.accept("a snapshot is not backed up: " + ex.getMessage());
+            return null;
+        }
+    }
+
+    private void upload(final Path file, final StoredSnapshot snapshot, final Runnable betweenTurns) {
+        for (int part = 0; part < snapshot.parts(); part++) {
+            if (!storedParts.contains(snapshot.partName(part))) {
+                store.create(snapshot.partName(part),
+                    Gzip.compress(Source.read(file, (long) part * objectBytes, objectBytes)));
+                if ((part + 1) % PARTS_PER_TURN == 0) {
+                    betweenTurns.run();
+                }
+            }
+        }
+    }
+}
