@@ -6,6 +6,7 @@ import io.everbook.cli.admin.SafetyCommand;
 import io.everbook.cli.admin.UpgradeCommand;
 import io.everbook.cli.admin.VenueCommand;
 import io.everbook.cli.backup.BackupCommand;
+import io.everbook.cli.backup.RestoreCommand;
 import io.everbook.cli.cluster.ConfigCommand;
 import io.everbook.cli.cluster.PromoteCommand;
 import io.everbook.cli.cluster.QuarantineCommand;
@@ -75,7 +76,7 @@ public final class Everbook implements Runnable {
         DepositCommand.class, TransferCommand.class, ChannelCommand.class, ShowCommand.class, CompletionCommand.class,
         AuditCommand.class, DropCopyCommand.class, JournalCommand.class, KeyCommand.class, MarketDataCommand.class,
         NetworkCommand.class, ParticipantsCommand.class, QuarantineCommand.class, ReadersCommand.class,
-        BackupCommand.class,
+        BackupCommand.class, RestoreCommand.class,
         SiteCommand.class, StatusCommand.class, SwitchoverCommand.class, UpgradeCommand.class,
         PromoteCommand.class, ReopenCommand.class, StandbyCommand.class, GatewayCommand.class, ConsoleCommand.class,
         DoctorCommand.class, LimitsCommand.class, ReplaceCommand.class, ConfigCommand.class, InitCommand.class,

@@ -67,8 +67,12 @@ public final class TestFlow {
         }
     }
 
-    /** Has all sites take a snapshot. */
-    static void snapshot(final TestCluster sites) {
+    /**
+     * Has all sites take a snapshot.
+     *
+     * @param sites the sites
+     */
+    public static void snapshot(final TestCluster sites) {
         final int leader = sites.awaitLeader();
         final ByteArrayOutputStream said = new ByteArrayOutputStream();
         assertThat(ClusterTool.snapshot(sites.directory(leader).resolve("cluster").toFile(), new PrintStream(said)))

@@ -1,8 +1,11 @@
 package io.everbook.cli.backup;
 
 import io.everbook.api.EverbookException;
+import io.everbook.embedded.EngineFile;
+import io.everbook.engine.EngineConfig;
 import io.everbook.engine.MatchingEngine;
 import io.everbook.journal.RecordView;
+
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -66,6 +69,11 @@ public final class Backup {
     public List<String> histories() {
         return catalogue.points.stream().map(Point::generation).distinct().map(this::history)
             .filter(text -> !text.isEmpty()).distinct().toList();
+    }
+
+    EngineConfig engine() {
+        return EngineConfig.ofCanonical(
+            catalogue.settings(any -> true).orElseGet(() -> end.settings(catalogue.store)).get(EngineFile.NAME));
     }
 
     private String history(final int generation) {

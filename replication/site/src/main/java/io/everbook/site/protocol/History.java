@@ -5,6 +5,8 @@ import io.everbook.client.history.Lineage;
 import io.everbook.site.generation.Generation;
 
 import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -25,9 +27,14 @@ public record History(Generation generation, Lineage lineage) {
 
     /** An older build keeps only the file {@code generation}, and may have run in this directory more recently. */
     static History read(final Ports.Disk disk, final String directory) {
-        final String text = disk.read(FILE);
+        return read(disk::read, directory);
+    }
+
+    /** Reads the history from copies of a site's files. The text of a missing file is empty. */
+    public static History read(final UnaryOperator<String> files, final String directory) {
+        final String text = files.apply(FILE);
         final History stored = text.isEmpty() ? FIRST : parse(directory + "/" + FILE, text);
-        final String plain = disk.read(Generation.FILE);
+        final String plain = files.apply(Generation.FILE);
         final Generation generation =
             plain.isEmpty() ? Generation.FIRST : Generation.parse(directory + "/" + Generation.FILE, plain);
         return generation.number() <= stored.number() ? stored
@@ -67,18 +74,28 @@ public record History(Generation generation, Lineage lineage) {
                 || end.sequence() == next.sequence() && end.checksum() == next.checksum());
     }
 
-    void write(final Ports.Disk disk) {
+    /** The content of the file {@code history}. */
+    public String render() {
         final StringBuilder text = new StringBuilder("exchange=" + Long.toHexString(lineage.exchangeId()) + "\n");
         lineage.links().forEach(link -> text.append("link=" + link.generation() + " " + link.sequence() + " "
             + Long.toHexString(link.checksum()) + " " + link.promotedNs()
             + (link.isPlanned() ? " planned" : " promoted") + (link.isAbandoned() ? " abandoned\n" : " kept\n")));
-        disk.write(FILE, text + generation.render());
+        return text + generation.render();
+    }
+
+    void write(final Ports.Disk disk) {
+        write(disk::write);
+    }
+
+    void write(final BiConsumer<String, String> files) {
+        files.accept(FILE, render());
         if (number() > 0) {
-            disk.write(Generation.FILE, generation.render());
+            files.accept(Generation.FILE, generation.render());
         }
     }
 
-    private static History parse(final String file, final String text) {
+    /** Reads what {@link #render} wrote. */
+    public static History parse(final String file, final String text) {
         final Matcher parts = FORM.matcher(text);
         if (!parts.matches()) {
             throw new EverbookException(file + " is damaged; copy the file from a healthy site of this generation");

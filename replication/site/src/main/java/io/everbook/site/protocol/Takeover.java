@@ -218,9 +218,12 @@ final class Takeover {
 
     private void reportSession(final OutageView.SessionEnd session) {
         final long known = Math.max(session.lastCommand(), view.peers.commands().getOrDefault(session.session(), 0L));
-        steps.report("session." + session.session(), "participant " + session.participant()
-            + " loggedOn " + session.isLoggedOn() + " keptCommand " + session.lastCommand() + " knownCommand " + known
-            + " keptEvent " + session.lastEvent());
+        steps.report("session." + session.session(), describe(session, known));
+    }
+
+    static String describe(final OutageView.SessionEnd session, final long knownCommand) {
+        return "participant " + session.participant() + " loggedOn " + session.isLoggedOn() + " keptCommand "
+            + session.lastCommand() + " knownCommand " + knownCommand + " keptEvent " + session.lastEvent();
     }
 
     private void writeReport(final Generation generation, final long behind) {
@@ -230,15 +233,15 @@ final class Takeover {
             .report("planned", generation.isPlanned()).report("forced", request.isForced())
             .report("outage", generation.isOutage()).report("lastSequence", generation.sequence())
             .report("behind", behind).report("file", reportPath());
-        view.ports.disk().write(reportName(), steps.report());
+        view.ports.disk().write(reportName(number), steps.report());
     }
 
-    private String reportName() {
+    static String reportName(final int number) {
         return "promotion-" + number + ".txt";
     }
 
     private String reportPath() {
-        return view.settings.directory() + "/" + reportName();
+        return view.settings.directory() + "/" + reportName(number);
     }
 
     private boolean allNewMembers(final Predicate<Beacon> condition) {

@@ -43,6 +43,9 @@ import java.util.stream.Stream;
  * </pre>
  */
 public final class SiteDirectory implements AutoCloseable {
+    /** The directory that exists until a restore from a backup is complete. */
+    public static final String RESTORING = "restoring";
+
     private static final String[] ARCHIVE_MARKS = {"archive-mark.dat"};
     private static final String[] CLUSTER_MARKS = {"cluster-mark.dat", "cluster-mark-service-0.dat"};
     /** The journal is confidential. An existing directory keeps its permissions. */
@@ -80,6 +83,10 @@ public final class SiteDirectory implements AutoCloseable {
     }
 
     static SiteDirectory open(final Path root, final String bootId) {
+        if (Files.exists(root.resolve(RESTORING))) {
+            throw new EverbookException("the restore of " + root + " has not finished; if it was interrupted, run"
+                + " 'everbook restore' again");
+        }
         try {
             Files.createDirectories(
                 root, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(OWNERS)));

@@ -12,6 +12,7 @@ import io.everbook.testkit.verify.alerts.AlertDrill;
 import io.everbook.testkit.verify.fault.FaultKind;
 import io.everbook.testkit.verify.gateway.GatewayFailover;
 import io.everbook.testkit.verify.journal.CrashVerification;
+import io.everbook.testkit.verify.money.RestoreScenario;
 import io.everbook.testkit.verify.money.WithdrawalScenario;
 import io.everbook.testkit.verify.run.RunScript;
 import io.everbook.testkit.verify.scenario.Scenario;
@@ -164,6 +165,9 @@ public final class VerifyCommand implements Callable<Integer> {
         if (AlertDrill.NAME.equals(scenario)) {
             return AlertDrill.run(directory, keep, report);
         }
+        if (RestoreScenario.NAME.equals(scenario)) {
+            return new RestoreScenario(chosenSeed(), directory, spec.commandLine().getErr()).run(keep, report);
+        }
         if (GatewayFailover.NAMES.contains(String.valueOf(scenario))) {
             return GatewayFailover.run(
                 scenario, isGiven("--kills") ? kills : GatewayFailover.KILLS, directory, keep, report);
@@ -242,7 +246,7 @@ public final class VerifyCommand implements Callable<Integer> {
         } catch (final IllegalArgumentException e) {
             throw new ParameterException(spec.commandLine(), "--scenario is '" + scenario + "'; expected all, or one"
                 + " of " + Stream.of(Scenario.values()).map(Scenario::label).toList() + ", " + GatewayFailover.NAMES
-                + ", " + WithdrawalScenario.NAME + " and " + AlertDrill.NAME);
+                + ", " + WithdrawalScenario.NAME + ", " + RestoreScenario.NAME + " and " + AlertDrill.NAME);
         }
     }
 

@@ -4,6 +4,7 @@ import io.everbook.testkit.verify.alerts.AlertDrill;
 import io.everbook.testkit.verify.check.Invariant;
 import io.everbook.testkit.verify.fault.FaultKind;
 import io.everbook.testkit.verify.gateway.GatewayFailover;
+import io.everbook.testkit.verify.money.RestoreScenario;
 import io.everbook.testkit.verify.money.WithdrawalScenario;
 import io.everbook.testkit.verify.scenario.Scenario;
 import org.junit.jupiter.api.Test;
@@ -34,6 +35,7 @@ class TestingPageTest {
     @Test
     void shouldListEveryScenario() throws IOException {
         final List<String> names = new ArrayList<>(GatewayFailover.NAMES);
+        names.add(RestoreScenario.NAME);
         names.add(WithdrawalScenario.NAME);
         names.add(AlertDrill.NAME);
         Stream.of(Scenario.values()).map(Scenario::label).forEach(names::add);

@@ -8,23 +8,27 @@ import io.everbook.api.RequestWithdrawal;
 import io.everbook.api.Withdrawal;
 import io.everbook.api.wallet.Receipt;
 import io.everbook.client.ExchangeClient;
+import io.everbook.client.Loss;
+import io.everbook.protocol.Reason;
 import io.everbook.protocol.Side;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
  * A customer who deposits, trades and withdraws at random. After a promotion it repeats its recent withdrawal requests
  * under their original ids, including those that were paid. Used by one thread.
  */
-final class Customer implements AutoCloseable {
+final class Customer implements EventListener, AutoCloseable {
     private static final long INTERVAL_NS = 25_000_000;
     private static final long FIRST_DEPOSIT = 1_000_000_000;
     private static final int REPEATED_REQUESTS = 100;
 
     private final List<Withdrawal> requests = new ArrayList<>();
+    private final List<Notice> notices = new CopyOnWriteArrayList<>();
     private final int account;
     private final SplittableRandom random;
     private final ModelBank bank;
@@ -33,6 +37,13 @@ final class Customer implements AutoCloseable {
     private long orders;
     private long dueNs = System.nanoTime();
     private Receipt reversible;
+    private long lastCommand;
+    private long lastEvent;
+    private volatile long acknowledgedSequence;
+
+    /** A reported loss, with the last acknowledged command and the last event that the customer had received. */
+    record Notice(Loss loss, long lastCommand, long lastEvent) {
+    }
 
     Customer(final int account, final SplittableRandom random, final Deployment deployment) {
         this.account = account;
@@ -40,11 +51,31 @@ final class Customer implements AutoCloseable {
         bank = deployment.bank();
         bank.deposit(account, MoneyMarket.BASE, FIRST_DEPOSIT);
         bank.deposit(account, MoneyMarket.QUOTE, FIRST_DEPOSIT);
-        client = new ExchangeClient(deployment.clientConfig(account).listener(new EventListener() { })
-            .lossListener(loss -> nextRequest = Math.max(0, nextRequest - REPEATED_REQUESTS)));
+        client = new ExchangeClient(deployment.clientConfig(account).listener(this).lossListener(this::onLoss));
+    }
+
+    int account() {
+        return account;
+    }
+
+    /** Any thread may call this. */
+    List<Notice> notices() {
+        return notices;
+    }
+
+    /** The sequence of the last acknowledged command. Any thread may call this. */
+    long acknowledgedSequence() {
+        return acknowledgedSequence;
+    }
+
+    @Override
+    public void onCommandDecided(final long number, final Reason reason, final long sequence) {
+        lastCommand = number;
+        acknowledgedSequence = sequence;
     }
 
     int poll(final boolean isActive) {
+        lastEvent = client.nextEventNumber() - 1;
         final int work = client.poll();
         if (client.state().isFinal()) {
             throw new EverbookException("the client of account " + account + " stopped in the state " + client.state());
@@ -60,6 +91,11 @@ final class Customer implements AutoCloseable {
 
     boolean isIdle() {
         return nextRequest == requests.size() && client.unanswered() == 0;
+    }
+
+    private void onLoss(final Loss loss) {
+        notices.add(new Notice(loss, lastCommand, lastEvent));
+        nextRequest = Math.max(0, nextRequest - REPEATED_REQUESTS);
     }
 
     private void act() {

@@ -6,6 +6,7 @@ import io.everbook.api.Command;
 import io.everbook.api.EventListener;
 import io.everbook.api.EverbookException;
 import io.everbook.cli.Everbook;
+import io.everbook.cli.support.ExitCode;
 import io.everbook.client.ClientConfig;
 import io.everbook.client.ClientTimeouts;
 import io.everbook.client.ExchangeClient;
@@ -46,6 +47,8 @@ final class Deployment implements AutoCloseable {
     static final List<String> SITES = Stream.concat(MEMBERS.stream(), Stream.of(STANDBY)).toList();
 
     private static final String WALLET = "wallet";
+    private static final int MAX_ATTEMPTS = 5;
+    private static final long RETRY_MS = 2_000;
     private static final long TIMEOUT_MS = 90_000;
     /** The runs measure no times, so their timeouts suit a busy machine. */
     private static final Map<String, String> SETTINGS =
@@ -59,6 +62,7 @@ final class Deployment implements AutoCloseable {
     private final ModelBank bank;
     private volatile ChildProcess driver;
     private volatile ChildProcess wallet;
+    private volatile ChildProcess backup;
     private volatile boolean isWalletStopped;
 
     Deployment(final Workspace workspace, final Hosts hosts) {
@@ -102,6 +106,16 @@ final class Deployment implements AutoCloseable {
         wallet.say(point.name());
         await("the wallet service to reach " + point, () -> isWalletStopped);
         wallet.kill();
+    }
+
+    ChildProcess startBackup(final String site, final Path target) {
+        backup = launch("backup", site, line -> { }, Everbook.class, "backup", "--config",
+            workspace.configuration(site).toString(), "--to", target.toString(), "--follow", "--interval", "1");
+        return backup;
+    }
+
+    SiteGroup sites() {
+        return sites;
     }
 
     SiteProcess site(final String name) {
@@ -174,6 +188,21 @@ final class Deployment implements AutoCloseable {
         return report;
     }
 
+    /** Repeats a refused command, because the site may not have noticed the latest change of its peers yet. */
+    JsonObject promote(final String site, final BooleanSupplier hasTakenEffect, final String... options) {
+        final List<String> words = Stream.concat(Stream.of("promote", "--reason", "verify", "--config",
+            workspace.configuration(site).toString()), Stream.of(options)).toList();
+        for (int attempt = 1; ; attempt++) {
+            final JsonObject report = everbook(site, words);
+            if (report.get("exitCode").getAsInt() == ExitCode.DONE || Waiting.holds(hasTakenEffect, RETRY_MS)) {
+                return report;
+            }
+            if (attempt == MAX_ATTEMPTS) {
+                throw new EverbookException("promote failed " + attempt + " times on " + site + ": " + report);
+            }
+        }
+    }
+
     /** Waits for a condition, and throws if it times out or the wallet service exits by itself. */
     void await(final String what, final BooleanSupplier condition) {
         Waiting.until(() -> {
@@ -204,6 +233,6 @@ final class Deployment implements AutoCloseable {
 
     @Override
     public void close() {
-        CloseHelper.quietCloseAll(wallet, sites, driver);
+        CloseHelper.quietCloseAll(backup == null ? null : backup::kill, wallet, sites, driver);
     }
 }

@@ -1,28 +1,23 @@
 package io.everbook.testkit.verify.money;
 
 import com.google.gson.JsonObject;
-import io.everbook.api.EverbookException;
 import io.everbook.api.Reopen;
 import io.everbook.api.wallet.FileWalletLog;
 import io.everbook.api.wallet.Receipt;
 import io.everbook.api.wallet.WalletEntry;
-import io.everbook.cli.support.ExitCode;
 import io.everbook.protocol.InstrumentState;
 import io.everbook.testkit.fault.network.ActiveLinkFault;
 import io.everbook.testkit.fault.network.LinkFaults;
 import io.everbook.testkit.process.SiteProcess;
-import io.everbook.testkit.process.Waiting;
 import io.everbook.testkit.process.Workspace;
 
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 
 /**
  * One round of the scenario {@code withdrawals}, during which the customers stay active.
@@ -38,8 +33,6 @@ import java.util.stream.Stream;
  */
 final class PromotionRound {
     private static final int WITHDRAWALS_PER_STEP = 20;
-    private static final int MAX_ATTEMPTS = 5;
-    private static final long RETRY_MS = 2_000;
 
     private final Map<String, Long> counts = new LinkedHashMap<>();
     private final int number;
@@ -146,7 +139,7 @@ final class PromotionRound {
 
     /** Returns the last sequence that the promotion kept. */
     private long promote() {
-        final JsonObject report = runPromote(Deployment.STANDBY, () -> false);
+        final JsonObject report = deployment.promote(Deployment.STANDBY, () -> false);
         progress.accept("promoted the standby");
         return report.get("lastSequence").getAsLong();
     }
@@ -173,25 +166,9 @@ final class PromotionRound {
 
     private void failBack() {
         progress.accept("payments have resumed; failing back");
-        runPromote(Deployment.MEMBERS.get(0),
+        deployment.promote(Deployment.MEMBERS.get(0),
             () -> deployment.members().stream().anyMatch(site -> site.state().isLeader()),
             "--planned", "--members", String.join(",", Deployment.MEMBERS));
-    }
-
-    /** Repeats a refused command, because the site may not have noticed the latest change of its peers yet. */
-    private JsonObject runPromote(final String site, final BooleanSupplier hasTakenEffect, final String... options) {
-        final List<String> words = Stream.concat(Stream.of("promote", "--reason", "verify", "--config",
-            workspace.configuration(site).toString()), Stream.of(options)).toList();
-        for (int attempt = 1; ; attempt++) {
-            final JsonObject report = deployment.everbook(site, words);
-            if (report.get("exitCode").getAsInt() == ExitCode.DONE || Waiting.holds(hasTakenEffect, RETRY_MS)) {
-                return report;
-            }
-            if (attempt == MAX_ATTEMPTS) {
-                throw new EverbookException("promote failed " + attempt + " times on " + site + ": " + report);
-            }
-            progress.accept("promote failed, and will be repeated: " + report);
-        }
     }
 
     /** Waits in two steps, because a restarted wallet service commits its backlog all at once. */

@@ -43,7 +43,11 @@ enum Action {
     OVERRIDE(Kind.OPERATOR, 2),
     RESEED(Kind.OPERATOR, 1),
     INTERRUPT(Kind.OPERATOR, 1),
-    REPEAT(Kind.OPERATOR, 2);
+    REPEAT(Kind.OPERATOR, 2),
+    /** The backup's target takes nothing for a long time. Like the next action, it is not part of the random mix. */
+    BACKUP_TARGET_AWAY(Kind.FAULT, 0),
+    /** The sites are destroyed with their disks, and the exchange is restored from the backup. */
+    RESTORE(Kind.LOSSY_OPERATOR, 0);
 
     final Kind kind;
     final int weight;

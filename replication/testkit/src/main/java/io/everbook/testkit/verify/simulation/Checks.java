@@ -1,5 +1,6 @@
 package io.everbook.testkit.verify.simulation;
 
+import io.everbook.api.Epoch;
 import io.everbook.client.Loss;
 import io.everbook.client.history.Lineage;
 import io.everbook.protocol.MessageHeaderDecoder;
@@ -104,6 +105,16 @@ final class Checks {
         if (generations.add(head) && site.id == site.shared.generation().founder() && !head.isPlanned()) {
             onPromotion(site, before);
         }
+    }
+
+    int highestGeneration() {
+        return generations.stream().mapToInt(Lineage.Link::generation).max().orElse(0);
+    }
+
+    void onRestore(final History next) {
+        require(Violation.Check.ONE_HISTORY, next.number() / Epoch.SITES > highestGeneration() / Epoch.SITES,
+            () -> "a restore begins generation " + next.number() + " after " + highestGeneration());
+        generations.add(next.lineage().head());
     }
 
     /** Only a promotion or a recovery may cut the history, and only at the sequence that it has reported. */

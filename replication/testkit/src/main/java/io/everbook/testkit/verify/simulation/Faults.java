@@ -34,6 +34,7 @@ final class Faults {
                 .forEach(each -> each.journalStalledUntil = until);
             case CLOCK_STEP -> target.clockOffsetNs += TimeUnit.SECONDS.toNanos(random.nextInt(-60, 60));
             case RETENTION -> applyRetention(random.nextInt(10, 60));
+            case BACKUP_TARGET_AWAY -> world.backup.awayUntil = until + 2 * ticks;
             case WALLET_CRASH -> world.wallet.kill(ticks);
             case WALLET_CRASH_MID_STEP -> world.wallet.crashCountdown = random.nextInt(1, 9);
             default -> {

@@ -149,6 +149,7 @@ final class Operator {
             case REMOVE_STANDBYS -> () -> removeStandbys(target, coin ? -1 : 1 << standby.id);
             case PASS_RIGHT -> () -> ask(standby.process, StandbyAction.PASS_RIGHT, 1 << others.stream()
                 .filter(each -> each != standby && each.process != null).findFirst().orElse(target).id, coin);
+            case RESTORE -> () -> world.backup.restore(random);
             case OVERRIDE -> this::override;
             default -> () -> reseed(world.schedule.isCovered() ? null : world.leader());
         };

@@ -93,11 +93,14 @@ final class Runbook {
             final SimulatedProcess best = usable().max(Comparator
                 .<SimulatedProcess>comparingInt(site -> site.shared.history().number())
                 .thenComparingInt(site -> site.disk.journal.length)).orElse(null);
-            if (best == null) {
+            if (best != null) {
+                operator.ask(best, StandbyAction.PROMOTE, 0, true);
+            } else if (world.backup.restore(0, 0, 0)) {
+                world.coverage.onOutcome("restore-by-runbook");
+            } else {
                 world.coverage.onOutcome("every-copy-destroyed");
                 return true;
             }
-            operator.ask(best, StandbyAction.PROMOTE, 0, true);
             actedAt = world.tick;
         }
         return false;

@@ -12,6 +12,7 @@ import io.everbook.protocol.SafetyLevel;
 import io.everbook.protocol.SiteDecreeDecoder;
 import io.everbook.protocol.WithdrawalState;
 import io.everbook.site.protocol.Beacon;
+import io.everbook.site.protocol.History;
 import io.everbook.site.protocol.SiteIds;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -39,7 +40,7 @@ final class SafeMarkChecks {
 
     /** The ways in which a generation begins without a planned migration. */
     private enum Way {
-        PROMOTION, FORCED_PROMOTION, RECOVERY
+        PROMOTION, FORCED_PROMOTION, RECOVERY, RESTORE
     }
 
     /** How a site began a generation, and the set of sites of its history that responded to it then. */
@@ -73,6 +74,11 @@ final class SafeMarkChecks {
         }
     }
 
+    void onRestore(final History next) {
+        reports.put(next.number() + " " + next.generation().sequence(),
+            new Founding(Way.RESTORE, next.generation().founder(), 0));
+    }
+
     void onSubmitted(final SimulatedProcess leader, final byte[] mark) {
         if (leader.members().containsAll(leader.lists.current().ids())) {
             withoutStandby.add(ByteBuffer.wrap(mark));
@@ -87,7 +93,7 @@ final class SafeMarkChecks {
             final Start start = new Start(record, site.shared.history().lineage());
             final Way way = foundingOf(start.lineage.head()).way;
             starts.add(start);
-            if (way != Way.RECOVERY) {
+            if (way != Way.RECOVERY && way != Way.RESTORE) {
                 cases.onPromotion(record, way == Way.FORCED_PROMOTION);
             }
             marks.forEach(mark -> requireKept(mark, start));
@@ -156,6 +162,9 @@ final class SafeMarkChecks {
         final List<Founding> all = Stream.concat(ofMark.stream(), ofStart.stream()).toList();
         if (shared == null) {
             return "by-new-exchange";
+        }
+        if (by(Way.RESTORE, all).findAny().isPresent()) {
+            return "by-restore";
         }
         if (by(Way.FORCED_PROMOTION, all).findAny().isPresent()) {
             return "by-forced-promotion";

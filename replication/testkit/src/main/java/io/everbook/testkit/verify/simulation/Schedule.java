@@ -50,7 +50,7 @@ record Schedule(
         final int members = random.nextInt(8) > 0 ? 3 : isCovered || random.nextBoolean() ? 5 : 1;
         final List<Action> mix = new ArrayList<>(List.of(Action.CRASH));
         for (final Action action : Action.values()) {
-            if (random.nextInt(5) < (action.kind == Action.Kind.FAULT ? 2 : 3)
+            if (action.weight > 0 && random.nextInt(5) < (action.kind == Action.Kind.FAULT ? 2 : 3)
                 && !(isCovered && action.kind == Action.Kind.LOSSY_OPERATOR)) {
                 mix.addAll(Collections.nCopies(action.weight, action));
             }
@@ -63,8 +63,14 @@ record Schedule(
         }
         final Money money = new Money(6 << random.nextInt(4),
             random.nextInt(8) == 0 ? SafetyLevel.DISK : SafetyLevel.STANDBY, random.nextInt(8) == 0 ? 20 : 0);
-        return new Schedule(seed, members, Math.min(World.SITES - members, random.nextInt(1, 6) / 2),
-            random.nextBoolean(), isCovered, money, steps);
+        final int standbys = Math.min(World.SITES - members, random.nextInt(1, 6) / 2);
+        final boolean syncsLog = random.nextBoolean();
+        for (int odds = 6; !isCovered && random.nextInt(odds) == 0; odds = 4) {
+            final int at = random.nextInt(steps.size() + 1);
+            steps.add(at, new Step(random.nextInt(50), random.nextBoolean(), Action.RESTORE, random.nextLong()));
+            steps.add(random.nextInt(at + 1), new Step(0, false, Action.BACKUP_TARGET_AWAY, random.nextLong()));
+        }
+        return new Schedule(seed, members, standbys, syncsLog, isCovered, money, steps);
     }
 
     /** The steps that lead to the promotion of a standby that is behind. A random mix seldom has them in order. */

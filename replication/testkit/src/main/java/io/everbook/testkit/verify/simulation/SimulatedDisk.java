@@ -53,6 +53,10 @@ final class SimulatedDisk implements Ports.Disk {
         return copy;
     }
 
+    void put(final String name, final String text) {
+        files.put(name, text.strip());
+    }
+
     void onVoting() {
         isLogOpen = true;
         hasLostUnsyncedLog = false;
@@ -84,7 +88,7 @@ final class SimulatedDisk implements Ports.Disk {
     @Override
     public void write(final String name, final String text) {
         machine.crashPoint();
-        files.put(name, text.strip());
+        put(name, text);
         if (name.startsWith("promotion-")) {
             machine.world.money.marks.onReport(machine.process, text);
         }

@@ -32,6 +32,7 @@ final class World {
     final MoneyChecks money = new MoneyChecks(this);
     final Operator operator = new Operator(this);
     final SimulatedNetwork network = new SimulatedNetwork(this);
+    final SimulatedBackup backup = new SimulatedBackup(this);
     final List<Integer> firstMembers;
     final List<SimulatedMachine> machines;
     final List<SimulatedClient> clients;
@@ -96,6 +97,7 @@ final class World {
             }
             clients.forEach(SimulatedClient::step);
             wallet.step();
+            backup.step();
             operator.step();
         }
     }

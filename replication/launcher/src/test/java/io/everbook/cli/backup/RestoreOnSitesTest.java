@@ -1,0 +1,60 @@
+package io.everbook.cli.backup;
+
+import io.everbook.embedded.SnapshotFile;
+import io.everbook.site.TestCluster;
+import io.everbook.site.TestFlow;
+import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.nio.file.Path;
+
+import static io.everbook.cli.Commands.run;
+import static org.assertj.core.api.Assertions.assertThat;
+
+@Tag(Suite.SYSTEM)
+@Tag(Suite.SLOW)
+class RestoreOnSitesTest {
+    @TempDir
+    private Path target;
+
+    @Test
+    void shouldContinueFromASnapshotAtOtherAddressesWithAnotherSecret() {
+        backUp();
+        try (TestCluster sites = new TestCluster("restored").set("cluster.secret", "another secret")) {
+            final Path config = sites.writeConfig(1);
+            assertThat(run("restore --from-newest-snapshot --reason fire --from " + target + " --config " + config))
+                .endsWith("exit 0");
+            sites.start(1);
+            sites.await(() -> "the restored site", () -> sites.process(1).tail().contains("confirmation from"));
+            assertThat(run("restore --from " + target + " --config " + sites.writeConfig(0)))
+                .contains("beta is running in generation 289").endsWith("exit 1");
+            sites.start(0);
+            sites.start(2);
+            TestFlow.ALL.forEach(sites::awaitReady);
+            sites.await(() -> "three members", () -> run("promote --planned --site alpha --members alpha,beta,gamma"
+                + " --reason grow --config " + config).endsWith("exit 0"));
+
+            TestFlow.trade(sites, "after", 11, 1);
+            assertThat(run("audit " + sites.directory(1).resolve("journal"))).contains("restore: fire");
+            assertThat(run("backup --to " + target + " --dir " + sites.directory(1))).endsWith("exit 0");
+            assertThat(run("backup verify --from " + target)).doesNotContain("generation 0").endsWith("exit 0");
+            sites.succeeded();
+        }
+    }
+
+    private void backUp() {
+        try (TestCluster sites = new TestCluster("backed-up")) {
+            sites.startAll();
+            TestFlow.define(sites);
+            final Path leader = sites.directory(sites.awaitLeader());
+            assertThat(run("backup --to " + target + " --dir " + leader)).endsWith("exit 0");
+            TestFlow.trade(sites, "before", 1, 10);
+            TestFlow.snapshot(sites);
+            sites.await(() -> "a snapshot", () -> !SnapshotFile.list(leader.resolve("snapshots")).isEmpty());
+            assertThat(run("backup --to " + target + " --dir " + leader)).endsWith("exit 0");
+            sites.succeeded();
+        }
+    }
+}
