@@ -211,6 +211,20 @@ tests:
         eval_time: 30m
         exp_samples: []
 
+  - name: a majority is short of disk space
+    interval: 1m
+    input_series:
+      - {series: 'everbook_leader_present', values: '1x40'}
+      - {series: 'everbook_site_leader{site="a"}', values: '1x40'}
+      - {series: 'everbook_disk_short{site="a"}', values: '1x40'}
+      - {series: 'everbook_orders_refused{site="a"}', values: '1x40'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 30m
+        exp_samples:
+          - {labels: '{alertname="EverbookDiskShort"}', value: 1}
+          - {labels: '{alertname="EverbookOrdersRefused"}', value: 1}
+
   - name: no console
     interval: 1m
     input_series:

@@ -50,6 +50,26 @@ groups:
             The disk of {{ $labels.site }} will be full within six hours.
           action: >-
             Enlarge the disk, or run 'everbook journal archive DIR --to DIR --follow' and set retention.minutes.
+
+      - alert: EverbookDiskShort
+        expr: max by (site) (everbook_disk_short) > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ $labels.site }} is short of disk space, and is using its reserve.
+          action: >-
+            Enlarge the disk or remove unrelated files. 'everbook status' shows how much space is needed.
+
+      - alert: EverbookOrdersRefused
+        expr: max(everbook_orders_refused and everbook_site_leader == 1) > 0
+        labels:
+          severity: critical
+        annotations:
+          summary: >-
+            A majority of the members is short of disk space, so new orders are rejected.
+          action: >-
+            Free space on the sites that 'everbook status' names. Trading then resumes by itself.
           runbook: docs/operate/configure.md#journal-retention
 
       - alert: EverbookReaderBehind

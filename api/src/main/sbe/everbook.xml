@@ -346,6 +346,7 @@
       <validValue name="WITHDRAWAL_LIMIT" sinceVersion="2" description="The asset's daily limit would be exceeded, or its withdrawals are suspended (WDR-7).">90</validValue>
       <validValue name="NAME_TAKEN" sinceVersion="2" description="Another object of the same kind has this name (NAM-2).">91</validValue>
       <validValue name="UNKNOWN_CALENDAR" sinceVersion="2" description="There is no such calendar.">92</validValue>
+      <validValue name="NO_SPACE" sinceVersion="2" description="A majority of the members is short of disk space. Cancels are still accepted (DSK-1).">95</validValue>
     </enum>
     <composite name="feedHeader" description="The first field of a market data message about an instrument.">
       <type name="instrumentSequence" primitiveType="int64" description="The message's number for this instrument and channel, from 1. In a snapshot, every message has the last number that the snapshot includes."/>
@@ -1108,6 +1109,20 @@
     <field name="header" id="1" type="commandHeader"/>
     <field name="calendar" id="2" type="id32" description="The calendar; 0 for none."/>
     <field name="pad1" id="3" type="pad32"/>
+  </sbe:message>
+  <sbe:message name="DiskReport" id="91" semanticType="SITE" sinceVersion="2" description="Reports whether a member is short of disk space. It is unnumbered and has no response (DSK-1). Since logic version 7.">
+    <field name="header" id="1" type="commandHeader"/>
+    <field name="missingBytes" id="2" type="count64" description="The space that must be freed; 0 if the member has enough."/>
+    <field name="member" id="3" type="id32" description="The sender."/>
+    <field name="members" id="4" type="count32" description="How many sites vote."/>
+  </sbe:message>
+  <sbe:message name="RecoverKey" id="92" semanticType="SITE" sinceVersion="2" description="Approves a new key for the operator from one member's host. It is unnumbered, and is refused with AWAITS_APPROVAL until a majority has sent it. Since logic version 7.">
+    <field name="header" id="1" type="commandHeader"/>
+    <field name="name" id="2" type="keyName"/>
+    <field name="proof" id="3" type="keyText" description="As in DefineKey."/>
+    <field name="member" id="4" type="id32" description="The member on whose host the sender runs."/>
+    <field name="members" id="5" type="count32" description="How many sites vote."/>
+    <field name="text" id="6" type="explanation"/>
   </sbe:message>
   <sbe:message name="CommandBatch" id="46" semanticType="ANY" sinceVersion="2" description="Carries several commands in one message, in the layout of CommandBatchWriter. A site unpacks it; the engine itself does not accept it.">
     <field name="header" id="1" type="commandHeader" description="Only the partition is set. All other fields are 0."/>

@@ -5,6 +5,7 @@ import io.everbook.engine.command.IncomingCommand;
 import io.everbook.engine.event.EventPublisher;
 import io.everbook.engine.gate.AbsentSessions;
 import io.everbook.engine.gate.CommandGate;
+import io.everbook.engine.gate.KeyCommands;
 import io.everbook.engine.gate.Logons;
 import io.everbook.engine.money.MoneyCommands;
 import io.everbook.engine.partition.EngineState;
@@ -12,12 +13,14 @@ import io.everbook.engine.phase.DueWork;
 import io.everbook.engine.phase.Generations;
 import io.everbook.protocol.ConnectionClosedDecoder;
 import io.everbook.protocol.ConnectionOpenedDecoder;
+import io.everbook.protocol.DiskReportDecoder;
 import io.everbook.protocol.GatewayRemarkDecoder;
 import io.everbook.protocol.GenerationStartedDecoder;
 import io.everbook.protocol.LeaderMoveDecoder;
 import io.everbook.protocol.LogonDecoder;
 import io.everbook.protocol.MarkSafeDecoder;
 import io.everbook.protocol.Reason;
+import io.everbook.protocol.RecoverKeyDecoder;
 import io.everbook.protocol.SiteDecreeDecoder;
 import io.everbook.protocol.SiteReportDecoder;
 import io.everbook.protocol.TermStartedDecoder;
@@ -35,6 +38,7 @@ final class Dispatch {
     private final Logons logons;
     private final AbsentSessions absent;
     private final SiteCommands siteCommands;
+    private final KeyCommands keys;
     private final Generations generations;
     private final DueWork dueWork;
     private final MoneyCommands money;
@@ -48,6 +52,7 @@ final class Dispatch {
         logons = parts.logons;
         absent = parts.absentSessions;
         siteCommands = parts.siteCommands;
+        keys = parts.keys;
         generations = parts.generations;
         dueWork = parts.dueWork;
         money = parts.money;
@@ -78,7 +83,8 @@ final class Dispatch {
             case LeaderMoveDecoder.TEMPLATE_ID -> {
             }
             case GenerationStartedDecoder.TEMPLATE_ID, SiteDecreeDecoder.TEMPLATE_ID -> passOn();
-            case GatewayRemarkDecoder.TEMPLATE_ID, MarkSafeDecoder.TEMPLATE_ID -> onRemarkOrMark();
+            case GatewayRemarkDecoder.TEMPLATE_ID, MarkSafeDecoder.TEMPLATE_ID, DiskReportDecoder.TEMPLATE_ID,
+                RecoverKeyDecoder.TEMPLATE_ID -> routeSinceVersion7();
             default -> decideNext();
         }
     }
@@ -91,12 +97,19 @@ final class Dispatch {
         }
     }
 
-    /** Before logic version 7 both are unknown commands, which are counted. */
-    private void onRemarkOrMark() {
+    /** Before logic version 7 these are unknown commands, which are counted. */
+    private void routeSinceVersion7() {
         if (!state.isBounded()) {
             decideNext();
         } else if (command.templateId() == MarkSafeDecoder.TEMPLATE_ID) {
             money.onMark(command);
+        } else if (command.templateId() == DiskReportDecoder.TEMPLATE_ID) {
+            siteCommands.reportDisk(command);
+        } else if (command.templateId() == RecoverKeyDecoder.TEMPLATE_ID) {
+            final Reason reason = keys.recover(command);
+            if (reason != Reason.NONE) {
+                publisher.refused(command, reason);
+            }
         } else {
             absent.onGatewayRemark(command);
         }

@@ -96,4 +96,14 @@ public final class OutageView {
         }
         return stages;
     }
+
+    /** {@return the ids of the members that have reported a shortage of disk space} */
+    public List<Integer> membersShortOfSpace() {
+        return state.siteVersions().disks().members();
+    }
+
+    /** {@return whether new orders are rejected with NO_SPACE (DSK-1)} */
+    public boolean refusesOrders() {
+        return state.siteVersions().disks().refusesOrders();
+    }
 }

@@ -21,6 +21,7 @@ import java.util.function.LongSupplier;
 public final class Access {
     private final Keys keys = new Keys();
     private final Approvals approvals = new Approvals();
+    private final RecoveryApprovals recovery = new RecoveryApprovals();
     private final IdIndex index = new IdIndex();
     private final List<Terms> terms = new ArrayList<>();
     /** Participants whose terms have changed since they were last taken; not part of the state. */
@@ -39,6 +40,11 @@ public final class Access {
     /** {@return the dual-control settings and proposals} */
     public Approvals approvals() {
         return approvals;
+    }
+
+    /** {@return the members' approvals of a new operator key, which are hashed and stored separately} */
+    public RecoveryApprovals recovery() {
+        return recovery;
     }
 
     /** Whether anything was ever set. */

@@ -6,6 +6,7 @@ import io.everbook.engine.command.IncomingCommand;
 import io.everbook.engine.event.DefinitionPublisher;
 import io.everbook.engine.partition.EngineState;
 import io.everbook.protocol.ChangeLogicVersionDecoder;
+import io.everbook.protocol.DiskReportDecoder;
 import io.everbook.protocol.Reason;
 import io.everbook.protocol.SiteReportDecoder;
 
@@ -16,6 +17,7 @@ public final class SiteCommands {
     private final EngineState state;
     private final DefinitionPublisher publisher;
     private final SiteReportDecoder report = new SiteReportDecoder();
+    private final DiskReportDecoder disk = new DiskReportDecoder();
     private final ChangeLogicVersionDecoder change = new ChangeLogicVersionDecoder();
 
     /** Creates the handler. */
@@ -32,6 +34,12 @@ public final class SiteCommands {
         if (state.policyFaults().areHandled()) {
             state.sitePolicies().put(report.member(), report.pad1());
         }
+    }
+
+    /** Records whether a member is short of disk space (DSK-1). */
+    public void reportDisk(final IncomingCommand command) {
+        disk.wrap(command.buffer(), command.bodyOffset(), DiskReportDecoder.BLOCK_LENGTH, command.version());
+        state.siteVersions().disks().put(disk.member(), disk.missingBytes() > 0, disk.members());
     }
 
     /**

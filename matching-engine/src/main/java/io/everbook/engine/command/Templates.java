@@ -32,6 +32,7 @@ import io.everbook.protocol.DefineKeyDecoder;
 import io.everbook.protocol.DefineParticipantDecoder;
 import io.everbook.protocol.DefineSessionDecoder;
 import io.everbook.protocol.DepositDecoder;
+import io.everbook.protocol.DiskReportDecoder;
 import io.everbook.protocol.ExplainDecoder;
 import io.everbook.protocol.GatewayRemarkDecoder;
 import io.everbook.protocol.GenerationStartedDecoder;
@@ -48,6 +49,7 @@ import io.everbook.protocol.NewOrderListDecoder;
 import io.everbook.protocol.NewSpecialOrderDecoder;
 import io.everbook.protocol.QueryChannelDecoder;
 import io.everbook.protocol.RaiseLimitsDecoder;
+import io.everbook.protocol.RecoverKeyDecoder;
 import io.everbook.protocol.RemarkDecoder;
 import io.everbook.protocol.RemoveInstrumentDecoder;
 import io.everbook.protocol.ReopenDecoder;
@@ -120,6 +122,8 @@ public final class Templates {
             new TermStartedDecoder().sbeSemanticType());
         add(LeaderMoveDecoder.TEMPLATE_ID, LeaderMoveDecoder.BLOCK_LENGTH, new LeaderMoveDecoder().sbeSemanticType());
         add(SiteReportDecoder.TEMPLATE_ID, SiteReportDecoder.BLOCK_LENGTH, new SiteReportDecoder().sbeSemanticType());
+        add(DiskReportDecoder.TEMPLATE_ID, DiskReportDecoder.BLOCK_LENGTH, new DiskReportDecoder().sbeSemanticType());
+        add(RecoverKeyDecoder.TEMPLATE_ID, RecoverKeyDecoder.BLOCK_LENGTH, new RecoverKeyDecoder().sbeSemanticType());
         add(AmendSpecialOrderDecoder.TEMPLATE_ID, AmendSpecialOrderDecoder.BLOCK_LENGTH,
             new AmendSpecialOrderDecoder().sbeSemanticType());
         add(ChangeInstrumentDecoder.TEMPLATE_ID, ChangeInstrumentDecoder.BLOCK_LENGTH,

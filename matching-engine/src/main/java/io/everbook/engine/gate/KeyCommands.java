@@ -21,15 +21,20 @@ import io.everbook.protocol.ExplainDecoder;
 import io.everbook.protocol.LogOutParticipantDecoder;
 import io.everbook.protocol.MassCancelDecoder;
 import io.everbook.protocol.Reason;
+import io.everbook.protocol.RecoverKeyDecoder;
 import io.everbook.protocol.RequireApprovalDecoder;
 import io.everbook.protocol.RevokeKeyDecoder;
 import io.everbook.protocol.SetQuotaDecoder;
+
+import java.util.List;
 
 /**
  * Handles access control commands: keys, forced logouts, quotas and dual-control settings. Each handler publishes the
  * response to an accepted command, or returns a reject reason and changes nothing.
  */
 public final class KeyCommands {
+    private static final int OPERATOR_RIGHTS = KeyRight.bits(KeyRight.RISK, KeyRight.MARKET_OPS, KeyRight.SYSTEM);
+
     private final EngineState state;
     private final Access access;
     private final Keys keys;
@@ -38,6 +43,7 @@ public final class KeyCommands {
     private final AbsentSessions absent;
     private final AccessPublisher publisher;
     private final DefineKeyDecoder define = new DefineKeyDecoder();
+    private final RecoverKeyDecoder recover = new RecoverKeyDecoder();
     private final RevokeKeyDecoder revoke = new RevokeKeyDecoder();
     private final LogOutParticipantDecoder logOut = new LogOutParticipantDecoder();
     private final SetQuotaDecoder quota = new SetQuotaDecoder();
@@ -72,6 +78,42 @@ public final class KeyCommands {
         keys.add(key);
         state.timers().set(Timer.KEY.of(key.id()), key.expireTimeNs() == 0 ? DueTimes.NEVER : key.expireTimeNs());
         return changed(command);
+    }
+
+    /**
+     * Counts a member's approval of a new operator key, and adds the key once a majority agrees. The sites have checked
+     * where the command came from. There is no event: a repeat is refused with ALREADY_DEFINED if the key is in force.
+     */
+    public Reason recover(final IncomingCommand command) {
+        if (!state.areKeysState()) {
+            return Reason.NOT_AUTHORISED;
+        }
+        recover.wrap(command.buffer(), command.bodyOffset(), RecoverKeyDecoder.BLOCK_LENGTH, command.version());
+        final ParticipantKey key = recoveredKey(keys.nextId());
+        final ParticipantKey old = keys.find(key.participant(), key.name());
+        if (old != null && old.equals(recoveredKey(old.id()))) {
+            return Reason.ALREADY_DEFINED;
+        }
+        final Reason reason = keyFault(key, old);
+        if (reason != Reason.NONE) {
+            return reason == Reason.ALREADY_DEFINED ? Reason.INVALID_COMBINATION : reason;
+        }
+        final int approvals = access.recovery().approve(recover.member(), key.name(), key.proof(), state.timeNs());
+        if (approvals <= recover.members() / 2) {
+            return Reason.AWAITS_APPROVAL;
+        }
+        access.recovery().clear();
+        if (old != null) {
+            end(old);
+        }
+        keys.add(key);
+        access.changed();
+        return Reason.NONE;
+    }
+
+    private ParticipantKey recoveredKey(final int id) {
+        return new ParticipantKey(
+            id, Operator.PARTICIPANT, recover.name(), recover.proof(), OPERATOR_RIGHTS, List.of(), "", 0);
     }
 
     private Reason keyFault(final ParticipantKey key, final ParticipantKey old) {

@@ -45,6 +45,9 @@ final class AmendCheck {
         if (!takesChanges && (to.priceChanges || to.grows || to.othersChange)) {
             return Reason.WRONG_STATE;
         }
+        if (state.siteVersions().disks().refusesOrders() && (to.priceChanges || to.grows || to.othersChange)) {
+            return Reason.NO_SPACE;
+        }
         Reason reason = clientIdFault(session, order, to);
         if (reason == Reason.NONE) {
             reason = fieldsFault(order, to);

@@ -12,6 +12,7 @@ import io.everbook.engine.command.OrderTerms;
 import io.everbook.engine.match.Matcher;
 import io.everbook.engine.partition.EngineState;
 import io.everbook.engine.risk.Quote;
+import io.everbook.engine.session.DiskShortage;
 import io.everbook.engine.session.Session;
 import io.everbook.engine.trade.ClientIds;
 import io.everbook.engine.trade.ReduceOnlyOrders;
@@ -35,6 +36,7 @@ public final class EntryCheck {
     private final ReduceOnlyOrders reductions;
     private final ClientIds clientIds;
     private final PegPrices pegs;
+    private final DiskShortage disks;
     private final boolean judged;
 
     /** Creates the check. It uses the matcher only to test whether an order would trade. */
@@ -53,6 +55,7 @@ public final class EntryCheck {
         this.reductions = reductions;
         this.clientIds = clientIds;
         this.pegs = new PegPrices(orders);
+        this.disks = state.siteVersions().disks();
         this.judged = state.ledger().policy() != null;
     }
 
@@ -73,7 +76,8 @@ public final class EntryCheck {
             && instrument.tickFault(terms.price) == Reason.NONE
             && instrument.notionalFault(terms.price, terms.quantity) == Reason.NONE
             && accountFault(session, terms) == Reason.NONE
-            && clientIdFault(session, instrument, terms) == Reason.NONE && slab.hasRoom();
+            && clientIdFault(session, instrument, terms) == Reason.NONE && slab.hasRoom()
+            && !disks.refusesOrders();
     }
 
     Reason fault(final Session session, final Instrument instrument, final OrderTerms terms) {
@@ -83,6 +87,9 @@ public final class EntryCheck {
         }
         if (!InstrumentStates.takes(instrument.state(), terms)) {
             return Reason.WRONG_STATE;
+        }
+        if (disks.refusesOrders()) {
+            return Reason.NO_SPACE;
         }
         final Reason reason = termsFault(session, instrument, terms);
         return reason == Reason.NONE ? bookFault(instrument, terms) : reason;

@@ -48,6 +48,7 @@ public final class Generations {
             endRight(started.planned() == 1);
             state.raiseEpoch(Epoch.of(started.generation(), 0));
             state.siteVersions().clear();
+            state.access().recovery().clear();
             if (started.planned() != 1) {
                 money.onPromotion();
             }

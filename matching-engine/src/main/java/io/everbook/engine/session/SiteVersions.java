@@ -12,6 +12,7 @@ public final class SiteVersions {
 
     private final int[] members = new int[BOUND];
     private final int[] versions = new int[BOUND];
+    private final DiskShortage disks = new DiskShortage();
     private int count;
     private int voting;
 
@@ -124,5 +125,11 @@ public final class SiteVersions {
     /** Clears all reports, because the members have changed. */
     public void clear() {
         count = 0;
+        disks.clear();
+    }
+
+    /** What the same members have reported about their disks. It is hashed and stored separately. */
+    public DiskShortage disks() {
+        return disks;
     }
 }

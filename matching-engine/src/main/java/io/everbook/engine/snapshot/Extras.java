@@ -43,6 +43,8 @@ final class Extras {
     private static final int TIED_SWITCH = 16;
     private static final int CUSTODY = 17;
     private static final int SAFE_MARK = 18;
+    private static final int DISK_SHORTAGE = 30;
+    private static final int KEY_RECOVERY = 31;
     private static final int ANY_FLAG = -1;
     private static final int BUY = Side.BUY.value();
     private static final int SELL = Side.SELL.value();
@@ -131,6 +133,14 @@ final class Extras {
                 state.sessions().leases().write(state.sessions().at(i), begin(TIED_SWITCH, i, out));
             }
         }
+        if (!state.siteVersions().disks().isEmpty()) {
+            out.accept(DISK_SHORTAGE);
+            state.siteVersions().disks().write(out);
+        }
+        if (!state.access().recovery().isEmpty()) {
+            out.accept(KEY_RECOVERY);
+            state.access().recovery().write(out);
+        }
         if (!state.succession().isEmpty()) {
             out.accept(SUCCESSION);
             state.succession().write(out);
@@ -179,6 +189,8 @@ final class Extras {
                 case CREDIT -> funds.set(order(in), OrderFunds.CREDIT, in.getAsLong());
                 case REOPENING -> state.reopening(instrument(in), Reopening.read(in));
                 case SUCCESSION -> state.succession().read(in, state.sessions().count());
+                case DISK_SHORTAGE -> state.siteVersions().disks().read(in);
+                case KEY_RECOVERY -> state.access().recovery().read(in);
                 case WORK -> state.work().read(in, state.expiries());
                 case ASSET -> state.ledger().assets().read(in);
                 case ORDER_LIMITS ->

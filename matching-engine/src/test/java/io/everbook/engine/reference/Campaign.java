@@ -32,7 +32,10 @@ final class Campaign {
      * @return null if nothing was wrong, else what was.
      */
     Failure run(final long seed, final int commands) {
-        final Limits limits = CommandGenerator.limitsOf(seed);
+        return run(seed, commands, CommandGenerator.limitsOf(seed));
+    }
+
+    Failure run(final long seed, final int commands, final Limits limits) {
         final DifferentialRun run = new DifferentialRun(limits, makeReference, tally, HASHES_EVERY);
         final CommandGenerator generator = new CommandGenerator(seed, run.reference, run.player);
         final List<Step> played = new ArrayList<>(commands);

@@ -83,6 +83,8 @@ public final class CommandBytes {
     static final int GATEWAY_REMARK = 71;
     static final int SET_SAFETY = 72;
     static final int MARK_SAFE = 73;
+    static final int DISK_REPORT = 91;
+    static final int RECOVER_KEY = 92;
     static final int AWAIT_SAFE = 74;
     static final int DEFINE_CHANNEL = 75;
     static final int QUERY_CHANNEL = 76;

@@ -139,6 +139,11 @@ final class CommandGenerator {
         if (state.limits.has(Family.AMOUNTS) && chance.percent(isAnySwitchSet ? 50 : 3)) {
             return step(chance.percent(95) ? 0 : chance.below(14), definitions.gatewayRemark());
         }
+        if (state.limits.has(Family.DISKS) && chance.percent(40)) {
+            return step(chance.percent(95) ? DefinitionGenerator.SITES_CONNECTION : chance.below(14),
+                CommandBytes.of(CommandBytes.DISK_REPORT, 0, 0, 0).putI64(48, chance.between(-1, 1))
+                    .putI32(56, chance.below(3)).putI32(60, chance.between(3, 4)));
+        }
         final int dice = chance.below(108);
         if (dice >= 100) {
             return step(chance.percent(95) ? DefinitionGenerator.SITES_CONNECTION : chance.below(14),

@@ -62,6 +62,8 @@ enum CommandTable {
     GATEWAY_REMARK(CommandBytes.GATEWAY_REMARK, "GatewayRemark", 80, 0),
     SET_SAFETY(CommandBytes.SET_SAFETY, "SetSafety", 64, SYSTEM),
     MARK_SAFE(CommandBytes.MARK_SAFE, "MarkSafe", 64, 0),
+    DISK_REPORT(CommandBytes.DISK_REPORT, "DiskReport", 64, 0),
+    RECOVER_KEY(CommandBytes.RECOVER_KEY, "RecoverKey", 472, 0),
     AWAIT_SAFE(CommandBytes.AWAIT_SAFE, "AwaitSafe", 48, TRADER | RISK | MARKET_OPS | SYSTEM | CUSTODY | WITHDRAW),
     DEFINE_CHANNEL(CommandBytes.DEFINE_CHANNEL, "DefineChannel", 64, SYSTEM),
     QUERY_CHANNEL(CommandBytes.QUERY_CHANNEL, "QueryChannel", 64, CUSTODY | SYSTEM),
@@ -106,7 +108,8 @@ enum CommandTable {
     }
 
     boolean isFromSite() {
-        return this == SITE_REPORT || this == LEADER_MOVE || this == SITE_DECREE || this == MARK_SAFE;
+        return this == SITE_REPORT || this == LEADER_MOVE || this == SITE_DECREE || this == MARK_SAFE
+            || this == DISK_REPORT || this == RECOVER_KEY;
     }
 
     boolean isOutsideTheCount() {

@@ -3,7 +3,9 @@ package io.everbook.engine.reference;
 import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import java.util.SplittableRandom;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -53,6 +55,18 @@ class DifferentialTest {
         assertThat(List.of("done SetName", "done SetHolidays", "reason NAME_TAKEN", "reason UNKNOWN_CALENDAR",
             "rule CAL-3 missed close", "rule CAL-4 halted at the close", "rule CAL-4 auction continues"))
             .filteredOn(what -> campaign.tally().of(what) == 0).isEmpty();
+    }
+
+    @Test
+    void shouldEqualTheReferenceWhileMembersAreShortOfSpace() {
+        final Campaign campaign = new Campaign(ReferenceEngine::new);
+        final Set<Family> families = EnumSet.of(Family.DISKS, Family.ALL.toArray(Family[]::new));
+
+        for (final long seed : new long[] {-1, 1}) {
+            assertThat(campaign.run(seed, COMMANDS, CommandGenerator.limitsOf(seed).with(families))).isNull();
+        }
+
+        assertThat(campaign.tally().of("reason NO_SPACE")).isPositive();
     }
 
     private static List<Long> seeds() {

@@ -54,11 +54,13 @@ enum Family {
     /** What policies of an integrator bring about, of which the reference has none. */
     POLICIES("", "PolicyFailed", ""),
     /** Who comes in at the doors of sites, which the reference doesn't stand behind. */
-    KEYS("", "", "AWAITS_APPROVAL UNKNOWN_KEY WOULD_LOCK_OUT"),
+    KEYS("RecoverKey", "", "AWAITS_APPROVAL UNKNOWN_KEY WOULD_LOCK_OUT"),
+    /** Members that are short of disk space. It has its own run, because it rejects many orders. */
+    DISKS("DiskReport", "", "NO_SPACE"),
     /** What follows the promotion of a standby, which the scenarios with sites judge. */
     OUTAGES("", "", "LOST");
 
-    static final Set<Family> ALL = EnumSet.complementOf(EnumSet.of(WORK, POLICIES, KEYS, OUTAGES));
+    static final Set<Family> ALL = EnumSet.complementOf(EnumSet.of(WORK, POLICIES, KEYS, DISKS, OUTAGES));
     /** What is sent to the engine: everything, or {@code -Deverbook.families=PHASES,LISTS} to look at some alone. */
     static final Set<Family> OF_ENGINE = chosen(System.getProperty("everbook.families"));
 

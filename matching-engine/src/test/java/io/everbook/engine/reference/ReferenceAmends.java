@@ -98,6 +98,7 @@ final class ReferenceAmends {
         return first(
             () -> when(!order.instrument.collects() && !order.instrument.matches() && amend.isMoreThanADecrease(),
                 Reason.WRONG_STATE),
+            () -> when(state.refusesOrders && amend.isMoreThanADecrease(), Reason.NO_SPACE),
             () -> when(taken, Reason.DUPLICATE_CLIENT_ORDER_ID),
             () -> when(amend.isInvalidField(state.timeNs), Reason.INVALID_FIELD),
             () -> when(amend.isInvalidCombination(), Reason.INVALID_COMBINATION),

@@ -70,6 +70,7 @@ final class ReferenceChecks {
     private Reason entryReason(final ReferenceOrder order, final int before) {
         return first(
             () -> when(isRefusedByState(order), Reason.WRONG_STATE),
+            () -> when(state.refusesOrders, Reason.NO_SPACE),
             () -> accountReason(order.session, order.account),
             () -> when(order.clientId.isNone(), Reason.MISSING_CLIENT_ORDER_ID),
             () -> when(isNameTaken(order), Reason.DUPLICATE_CLIENT_ORDER_ID),

@@ -151,12 +151,14 @@ class ReferenceEngine {
         final boolean fromSite = Integer.valueOf(-1).equals(state.connections.get(connection));
         if (fault != Reason.NONE) {
             refuse(c, fault);
-        } else if (!fromSite || c.session() != 0 || c.number() != 0) {
+        } else if (!fromSite || c.session() != 0 || c.number() != 0 || c.template() == CommandBytes.RECOVER_KEY) {
             refuse(c, Reason.NOT_AUTHORISED);
         } else if (c.template() == CommandBytes.MARK_SAFE) {
             safety.mark(c);
         } else if (c.template() == CommandBytes.SITE_DECREE) {
             generations.decree(c);
+        } else if (c.template() == CommandBytes.DISK_REPORT) {
+            generations.reportDisk(c);
         } else if (c.template() == CommandBytes.SITE_REPORT) {
             state.voting = c.i32(84);
             if (state.siteVersions.size() < 64 || state.siteVersions.containsKey(c.i32(80))) {

@@ -45,6 +45,8 @@ final class ReferenceGenerations {
         }
         startTerm((long) c.i32(48) << 48);
         state.siteVersions.clear();
+        state.shortOfSpace.clear();
+        state.refusesOrders = false;
         // From logic version 7, the promotion right survives a planned migration (SAF-4).
         if (c.i32(56) != 1 || !state.isBounded()) {
             name(-1, 0);
@@ -52,6 +54,15 @@ final class ReferenceGenerations {
         if (!state.meets("RES-1 planned", c.i32(56) == 1)) {
             parts.channels.closeAll();
         }
+    }
+
+    void reportDisk(final CommandBytes c) {
+        state.shortOfSpace.remove(c.i32(56));
+        if (c.i64(48) > 0 && state.shortOfSpace.size() < 64) {
+            state.shortOfSpace.add(c.i32(56));
+        }
+        final long withSpace = (long) c.i32(60) - state.shortOfSpace.size();
+        state.refusesOrders = !state.shortOfSpace.isEmpty() && withSpace <= c.i32(60) / 2;
     }
 
     void decree(final CommandBytes c) {

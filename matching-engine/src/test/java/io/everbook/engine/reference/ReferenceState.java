@@ -3,6 +3,7 @@ package io.everbook.engine.reference;
 import io.everbook.protocol.Reason;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -42,6 +43,8 @@ final class ReferenceState {
     long standbyNamedAt;
     long executions;
     final TreeMap<Integer, Integer> siteVersions = new TreeMap<>();
+    final Set<Integer> shortOfSpace = new HashSet<>();
+    boolean refusesOrders;
     int voting;
     int logicVersion = 1;
     long entries;

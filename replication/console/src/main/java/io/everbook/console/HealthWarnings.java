@@ -51,6 +51,12 @@ final class HealthWarnings {
         if (!status.notReady().isEmpty()) {
             add(status.name() + " is not ready: " + status.notReady() + ".", "./everbook doctor --config FILE");
         }
+        if (ClusterView.figure(status, "diskShort") > 0) {
+            add(status.name() + " is short of disk space.", "Enlarge its disk, or remove unrelated files.");
+        }
+        if (status.leads() && ClusterView.figure(status, "ordersRefused") > 0) {
+            add("New orders are rejected for lack of disk space.", "Free space on a majority of the members.");
+        }
         if (ClusterView.figure(status, "sitesDiffering") > 0) {
             add(status.name() + " has diverged from another site.", "./everbook journal diff DIR DIR");
         }

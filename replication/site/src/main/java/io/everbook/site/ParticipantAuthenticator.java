@@ -13,6 +13,7 @@ import io.everbook.site.validation.Refusals;
 
 import java.security.SecureRandom;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -38,6 +39,7 @@ public final class ParticipantAuthenticator implements Authenticator {
     private final Map<Long, Logon> pending = new LinkedHashMap<>();
     private final Refusals refusals;
     private final SessionSources sources;
+    private List<SiteMember> members = List.of();
 
     /** A logon in progress. */
     private static final class Logon {
@@ -125,6 +127,19 @@ public final class ParticipantAuthenticator implements Authenticator {
             state::keyring, checks);
     }
 
+    /**
+     * Sets the members from whose hosts a new operator key can be approved.
+     *
+     * @param voting the members of this generation.
+     * @return this.
+     * @hidden
+     */
+    @Internal
+    public ParticipantAuthenticator members(final List<SiteMember> voting) {
+        members = voting;
+        return this;
+    }
+
     @Override
     public void onConnectRequest(final long sessionId, final byte[] encodedCredentials, final long nowMs) {
         if (sessionId > 0) {
@@ -195,11 +210,16 @@ public final class ParticipantAuthenticator implements Authenticator {
         final String refusal = verdict.key() == null ? verdict.refusal() : refusal(verdict.key(), timeNs);
         if (refusal == null) {
             sources.opening(session.sessionId());
-            session.authenticate(new Principal(verdict.key().participant(), verdict.key().id()).encode());
+            session.authenticate(principal(verdict.key(), logon.source).encode());
         } else {
             refusals.add(refusal, logon.source.isEmpty() ? null : logon.source);
             session.reject();
         }
+    }
+
+    private Principal principal(final ParticipantKey key, final String source) {
+        return key.participant() == Genesis.SITES && state.logicVersion() >= Principal.HOSTS_SINCE
+            ? Principal.ofSite(members, source) : new Principal(key.participant(), key.id());
     }
 
     private String refusal(final ParticipantKey key, final long timeNs) {

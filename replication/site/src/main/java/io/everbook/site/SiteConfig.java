@@ -33,6 +33,7 @@ public final class SiteConfig {
     private SnapshotRule snapshots = SnapshotRule.DEFAULT;
     private JournalCycle journalCycle = JournalCycle.DAILY;
     private long retentionMinutes;
+    private int diskReserveMb = 64;
     private int logTermLength = 1 << 24;
     private int logMtu = Mtu.DEFAULT;
     private int clientMtu = Mtu.DEFAULT;
@@ -74,9 +75,8 @@ public final class SiteConfig {
     }
 
     /**
-     * Sets the site's name.
+     * {@return this, after setting the site's name}
      * @param name the name under which the site is listed, such as that of its provider.
-     * @return this.
      */
     public SiteConfig name(final String name) {
         return set(() -> this.name = name);
@@ -88,9 +88,8 @@ public final class SiteConfig {
     }
 
     /**
-     * Sets this site's id.
+     * {@return this, after setting this site's id}
      * @param member the id under which the site is listed as a member or standby.
-     * @return this.
      */
     public SiteConfig member(final int member) {
         return set(() -> this.member = member);
@@ -102,9 +101,8 @@ public final class SiteConfig {
     }
 
     /**
-     * Sets the directory that keeps the site's state: journal, snapshots, archive, cluster.
+     * {@return this, after setting the directory that keeps the site's state: journal, snapshots, archive, cluster}
      * @param directory a directory for this site only; it is created if it does not exist.
-     * @return this.
      */
     public SiteConfig directory(final Path directory) {
         return set(() -> this.directory = directory);
@@ -116,9 +114,8 @@ public final class SiteConfig {
     }
 
     /**
-     * Sets the media driver's directory, which is emptied at every start.
+     * {@return this, after setting the media driver's directory, which is emptied at every start}
      * @param aeronDirectory a directory that is used for nothing else, preferably on /dev/shm.
-     * @return this.
      */
     public SiteConfig aeronDirectory(final String aeronDirectory) {
         return set(() -> this.aeronDirectory = aeronDirectory);
@@ -130,9 +127,8 @@ public final class SiteConfig {
     }
 
     /**
-     * Sets the members of the cluster.
+     * {@return this, after setting the members of the cluster}
      * @param members the initial voting members, including this site unless it is a standby.
-     * @return this.
      */
     public SiteConfig members(final List<SiteMember> members) {
         return set(() -> this.members = List.copyOf(members));
@@ -144,9 +140,8 @@ public final class SiteConfig {
     }
 
     /**
-     * Sets the standbys, which replicate the journal without voting.
+     * {@return this, after setting the standbys, which replicate the journal without voting}
      * @param standbys the settings.
-     * @return this.
      */
     public SiteConfig standbys(final StandbySettings standbys) {
         return set(() -> this.standbys = standbys);
@@ -174,9 +169,8 @@ public final class SiteConfig {
     }
 
     /**
-     * Sets the engine's limits and policies.
+     * {@return this, after setting the engine's limits and policies}
      * @param engine the engine's configuration.
-     * @return this.
      */
     public SiteConfig engine(final EngineConfig engine) {
         return set(() -> this.engine = engine);
@@ -188,18 +182,16 @@ public final class SiteConfig {
     }
 
     /**
-     * Sets the timeouts for heartbeats, elections and sessions.
+     * {@return this, after setting the timeouts for heartbeats, elections and sessions}
      * @param timers the timeouts.
-     * @return this.
      */
     public SiteConfig timers(final SiteTimers timers) {
         return set(() -> this.timers = timers);
     }
 
     /**
-     * Sets the thresholds at which this site, as a slow leader, starts a switchover.
+     * {@return this, after setting the thresholds at which this site, as a slow leader, starts a switchover}
      * @param gray the limits.
-     * @return this.
      */
     public SiteConfig gray(final GrayLimits gray) {
         return set(() -> this.gray = gray);
@@ -211,9 +203,8 @@ public final class SiteConfig {
     }
 
     /**
-     * Sets the readers that run in the site's process, and their endpoints.
+     * {@return this, after setting the readers that run in the site's process, and their endpoints}
      * @param readers the settings.
-     * @return this.
      */
     public SiteConfig readers(final ReaderSettings readers) {
         return set(() -> this.readers = readers);
@@ -230,10 +221,9 @@ public final class SiteConfig {
     }
 
     /**
-     * Allows a participant to authenticate with a secret.
+     * {@return this, after allowing a participant to authenticate with a secret}
      * @param participant the participant.
      * @param hexSecretDigest the SHA-256 of its secret, in hexadecimal.
-     * @return this.
      */
     public SiteConfig participant(final int participant, final String hexSecretDigest) {
         return set(() -> secretDigests.put(participant, hexSecretDigest));
@@ -245,19 +235,17 @@ public final class SiteConfig {
     }
 
     /**
-     * Sets the secret that the sites share.
+     * {@return this, after setting the secret that the sites share}
      * @param secret a non-empty ASCII text.
-     * @return this.
      */
     public SiteConfig clusterSecret(final String secret) {
         return clusterSecret(secret, "");
     }
 
     /**
-     * Sets the cluster secret during a rotation.
+     * {@return this, after setting the cluster secret during a rotation}
      * @param secret the secret that this site presents and accepts.
      * @param also a second secret that it accepts, or an empty string.
-     * @return this.
      */
     public SiteConfig clusterSecret(final String secret, final String also) {
         return set(() -> this.clusterSecret = secret.isEmpty() ? null : new ClusterSecret(secret, also));
@@ -270,9 +258,8 @@ public final class SiteConfig {
     }
 
     /**
-     * Sets how durable a command must be before it is acknowledged.
+     * {@return this, after setting how durable a command must be before it is acknowledged}
      * @param durability the durability level.
-     * @return this.
      */
     public SiteConfig durability(final SiteDurability durability) {
         return set(() -> this.durability = durability);
@@ -377,9 +364,8 @@ public final class SiteConfig {
     }
 
     /**
-     * Sets when snapshots are taken and how many are kept.
+     * {@return this, after setting when snapshots are taken and how many are kept}
      * @param rule this site's snapshot interval and the number of snapshots to keep.
-     * @return this.
      */
     public SiteConfig snapshots(final SnapshotRule rule) {
         return set(() -> snapshots = rule);
@@ -421,9 +407,23 @@ public final class SiteConfig {
     }
 
     /**
-     * Sets the length of the log's Aeron term buffers.
-     * @param length in bytes, a power of two from 64 KiB to 1 GiB.
+     * Sets the disk space that the site holds back for cancels. It is short of space when less is free besides that.
+     * @param size in MiB, at least 16, or 0 to accept orders until the disk is full; the default is 64.
      * @return this.
+     */
+    public SiteConfig diskReserveMb(final int size) {
+        SiteChecks.must("site.diskReserveMb", size, size == 0 || size >= 16, "0 or at least 16");
+        return set(() -> diskReserveMb = size);
+    }
+
+    /** {@return the disk space that is held back for cancels, in MiB} */
+    public int diskReserveMb() {
+        return diskReserveMb;
+    }
+
+    /**
+     * {@return this, after setting the length of the log's Aeron term buffers}
+     * @param length in bytes, a power of two from 64 KiB to 1 GiB.
      */
     public SiteConfig logTermLength(final int length) {
         return set(() -> logTermLength = SiteChecks.termLength(length));

@@ -140,6 +140,7 @@ public final class SiteProperties {
             case "site.clientMtu" -> config.clientMtu(number(key, value));
             case "site.warmUp" -> config.warmUpMs(number(key, value));
             case "site.cpus" -> config.cpus(value);
+            case "site.diskReserveMb" -> config.diskReserveMb(number(key, value));
             case "site.idleUs" -> config.idleUs(number(key, value));
             case "site.role", "cluster.standbys", "standby.sources", "standby.catchUp", "site.coldStart" ->
                 config.standbys(config.standbys().with(key, value));

@@ -6,6 +6,7 @@ import io.everbook.api.internal.Internal;
 import io.everbook.files.PrivateDirectories;
 import io.everbook.logging.Log;
 import io.everbook.site.generation.Generation;
+import io.everbook.site.generation.SyncedFile;
 import io.everbook.site.state.KnownSites;
 import io.everbook.site.state.Roster;
 import io.everbook.site.state.SiteDirectory;
@@ -194,10 +195,18 @@ public final class SiteSeed {
         }
     }
 
-    private static void write(final Path directory, final PeerStatus status) {
+    /**
+     * Records the peer's state, against which the site is verified.
+     *
+     * @param directory the site's directory.
+     * @param status the peer's status.
+     * @hidden
+     */
+    @Internal
+    public static void write(final Path directory, final PeerStatus status) {
         try {
             PrivateDirectories.create(directory);
-            Files.writeString(directory.resolve(FILE),
+            SyncedFile.write(directory.resolve(FILE),
                 status.name() + " " + status.sequence() + " " + Long.toHexString(status.chain()) + " "
                     + status.logStart() + " " + status.commitPosition()
                 + " " + status.generation() + "\n");

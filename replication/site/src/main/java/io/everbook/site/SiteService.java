@@ -336,7 +336,7 @@ public final class SiteService implements ClusteredService {
         if (state.standing().isEnding()) {
             return;
         }
-        decide(timestamp, connection, buffer, offset, length);
+        decide(timestamp, bouncer.origin(connection, buffer, offset, length), buffer, offset, length);
         divergence.applied(records.sequence(), records.chain());
         bouncer.look();
         if (cluster.role() == Cluster.Role.LEADER) {

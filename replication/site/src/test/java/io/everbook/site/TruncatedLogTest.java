@@ -56,9 +56,25 @@ class TruncatedLogTest {
             sites.start(AWAY);
             sites.awaitReady(AWAY);
             Journals.assertEqual(TestFlow.directories(sites, TestFlow.ALL), 3 * MESSAGES);
+            assertSeedsItself(sites);
             assertRefusesWithoutItsRecordingLog(sites);
             sites.succeeded("was away for too long");
         }
+    }
+
+    /** The empty site waits while it would be needed for a majority, and copies the log once there is a leader. */
+    private static void assertSeedsItself(final TestCluster sites) throws IOException {
+        TestFlow.ALL.forEach(site -> sites.process(site).kill());
+        Files.move(sites.directory(AWAY), sites.directory(AWAY).resolveSibling("lost"));
+        sites.start(0);
+        sites.start(AWAY);
+        sites.await(() -> "gamma waits", () -> sites.process(AWAY).out().contains("waiting for a leader to respond"));
+
+        sites.start(1);
+        sites.awaitReady(AWAY);
+        sites.await(() -> "caught up", () -> sites.process(AWAY).out().contains("CAUGHT_UP gamma"));
+        assertThat(sites.process(AWAY).out()).contains("copying the log of");
+        Journals.assertEqual(TestFlow.directories(sites, TestFlow.ALL), 3 * MESSAGES);
     }
 
     /** A power cut leaves the file empty that was not forced yet, beside a log whose beginning is deleted. */

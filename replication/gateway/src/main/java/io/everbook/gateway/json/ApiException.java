@@ -29,6 +29,7 @@ final class ApiException extends RuntimeException {
             case STALE -> ApiError.OUTSIDE_WINDOW.of(Signatures.OUTSIDE);
             case UNKNOWN_INSTRUMENT -> ApiError.UNKNOWN_SYMBOL.of("Invalid symbol.");
             case BUSY -> ApiError.BUSY.of("The market is finishing earlier work. Nothing was done; send it again.");
+            case NO_SPACE -> otherwise.of("The exchange is short of disk space and accepts only cancels.");
             case WORK_LIMIT -> otherwise.of("Order would have to be checked against too many orders; split it.");
             case THROTTLED -> ApiError.TOO_MANY_ORDERS.of("Too many new orders.");
             case PRICE_OFF_TICK, PRICE_BELOW_MINIMUM, PRICE_ABOVE_MAXIMUM -> filter("PRICE_FILTER");

@@ -12,6 +12,7 @@ import io.everbook.site.PeerStatus;
 import io.everbook.site.SiteList;
 import io.everbook.site.SiteMember;
 import io.everbook.site.StandbyStatus;
+import io.everbook.site.state.DiskState;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -71,6 +72,7 @@ public final class StatusCommand implements Callable<Integer> {
         answers.values().stream().filter(each -> each.standby() != null).forEach(this::printStandby);
         answers.values().stream().filter(each -> each.figures().getOrDefault(PeerStatus.BACKUP_MS, 0L) > 0)
             .max(Comparator.comparing(each -> each.figures().get(PeerStatus.BACKUP_MS))).ifPresent(this::printBackup);
+        printDisks(answers, leader);
         if (leader != null && !leader.reopening().isEmpty()) {
             report.field("reopening", leader.reopening()).line("instruments reopening: %s", leader.reopening());
         }
@@ -108,6 +110,20 @@ public final class StatusCommand implements Callable<Integer> {
     private static String epoch(final Object value) {
         final long epoch = (Long) value;
         return (Epoch.generation(epoch) == 0 ? "" : Epoch.generation(epoch) + ".") + Epoch.term(epoch);
+    }
+
+    private void printDisks(final Map<Integer, PeerStatus> answers, final PeerStatus leader) {
+        for (final PeerStatus status : answers.values()) {
+            final long missing = status.figures().getOrDefault(DiskState.MISSING_BYTES, 0L);
+            if (missing > 0) {
+                report.line("%s is short of disk space: free at least %d MiB", status.name(), (missing >> 20) + 1);
+            }
+        }
+        final boolean refuses = leader != null && leader.figures().getOrDefault(DiskState.ORDERS_REFUSED, 0L) > 0;
+        report.field("ordersRefused", refuses);
+        if (refuses) {
+            report.line("new orders are rejected with NO_SPACE; cancels are accepted");
+        }
     }
 
     private void printStandby(final PeerStatus status) {

@@ -7,6 +7,7 @@ import io.everbook.protocol.GenerationStartedDecoder;
 import io.everbook.protocol.LeaderMoveDecoder;
 import io.everbook.protocol.MassCancelDecoder;
 import io.everbook.protocol.MessageHeaderDecoder;
+import io.everbook.protocol.RecoverKeyDecoder;
 import io.everbook.protocol.SiteDecreeDecoder;
 
 import java.util.HashMap;
@@ -35,6 +36,7 @@ final class AuditTrail {
         final int template = header.wrap(record.buffer(), record.commandOffset()).templateId();
         return AdminCommands.isAdministrative(template) || template == MassCancelDecoder.TEMPLATE_ID
             || template == SiteDecreeDecoder.TEMPLATE_ID || template == GenerationStartedDecoder.TEMPLATE_ID
+            || template == RecoverKeyDecoder.TEMPLATE_ID
             || template == LeaderMoveDecoder.TEMPLATE_ID ? DecodedRecord.of(schema, record) : null;
     }
 
@@ -50,6 +52,7 @@ final class AuditTrail {
             case "LeaderMove" -> command.field("step").equals(MOVE_ASKED) && event(record, "CommandRefused").isEmpty()
                 ? entry(record, "the sites' secret", "ASKED") : null;
             case "SiteDecree", "GenerationStarted" -> ofSites(record);
+            case "RecoverKey" -> ofRecovery(record);
             case "MassCancel" -> command.field("targetSession").equals(0L) ? null : decided(record);
             default -> decided(record);
         };
@@ -67,6 +70,22 @@ final class AuditTrail {
             DecodedRecord.time((Long) record.header().get("timeNs")).toString(),
             person.isEmpty() ? "the sites' secret" : person, "", 0, record.command().name(), fields, AuditEntry.DONE,
             (String) record.command().field("text"));
+    }
+
+    /** Failed attempts are listed too, but not the repeat that confirms a key. */
+    private static AuditEntry ofRecovery(final DecodedRecord record) {
+        final String outcome =
+            text(record, "CommandRefused", "reason", text(record, "CommandRejected", "reason", AuditEntry.DONE));
+        if ("ALREADY_DEFINED".equals(outcome)) {
+            return null;
+        }
+        final Map<String, String> fields = fields(record.command());
+        fields.remove("text");
+        final boolean isCounted = AuditEntry.DONE.equals(outcome) || "AWAITS_APPROVAL".equals(outcome);
+        return new AuditEntry((Long) record.header().get("sequence"),
+            DecodedRecord.time((Long) record.header().get("timeNs")).toString(),
+            isCounted ? "the host of member " + fields.get("member") : "no key", "", 0, record.command().name(), fields,
+            outcome, (String) record.command().field("text"));
     }
 
     private AuditEntry decided(final DecodedRecord record) {

@@ -57,12 +57,7 @@ final class DefineKeyCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        final String known = proof.replaceFirst("^auth\\.\\d+=", "").toLowerCase(Locale.ROOT);
-        require(
-            KeyCommandParser.isName(name), "a key's name must consist of letters, digits and . _ @ -, and must not be"
-                + " 'auth'");
-        require(KeyCommandParser.isProof(known),
-            "PROOF must be the value that 'everbook key' prints after 'auth.N=', not the private key or secret");
+        final String known = checkedProof(name, proof);
         networks.forEach(network -> require(!network.isEmpty() && KeyCommandParser.areNetworks(network),
             "--from: '" + network + "' is not a valid IP address or network; expected a value such as 10.20.0.0/16"));
         require(IntStream.of(sessions).allMatch(session -> session > 0), "--sessions: ids must be 1 or greater");
@@ -74,6 +69,17 @@ final class DefineKeyCommand implements Callable<Integer> {
         return runner.step("key " + name, new DefineKey().participant(participant).name(name).proof(known)
             .rights(rights).sessions(sessions).networks(String.join(",", networks))
             .expireTimeNs(expires == null ? 0 : expires.timeNs())).run();
+    }
+
+    /** Validates a key, and returns its proof as the log stores it. */
+    static String checkedProof(final String name, final String proof) {
+        final String known = proof.replaceFirst("^auth\\.\\d+=", "").toLowerCase(Locale.ROOT);
+        require(
+            KeyCommandParser.isName(name), "a key's name must consist of letters, digits and . _ @ -, and must not be"
+                + " 'auth'");
+        require(KeyCommandParser.isProof(known),
+            "PROOF must be the value that 'everbook key' prints after 'auth.N=', not the private key or secret");
+        return known;
     }
 
     private static void require(final boolean holds, final String otherwise) {

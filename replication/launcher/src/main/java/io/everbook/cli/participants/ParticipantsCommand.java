@@ -25,7 +25,7 @@ import java.util.Set;
     name = "participants",
     description = "Manage participants and their sessions, keys and quotas on a running cluster. Exits with 1 if a"
         + " change is rejected or awaits approval.",
-    subcommands = {DefineKeyCommand.class, ParticipantListCommand.class})
+    subcommands = {DefineKeyCommand.class, ParticipantListCommand.class, RecoverKeyCommand.class})
 public final class ParticipantsCommand {
     /**
      * Creates the command.

@@ -155,6 +155,7 @@ final class EveryMessage implements AutoCloseable {
             day.appendOutage();
             new MoneyMessages(day, day.buffer).append();
             DirectoryMessages.append(day, day.buffer);
+            MemberMessages.append(day);
         }
         return directory.resolve("journal");
     }

@@ -6,6 +6,7 @@ import io.everbook.site.inquiry.SystemSession;
 import io.everbook.site.state.SiteState;
 
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Reports this site's checksums through the log, so that all sites can compare them (design rule 11). Each report also
@@ -13,11 +14,15 @@ import java.util.List;
  * Reports can be lost, so any change causes all policies to be reported again. Not thread safe.
  */
 final class SiteReports {
+    private static final int DISK_REPORTS_SINCE = 7;
+    private static final long DISK_RESEND_NS = TimeUnit.MILLISECONDS.toNanos(500);
+
     private final SiteConfig config;
     private final SiteState state;
     private final SystemSession session;
     private final List<Integer> policies;
     private long nextNs = System.nanoTime();
+    private long nextDiskNs = nextNs;
     private long reportedWork = -1;
     private long reportedHash = -1;
     private int policiesLeft;
@@ -43,6 +48,7 @@ final class SiteReports {
         connected = session.poll(nowNs, isLeaderKnown);
         if (connected && !isMoving) {
             sendMark();
+            reportDisk(nowNs);
         }
         final boolean news = newly || config.divergenceIntervalNs() > 0 && isNews();
         final boolean due = newly || (news || policiesLeft > 0) && nowNs - nextNs >= 0;
@@ -62,6 +68,14 @@ final class SiteReports {
         final SafeMarkCommand mark = state.takeMark();
         if (mark != null) {
             session.say(mark.command(config.engine().partition()));
+        }
+    }
+
+    /** The report is repeated until this site's own engine shows it. */
+    private void reportDisk(final long nowNs) {
+        if (state.logicVersion() >= DISK_REPORTS_SINCE && state.disk().needsReport(config.member())
+            && nowNs - nextDiskNs >= 0 && session.reportDisk(state.disk().missingBytes())) {
+            nextDiskNs = nowNs + DISK_RESEND_NS;
         }
     }
 

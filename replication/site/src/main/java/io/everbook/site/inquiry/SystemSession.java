@@ -3,6 +3,7 @@ package io.everbook.site.inquiry;
 import io.aeron.Aeron;
 import io.aeron.cluster.client.AeronCluster;
 import io.aeron.cluster.client.EgressListener;
+import io.everbook.protocol.DiskReportEncoder;
 import io.everbook.protocol.LeaderMoveEncoder;
 import io.everbook.protocol.MessageHeaderEncoder;
 import io.everbook.protocol.SiteReportEncoder;
@@ -106,6 +107,15 @@ public final class SystemSession implements AutoCloseable {
             .pad1(policy)
             .header().partition(config.engine().partition());
         return cluster != null && ingress.offer(cluster, buffer, LENGTH);
+    }
+
+    /** Reports the disk space that this site lacks, and returns whether the report was sent. */
+    public boolean reportDisk(final long missingBytes) {
+        buffer.setMemory(0, LENGTH, (byte) 0);
+        final DiskReportEncoder disk = new DiskReportEncoder();
+        disk.wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder()).missingBytes(missingBytes)
+            .member(config.member()).members(roster.members().size()).header().partition(config.engine().partition());
+        return cluster != null && ingress.offer(cluster, buffer, disk.limit());
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.everbook.site.lifecycle;
 
 import io.aeron.Aeron;
+import io.everbook.site.PeerStatus;
 import io.everbook.site.access.CredentialVerifier;
 import io.everbook.site.consensus.LogPorts;
 import io.everbook.site.generation.ControlCommand;
@@ -58,7 +59,27 @@ final class ClusterLog implements Ports.Log {
 
     @Override
     public boolean isCompatible() {
-        return survey.poll();
+        final boolean isCompatible = survey.poll();
+        if (!isCompatible || !isEmpty() || survey.hasWholeLog()) {
+            return isCompatible;
+        }
+        // A crash after the copy must not leave a directory that passes for intact. Before a site adopts a later
+        // generation, the protocol has already decided that.
+        if (site.directory.isIncomplete() || state.standing().generation().number() > 0) {
+            survey.seedSource().ifPresent(this::seed);
+        }
+        return false;
+    }
+
+    private boolean isEmpty() {
+        return site.directory.isFresh() && state.logEndAtStart() == 0 && journal.end().sequence() == 0;
+    }
+
+    /** The copy can take long, so the survey starts again, and the admission is decided from newer beacons. */
+    private void seed(final PeerStatus leader) {
+        survey.close();
+        member.seedFrom(leader);
+        survey = new PeerSurvey(site.config, state.standing().generation(), peers);
     }
 
     @Override

@@ -79,6 +79,6 @@ public final class JitWarmUp {
                 new SiteMember(0, "dry", at.next(), at.next(), at.next(), at.next(), at.next(), at.next())))
             .engine(EngineConfig.builder().maxOrders(ORDERS).conclude()).clusterSecret(secret).warmUpMs(0)
             .timers(SiteTimers.of(TimerProfile.WAN, Map.of())).logTermLength(SiteDriver.TERM_LENGTH).idleUs(IDLE_US)
-            .participant(Genesis.OPERATOR_PARTICIPANT, Participants.digest(secret)).conclude();
+            .participant(Genesis.OPERATOR_PARTICIPANT, Participants.digest(secret)).diskReserveMb(0).conclude();
     }
 }

@@ -6,11 +6,13 @@ import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.everbook.logging.Log;
+import io.everbook.site.PeerStatus;
 import io.everbook.site.SiteConfig;
 import io.everbook.site.SiteDurability;
 import io.everbook.site.SiteMember;
 import io.everbook.site.SiteSeed;
 import io.everbook.site.SiteService;
+import io.everbook.site.access.Keyring;
 import io.everbook.site.consensus.LogWarmUp;
 import io.everbook.site.consensus.Nomination;
 import io.everbook.site.consensus.Pauses;
@@ -202,12 +204,30 @@ public final class MemberRuntime implements AutoCloseable {
     private LogExtent logExtent() {
         final SiteSeed.Promise seed = SiteSeed.read(config.directory());
         if (seed.logStart() > 0 && seed.generation() == generation.number() && directory.isFresh()) {
-            resources.reporter.say("role=STARTING copying the log of " + seed.peer());
-            final SiteMember peer = SiteMember.find(config.sites(), seed.peer());
-            new LogSeed(config, peer, contexts.startArchive()).copy(seed.logEnd());
+            copyLog(seed.peer(), seed.logEnd());
         } else if (directory.isFresh()) {
             return LogExtent.NOTHING;
         }
+        return recordedExtent();
+    }
+
+    /**
+     * Copies the log into an empty member that waits for its admission. The source is recorded last, so that a start
+     * after an interrupted copy chooses again.
+     */
+    void seedFrom(final PeerStatus leader) {
+        state.keyring(Keyring.UNKNOWN);
+        copyLog(leader.name(), leader.commitPosition());
+        SiteSeed.write(config.directory(), leader);
+        state.log(recordedExtent());
+    }
+
+    private void copyLog(final String peer, final long toPosition) {
+        resources.reporter.say("role=STARTING copying the log of " + peer);
+        new LogSeed(config, SiteMember.find(config.sites(), peer), contexts.startArchive()).copy(toPosition);
+    }
+
+    private LogExtent recordedExtent() {
         try (AeronArchive session = AeronArchive.connect(contexts.startArchive())) {
             return LogExtent.of(session);
         }

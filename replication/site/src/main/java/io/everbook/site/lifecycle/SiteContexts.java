@@ -42,6 +42,7 @@ import io.everbook.site.log.LogSnapshots;
 import io.everbook.site.log.LogStateRecorder;
 import io.everbook.site.service.SiteResources;
 import io.everbook.site.state.DeletedLog;
+import io.everbook.site.state.DiskReserve;
 import io.everbook.site.state.PartThreads;
 import io.everbook.site.state.SiteDirectory;
 import io.everbook.site.state.SiteErrors;
@@ -140,6 +141,7 @@ public final class SiteContexts {
             .idleStrategySupplier(() -> idle)
             .fileIoMaxLength(ARCHIVE_TURN)
             .segmentFileLength(Math.max(SiteDriver.TERM_LENGTH, config.logTermLength()))
+            .lowStorageSpaceThreshold(DiskReserve.FLOOR_BYTES)
             .fileSyncLevel(config.durability().fileSyncLevel())
             .catalogFileSyncLevel(config.durability().fileSyncLevel())
             .authenticatorSupplier(config.clusterSecret()::authenticator)
@@ -196,7 +198,8 @@ public final class SiteContexts {
             .startupCanvassTimeoutNs(timers.canvassTimeoutNs())
             .fileSyncLevel(config.durability().fileSyncLevel())
             .authenticatorSupplier(() -> new ParticipantAuthenticator(config.participants(), config.clusterSecret(),
-                state, unauthenticated, sessions.sourceTracker(), CredentialVerifier.thread("logons")))
+                state, unauthenticated, sessions.sourceTracker(), CredentialVerifier.thread("logons"))
+                .members(resources.roster().members()))
             .authorisationServiceSupplier(() -> AuthorisationService.DENY_ALL)
             .terminationHook(this::terminated)
             .threadFactory(threads)

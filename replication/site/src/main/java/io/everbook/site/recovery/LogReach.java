@@ -56,6 +56,6 @@ public final class LogReach {
     static String tooLongAway(final long end, final long start) {
         return "this site's log ends at position " + end + ", but the other sites have purged their logs up to"
             + " position " + start + ": this site was away for too long. Move its directory away, keep it as evidence,"
-            + " and start the site with --seed-from PEER";
+            + " and start the site again, optionally with --seed-from PEER";
     }
 }

@@ -16,8 +16,10 @@ import io.everbook.site.protocol.Peers;
 import io.everbook.site.state.Roster;
 import org.agrona.CloseHelper;
 
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -81,12 +83,28 @@ public final class PeerSurvey implements AutoCloseable {
      * @throws EverbookException if they have deleted the part of the log that it needs.
      */
     public void requireReachable(final long logEnd) {
-        final boolean hasLeader = answers.values().stream().anyMatch(PeerStatus::leads);
-        final long start = answers.values().stream().filter(each -> !hasLeader || each.leads())
-            .mapToLong(PeerStatus::logStart).min().orElse(0);
+        final long start = logStart();
         if (logEnd < start) {
             throw new EverbookException(LogReach.tooLongAway(logEnd, start));
         }
+    }
+
+    /** Whether an empty site can replay the whole log. If a member follows a leader, that depends on the leader. */
+    public boolean hasWholeLog() {
+        return logStart() == 0 && (answers.values().stream().anyMatch(PeerStatus::leads)
+            || answers.values().stream().noneMatch(each -> each.notReady().isEmpty()));
+    }
+
+    /** The ready leader, if it has purged the start of its log. */
+    public Optional<PeerStatus> seedSource() {
+        return answers.values().stream().filter(PeerStatus::leads).max(Comparator.comparingLong(PeerStatus::epoch))
+            .filter(leader -> leader.notReady().isEmpty() && leader.logStart() > 0);
+    }
+
+    private long logStart() {
+        final boolean hasLeader = answers.values().stream().anyMatch(PeerStatus::leads);
+        return answers.values().stream().filter(each -> !hasLeader || each.leads())
+            .mapToLong(PeerStatus::logStart).min().orElse(0);
     }
 
     @Override

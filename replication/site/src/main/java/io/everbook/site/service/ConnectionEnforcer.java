@@ -3,25 +3,31 @@ package io.everbook.site.service;
 import io.aeron.cluster.service.ClientSession;
 import io.aeron.cluster.service.Cluster;
 import io.everbook.logging.Log;
+import io.everbook.protocol.MessageHeaderDecoder;
+import io.everbook.protocol.RecoverKeyDecoder;
 import io.everbook.site.access.Principal;
 import io.everbook.site.access.Usage;
 import io.everbook.site.state.SiteState;
 import io.everbook.site.validation.Refusals;
+import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
 
 import java.util.function.LongConsumer;
 
 /**
  * Publishes the keys in the log to the site's authenticators. On the leader it also closes connections that the engine
- * has ended or that exceed a quota. A close takes effect through the log, so this class need not be deterministic. Runs
+ * has ended or that exceed a quota. A close takes effect through the log, so it need not be deterministic. Runs
  * on the service's thread.
  */
 public final class ConnectionEnforcer {
     private static final Log LOGGER = Log.of(ConnectionEnforcer.class);
     private static final long NEVER = -1;
+    private static final long NO_CONNECTION = -1;
 
     private final Long2ObjectHashMap<Usage> usages = new Long2ObjectHashMap<>();
     private final Refusals refusals = new Refusals("connections", LOGGER::warn);
+    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private final RecoverKeyDecoder approval = new RecoverKeyDecoder();
     private final Cluster cluster;
     private final SiteRecords records;
     private final SiteState state;
@@ -78,6 +84,23 @@ public final class ConnectionEnforcer {
             state.keyring(state.keyring().next(records.engine().access()));
             closeDismissed();
         }
+    }
+
+    /**
+     * Returns the connection under which a command is decided. A RecoverKey that does not come from the host of the
+     * member that it names gets one without rights. This must be deterministic, and uses only the principal in the log.
+     */
+    public long origin(final long connection, final DirectBuffer command, final int offset, final int length) {
+        if (length < MessageHeaderDecoder.ENCODED_LENGTH + RecoverKeyDecoder.BLOCK_LENGTH
+            || header.wrap(command, offset).templateId() != RecoverKeyDecoder.TEMPLATE_ID
+            || records.engine().logicVersion() < Principal.HOSTS_SINCE) {
+            return connection;
+        }
+        approval.wrapAndApplyHeader(command, offset, header);
+        final ClientSession session = cluster.getClientSession(connection);
+        return session != null
+            && Principal.decode(session.encodedPrincipal()).speaksFor(approval.member(), approval.members())
+            ? connection : NO_CONNECTION;
     }
 
     private void closeDismissed() {

@@ -20,6 +20,7 @@ import io.everbook.site.log.ServiceSnapshot;
 import io.everbook.site.protocol.SiteIds;
 import io.everbook.site.recovery.MissingRecords;
 import io.everbook.site.recovery.PeerCopy;
+import io.everbook.site.state.DiskReserve;
 import io.everbook.site.state.KnownSites;
 import io.everbook.site.state.Roster;
 import io.everbook.site.state.SiteDirectory;
@@ -109,7 +110,8 @@ public final class SiteRecords implements AutoCloseable {
     /** Opens the site's journal for writing. */
     public static JournalWriter journal(final SiteConfig config, final SiteDirectory directory, final SiteParts parts) {
         return parts.journals().apply(
-            JournalConfig.builder().directory(directory.journal()).cycle(config.journalCycle()).conclude());
+            JournalConfig.builder().directory(directory.journal()).cycle(config.journalCycle())
+                .freeSpaceFloor(DiskReserve.FLOOR_BYTES).conclude());
     }
 
     /** Applies what the journal holds beyond the engine. */

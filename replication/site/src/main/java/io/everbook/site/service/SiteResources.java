@@ -17,6 +17,7 @@ import io.everbook.site.idle.ThreadWaker;
 import io.everbook.site.inquiry.InquiryAgent;
 import io.everbook.site.log.ServiceSnapshot;
 import io.everbook.site.state.DeletedLog;
+import io.everbook.site.state.DiskReserve;
 import io.everbook.site.state.FailStop;
 import io.everbook.site.state.PartThreads;
 import io.everbook.site.state.Roster;
@@ -137,6 +138,8 @@ public final class SiteResources implements AutoCloseable {
                 errors("inquiry agent"), null,
                 new CompositeAgent(new KeyFileAgent(config, state, LOGGER), watch,
                     new PathMtuAgent(config, LOGGER),
+                    new DiskReserve(config.directory(), config.diskReserveMb(), state.disk(),
+                        config.directory().toFile()::getUsableSpace),
                     new InquiryAgent(config, state, clock, directory.journal(), reporter, LOGGER, halt)));
             AgentRunner.startOnThread(inquiry, new PartThreads(() -> partEnded("inquiry agent")));
         }

@@ -2,6 +2,8 @@ package io.everbook.site.service;
 
 import io.everbook.engine.EngineLimits;
 import io.everbook.engine.OutageView;
+import io.everbook.protocol.DiskReportDecoder;
+import io.everbook.protocol.GenerationStartedDecoder;
 import io.everbook.site.PeerStatus;
 import io.everbook.site.protocol.GenerationState;
 import io.everbook.site.state.MoneyMetrics;
@@ -33,12 +35,17 @@ public final class SiteStateUpdater {
         view = records.engine().outage();
         money = new MoneyMetrics(records.engine().money(), state.figures());
         standing.onEngine(records.engine(), records.chain());
+        state.disk().onEngine(view);
     }
 
     /** After each record. */
     public void onApplied(final DirectBuffer command, final int offset) {
         standing.onRecord(records.engine(), records.chain(), command, offset);
-        money.onRecord(records.engine().templateTaken());
+        final int template = records.engine().templateTaken();
+        money.onRecord(template);
+        if (template == DiskReportDecoder.TEMPLATE_ID || template == GenerationStartedDecoder.TEMPLATE_ID) {
+            state.disk().onEngine(view);
+        }
     }
 
     /** Call it after each batch of records. */

@@ -25,6 +25,7 @@ import java.util.stream.Stream;
  *   lost-tail-spent  the sites that were in service with site.acceptLostTail still set
  *   engine.*      the engine's settings and later policies, for the journal tools
  *   seed          the peer's state when the site was seeded from it
+ *   disk-reserve  holds disk space for cancels while the site runs
  *   quarantine    the commands that the site skips
  *   generation    the members since the last promotion or planned migration; absent before the first
  *   superseded    present if this site's last records are not part of the exchange's history
@@ -92,6 +93,7 @@ public final class SiteDirectory implements AutoCloseable {
                 root, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(OWNERS)));
             final OsLock lock = lock(root);
             try {
+                Files.deleteIfExists(root.resolve(DiskReserve.FILE));
                 lock.recordOwner();
                 final SiteDirectory directory = new SiteDirectory(root, lock, bootId);
                 directory.prepare();
@@ -155,6 +157,11 @@ public final class SiteDirectory implements AutoCloseable {
         if (Files.notExists(root.resolve("incomplete"))) {
             write("incomplete", bootId);
         }
+    }
+
+    /** Whether the site has noted that it may lack what it acknowledged. */
+    public boolean isIncomplete() {
+        return Files.exists(root.resolve("incomplete"));
     }
 
     /** Whether a journal has ever been opened here. */

@@ -30,6 +30,7 @@ public final class SiteState {
     private final AtomicLong lastWork = new AtomicLong();
     private final AtomicBoolean isWorkDue = new AtomicBoolean();
     private final StatusMetrics figures = new StatusMetrics();
+    private final DiskState disk = new DiskState(figures);
     private final CommandTimes times = new CommandTimes();
     private final EngineReads reads = new EngineReads();
     private final Map<Integer, Usage> usages = new ConcurrentHashMap<>();
@@ -317,6 +318,11 @@ public final class SiteState {
     /** The metrics of the site's components. */
     public StatusMetrics figures() {
         return figures;
+    }
+
+    /** The free space of this site and of the members. */
+    public DiskState disk() {
+        return disk;
     }
 
     /** Reads sequence, checksum and epoch consistently, from any thread. */

@@ -37,9 +37,10 @@ public final class AlertDrill {
     public static final String NAME = "alerts";
 
     private static final List<String> SITES = List.of("aws-tokyo", "azure-singapore", "onprem-equinix", "standby-a");
-    /** The drill has no wallet service and no backup, so only the promtool tests cover these. */
+    /** The drill has no wallet service, backup or disk to fill, so only the promtool tests cover these. */
     private static final Set<String> NOT_CAUSED =
-        Set.of("EverbookBackupOld", "EverbookWithdrawalsWaiting", "EverbookChannelClosed");
+        Set.of("EverbookBackupOld", "EverbookWithdrawalsWaiting", "EverbookChannelClosed", "EverbookDiskShort",
+            "EverbookOrdersRefused");
     private static final long PATIENCE_MS = 45_000;
     private static final long AFTER_MS = 3_000;
     private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(250);

@@ -5,6 +5,7 @@ import io.everbook.protocol.AlreadyDecidedDecoder;
 import io.everbook.protocol.CommandRefusedDecoder;
 import io.everbook.protocol.ConnectionClosedDecoder;
 import io.everbook.protocol.ConnectionOpenedDecoder;
+import io.everbook.protocol.DiskReportDecoder;
 import io.everbook.protocol.GenerationStartedDecoder;
 import io.everbook.protocol.LeaderMoveDecoder;
 import io.everbook.protocol.LogonAcceptedDecoder;
@@ -37,7 +38,7 @@ final class DecisionCheck {
         TimeAdvancedDecoder.TEMPLATE_ID, GenerationStartedDecoder.TEMPLATE_ID);
     private static final Set<Integer> FROM_SITES =
         Set.of(SiteReportDecoder.TEMPLATE_ID, LeaderMoveDecoder.TEMPLATE_ID, SiteDecreeDecoder.TEMPLATE_ID,
-            MarkSafeDecoder.TEMPLATE_ID);
+            MarkSafeDecoder.TEMPLATE_ID, DiskReportDecoder.TEMPLATE_ID);
     private static final long UNSEEN = 0;
     private final Int2ObjectHashMap<SessionModel> models = new Int2ObjectHashMap<>();
     private final Long2LongHashMap sequenceOfTag = new Long2LongHashMap(UNSEEN);
