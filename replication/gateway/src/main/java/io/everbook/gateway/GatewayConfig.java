@@ -103,8 +103,8 @@ public final class GatewayConfig {
     }
 
     /**
-     * Assigns a symbol to an instrument. Customers can trade only instruments that have a symbol. All gateways of an
-     * exchange must have the same symbols.
+     * Assigns a symbol to an instrument, instead of the one in the log. Customers can trade only instruments that have
+     * a symbol. All gateways of an exchange must have the same settings.
      *
      * @param instrument the instrument id.
      * @param name a symbol such as {@code BTC/USDT}, which takes its decimals from the instrument's scale, or a symbol
@@ -323,7 +323,6 @@ public final class GatewayConfig {
     void check() {
         require(directory != null, "gateway.dir is required");
         require(fix != null || json != null, "at least one of fix.listen and json.listen is required");
-        require(!symbols.isEmpty(), "no instrument has a name; add a line such as symbol.1=BTC/USDT");
     }
 
     static void require(final boolean holds, final String otherwise) {

@@ -6,6 +6,7 @@ import io.everbook.gateway.state.Decision;
 import io.everbook.gateway.state.ExchangeView;
 import io.everbook.gateway.state.LostRecords;
 import io.everbook.gateway.state.Market;
+import io.everbook.gateway.state.Symbol;
 import io.everbook.gateway.transport.GatewayContext;
 import io.everbook.gateway.transport.ProtocolServer;
 import io.everbook.protocol.Side;
@@ -147,5 +148,10 @@ public final class JsonServer implements ProtocolServer {
     @Override
     public void onTrade(final Market market, final Market.Trade trade) {
         streams.onTrade(market, trade);
+    }
+
+    @Override
+    public void onSymbol(final Symbol symbol) {
+        streams.onSymbol(symbol);
     }
 }

@@ -58,6 +58,10 @@ final class Streams implements ExchangeViewListener {
             "A connection may subscribe to at most " + STREAMS_MAX + " streams.");
         for (int i = 0; i < names.size(); i++) {
             final Symbol symbol = symbols.get(i);
+            if (socket.streams().getOrDefault(names.get(i), symbol.id()) != symbol.id()) {
+                // The name has moved to another instrument.
+                unsubscribe(socket, List.of(names.get(i)));
+            }
             final Followed followed = markets.computeIfAbsent(symbol.id(), (IntFunction<Followed>) id -> begin(symbol));
             followed.byStream.computeIfAbsent(names.get(i), name -> new LinkedHashSet<>()).add(socket);
             socket.streams().put(names.get(i), symbol.id());
@@ -92,6 +96,13 @@ final class Streams implements ExchangeViewListener {
                     markets.remove(instrument);
                 }
             }
+        }
+    }
+
+    @Override
+    public void onSymbol(final Symbol symbol) {
+        if (markets.containsKey(symbol.id())) {
+            markets.get(symbol.id()).symbol = symbol;
         }
     }
 

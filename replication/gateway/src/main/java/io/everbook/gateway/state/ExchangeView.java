@@ -7,12 +7,15 @@ import io.everbook.api.JournalRecord;
 import io.everbook.api.Memos;
 import io.everbook.engine.MatchingEngine;
 import io.everbook.engine.VenueView;
+import io.everbook.protocol.InstrumentRulesChangedDecoder;
 import io.everbook.protocol.InstrumentStateChangedDecoder;
 import io.everbook.protocol.InstrumentTermsChangedDecoder;
 import io.everbook.protocol.LogOutParticipantDecoder;
 import io.everbook.protocol.MatchingPausedDecoder;
 import io.everbook.protocol.MatchingResumedDecoder;
 import io.everbook.protocol.MessageHeaderDecoder;
+import io.everbook.protocol.NameChangedDecoder;
+import io.everbook.protocol.NameKind;
 import io.everbook.protocol.Reason;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.collections.IntHashSet;
@@ -43,6 +46,8 @@ public final class ExchangeView {
     private final EventListener instruments = new Instruments();
     private final Map<Integer, SymbolName> names;
     private final IntHashSet paused = new IntHashSet();
+    /** The instruments that cached orders may refer to. Listing another one needs no pass over the caches. */
+    private final IntHashSet withOrders = new IntHashSet();
     private final List<StatePart<?>> parts = new ArrayList<>();
     private final Promotions promotions = new Promotions();
     private final Map<Integer, SessionOrderCache> salvagedCaches = new TreeMap<>();
@@ -121,6 +126,11 @@ public final class ExchangeView {
         chain = state.chain();
         paused.addAll(state.paused());
         state.sessions().forEach((session, saved) -> orderCache(session).restore(saved));
+        // A symbol's setting may have been removed since the checkpoint.
+        orderCaches.values().forEach(orderCache -> orderCache.rename(id -> {
+            withOrders.add(id);
+            return symbols.of(id);
+        }));
         isSettled = true;
         markets.beginBehind(sequence, view.instruments());
         view.forEachOrder(markets::begunWith);
@@ -189,7 +199,10 @@ public final class ExchangeView {
             listeners.forEach(listener -> listener.onLoss(loss));
         }
         final Decision decision = read(record);
-        decision.executions().forEach(execution -> markets.onExecution(execution, record.timeNs()));
+        for (final Execution execution : decision.executions()) {
+            withOrders.add(execution.order().symbol().id());
+            markets.onExecution(execution, record.timeNs());
+        }
         for (final ExchangeViewListener listener : listeners) {
             listener.onDecision(decision);
             listener.onRecord(record);
@@ -245,6 +258,7 @@ public final class ExchangeView {
 
     private void takeOver(final VenueView.LiveOrder live) {
         markets.begunWith(live);
+        withOrders.add(live.instrument());
         final SessionOrderCache orderCache = orderCache(live.session());
         final Order known = orderCache.order(live.orderId());
         if (known == null || known.enteredNs() == 0) {
@@ -304,6 +318,19 @@ public final class ExchangeView {
         return paused.contains(instrument);
     }
 
+    private void refreshSymbols(final List<Integer> ids) {
+        final Int2ObjectHashMap<Symbol> changed = new Int2ObjectHashMap<>();
+        for (final int id : ids) {
+            if (symbols.refresh(id) && symbols.of(id).isNamed()) {
+                changed.put(id, symbols.of(id));
+                listeners.forEach(listener -> listener.onSymbol(symbols.of(id)));
+            }
+        }
+        if (changed.keySet().stream().anyMatch(withOrders::contains)) {
+            orderCaches.values().forEach(orderCache -> orderCache.rename(changed::get));
+        }
+    }
+
     private final class Instruments implements EventListener {
         @Override
         public void onMatchingPaused(final MatchingPausedDecoder event) {
@@ -317,7 +344,21 @@ public final class ExchangeView {
 
         @Override
         public void onInstrumentTermsChanged(final InstrumentTermsChangedDecoder event) {
-            symbols.forget(event.instrument());
+            refreshSymbols(List.of(event.instrument()));
+        }
+
+        @Override
+        public void onInstrumentRulesChanged(final InstrumentRulesChangedDecoder event) {
+            refreshSymbols(List.of(event.instrument()));
+        }
+
+        @Override
+        public void onNameChanged(final NameChangedDecoder event) {
+            if (event.kind() == NameKind.INSTRUMENT) {
+                refreshSymbols(List.of(event.id()));
+            } else if (event.kind() == NameKind.ASSET) {
+                refreshSymbols(symbols.using(event.id()));
+            }
         }
 
         @Override

@@ -42,4 +42,8 @@ public interface ExchangeViewListener {
     /** Called when an operator has disconnected a participant. */
     default void onLoggedOut(final int participant) {
     }
+
+    /** Called when an instrument gets a symbol, or its names or decimals change. */
+    default void onSymbol(final Symbol symbol) {
+    }
 }

@@ -89,4 +89,9 @@ public record Order(
     Order end(final EndReason reason, final long timeNs) {
         return new Order(id, session, symbol, terms, 0, executed, notional, stage, reason, enteredNs, timeNs, busts);
     }
+
+    Order withNamesOf(final Symbol current) {
+        return current == null || !current.isNamed() ? this : new Order(id, session, symbol.withNamesOf(current), terms,
+            leaves, executed, notional, stage, ended, enteredNs, changedNs, busts);
+    }
 }

@@ -7,6 +7,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.IntFunction;
+import java.util.function.UnaryOperator;
 
 /**
  * Caches a session's live orders, and its most recent closed orders and trades, for reports and queries. It is used
@@ -158,6 +160,18 @@ public final class SessionOrderCache {
         }
         if (!order.isLive() && ended.put(order.id(), order) == null && ended.size() > KEPT) {
             removeName(forgetOldest(ended));
+        }
+    }
+
+    /** Gives the orders the current names of their instruments. The function returns null for no change. */
+    void rename(final IntFunction<Symbol> symbols) {
+        final UnaryOperator<Order> renamed = order -> order.withNamesOf(symbols.apply(order.symbol().id()));
+        live.replaceAll((id, order) -> renamed.apply(order));
+        ended.replaceAll((id, order) -> renamed.apply(order));
+        for (int left = trades.size(); left > 0; left--) {
+            final Execution trade = trades.removeFirst();
+            trades.addLast(new Execution(trade.id(), trade.kind(), renamed.apply(trade.order()), trade.before(),
+                trade.fill(), trade.isAnswer()));
         }
     }
 

@@ -6,8 +6,8 @@ import java.math.BigDecimal;
  * An instrument's name and decimal places, as presented to customers.
  *
  * @param id the engine's instrument id.
- * @param name a name such as BTC/USDT, or the id if no symbol is configured.
- * @param base the base asset's name; empty if no symbol is configured.
+ * @param name a name such as BTC/USDT, or the id if the instrument has no symbol.
+ * @param base the base asset's name; empty if the instrument has no symbol.
  * @param quote the quote asset's name.
  * @param price the decimals of prices.
  * @param quantity the decimals of quantities.
@@ -25,11 +25,17 @@ public record Symbol(
 
     /** {@return its name without the slash} */
     public String pair() {
-        return isNamed() ? base + quote : name;
+        return name.replace("/", "");
     }
 
     /** {@return price times quantity as a decimal amount} */
     public BigDecimal notional(final long priceUnits, final long quantityUnits) {
         return price.of(priceUnits).multiply(quantity.of(quantityUnits));
+    }
+
+    /** Keeps the decimals, in which the amounts of existing orders were computed. */
+    Symbol withNamesOf(final Symbol other) {
+        return equals(other) ? other
+            : new Symbol(id, other.name, other.base, other.quote, price, quantity, baseUnits, quoteUnits);
     }
 }

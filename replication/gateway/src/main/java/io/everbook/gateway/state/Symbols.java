@@ -1,22 +1,23 @@
 package io.everbook.gateway.state;
 
 import io.everbook.api.EverbookException;
+import io.everbook.api.InstrumentDecimals;
+import io.everbook.api.NameSyntax;
 import io.everbook.engine.VenueView;
+import io.everbook.protocol.NameKind;
 import org.agrona.collections.Int2ObjectHashMap;
 
-import java.math.BigDecimal;
-import java.math.MathContext;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 
 /**
- * Combines the configured names with the engine's scales into {@link Symbol}s. It is used only by the gateway's thread.
+ * Combines names with the engine's scales into {@link Symbol}s. Names come from the log. A setting takes precedence,
+ * both for its instrument and for its name. It is used only by the gateway's thread.
  */
 public final class Symbols {
-    private static final Decimals WHOLE = new Decimals(0);
-
     private final Int2ObjectHashMap<Symbol> known = new Int2ObjectHashMap<>();
     private final Map<String, Integer> ids = new HashMap<>();
     private final Map<Integer, SymbolName> names;
@@ -33,16 +34,19 @@ public final class Symbols {
 
     /** {@return the symbol with this name, given with or without its slash, or null if the engine does not have it} */
     public Symbol find(final String name) {
-        final Integer id = ids.get(name);
-        return id == null || engine.instrument(id) == null ? null : of(id);
+        final Integer configured = ids.get(name);
+        final int id = configured == null ? engine.id(NameKind.INSTRUMENT, name) : configured;
+        final Symbol symbol = id == 0 || engine.instrument(id) == null ? null : of(id);
+        return symbol != null && (symbol.name().equals(name) || symbol.pair().equals(name)) ? symbol : null;
     }
 
-    /** {@return all configured symbols whose instruments exist in the engine} */
+    /** {@return the symbols that customers can trade, by ascending id} */
     public List<Symbol> all() {
-        return names.keySet().stream().filter(id -> engine.instrument(id) != null).map(this::of).toList();
+        return engine.instruments().stream().map(VenueView.Listing::id).sorted().map(this::of)
+            .filter(Symbol::isNamed).toList();
     }
 
-    /** {@return the symbol of an instrument, whether or not it has a configured name} */
+    /** {@return the symbol of an instrument, whether or not it has a name} */
     public Symbol of(final int id) {
         final Symbol symbol = known.get(id);
         return symbol == null ? make(id, engine.instrument(id)) : symbol;
@@ -60,32 +64,50 @@ public final class Symbols {
             saved.quantity(), saved.baseUnits(), saved.quoteUnits());
     }
 
-    void forget(final int id) {
-        known.remove(id);
+    /** Returns the instruments whose symbols contain an asset's name. */
+    List<Integer> using(final int asset) {
+        return engine.instruments().stream().filter(each -> each.base().id() == asset || each.quote().id() == asset)
+            .map(VenueView.Listing::id).toList();
+    }
+
+    /** Returns whether the symbol has changed. A removed instrument keeps its symbol for its remaining reports. */
+    boolean refresh(final int id) {
+        final VenueView.Listing listing = engine.instrument(id);
+        final Symbol before = known.get(id);
+        return listing != null && !make(id, listing).equals(before);
     }
 
     private Symbol make(final int id, final VenueView.Listing listing) {
-        final SymbolName name = names.get(id);
+        final SymbolName setting = names.get(id);
         final boolean hasScale = listing != null && listing.base().multiplier() != 0;
-        final boolean hasDecimals = name != null && name.price() != null;
-        final Decimals quantity = hasDecimals ? name.quantity() : hasScale ? places(listing.base(), 0) : WHOLE;
-        final Decimals price =
-            hasDecimals ? name.price() : hasScale ? places(listing.quote(), quantity.places()) : WHOLE;
-        final Symbol symbol = new Symbol(id, name == null ? Integer.toString(id) : name.base() + '/' + name.quote(),
-            name == null ? "" : name.base(), name == null ? "" : name.quote(), price, quantity,
+        final boolean hasDecimals = setting != null && setting.price() != null;
+        final InstrumentDecimals scale = hasScale ? listing.decimals() : InstrumentDecimals.WHOLE;
+        final Decimals quantity = hasDecimals ? setting.quantity() : new Decimals(scale.quantity());
+        final Decimals price = hasDecimals ? setting.price() : new Decimals(scale.price());
+        final Symbol unnamed = new Symbol(id, Integer.toString(id), "", "", price, quantity,
             hasScale ? new Decimals(listing.base().decimals()) : quantity,
             new Decimals(hasScale ? listing.quote().decimals() : price.places() + quantity.places()));
+        final Symbol symbol = setting != null || listing == null ? named(unnamed, setting) : logged(unnamed, listing);
         if (listing != null) {
             known.put(id, symbol);
         }
         return symbol;
     }
 
-    /** If a scale is not a power of ten, as for a futures contract, the engine's integers are used unchanged. */
-    private static Decimals places(final VenueView.Asset asset, final int less) {
-        final BigDecimal unit = BigDecimal.valueOf(asset.multiplier(), asset.decimals())
-            .divide(BigDecimal.valueOf(asset.divisor()), MathContext.DECIMAL128).stripTrailingZeros();
-        return unit.precision() == 1 && unit.unscaledValue().intValue() == 1
-            ? new Decimals(unit.scale() - less) : WHOLE;
+    /** An asset without a name takes its part of the symbol, or else its id. */
+    private Symbol logged(final Symbol unnamed, final VenueView.Listing listing) {
+        final String name = engine.name(NameKind.INSTRUMENT, listing.id());
+        if (name == null || ids.containsKey(NameSyntax.key(NameKind.INSTRUMENT, name))) {
+            return unnamed;
+        }
+        final String[] parts = name.split("/");
+        final int quote = listing.quote().id();
+        return new Symbol(listing.id(), name, assetName(listing.base().id(), parts[0]),
+            assetName(quote, parts.length > 1 ? parts[1] : quote == 0 ? "" : Integer.toString(quote)),
+            unnamed.price(), unnamed.quantity(), unnamed.baseUnits(), unnamed.quoteUnits());
+    }
+
+    private String assetName(final int asset, final String otherwise) {
+        return Objects.requireNonNullElse(engine.name(NameKind.ASSET, asset), otherwise);
     }
 }
