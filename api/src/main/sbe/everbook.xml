@@ -2189,6 +2189,16 @@
     <field name="instrument" id="2" type="id32"/>
     <field name="pad1" id="3" type="pad32"/>
   </sbe:message>
+  <sbe:message name="FeedSymbol" id="419" sinceVersion="2" description="An instrument's symbol. It is sent when it changes, and after each FeedInstrument of an instrument that has one. It has no instrument sequence, so older receivers can skip it.">
+    <field name="instrument" id="1" type="id32"/>
+    <field name="pad1" id="2" type="pad32"/>
+    <field name="symbol" id="3" type="nameText" description="The symbol; empty if it was removed."/>
+  </sbe:message>
+  <sbe:message name="FeedAsset" id="425" sinceVersion="2" description="An asset's name and decimals. It is sent when the name or the decimals of a named asset change, and in snapshots. Older receivers skip it.">
+    <field name="asset" id="1" type="id32"/>
+    <field name="decimals" id="2" type="count32" description="The decimals of the asset's unit; -1 if DefineAsset has not set them."/>
+    <field name="name" id="3" type="nameText" description="The name; empty for none."/>
+  </sbe:message>
   <sbe:message name="FeedTop" id="420" description="L1: the best bid and offer. A side without orders has a null price.">
     <field name="header" id="1" type="feedHeader"/>
     <field name="bidPrice" id="2" type="optionalPrice"/>

@@ -42,6 +42,18 @@ final class BookChanges {
         }
     }
 
+    void symbol(final InstrumentFeed feed) {
+        for (final Packer channel : channels) {
+            messages.symbol(channel, feed);
+        }
+    }
+
+    void asset(final AssetFacts asset) {
+        for (final Packer channel : channels) {
+            messages.asset(channel, asset);
+        }
+    }
+
     void remove(final InstrumentFeed feed) {
         touched.remove(feed);
         for (final Packer channel : channels) {

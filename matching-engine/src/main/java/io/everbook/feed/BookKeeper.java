@@ -11,6 +11,8 @@ import io.everbook.protocol.InstrumentStateChangedDecoder;
 import io.everbook.protocol.InstrumentTermsChangedDecoder;
 import io.everbook.protocol.MatchPreventedDecoder;
 import io.everbook.protocol.MatchingPausedDecoder;
+import io.everbook.protocol.NameChangedDecoder;
+import io.everbook.protocol.NameKind;
 import io.everbook.protocol.OrderAcceptedDecoder;
 import io.everbook.protocol.OrderAmendedDecoder;
 import io.everbook.protocol.OrderCancelledDecoder;
@@ -19,7 +21,6 @@ import io.everbook.protocol.OrderExecutedDecoder;
 import io.everbook.protocol.OrderExpiredDecoder;
 import io.everbook.protocol.OrderInstructionsDecoder;
 import io.everbook.protocol.OrderTriggeredDecoder;
-import io.everbook.protocol.SetBustWindowDecoder;
 import io.everbook.protocol.Side;
 import io.everbook.protocol.StateReason;
 import io.everbook.protocol.TradeBustedDecoder;
@@ -28,6 +29,8 @@ import org.agrona.collections.Int2ObjectHashMap;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * Maintains the publisher's displayed books from the events of journal records.
@@ -39,11 +42,12 @@ import java.util.List;
 final class BookKeeper implements EventListener {
     private final Int2ObjectHashMap<InstrumentFeed> byId = new Int2ObjectHashMap<>();
     private final List<InstrumentFeed> instruments = new ArrayList<>();
+    private final Map<Integer, AssetFacts> assets = new TreeMap<>();
     private final IncomingOrder entrant = new IncomingOrder();
     private final BookChanges changes;
     private long sequence;
     private long timeNs;
-    private boolean windowChanged;
+    private int acceptedTemplate;
 
     BookKeeper(final BookChanges changes) {
         this.changes = changes;
@@ -62,6 +66,34 @@ final class BookKeeper implements EventListener {
         instruments.add(feed);
     }
 
+    Map<Integer, AssetFacts> assets() {
+        return assets;
+    }
+
+    void defineAsset(final int id, final int decimals) {
+        assets.put(id, new AssetFacts(id, asset(id).name(), decimals));
+        if (!asset(id).name().isEmpty()) {
+            changes.asset(asset(id));
+        }
+    }
+
+    private AssetFacts asset(final int id) {
+        return assets.getOrDefault(id, AssetFacts.unknown(id));
+    }
+
+    /** The names of participants and accounts are not public. A removed instrument's name needs no message. */
+    @Override
+    public void onNameChanged(final NameChangedDecoder event) {
+        final int id = event.id();
+        if (event.kind() == NameKind.INSTRUMENT && byId.containsKey(id)) {
+            feed(id).facts().symbol(event.name());
+            changes.symbol(feed(id));
+        } else if (event.kind() == NameKind.ASSET) {
+            assets.put(id, new AssetFacts(id, event.name(), asset(id).decimals()));
+            changes.asset(asset(id));
+        }
+    }
+
     RecentTrades trades() {
         return changes.trades();
     }
@@ -69,17 +101,17 @@ final class BookKeeper implements EventListener {
     void begin(final long newSequence, final long newTimeNs) {
         sequence = newSequence;
         timeNs = newTimeNs;
-        windowChanged = false;
+        acceptedTemplate = 0;
     }
 
-    /** Whether the record's command is a SetBustWindow that was accepted. */
-    boolean hasWindowChanged() {
-        return windowChanged;
+    /** Whether the record's command has this template, and was answered with CommandAccepted. */
+    boolean hasAccepted(final int template) {
+        return acceptedTemplate == template;
     }
 
     @Override
     public void onCommandAccepted(final CommandAcceptedDecoder event) {
-        windowChanged = event.commandTemplate() == SetBustWindowDecoder.TEMPLATE_ID;
+        acceptedTemplate = event.commandTemplate();
     }
 
     void end() {

@@ -266,7 +266,7 @@ public final class DropCopyPublisher {
                 takeChange(buffer, offset, executionId);
             }
         } else if (executionId >= fromExecutionId - 1 && executionId > 0 && isWanted(event.session())
-            && (withBalances || !hasMoneyReason(buffer, offset))) {
+            && (withBalances || !hasNewerReason(buffer, offset))) {
             reports.begin(lastExecutionId);
             dispatcher.dispatch(buffer, offset, reports);
             if (executionId >= fromExecutionId && reports.isPresent() && isWantedAccount(reports.account())) {
@@ -290,12 +290,12 @@ public final class DropCopyPublisher {
     }
 
     /** The decoder of an older subscriber throws on these reasons, which never concern an order. */
-    private boolean hasMoneyReason(final DirectBuffer buffer, final int offset) {
+    private boolean hasNewerReason(final DirectBuffer buffer, final int offset) {
         if (events.templateId() != CommandRejectedDecoder.TEMPLATE_ID) {
             return false;
         }
         final int reason = rejected.wrapAndApplyHeader(buffer, offset, header).reasonRaw();
-        return reason >= Reason.UNKNOWN_CHANNEL.value() && reason <= Reason.WITHDRAWAL_LIMIT.value();
+        return reason >= Reason.UNKNOWN_CHANNEL.value() && reason <= Reason.UNKNOWN_CALENDAR.value();
     }
 
     private boolean isWanted(final int ofSession) {

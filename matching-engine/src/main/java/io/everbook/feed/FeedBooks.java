@@ -1,5 +1,6 @@
 package io.everbook.feed;
 
+import io.everbook.protocol.FeedAssetDecoder;
 import io.everbook.protocol.FeedAuctionDecoder;
 import io.everbook.protocol.FeedChannel;
 import io.everbook.protocol.FeedHeaderDecoder;
@@ -12,6 +13,7 @@ import io.everbook.protocol.FeedOrderReducedDecoder;
 import io.everbook.protocol.FeedOrderRemovedDecoder;
 import io.everbook.protocol.FeedStateDecoder;
 import io.everbook.protocol.FeedStatisticsDecoder;
+import io.everbook.protocol.FeedSymbolDecoder;
 import io.everbook.protocol.FeedTopDecoder;
 import io.everbook.protocol.FeedTradeBustedDecoder;
 import io.everbook.protocol.FeedTradeDecoder;
@@ -26,10 +28,13 @@ import org.agrona.collections.Int2ObjectHashMap;
  */
 final class FeedBooks {
     private final Int2ObjectHashMap<FollowedInstrument> instruments = new Int2ObjectHashMap<>();
+    private final Int2ObjectHashMap<AssetFacts> assets = new Int2ObjectHashMap<>();
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final FeedInstrumentDecoder instrument = new FeedInstrumentDecoder();
     private final FeedInstrumentTermsDecoder terms = new FeedInstrumentTermsDecoder();
     private final FeedInstrumentRemovedDecoder instrumentRemoved = new FeedInstrumentRemovedDecoder();
+    private final FeedSymbolDecoder symbol = new FeedSymbolDecoder();
+    private final FeedAssetDecoder asset = new FeedAssetDecoder();
     private final FeedStateDecoder state = new FeedStateDecoder();
     private final FeedAuctionDecoder auction = new FeedAuctionDecoder();
     private final FeedTradeDecoder trade = new FeedTradeDecoder();
@@ -60,7 +65,12 @@ final class FeedBooks {
         return instruments;
     }
 
+    AssetFacts asset(final int id) {
+        return assets.get(id);
+    }
+
     void reset() {
+        assets.clear();
         instruments.clear();
         listener.onBooksReset();
     }
@@ -124,6 +134,10 @@ final class FeedBooks {
         return switch (header.templateId()) {
             case FeedInstrumentTermsDecoder.TEMPLATE_ID -> isAtLeast(FeedInstrumentTermsDecoder.BLOCK_LENGTH)
                 && apply(terms.wrapAndApplyHeader(buffer, offset, header));
+            case FeedSymbolDecoder.TEMPLATE_ID -> isAtLeast(FeedSymbolDecoder.BLOCK_LENGTH)
+                && apply(symbol.wrapAndApplyHeader(buffer, offset, header));
+            case FeedAssetDecoder.TEMPLATE_ID -> isAtLeast(FeedAssetDecoder.BLOCK_LENGTH)
+                && apply(asset.wrapAndApplyHeader(buffer, offset, header));
             case FeedAuctionDecoder.TEMPLATE_ID -> isAtLeast(FeedAuctionDecoder.BLOCK_LENGTH)
                 && apply(auction.wrapAndApplyHeader(buffer, offset, header));
             case FeedTradeBustedDecoder.TEMPLATE_ID -> isAtLeast(FeedTradeBustedDecoder.BLOCK_LENGTH)
@@ -174,6 +188,25 @@ final class FeedBooks {
         }
         current.facts().define(message.terms());
         listener.onInstrumentTerms(current, message);
+        return true;
+    }
+
+    private boolean apply(final FeedSymbolDecoder message) {
+        current = instruments.get(message.instrument());
+        if (current == null) {
+            return false;
+        }
+        current.facts().symbol(message.symbol());
+        listener.onSymbol(current, message);
+        return true;
+    }
+
+    private boolean apply(final FeedAssetDecoder message) {
+        if (message.name().isEmpty()) {
+            assets.remove(message.asset());
+        } else {
+            assets.put(message.asset(), AssetFacts.of(message));
+        }
         return true;
     }
 

@@ -1,5 +1,6 @@
 package io.everbook.feed;
 
+import io.everbook.protocol.FeedAssetEncoder;
 import io.everbook.protocol.FeedAuctionEncoder;
 import io.everbook.protocol.FeedHeaderEncoder;
 import io.everbook.protocol.FeedInstrumentEncoder;
@@ -11,6 +12,7 @@ import io.everbook.protocol.FeedOrderReducedEncoder;
 import io.everbook.protocol.FeedOrderRemovedEncoder;
 import io.everbook.protocol.FeedStateEncoder;
 import io.everbook.protocol.FeedStatisticsEncoder;
+import io.everbook.protocol.FeedSymbolEncoder;
 import io.everbook.protocol.FeedTopEncoder;
 import io.everbook.protocol.FeedTradeBustedEncoder;
 import io.everbook.protocol.FeedTradeEncoder;
@@ -29,6 +31,8 @@ final class FeedMessages {
     private final FeedInstrumentEncoder instrument = new FeedInstrumentEncoder();
     private final FeedInstrumentTermsEncoder terms = new FeedInstrumentTermsEncoder();
     private final FeedInstrumentRemovedEncoder instrumentRemoved = new FeedInstrumentRemovedEncoder();
+    private final FeedSymbolEncoder symbol = new FeedSymbolEncoder();
+    private final FeedAssetEncoder asset = new FeedAssetEncoder();
     private final FeedStateEncoder state = new FeedStateEncoder();
     private final FeedAuctionEncoder auction = new FeedAuctionEncoder();
     private final FeedTradeEncoder trade = new FeedTradeEncoder();
@@ -46,6 +50,21 @@ final class FeedMessages {
         header(instrument.header(), out, feed);
         feed.facts().encode(instrument);
         terms(out, feed);
+        if (!feed.facts().symbol().isEmpty()) {
+            symbol(out, feed);
+        }
+    }
+
+    void symbol(final Packer out, final InstrumentFeed feed) {
+        final int offset = out.claim(FeedSymbolEncoder.BLOCK_LENGTH);
+        symbol.wrapAndApplyHeader(out.buffer(), offset, messageHeader)
+            .instrument(feed.facts().id()).pad1(0).symbol(feed.facts().symbol());
+    }
+
+    void asset(final Packer out, final AssetFacts facts) {
+        final int offset = out.claim(FeedAssetEncoder.BLOCK_LENGTH);
+        asset.wrapAndApplyHeader(out.buffer(), offset, messageHeader)
+            .asset(facts.id()).decimals(facts.decimals()).name(facts.name());
     }
 
     private void terms(final Packer out, final InstrumentFeed feed) {

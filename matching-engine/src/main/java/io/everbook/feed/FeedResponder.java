@@ -152,7 +152,7 @@ final class FeedResponder {
             this.id = id;
             packets = new PacketStore(retransmissionBytes);
             trades = new TradesPacker(reader, builder.partition(), id);
-            snapshots = new SnapshotPacker(builder.channel(id), builder.instruments());
+            snapshots = new SnapshotPacker(builder.channel(id), builder.books());
         }
 
         private boolean holdsSnapshot(final long atPacket) {

@@ -1,5 +1,6 @@
 package io.everbook.feed;
 
+import io.everbook.api.InstrumentDecimals;
 import io.everbook.protocol.FeedInstrumentDecoder;
 import io.everbook.protocol.FeedInstrumentEncoder;
 import io.everbook.protocol.InstrumentDefinedDecoder;
@@ -17,6 +18,8 @@ public final class InstrumentFacts {
     private final DayStatistics statistics = new DayStatistics();
     private final AuctionFacts auction = new AuctionFacts();
     private InstrumentTermsDecoder terms;
+    private InstrumentDecimals decimals = InstrumentDecimals.WHOLE;
+    private String symbol = "";
     private long tickSize;
     private long lotSize;
     private long minPrice;
@@ -52,6 +55,9 @@ public final class InstrumentFacts {
         final byte[] copy = new byte[InstrumentTermsDecoder.ENCODED_LENGTH];
         from.buffer().getBytes(from.offset(), copy);
         terms = new InstrumentTermsDecoder().wrap(new UnsafeBuffer(copy), 0);
+        decimals = from.baseDivisor() <= 0 || from.quoteDivisor() <= 0 ? InstrumentDecimals.WHOLE
+            : InstrumentDecimals.of(from.baseDecimals(), from.baseMultiplier(), from.baseDivisor(),
+                from.quoteDecimals(), from.quoteMultiplier(), from.quoteDivisor());
     }
 
     void encode(final FeedInstrumentEncoder to) {
@@ -71,6 +77,20 @@ public final class InstrumentFacts {
     /** {@return the instrument id} */
     public int id() {
         return id;
+    }
+
+    void symbol(final String newSymbol) {
+        symbol = newSymbol;
+    }
+
+    /** {@return the symbol, such as BTC/USDT, or an empty string if the instrument has none} */
+    public String symbol() {
+        return symbol;
+    }
+
+    /** {@return the decimal places of prices and quantities} */
+    public InstrumentDecimals decimals() {
+        return decimals;
     }
 
     /** {@return the price increment in price units; see {@link #tickSizeAt} if the instrument has a tick table} */

@@ -3,6 +3,7 @@ package io.everbook.feed;
 import io.everbook.api.EventDispatcher;
 import io.everbook.api.EverbookException;
 import io.everbook.api.JournalRecord;
+import io.everbook.protocol.DefineAssetDecoder;
 import io.everbook.protocol.FeedChannel;
 import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.protocol.SetBustWindowDecoder;
@@ -62,7 +63,11 @@ public final class MarketDataBuilder {
         books.begin(sequence, record.timeNs());
         dispatcher.dispatchAll(record.buffer(), record.eventsOffset(), record.eventsLength(), books);
         books.end();
-        if (books.hasWindowChanged() && hasAllTrades) {
+        if (books.hasAccepted(DefineAssetDecoder.TEMPLATE_ID)) {
+            final DefineAssetDecoder command = new DefineAssetDecoder()
+                .wrapAndApplyHeader(record.buffer(), record.commandOffset(), new MessageHeaderDecoder());
+            books.defineAsset(command.asset(), command.decimals());
+        } else if (books.hasAccepted(SetBustWindowDecoder.TEMPLATE_ID) && hasAllTrades) {
             books.trades().window(new SetBustWindowDecoder()
                 .wrapAndApplyHeader(record.buffer(), record.commandOffset(), new MessageHeaderDecoder()).trades());
         }

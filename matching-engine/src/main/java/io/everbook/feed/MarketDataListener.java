@@ -10,6 +10,7 @@ import io.everbook.protocol.FeedOrderReducedDecoder;
 import io.everbook.protocol.FeedOrderRemovedDecoder;
 import io.everbook.protocol.FeedStateDecoder;
 import io.everbook.protocol.FeedStatisticsDecoder;
+import io.everbook.protocol.FeedSymbolDecoder;
 import io.everbook.protocol.FeedTopDecoder;
 import io.everbook.protocol.FeedTradeBustedDecoder;
 import io.everbook.protocol.FeedTradeDecoder;
@@ -90,6 +91,15 @@ public interface MarketDataListener {
      * @param message the received message.
      */
     default void onInstrumentTerms(final FollowedInstrument instrument, final FeedInstrumentTermsDecoder message) {
+    }
+
+    /**
+     * Called when an instrument's symbol changes, and after its definition if it has a symbol.
+     *
+     * @param instrument the affected instrument.
+     * @param message the received message.
+     */
+    default void onSymbol(final FollowedInstrument instrument, final FeedSymbolDecoder message) {
     }
 
     /**

@@ -357,6 +357,16 @@ public final class MarketDataReceiver {
         return books.instrument(id);
     }
 
+    /**
+     * Looks up an asset.
+     *
+     * @param id the asset id.
+     * @return its name and decimals, or null if it has no name.
+     */
+    public AssetFacts asset(final int id) {
+        return books.asset(id);
+    }
+
     /** {@return a live view of the receiver's counters} */
     public ReceiverCounts counts() {
         return counts;

@@ -3,6 +3,7 @@ package io.everbook.feed;
 import io.everbook.api.EverbookException;
 import io.everbook.api.Xxh64;
 import io.everbook.files.AtomicFiles;
+import io.everbook.protocol.FeedAssetDecoder;
 import io.everbook.protocol.FeedAuctionDecoder;
 import io.everbook.protocol.FeedChannel;
 import io.everbook.protocol.FeedInstrumentDecoder;
@@ -14,6 +15,7 @@ import io.everbook.protocol.FeedSavedOrderDecoder;
 import io.everbook.protocol.FeedSavedTradeDecoder;
 import io.everbook.protocol.FeedStateDecoder;
 import io.everbook.protocol.FeedStatisticsDecoder;
+import io.everbook.protocol.FeedSymbolDecoder;
 import io.everbook.protocol.MessageHeaderDecoder;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -39,6 +41,8 @@ final class SavedFeed {
     private final FeedSavedDecoder saved = new FeedSavedDecoder();
     private final FeedInstrumentDecoder instrument = new FeedInstrumentDecoder();
     private final FeedInstrumentTermsDecoder terms = new FeedInstrumentTermsDecoder();
+    private final FeedSymbolDecoder symbol = new FeedSymbolDecoder();
+    private final FeedAssetDecoder asset = new FeedAssetDecoder();
     private final FeedStateDecoder state = new FeedStateDecoder();
     private final FeedStatisticsDecoder statistics = new FeedStatisticsDecoder();
     private final FeedAuctionDecoder auction = new FeedAuctionDecoder();
@@ -132,6 +136,8 @@ final class SavedFeed {
         switch (header.templateId()) {
             case FeedInstrumentDecoder.TEMPLATE_ID -> read(instrument.wrapAndApplyHeader(buffer, offset, header));
             case FeedInstrumentTermsDecoder.TEMPLATE_ID -> read(terms.wrapAndApplyHeader(buffer, offset, header));
+            case FeedSymbolDecoder.TEMPLATE_ID -> read(symbol.wrapAndApplyHeader(buffer, offset, header));
+            case FeedAssetDecoder.TEMPLATE_ID -> read(asset.wrapAndApplyHeader(buffer, offset, header));
             case FeedStateDecoder.TEMPLATE_ID -> read(state.wrapAndApplyHeader(buffer, offset, header));
             case FeedStatisticsDecoder.TEMPLATE_ID -> read(statistics.wrapAndApplyHeader(buffer, offset, header));
             case FeedAuctionDecoder.TEMPLATE_ID -> read(auction.wrapAndApplyHeader(buffer, offset, header));
@@ -154,6 +160,14 @@ final class SavedFeed {
 
     private void read(final FeedInstrumentTermsDecoder message) {
         find(message.instrument()).facts().define(message.terms());
+    }
+
+    private void read(final FeedSymbolDecoder message) {
+        find(message.instrument()).facts().symbol(message.symbol());
+    }
+
+    private void read(final FeedAssetDecoder message) {
+        builder.books().assets().put(message.asset(), AssetFacts.of(message));
     }
 
     private void read(final FeedStateDecoder message) {

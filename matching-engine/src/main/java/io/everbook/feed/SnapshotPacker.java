@@ -7,6 +7,8 @@ import io.everbook.protocol.MessageHeaderEncoder;
 import io.everbook.protocol.Side;
 
 import java.util.List;
+import java.util.Map;
+import java.util.function.BiConsumer;
 
 /**
  * Takes snapshots of one channel, at the end of a record.
@@ -17,28 +19,32 @@ final class SnapshotPacker extends Packer {
     private final FeedMessages messages = new FeedMessages();
     private final RecordPacker state;
     private final List<InstrumentFeed> instruments;
+    private final Map<Integer, AssetFacts> assets;
+    private final BiConsumer<Integer, AssetFacts> addAsset = (id, asset) -> add(asset);
     private FrozenSnapshot to;
 
-    /**
-     * Prepares snapshots.
-     *
-     * @param state       of the channel.
-     * @param instruments all there are, in the order of their definition.
-     */
-    SnapshotPacker(final RecordPacker state, final List<InstrumentFeed> instruments) {
+    SnapshotPacker(final RecordPacker state, final BookKeeper books) {
         super(state.channel(), FeedSnapshotPacketEncoder.BLOCK_LENGTH);
         this.state = state;
-        this.instruments = instruments;
+        instruments = books.instruments();
+        assets = books.assets();
     }
 
     void take(final FrozenSnapshot snapshot) {
         to = snapshot;
         to.begin();
+        assets.forEach(addAsset);
         for (int i = 0; i < instruments.size(); i++) {
             add(instruments.get(i));
         }
         flush(true);
         to.conclude(state.packetNumber());
+    }
+
+    private void add(final AssetFacts asset) {
+        if (!asset.name().isEmpty()) {
+            messages.asset(this, asset);
+        }
     }
 
     private void add(final InstrumentFeed feed) {
