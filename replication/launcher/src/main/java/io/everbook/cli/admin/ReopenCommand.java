@@ -2,6 +2,8 @@ package io.everbook.cli.admin;
 
 import io.everbook.api.SteerReopening;
 import io.everbook.protocol.Steering;
+import io.everbook.site.query.StateClient;
+import org.agrona.CloseHelper;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -21,11 +23,13 @@ public final class ReopenCommand implements Callable<Integer> {
     private What what;
 
     @Option(names = "--instruments", paramLabel = "LIST", defaultValue = "all",
-        description = "Instrument ids and ranges, such as 1-20,35 (default: all).")
+        description = "Symbols, ids and ranges of ids, such as BTC/USDT,1-20,35 (default: all).")
     private String instruments;
 
     @Mixin
     private AdminCommandRunner runner;
+
+    private StateClient state;
 
     private static final class What {
         @Option(names = "--plan", paramLabel = "FILE|PRESET",
@@ -47,13 +51,28 @@ public final class ReopenCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        final List<InstrumentRange> ranges = InstrumentRange.parseAll(instruments);
+        try {
+            addSteps();
+        } finally {
+            CloseHelper.close(state);
+        }
+        return runner.run();
+    }
+
+    /** Connects only for a symbol, because ids also work with sites that answer no state queries. */
+    private int idOf(final String symbol) {
+        state = state == null ? runner.state() : state;
+        return state.rows("instrument", symbol).stream().mapToInt(row -> row.integer("id")).findFirst().orElse(0);
+    }
+
+    private void addSteps() {
+        final List<InstrumentRange> ranges = InstrumentRange.parseAll(instruments, this::idOf);
         if (what.plan != null) {
-            ReopenPlan.read(what.plan, ranges).forEach((range, plan) -> runner.step("reopen " + range, plan));
+            ReopenPlan.read(what.plan, ranges, this::idOf)
+                .forEach((range, plan) -> runner.step("reopen " + range, plan));
         } else {
             ranges.forEach(range -> runner.step(what.steering.name().toLowerCase(Locale.ROOT) + ", " + range,
                 new SteerReopening().instruments(range.first(), range.last()).steering(what.steering)));
         }
-        return runner.run();
     }
 }

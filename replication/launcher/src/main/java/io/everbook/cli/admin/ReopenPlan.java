@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.function.ToIntFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -50,24 +51,27 @@ final class ReopenPlan {
     /** The commands of the group whose final step has not been read yet. */
     private final List<Reopen> open = new ArrayList<>();
     private final List<InstrumentRange> chosen;
+    private final ToIntFunction<String> symbols;
 
-    private ReopenPlan(final List<InstrumentRange> chosen) {
+    private ReopenPlan(final List<InstrumentRange> chosen, final ToIntFunction<String> symbols) {
         this.chosen = chosen;
+        this.symbols = symbols;
     }
 
     /** Reads a preset or a file. The chosen instruments apply if the plan has no groups. */
-    static Map<InstrumentRange, Reopen> read(final String name, final List<InstrumentRange> chosen) {
+    static Map<InstrumentRange, Reopen> read(
+        final String name, final List<InstrumentRange> chosen, final ToIntFunction<String> symbols) {
         final String preset = PRESETS.get(name.toLowerCase(Locale.ROOT));
         require(preset != null || Files.exists(Path.of(name)),
             "--plan " + name + " is neither an existing file nor one of the presets "
             + new TreeSet<>(PRESETS.keySet()));
         final List<String> lines =
             (preset == null ? SavedText.read("the plan", Path.of(name)) : preset).lines().toList();
-        final ReopenPlan plan = new ReopenPlan(chosen);
+        final ReopenPlan plan = new ReopenPlan(chosen, symbols);
         for (int i = 0; i < lines.size(); i++) {
             try {
                 plan.take(lines.get(i).replaceFirst("#.*", "").replaceAll("\\h+", " ").replaceAll(" ?= ?", "=").strip()
-                    .replace('_', '-').toLowerCase(Locale.ROOT));
+                    .toLowerCase(Locale.ROOT));
             } catch (final EverbookException ex) {
                 throw new EverbookException(name + ", line " + (i + 1) + ": " + ex.getMessage(), ex);
             }
@@ -81,13 +85,13 @@ final class ReopenPlan {
             require(chosen.equals(List.of(InstrumentRange.ALL)), "a plan with 'instruments' lines cannot be combined"
                 + " with --instruments");
             require(open.isEmpty(), "the previous group must end in a step such as 'continuous'");
-            InstrumentRange.parseAll(line.substring(GROUP.length())).forEach(this::begin);
+            InstrumentRange.parseAll(line.substring(GROUP.length()), symbols).forEach(this::begin);
         } else if (!line.isEmpty()) {
             if (commands.isEmpty()) {
                 chosen.forEach(this::begin);
             }
             require(!open.isEmpty(), "the previous step has no duration, so it must be the last of its group");
-            step(line);
+            step(line.replace('_', '-'));
         }
     }
 

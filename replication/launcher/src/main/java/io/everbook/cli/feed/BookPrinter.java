@@ -1,14 +1,19 @@
 package io.everbook.cli.feed;
 
+import io.everbook.api.InstrumentDecimals;
 import io.everbook.cli.support.Report;
+import io.everbook.cli.support.VenueNames;
 import io.everbook.feed.FeedBook;
 import io.everbook.feed.FollowedInstrument;
+import io.everbook.feed.InstrumentFacts;
 import io.everbook.feed.MarketDataListener;
 import io.everbook.feed.ReceiverState;
 import io.everbook.protocol.FeedInstrumentDecoder;
 import io.everbook.protocol.FeedTradeDecoder;
 import io.everbook.protocol.MissedTradeDecoder;
+import io.everbook.protocol.NameKind;
 import io.everbook.protocol.Side;
+import io.everbook.site.validation.PlainText;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +26,7 @@ import java.util.TreeMap;
 final class BookPrinter implements MarketDataListener {
     private final Map<Integer, FollowedInstrument> instruments = new TreeMap<>();
     private final Report report;
-    private final Integer only;
+    private final String only;
     private final int depth;
     private final long intervalNs;
     private FetchTrades missed = (from, to) -> { };
@@ -31,7 +36,7 @@ final class BookPrinter implements MarketDataListener {
     private long sequence;
     private long trades;
 
-    BookPrinter(final Report report, final Integer only, final int depth, final long intervalNs) {
+    BookPrinter(final Report report, final String only, final int depth, final long intervalNs) {
         this.report = report;
         this.only = only;
         this.depth = depth;
@@ -57,25 +62,47 @@ final class BookPrinter implements MarketDataListener {
 
     void print() {
         changed = false;
-        instruments.values().forEach(this::print);
+        selected().forEach(this::print);
+        if (only != null && whole && selected().isEmpty()) {
+            report.line("there is no instrument with the symbol or id '%s' at sequence %d", only, sequence);
+        }
+    }
+
+    private List<FollowedInstrument> selected() {
+        final int id = only == null ? 0 : VenueNames.number(only).orElse(0);
+        return instruments.values().stream().filter(each -> only == null || each.facts().id() == id
+            || VenueNames.isSame(NameKind.INSTRUMENT, each.facts().symbol(), only)).toList();
+    }
+
+    /** Returns the symbol and the decimals of every book. */
+    Map<String, Object> definitions() {
+        final Map<String, Object> all = new TreeMap<>();
+        selected().stream().map(FollowedInstrument::facts).forEach(facts -> all.put(String.valueOf(facts.id()),
+            new TreeMap<>(Map.of("symbol", facts.symbol(), "priceDecimals", facts.decimals().price(),
+                "quantityDecimals", facts.decimals().quantity()))));
+        return all;
     }
 
     private void print(final FollowedInstrument instrument) {
-        report.line("%ninstrument %d  %s  sequence %d  trades %d", instrument.facts().id(),
-            instrument.facts().state(), sequence, trades);
+        final InstrumentFacts facts = instrument.facts();
+        final InstrumentDecimals places = facts.decimals();
+        report.line("%ninstrument %s  %s  sequence %d  trades %d",
+            facts.symbol().isEmpty() ? facts.id() : PlainText.of(facts.symbol()), facts.state(), sequence, trades);
         final FeedBook book = instrument.book();
         for (int level = Math.min(depth, book.levels(Side.SELL)) - 1; level >= 0; level--) {
-            report.line("%30s %12d x %-10d", "", book.price(Side.SELL, level), book.quantity(Side.SELL, level));
+            report.line("%30s %12s x %-10s", "", VenueNames.decimal(book.price(Side.SELL, level), places.price()),
+                VenueNames.decimal(book.quantity(Side.SELL, level), places.quantity()));
         }
         for (int level = 0; level < Math.min(depth, book.levels(Side.BUY)); level++) {
-            report.line("%12d x %-14d", book.quantity(Side.BUY, level), book.price(Side.BUY, level));
+            report.line("%12s x %-14s", VenueNames.decimal(book.quantity(Side.BUY, level), places.quantity()),
+                VenueNames.decimal(book.price(Side.BUY, level), places.price()));
         }
     }
 
     /** Returns every book, with each level as price, quantity and order count. */
     Map<String, Object> books() {
         final Map<String, Object> books = new TreeMap<>();
-        instruments.forEach((id, instrument) -> books.put(String.valueOf(id), Map.of(
+        selected().forEach(instrument -> books.put(String.valueOf(instrument.facts().id()), Map.of(
             "bids", levels(instrument.book(), Side.BUY), "asks", levels(instrument.book(), Side.SELL))));
         return books;
     }
@@ -106,9 +133,7 @@ final class BookPrinter implements MarketDataListener {
 
     @Override
     public void onInstrument(final FollowedInstrument instrument, final FeedInstrumentDecoder message) {
-        if (only == null || only == instrument.facts().id()) {
-            instruments.put(instrument.facts().id(), instrument);
-        }
+        instruments.put(instrument.facts().id(), instrument);
     }
 
     @Override

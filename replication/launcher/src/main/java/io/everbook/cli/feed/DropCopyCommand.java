@@ -14,6 +14,7 @@ import io.everbook.protocol.DropCopyRefusedDecoder;
 import io.everbook.protocol.ExecutionReportDecoder;
 import io.everbook.protocol.ReportedOrderDecoder;
 import io.everbook.publish.DropCopySubscriber;
+import io.everbook.publish.SubscriberConfig;
 import org.agrona.concurrent.IdleStrategy;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -39,18 +40,18 @@ public final class DropCopyCommand implements Callable<Integer>, DropCopyBalance
     @Mixin
     private OwnCredentials own;
 
-    @Option(names = "--firm", paramLabel = "ID",
+    @Option(names = "--firm", paramLabel = "NAME|ID",
         description = "Participant whose reports to print, or 0 for all (default: the participant of the credentials;"
             + " all for the operator).")
-    private Integer firm;
+    private String firm;
 
     @Option(names = "--session", paramLabel = "ID", defaultValue = "0",
         description = "Print only this session's reports (default: 0, all sessions).")
     private int session;
 
-    @Option(names = "--account", paramLabel = "ID", defaultValue = "0",
+    @Option(names = "--account", paramLabel = "NAME|ID", defaultValue = "0",
         description = "Print only this account's reports (default: 0, all accounts).")
-    private int account;
+    private String account;
 
     @Option(names = "--from", paramLabel = "ID", defaultValue = "1",
         description = "First execution id to print (default: ${DEFAULT-VALUE}).")
@@ -59,6 +60,7 @@ public final class DropCopyCommand implements Callable<Integer>, DropCopyBalance
     @Mixin
     private Report report;
 
+    private PublicNames names;
     private long reports;
     private long balanceChanges;
 
@@ -71,13 +73,22 @@ public final class DropCopyCommand implements Callable<Integer>, DropCopyBalance
     @Override
     public Integer call() {
         credentials = credentials == null ? own.text() : credentials;
+        final int firmId = firm();
+        final int accountId = options.id("--account", "account", account, credentials);
         try (MediaDriver driver = options.driver();
-             DropCopySubscriber subscriber = new DropCopySubscriber(
-                 options.subscriber(driver, credentials), from, firm(), session, account, this)) {
+             PublicNames feed = new PublicNames(options.subscriber(driver, ""), options.partition())) {
+            names = feed;
+            names.join();
+            return follow(options.subscriber(driver, credentials), firmId, accountId);
+        }
+    }
+
+    private int follow(final SubscriberConfig config, final int firmId, final int accountId) {
+        try (DropCopySubscriber subscriber = new DropCopySubscriber(config, from, firmId, session, accountId, this)) {
             final IdleStrategy idle = SubscriberOptions.idleStrategy();
             final long startedNs = System.nanoTime();
             while (!options.isOver(startedNs) && !subscriber.receiver().isRefused()) {
-                idle.idle(subscriber.poll());
+                idle.idle(names.poll() + subscriber.poll());
             }
             return end(subscriber);
         }
@@ -85,7 +96,7 @@ public final class DropCopyCommand implements Callable<Integer>, DropCopyBalance
 
     private int firm() {
         if (firm != null) {
-            return firm;
+            return options.id("--firm", "participant", firm, credentials);
         }
         final int colon = credentials.indexOf(':');
         try {
@@ -123,21 +134,25 @@ public final class DropCopyCommand implements Callable<Integer>, DropCopyBalance
 
     private void print(
         final ExecutionReportDecoder message, final String side, final long leaves, final long executed) {
+        final PublicNames.Format format = names.instrument(message.instrument());
         reports++;
-        report.line("%d %s session %d account %s order %d instrument %d "
-            + "%s price %s last %s x %d leaves %s executed %s %s",
+        report.line("%d %s session %d account %s order %d instrument %s "
+            + "%s price %s last %s x %s leaves %s executed %s %s",
             message.executionId(), message.execType(), message.session(), account(message), message.orderId(),
-            message.instrument(), side, text(message.price()), text(message.lastPrice()), message.lastQuantity(),
-            text(leaves), text(executed), message.reason());
+            format.label(), side, format.price(message.price()), format.price(message.lastPrice()),
+            format.quantity(message.lastQuantity()), format.quantity(leaves), format.quantity(executed),
+            message.reason());
     }
 
     @Override
     public void onBalanceChanged(final BalanceChangedDecoder event) {
         final Bytes32 reference = Bytes32.read(event::reference);
+        final PublicNames.Format asset = names.asset(event.asset());
         balanceChanges++;
-        report.line("%d %s account %d asset %d amount %d available %d reserved %d held %d reference %s",
-            event.header().executionId(), event.change(), event.account(), event.asset(), event.amount(),
-            event.available(), event.reserved(), event.held(), Bytes32.ZERO.equals(reference) ? "-" : reference);
+        report.line("%d %s account %d asset %s amount %s available %s reserved %s held %s reference %s",
+            event.header().executionId(), event.change(), event.account(), asset.label(),
+            asset.quantity(event.amount()), asset.quantity(event.available()), asset.quantity(event.reserved()),
+            asset.quantity(event.held()), Bytes32.ZERO.equals(reference) ? "-" : reference);
     }
 
     @Override
@@ -150,10 +165,6 @@ public final class DropCopyCommand implements Callable<Integer>, DropCopyBalance
     private static String account(final ExecutionReportDecoder message) {
         final int account = message.account();
         return account == ExecutionReportDecoder.accountNullValue() ? "-" : Integer.toString(account);
-    }
-
-    private static String text(final long price) {
-        return price == ExecutionReportDecoder.priceNullValue() ? "-" : Long.toString(price);
     }
 
     @Override

@@ -32,8 +32,9 @@ public final class MarketDataCommand implements Callable<Integer> {
         description = "Feed channel: TOP, LEVELS or ORDERS (default: ${DEFAULT-VALUE}).")
     private FeedChannel channel;
 
-    @Option(names = "--instrument", paramLabel = "ID", description = "Print only this instrument (default: all).")
-    private Integer instrument;
+    @Option(names = "--instrument", paramLabel = "SYMBOL|ID",
+        description = "Print only this instrument (default: all).")
+    private String instrument;
 
     @Option(names = "--depth", paramLabel = "N", defaultValue = "5",
         description = "Price levels to print per side (default: ${DEFAULT-VALUE}).")
@@ -91,6 +92,7 @@ public final class MarketDataCommand implements Callable<Integer> {
             .field("snapshots", counts.snapshots())
             .field("trades", printer.trades())
             .field("books", printer.books())
+            .field("instruments", printer.definitions())
             .end();
         return inStep ? ExitCode.DONE : ExitCode.CHECK_FAILED;
     }

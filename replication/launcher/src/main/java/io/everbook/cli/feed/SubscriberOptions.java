@@ -3,11 +3,15 @@ package io.everbook.cli.feed;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.everbook.api.EverbookException;
+import io.everbook.cli.support.VenueNames;
+import io.everbook.client.Credentials;
+import io.everbook.engine.Genesis;
 import io.everbook.publish.SubscriberConfig;
 import io.everbook.site.IpOnlyResolver;
 import io.everbook.site.ReaderSettings;
 import io.everbook.site.SiteConfig;
 import io.everbook.site.driver.PrivateDrivers;
+import io.everbook.site.query.StateClient;
 import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 import picocli.CommandLine.Option;
@@ -68,6 +72,25 @@ final class SubscriberOptions {
             ? SubscriberConfig.ipc(ipc)
             : SubscriberConfig.udp(driver.aeronDirectoryName(), address, live(), requests());
         return reached.as(credentials.getBytes(StandardCharsets.US_ASCII));
+    }
+
+    int partition() {
+        return config == null ? 1 : SiteConfig.load(config).engine().partition();
+    }
+
+    /** Resolves a participant or an account. Their names are not public, so the leader is asked. */
+    int id(final String option, final String topic, final String nameOrId, final String credentials) {
+        return VenueNames.number(nameOrId).orElseGet(() -> {
+            if (config == null || !credentials.startsWith(Genesis.OPERATOR_PARTICIPANT + ":")) {
+                throw new EverbookException(option + " is '" + nameOrId + "'; expected an id, because a name needs"
+                    + " --config and the operator's credentials");
+            }
+            try (StateClient state = new StateClient(SiteConfig.load(config).sites(),
+                Credentials.of(credentials.getBytes(StandardCharsets.US_ASCII)), address)) {
+                return state.rows(topic, nameOrId).stream().findFirst().orElseThrow(() -> new EverbookException(
+                    option + " is '" + nameOrId + "', but no " + topic + " has that name")).integer("id");
+            }
+        });
     }
 
     private String live() {

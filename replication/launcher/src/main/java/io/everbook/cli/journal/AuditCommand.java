@@ -64,15 +64,19 @@ public final class AuditCommand implements Callable<Integer> {
     /** Always reads from the first record, because a reason can be recorded long before its command. */
     private void read(final JournalReader reader, final Quarantine quarantine) {
         final AuditTrail trail = new AuditTrail();
+        final AuditLabels labels = new AuditLabels(directory, reader);
         final RecordView record = new RecordView();
-        final long last = filter.seek(reader);
+        final long last = filter.seek(directory, reader);
         final long first = reader.nextSequence();
         reader.seek(reader.firstSequence());
         while (reader.nextSequence() <= last && reader.next(record) && !filter.isBeyond(record.timeNs())) {
             final DecodedRecord decoded = trail.decode(record);
             final AuditEntry entry = decoded == null ? null : trail.entry(decoded);
             if (record.sequence() >= first && entry != null && filter.takes(decoded)) {
-                print(entry);
+                print(entry.with(labels.of(decoded.command())));
+            }
+            if (decoded != null) {
+                labels.learn(decoded);
             }
             if (record.sequence() >= first && quarantine.contains(record.sequence())) {
                 print(AuditEntry.ofQuarantine(record.sequence(), quarantine.entry(record.sequence())));

@@ -56,7 +56,7 @@ public final class History implements AutoCloseable {
         }
     }
 
-    private History(final Path directory, final EngineSettings settings) {
+    History(final Path directory, final EngineSettings settings) {
         this.directory = directory;
         snapshots = settings.snapshots(directory);
         start = settings.start(directory);

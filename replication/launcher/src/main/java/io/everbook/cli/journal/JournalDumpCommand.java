@@ -73,7 +73,7 @@ public final class JournalDumpCommand implements Callable<Integer> {
 
     private void dump(final JournalReader reader, final PrintWriter out) {
         final RecordView record = new RecordView();
-        final long last = filter.seek(reader);
+        final long last = filter.seek(directory, reader);
         final Function<DecodedRecord, List<String>> writer = format.writer(columns);
         boolean isOpen = true;
         while (isOpen && reader.nextSequence() <= last && reader.next(record) && !filter.isBeyond(record.timeNs())) {

@@ -1,8 +1,13 @@
 package io.everbook.cli.journal;
 
+import io.everbook.api.EverbookException;
+import io.everbook.cli.support.VenueNames;
 import io.everbook.journal.JournalReader;
+import io.everbook.protocol.NameKind;
 import picocli.CommandLine.Option;
 
+import java.nio.file.Path;
+import java.util.Objects;
 import java.util.Set;
 
 /**
@@ -31,19 +36,29 @@ final class RecordFilter {
     @Option(names = "--session", paramLabel = "ID", description = "Include only records that involve this session.")
     private Integer session;
 
-    @Option(names = "--instrument", paramLabel = "ID",
+    @Option(names = "--instrument", paramLabel = "SYMBOL|ID",
         description = "Include only records that involve this instrument.")
-    private Integer instrument;
+    private String instrument;
 
     @Option(names = "--order", paramLabel = "ID",
         description = "Include only records with this exchange order id (decimal, or hexadecimal with 0x).")
     private String order;
 
+    private Set<Integer> instruments;
+
     /**
      * Moves the reader to the start of the selected range and returns the range's last sequence, which is below the
      * reader's next sequence if the range is empty.
      */
-    long seek(final JournalReader reader) {
+    long seek(final Path journal, final JournalReader reader) {
+        if (instrument != null) {
+            instruments = VenueNames.number(instrument).map(Set::of)
+                .orElseGet(() -> AuditLabels.instrumentsNamed(instrument, journal, reader));
+            if (instruments.isEmpty()) {
+                throw new EverbookException("--instrument is '" + instrument + "'; expected an id, or a symbol that"
+                    + " occurs in " + journal);
+            }
+        }
         final long first = Math.max(1, reader.firstSequence());
         final long last = reader.lastSequence();
         final long byTime = fromTime == null || last == 0 ? first : reader.seekTime(fromTime.timeNs());
@@ -57,7 +72,13 @@ final class RecordFilter {
 
     boolean takes(final DecodedRecord record) {
         return (session == null || record.holds(SESSION, session))
-            && (instrument == null || record.holds(INSTRUMENT, instrument))
+            && (instrument == null || instruments.stream().anyMatch(id -> involves(record, id)))
             && (order == null || record.holds(ORDER, Long.decode(order)));
+    }
+
+    private static boolean involves(final DecodedRecord record, final long id) {
+        final DecodedMessage command = record.command();
+        return record.holds(INSTRUMENT, id) || "SetName".equals(command.name())
+            && NameKind.INSTRUMENT.name().equals(command.field("kind")) && Objects.equals(command.field("id"), id);
     }
 }

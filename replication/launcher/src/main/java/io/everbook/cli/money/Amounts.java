@@ -1,7 +1,9 @@
 package io.everbook.cli.money;
 
+import io.everbook.cli.support.VenueNames;
 import io.everbook.engine.MatchingEngine;
 import io.everbook.engine.MoneyView;
+import io.everbook.protocol.NameKind;
 
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -13,13 +15,27 @@ import java.util.stream.Stream;
 /** Writes amounts with their asset's decimals, or in whole units if neither a definition nor a scale gives any. */
 final class Amounts {
     private final Map<Integer, Integer> decimals = new HashMap<>();
+    private final VenueNames names;
 
     Amounts(final MatchingEngine engine) {
+        names = new VenueNames().addAll(engine.venue());
         engine.venue().instruments().stream().flatMap(listing -> Stream.of(listing.base(), listing.quote()))
             .filter(asset -> asset.multiplier() != 0).forEach(asset -> decimals.put(asset.id(), asset.decimals()));
         final MoneyView money = engine.money();
         IntStream.of(money.assets()).filter(asset -> money.decimals(asset) >= 0)
             .forEach(asset -> decimals.put(asset, money.decimals(asset)));
+    }
+
+    VenueNames names() {
+        return names;
+    }
+
+    VenueNames.Named asset(final int id) {
+        return names.of(NameKind.ASSET, id);
+    }
+
+    VenueNames.Named account(final int id) {
+        return names.of(NameKind.ACCOUNT, id);
     }
 
     int decimals(final int asset) {

@@ -56,7 +56,8 @@ final class BalanceSheet {
         balanceCount++;
         final long held = reserved == 0 ? 0 : money.held(account, asset);
         if (balance < held && ++debtCount <= maxDebts) {
-            debts.row(account, asset, amounts.text(asset, balance), amounts.text(asset, held));
+            debts.row(amounts.account(account), amounts.asset(asset), amounts.text(asset, balance),
+                amounts.text(asset, held));
         }
     }
 
@@ -77,7 +78,8 @@ final class BalanceSheet {
         held.forEach((payer, total) -> {
             final long reserved = engine.reserved(payer.account(), payer.asset());
             if (reserved < total) {
-                faults.accept("asset " + payer.asset() + ": account " + payer.account() + " has open withdrawals of "
+                faults.accept("asset " + amounts.asset(payer.asset()) + ": account " + amounts.account(payer.account())
+                    + " has open withdrawals of "
                     + amounts.text(payer.asset(), total) + ", but reserves " + amounts.text(payer.asset(), reserved));
             }
         });
@@ -133,12 +135,13 @@ final class BalanceSheet {
             ">corrections", ">outstanding", ">difference");
         for (final int asset : assets()) {
             final BigInteger outstanding = outstanding(asset);
-            section.row(asset, text(asset, Item.POSITIVE), text(asset, Item.NEGATIVE), text(asset, Item.FEES),
-                text(asset, Item.SUSPENSE), text(asset, Item.INFLOW),
+            section.row(amounts.asset(asset), text(asset, Item.POSITIVE), text(asset, Item.NEGATIVE),
+                text(asset, Item.FEES), text(asset, Item.SUSPENSE), text(asset, Item.INFLOW),
                 amounts.text(asset, outstanding.subtract(sum(asset, Item.INFLOW))), amounts.text(asset, outstanding),
                 amounts.text(asset, balances(asset).subtract(outstanding)));
             if (!balances(asset).equals(outstanding)) {
-                faults.accept("asset " + asset + ": the balances sum to " + amounts.text(asset, balances(asset))
+                faults.accept("asset " + amounts.asset(asset) + ": the balances sum to "
+                    + amounts.text(asset, balances(asset))
                     + ", but " + amounts.text(asset, outstanding) + " is outstanding");
             }
         }
@@ -149,8 +152,8 @@ final class BalanceSheet {
         final Section section = new Section(">asset", ">held", ">committed", ">released", ">claimed", ">refunds");
         for (final int asset : assets()) {
             if (sum(asset, Item.HELD, Item.COMMITTED, Item.RELEASED, Item.CLAIMED, Item.REFUNDS).signum() != 0) {
-                section.row(asset, text(asset, Item.HELD), text(asset, Item.COMMITTED), text(asset, Item.RELEASED),
-                    text(asset, Item.CLAIMED), text(asset, Item.REFUNDS));
+                section.row(amounts.asset(asset), text(asset, Item.HELD), text(asset, Item.COMMITTED),
+                    text(asset, Item.RELEASED), text(asset, Item.CLAIMED), text(asset, Item.REFUNDS));
             }
         }
         section.print(report, "withdrawals", "Open withdrawals, with their fees");
@@ -162,7 +165,7 @@ final class BalanceSheet {
         channels.print(report, "channels", "Channels");
         final Section inflows = new Section(">channel", ">asset", ">inflow");
         money.inflows().forEach(each ->
-            inflows.row(each.channel(), each.asset(), amounts.text(each.asset(), each.net())));
+            inflows.row(each.channel(), amounts.asset(each.asset()), amounts.text(each.asset(), each.net())));
         inflows.print(report, "inflows", "Inflow by channel");
     }
 }

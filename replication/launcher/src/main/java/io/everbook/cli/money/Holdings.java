@@ -1,6 +1,7 @@
 package io.everbook.cli.money;
 
 import io.everbook.cli.csv.CsvFile;
+import io.everbook.protocol.NameKind;
 
 import java.math.BigInteger;
 import java.nio.file.Path;
@@ -24,12 +25,14 @@ record Holdings(Map<Integer, BigInteger> totals, Map<Integer, Long> entries) {
         final Set<List<Integer>> seen = new HashSet<>();
         CsvFile.read(file, COLUMNS, COLUMNS.size() - 1, row -> {
             final int channel = row.index("channel");
-            final int asset = row.index("asset");
+            final int asset = amounts.names().find(NameKind.ASSET, row.text("asset"))
+                .orElseGet(() -> row.text("asset").matches("(?s).*\\p{L}.*") ? 0 : row.index("asset"));
             if (channel != 0 && !channels.contains(channel)) {
                 throw row.unexpected("channel", "0 or one of the channels " + channels);
             }
             if (asset <= 0 || !seen.add(List.of(channel, asset))) {
-                throw row.unexpected("asset", "an id above 0 that has no other row for channel " + channel);
+                throw row.unexpected("asset", "a known name or an id above 0 that has no other row for channel "
+                    + channel);
             }
             if (row.has("entry")) {
                 final long entry = row.number("entry");

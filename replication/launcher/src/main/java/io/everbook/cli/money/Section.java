@@ -2,6 +2,7 @@ package io.everbook.cli.money;
 
 import io.everbook.cli.support.Report;
 import io.everbook.cli.support.Table;
+import io.everbook.cli.support.VenueNames;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -22,9 +23,18 @@ final class Section {
     static Map<String, Object> object(final String[] columns, final Object... cells) {
         final Map<String, Object> object = new LinkedHashMap<>();
         for (int i = 0; i < columns.length; i++) {
-            object.put(columns[i].replace(">", ""), cells[i]);
+            final String key = columns[i].replace(">", "");
+            object.put(key, plain(cells[i]));
+            if (cells[i] instanceof VenueNames.Named named && named.name() != null) {
+                object.put(key + "Name", named.name());
+            }
         }
         return object;
+    }
+
+    /** Programs read ids, because a name can change. */
+    static Object plain(final Object cell) {
+        return cell instanceof VenueNames.Named named ? named.id() : cell;
     }
 
     void row(final Object... cells) {

@@ -7,6 +7,7 @@ import io.everbook.cli.support.ExitCode;
 import io.everbook.engine.MatchingEngine;
 import io.everbook.engine.Posting;
 import io.everbook.engine.Postings;
+import io.everbook.protocol.NameKind;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -28,12 +29,12 @@ public final class StatementCommand implements Callable<Integer> {
     @Mixin
     private History.Options exchange;
 
-    @Option(names = "--account", paramLabel = "ID", required = true,
+    @Option(names = "--account", paramLabel = "NAME|ID", required = true,
         description = "The account; 0 is the fee account and -1 the suspense account.")
-    private int account;
+    private String accountOption;
 
-    @Option(names = "--asset", paramLabel = "ID", description = "Print only this asset.")
-    private Integer onlyAsset;
+    @Option(names = "--asset", paramLabel = "NAME|ID", description = "Print only this asset.")
+    private String assetOption;
 
     @Option(names = "--from", paramLabel = "SEQ|TIME", description = "First sequence, time or UTC day, such as"
         + " 2026-03-01T09:30:00Z or 2026-03-01 (default: as early as the journal allows).")
@@ -48,6 +49,9 @@ public final class StatementCommand implements Callable<Integer> {
 
     @Option(names = "--json", description = "Print the result as one JSON object on the last line.")
     private boolean json;
+
+    private int account;
+    private Integer onlyAsset;
 
     private record Closing(Amounts amounts, Map<Integer, Long> balances) {
     }
@@ -97,8 +101,8 @@ public final class StatementCommand implements Callable<Integer> {
         closing.balances().forEach((asset, balance) -> writer.balance("CLOSING", last, asset, balance));
         writer.end();
         if (sums.isEmpty()) {
-            warn("Account " + account + " has no balance and no posting"
-                + (onlyAsset == null ? "" : " of asset " + onlyAsset) + " in this period.");
+            warn("Account " + accountOption + " has no balance and no posting"
+                + (onlyAsset == null ? "" : " of asset " + assetOption) + " in this period.");
         } else if (!sums.equals(closing.balances())) {
             warn("The postings lead to the balances " + sums + ", but the newest snapshot leads to "
                 + closing.balances() + ". Run 'everbook journal verify'.");
@@ -108,7 +112,15 @@ public final class StatementCommand implements Callable<Integer> {
     }
 
     private Closing closing(final MatchingEngine engine) {
-        return new Closing(new Amounts(engine), balances(engine));
+        final Amounts amounts = new Amounts(engine);
+        account = id(amounts, NameKind.ACCOUNT, "account", accountOption);
+        onlyAsset = assetOption == null ? null : id(amounts, NameKind.ASSET, "asset", assetOption);
+        return new Closing(amounts, balances(engine));
+    }
+
+    private static int id(final Amounts amounts, final NameKind kind, final String option, final String value) {
+        return amounts.names().find(kind, value).orElseThrow(() -> new EverbookException("--" + option + " is '"
+            + value + "'; expected an id, or the name that an " + option + " has at the end of the period"));
     }
 
     private Map<Integer, Long> balances(final MatchingEngine engine) {

@@ -4,6 +4,7 @@ import io.everbook.api.Bytes32;
 import io.everbook.cli.support.Report;
 import io.everbook.cli.support.Table;
 import io.everbook.engine.Posting;
+import io.everbook.protocol.NameKind;
 
 import java.io.PrintWriter;
 import java.time.Instant;
@@ -36,7 +37,7 @@ final class StatementWriter {
 
     void begin(final int account, final long from, final long until) {
         out.print(switch (format) {
-            case TABLE -> "Statement of account " + account
+            case TABLE -> "Statement of account " + amounts.account(account)
                 + (from > until ? ", for a period without records\n" : ", sequences " + from + " to " + until + '\n');
             case CSV -> String.join(",", COLUMNS).replace(">", "") + '\n';
             case JSON -> "{\"account\":" + account + ",\"from\":" + from + ",\"until\":" + until + ",\"lines\":[";
@@ -44,14 +45,14 @@ final class StatementWriter {
     }
 
     void balance(final String kind, final long sequence, final int asset, final long balance) {
-        line(sequence, null, null, kind, asset, null, amounts.text(asset, balance), null, null);
+        line(sequence, null, null, kind, amounts.asset(asset), null, amounts.text(asset, balance), null, null);
     }
 
     void posting(final Posting posting) {
         final int asset = posting.asset();
         line(posting.sequence(), posting.index(), Instant.EPOCH.plusNanos(posting.timeNs()).toString(), posting.kind(),
-            asset, amounts.text(asset, posting.amount()), amounts.text(asset, posting.balance()), reference(posting),
-            external(posting.reference().external()));
+            amounts.asset(asset), amounts.text(asset, posting.amount()), amounts.text(asset, posting.balance()),
+            reference(posting), external(posting.reference().external()));
     }
 
     void end() {
@@ -61,13 +62,19 @@ final class StatementWriter {
         flush();
     }
 
-    private static String reference(final Posting posting) {
+    private Object label(final NameKind kind, final int id) {
+        return format == Format.TABLE ? amounts.names().of(kind, id) : id;
+    }
+
+    private String reference(final Posting posting) {
         final Posting.Reference cause = posting.reference();
         return switch (posting.kind()) {
-            case TRADE, FEE, BUST -> "instrument " + cause.instrument() + " trade " + cause.number();
+            case TRADE, FEE, BUST ->
+                "instrument " + label(NameKind.INSTRUMENT, cause.instrument()) + " trade " + cause.number();
             case DEPOSIT, REVERSAL -> "channel " + cause.counterparty() + " deposit " + cause.number();
             case WITHDRAWAL, WITHDRAWAL_FEE -> "channel " + cause.counterparty() + " request " + cause.requestId();
-            case TRANSFER -> "account " + cause.counterparty() + " request " + cause.requestId();
+            case TRANSFER ->
+                "account " + label(NameKind.ACCOUNT, cause.counterparty()) + " request " + cause.requestId();
             case CORRECTION -> cause.requestId() == null ? null : "request " + cause.requestId();
             case POLICY -> null;
         };
@@ -85,8 +92,8 @@ final class StatementWriter {
 
     private void line(final Object... cells) {
         switch (format) {
-            case CSV -> out.print(
-                Stream.of(cells).map(cell -> Objects.toString(cell, "")).collect(Collectors.joining(",", "", "\n")));
+            case CSV -> out.print(Stream.of(cells).map(cell -> Objects.toString(Section.plain(cell), ""))
+                .collect(Collectors.joining(",", "", "\n")));
             case JSON -> out.print((lines == 0 ? "" : ",") + Report.toJson(Section.object(COLUMNS, cells)));
             default -> table.row(Table.Tone.PLAIN, cells);
         }

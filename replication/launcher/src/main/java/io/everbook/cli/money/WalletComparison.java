@@ -86,8 +86,9 @@ final class WalletComparison {
     private void list(final WalletLog log, final long number, final String side) {
         final WalletEntry entry = log.read(number);
         if (entry instanceof Receipt receipt) {
-            unmatched.row(log.channel(), side, number, receipt.isReversal() ? "REVERSAL" : "DEPOSIT", receipt.account(),
-                receipt.asset(), amounts.text(receipt.asset(), receipt.amount()), receipt.reference().toString());
+            unmatched.row(log.channel(), side, number, receipt.isReversal() ? "REVERSAL" : "DEPOSIT",
+                amounts.account(receipt.account()), amounts.asset(receipt.asset()),
+                amounts.text(receipt.asset(), receipt.amount()), receipt.reference().toString());
             count(side, receipt.asset(), receipt.isReversal() ? -receipt.amount() : receipt.amount());
         } else if (entry instanceof WalletEntry.Claim claim) {
             list(side, number, "CLAIM", claim.withdrawal());
@@ -110,8 +111,8 @@ final class WalletComparison {
     }
 
     private void list(final String side, final Long number, final String kind, final Withdrawal terms) {
-        unmatched.row(terms.channel(), side, number, kind, terms.account(), terms.asset(),
-            amounts.text(terms.asset(), terms.amount()), terms.requestId().toString());
+        unmatched.row(terms.channel(), side, number, kind, amounts.account(terms.account()),
+            amounts.asset(terms.asset()), amounts.text(terms.asset(), terms.amount()), terms.requestId().toString());
     }
 
     private void count(final String side, final int asset, final long inflow) {
@@ -132,11 +133,11 @@ final class WalletComparison {
             final BigInteger found = holdings.totals().getOrDefault(asset, BigInteger.ZERO);
             final BigInteger explained = inTransit.getOrDefault(asset, BigInteger.ZERO);
             final BigInteger expected = sheet.outstanding(asset).add(sheet.refunds(asset)).add(explained);
-            section.row(asset, amounts.text(asset, found), amounts.text(asset, sheet.outstanding(asset)),
+            section.row(amounts.asset(asset), amounts.text(asset, found), amounts.text(asset, sheet.outstanding(asset)),
                 amounts.text(asset, sheet.refunds(asset)), amounts.text(asset, explained),
                 amounts.text(asset, found.subtract(expected)));
             if (!found.equals(expected)) {
-                faults.accept("asset " + asset + ": the holdings are " + amounts.text(asset, found)
+                faults.accept("asset " + amounts.asset(asset) + ": the holdings are " + amounts.text(asset, found)
                     + ", but the books require " + amounts.text(asset, expected));
             }
         }

@@ -43,11 +43,14 @@ final class ParticipantListCommand implements Callable<Integer> {
     private final Table table = new Table(">participant", "session or key", "rights", "limits");
     private SiteConfig site;
     private AccessView view;
+    private Map<Integer, String> names;
 
     @Override
     public Integer call() {
         site = SiteConfig.load(config);
-        view = new KeyFile(site.directory()).read().view();
+        final KeyFile file = new KeyFile(site.directory());
+        view = file.read().view();
+        names = file.names();
         if (view == AccessView.NONE) {
             throw new EverbookException(site.directory() + " has no list of keys; a running site writes one from logic"
                 + " version 3 onwards, so run 'everbook upgrade commit'");
@@ -65,10 +68,12 @@ final class ParticipantListCommand implements Callable<Integer> {
     private Map<String, Object> add(final AccessView.Firm firm) {
         final int id = firm.participant();
         final Quota quota = firm.quota();
-        table.row(Tone.STRONG, id, "", "", limits(limit(quota.connections(), "connections"),
+        final Object label = names.containsKey(id) ? id + " (" + names.get(id) + ")" : id;
+        table.row(Tone.STRONG, label, "", "", limits(limit(quota.connections(), "connections"),
             limit(quota.messages(), "messages/s"), limit(quota.questions(), "queries/s")));
         final boolean isConfigured = !firm.isConfiguredRevoked() && site.participants().ids().contains(id);
         final Map<String, Object> fields = new LinkedHashMap<>(Map.of("participant", id));
+        fields.put("name", names.get(id));
         fields.put("quota", quota);
         fields.put("sessions",
             view.seats().stream().filter(entry -> entry.participant() == id).map(this::add).toList());

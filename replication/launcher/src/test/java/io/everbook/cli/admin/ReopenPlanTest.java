@@ -14,12 +14,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.function.ToIntFunction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 class ReopenPlanTest {
     private static final List<InstrumentRange> ALL = List.of(InstrumentRange.ALL);
+    private static final ToIntFunction<String> SYMBOLS = symbol -> "BTC_X/USDT".equals(symbol) ? 4 : 0;
 
     @TempDir
     private Path directory;
@@ -46,13 +48,22 @@ class ReopenPlanTest {
 
     @Test
     void shouldGiveAPresetToEachChosenRange() {
-        assertThat(ReopenPlan.read("Crypto", InstrumentRange.parseAll("1-5,9"))).hasSize(2);
-        assertThat(ReopenPlan.read("securities", ALL)).containsOnlyKeys(ALL);
-        assertThatThrownBy(() -> ReopenPlan.read("bonds", ALL)).hasMessageContaining("[crypto, securities]");
+        assertThat(ReopenPlan.read("Crypto", InstrumentRange.parseAll("1-5,9", SYMBOLS), SYMBOLS)).hasSize(2);
+        assertThat(ReopenPlan.read("securities", ALL, SYMBOLS)).containsOnlyKeys(ALL);
+        assertThatThrownBy(() -> ReopenPlan.read("bonds", ALL, SYMBOLS)).hasMessageContaining("[crypto, securities]");
+    }
+
+    @Test
+    void shouldAcceptSymbols() throws IOException {
+        assertThat(read("instruments btc_x/usdt, 7|post_only"))
+            .containsOnlyKeys(new InstrumentRange(4, 4, "BTC_X/USDT"), new InstrumentRange(7, 7, null));
+        assertThatThrownBy(() -> read("instruments 1-5, BTC_X/USDT")).hasMessageEndingWith("instrument BTC_X/USDT");
+        assertThatThrownBy(() -> read("instruments ETH")).hasMessageContaining("line 1: there is no instrument");
     }
 
     private Map<InstrumentRange, Reopen> read(final String text) throws IOException {
-        return ReopenPlan.read(Files.writeString(directory.resolve("plan"), text.replace('|', '\n')).toString(), ALL);
+        return ReopenPlan.read(Files.writeString(directory.resolve("plan"), text.replace('|', '\n')).toString(),
+            ALL, SYMBOLS);
     }
 
     private static byte[] bytes(final Reopen command) {

@@ -1,19 +1,24 @@
 package io.everbook.cli.feed;
 
+import io.everbook.api.ChangeInstrumentTerms;
+import io.everbook.api.DefineAsset;
 import io.everbook.api.DefineInstrument;
 import io.everbook.api.DefineParticipant;
 import io.everbook.api.DefineSession;
 import io.everbook.api.EventListener;
 import io.everbook.api.NewOrder;
+import io.everbook.api.SetName;
 import io.everbook.api.TradingSession;
 import io.everbook.cli.Everbook;
 import io.everbook.embedded.EmbeddedConfig;
 import io.everbook.embedded.EmbeddedExchange;
 import io.everbook.embedded.MoneyFlow;
 import io.everbook.engine.Genesis;
+import io.everbook.protocol.NameKind;
 import io.everbook.protocol.Side;
 import io.everbook.publish.Readers;
 import io.everbook.publish.ReadersConfig;
+import io.everbook.publish.SubscriberConfig;
 import io.everbook.site.Participants;
 import io.everbook.site.ReaderKind;
 import org.agrona.IoUtil;
@@ -27,6 +32,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -50,7 +56,8 @@ class DropCopyFirmTest {
         try (EmbeddedExchange exchange =
             EmbeddedExchange.open(EmbeddedConfig.builder().directory(directory.resolve("exchange")).conclude())) {
             final String driver = aeron.resolve("driver").toString();
-            final Readers readers = Readers.launch(ReadersConfig.builder().kinds(EnumSet.of(ReaderKind.DROP_COPY))
+            final Readers readers = Readers.launch(ReadersConfig.builder()
+                .kinds(EnumSet.of(ReaderKind.DROP_COPY, ReaderKind.MARKET_DATA))
                 .journal(directory.resolve("exchange").resolve("journal")).directory(directory.resolve("readers"))
                 .aeronDirectory(driver).authenticator(Participants.of(Map.of(
                     1, Participants.digest("one"), 2, Participants.digest("two") + ", " + TWO_KNOWN))::authenticate)
@@ -63,9 +70,29 @@ class DropCopyFirmTest {
                 assertThat(reports(driver, "1:" + TWO_OWN)).as("of another firm").doesNotContain("session 20 ");
                 assertThat(reports(driver, "1:one")).contains("session 20 ", "session 30 ",
                     "DEPOSIT account 700 asset 3 amount 1000 available 1000 reserved 0 held 0 reference tx-1");
+                checkNames(exchange, driver);
             }
         } finally {
             IoUtil.delete(aeron.toFile(), true);
+        }
+    }
+
+    private static void checkNames(final EmbeddedExchange exchange, final String driver) {
+        final TradingSession operator = exchange.logon(Genesis.OPERATOR_SESSION, NOBODY);
+        operator.submit(new DefineAsset().asset(99).decimals(2));
+        operator.submit(new SetName().kind(NameKind.ASSET).id(99).name("USD"));
+        operator.submit(new DefineInstrument().instrument(99));
+        operator.submit(new ChangeInstrumentTerms().instrument(99).decimals(2, 8, 8, 6));
+        operator.submit(new SetName().kind(NameKind.INSTRUMENT).id(99).name("BTC/USDT"));
+        try (PublicNames names = new PublicNames(SubscriberConfig.ipc(driver), 1)) {
+            final long deadlineNs = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
+            while (!"BTC/USDT".equals(names.instrument(99).label())) {
+                assertThat(System.nanoTime() - deadlineNs).as("past the deadline").isNegative();
+                names.poll();
+                Thread.yield();
+            }
+            assertThat(names.instrument(99).price(10_050)).isEqualTo("100.50");
+            assertThat(names.asset(99)).isEqualTo(new PublicNames.Format("USD", 0, 2));
         }
     }
 

@@ -13,6 +13,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -28,6 +30,7 @@ import static java.lang.Integer.parseInt;
  * seat SESSION PARTICIPANT ROLES
  * key ID PARTICIPANT NAME PROOF RIGHTS SESSIONS NETWORKS EXPIRY
  * approvals TEMPLATES
+ * name PARTICIPANT NAME
  * end CRC-32C
  * </pre>
  *
@@ -49,10 +52,15 @@ public final class KeyFile {
 
     /** Replaces the file atomically. */
     public void write(final Keyring keyring) throws IOException {
+        write(keyring, Map.of());
+    }
+
+    /** Replaces the file atomically, and includes the participants' names. Earlier releases skip their lines. */
+    public void write(final Keyring keyring, final Map<Integer, String> names) throws IOException {
         if (keyring == Keyring.NONE) {
             Files.deleteIfExists(file);
         } else {
-            final String text = keyring == Keyring.UNKNOWN ? "" : sealed(render(keyring.view()));
+            final String text = keyring == Keyring.UNKNOWN ? "" : sealed(render(keyring.view(), names));
             AtomicFiles.rename(Files.writeString(file.resolveSibling("keys.tmp"), text), file);
         }
     }
@@ -70,6 +78,16 @@ public final class KeyFile {
             }
         }
         return followed;
+    }
+
+    /** {@return the participants' names as of the last read} */
+    public Map<Integer, String> names() {
+        final Map<Integer, String> names = new TreeMap<>();
+        if (parsed != null && followed != Keyring.UNKNOWN) {
+            rows(parsed, "name")
+                .forEach(row -> names.put(parseInt(row[1]), join(List.of(row).subList(2, row.length), " ")));
+        }
+        return names;
     }
 
     /** Two files written within a tick of the file system's clock can look alike, so a young one is read again. */
@@ -93,14 +111,16 @@ public final class KeyFile {
         return lines + line("end", checksum.getValue());
     }
 
-    private static String render(final AccessView view) {
+    private static String render(final AccessView view, final Map<Integer, String> names) {
         final StringBuilder text = new StringBuilder();
         view.firms().forEach(firm -> text.append(line("firm", firm.participant(), firm.isConfiguredRevoked(),
             firm.quota().connections(), firm.quota().messages(), firm.quota().questions())));
         view.seats().forEach(seat -> text.append(line("seat", seat.session(), seat.participant(), seat.roles())));
         view.keys().forEach(key -> text.append(line("key", key.id(), key.participant(), key.name(), key.proof(),
             key.rights(), join(key.sessions(), ","), key.networks(), key.expireTimeNs())));
-        return text + line("approvals", join(view.approvals(), ","));
+        text.append(line("approvals", join(view.approvals(), ",")));
+        names.forEach((participant, name) -> text.append(line("name", participant, name)));
+        return text.toString();
     }
 
     private static String line(final Object... words) {

@@ -12,6 +12,7 @@ import io.everbook.site.replication.StandbyFeedReceiver;
 import io.everbook.site.service.SiteRecords;
 import io.everbook.site.service.SiteResources;
 import io.everbook.site.service.SiteStateUpdater;
+import io.everbook.site.state.ParticipantNames;
 import io.everbook.site.state.SiteState;
 import org.agrona.DirectBuffer;
 import org.agrona.LangUtil;
@@ -25,6 +26,7 @@ import java.util.List;
  * source's, and maintains snapshots and keys as a member does. Used by the protocol thread.
  */
 final class StandbyReplica implements StandbyFeedReceiver.Sink {
+    private final ParticipantNames names = new ParticipantNames();
     private final SiteResources resources;
     private final SiteState state;
     private final LogSnapshots snapshots;
@@ -94,6 +96,7 @@ final class StandbyReplica implements StandbyFeedReceiver.Sink {
 
     /** Call it only when the standby has caught up. Before that, it would reinstate revoked keys. */
     void tellKeys() {
+        names.update(records.engine(), state);
         if (accessChanges != records.engine().accessChanges() && records.sequence() > 0) {
             accessChanges = records.engine().accessChanges();
             state.keyring(state.keyring().next(records.engine().access()));

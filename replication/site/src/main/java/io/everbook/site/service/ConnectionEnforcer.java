@@ -7,6 +7,7 @@ import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.protocol.RecoverKeyDecoder;
 import io.everbook.site.access.Principal;
 import io.everbook.site.access.Usage;
+import io.everbook.site.state.ParticipantNames;
 import io.everbook.site.state.SiteState;
 import io.everbook.site.validation.Refusals;
 import org.agrona.DirectBuffer;
@@ -24,6 +25,7 @@ public final class ConnectionEnforcer {
     private static final long NEVER = -1;
     private static final long NO_CONNECTION = -1;
 
+    private final ParticipantNames names = new ParticipantNames();
     private final Long2ObjectHashMap<Usage> usages = new Long2ObjectHashMap<>();
     private final Refusals refusals = new Refusals("connections", LOGGER::warn);
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
@@ -78,6 +80,9 @@ public final class ConnectionEnforcer {
 
     /** During a replay of journaled records the site keeps its latest keys, so revoked keys are not reinstated. */
     public void look() {
+        if (!records.isReplaying()) {
+            names.update(records.engine(), state);
+        }
         final long changes = records.engine().accessChanges();
         if (changes != seen && !records.isReplaying()) {
             seen = changes;

@@ -12,6 +12,7 @@ import org.agrona.concurrent.Agent;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -25,6 +26,7 @@ public final class KeyFileAgent implements Agent {
     private final KeyFile file;
     private final SiteState state;
     private Keyring written;
+    private Map<Integer, String> writtenNames;
     private long nextNs = System.nanoTime();
 
     /** Starts with the stored keys. A seeded site receives records before it learns of any key. */
@@ -33,6 +35,8 @@ public final class KeyFileAgent implements Agent {
         failures = new Refusals("writes of the key file", errors::warn);
         file = new KeyFile(config.directory());
         written = file.read();
+        writtenNames = file.names();
+        state.participantNames(writtenNames);
         final boolean isSeeded = state.fresh() && !SiteSeed.Promise.NONE.equals(SiteSeed.read(config.directory()));
         state.keyring(isSeeded ? Keyring.UNKNOWN : written);
     }
@@ -51,7 +55,7 @@ public final class KeyFileAgent implements Agent {
 
     @Override
     public int doWork() {
-        if (state.keyring() == written || System.nanoTime() - nextNs < 0) {
+        if (isWritten() || System.nanoTime() - nextNs < 0) {
             return 0;
         }
         write(state.keyring());
@@ -59,9 +63,15 @@ public final class KeyFileAgent implements Agent {
         return 1;
     }
 
+    private boolean isWritten() {
+        return state.keyring() == written && state.participantNames() == writtenNames;
+    }
+
     private void write(final Keyring keyring) {
         try {
-            file.write(keyring);
+            final Map<Integer, String> names = state.participantNames();
+            file.write(keyring, names);
+            writtenNames = names;
             written = keyring;
         } catch (final IOException ex) {
             failures.add("readers continue to use the previous keys: " + ex);
@@ -70,7 +80,7 @@ public final class KeyFileAgent implements Agent {
 
     @Override
     public void onClose() {
-        if (state.keyring() != written) {
+        if (!isWritten()) {
             write(state.keyring());
         }
     }

@@ -53,6 +53,7 @@ public final class SiteState {
     private volatile long logEndAtStart;
     private volatile List<ClientStream> clients = List.of();
     private volatile Keyring keyring = Keyring.NONE;
+    private volatile Map<Integer, String> participantNames = Map.of();
     private volatile String notReady = STARTING;
     private volatile String outage = "";
     private volatile String fork = "";
@@ -261,6 +262,16 @@ public final class SiteState {
     /** {@return the keys in force} */
     public Keyring keyring() {
         return keyring;
+    }
+
+    /** Publishes the participants' names, which the caller must not change afterwards. */
+    public void participantNames(final Map<Integer, String> names) {
+        participantNames = names;
+    }
+
+    /** {@return the participants' names by id} */
+    public Map<Integer, String> participantNames() {
+        return participantNames;
     }
 
     /** How much of its quota a participant has used. */
