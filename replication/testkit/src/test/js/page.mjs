@@ -1,4 +1,5 @@
-// The console's page through a failover. ConsoleTest runs the sites, and kills or starts the leader on request.
+// The console's page through a failover. OperatorViewsTest runs the sites, and kills or starts the leader on request.
+// Without a leader's name, only the layout is checked.
 import assert from 'node:assert/strict';
 import {execFileSync} from 'node:child_process';
 import {writeFileSync} from 'node:fs';
@@ -69,11 +70,59 @@ async function keyboardAndPhone() {
   assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= 375), 'a phone must scroll sideways');
 }
 
+// Runs in the page. Returns the labels that leave their frame, or that touch another label or a circle.
+function misplaced() {
+  const boxes = selector => [...document.querySelectorAll(selector)]
+    .map(node => ({node, text: node.textContent || 'a circle', box: node.getBoundingClientRect()}));
+  const isInside = (a, b) => a.left >= b.left && a.right <= b.right && a.top >= b.top && a.bottom <= b.bottom;
+  const overlap = (a, b) => a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
+  const marks = boxes('#map :is(text, circle)');
+  return [
+    ...[...marks, ...boxes('section > table td')]
+      .filter(it => !isInside(it.box, it.node.closest('svg, section').getBoundingClientRect()))
+      .map(it => `${it.text} is clipped`),
+    ...marks.flatMap((a, i) => marks.slice(i + 1).filter(b => overlap(a.box, b.box))
+      .map(b => `${a.text} overlaps ${b.text}`))];
+}
+
+async function checkLabels(name) {
+  for (const width of [375, 1200]) {
+    await page.setViewportSize({width, height: 900});
+    assert.deepEqual(await page.evaluate(misplaced), [], `${name} at ${width} px`);
+    if (!leader) await shoot(`${name}-${width}`);
+  }
+}
+
+async function layout() {
+  await shows('#summary', 'is the leader.');
+  await shows('#map text', / ms$/);
+  await shows('#hosts td', /^\d+\.\d+\.\d+$/);
+  await shows('#hosts td', /iB$/);
+  await checkLabels(`sites-${await page.locator('#map circle').count()}`);
+}
+
+// Larger exchanges, made from the real state, with long names and long round trips.
+async function largerLayouts() {
+  const state = await (await page.request.get(url + 'state')).json();
+  for (const count of [3, 4, 5, 7]) {
+    const names = Array.from({length: count}, (_, i) => `aws-ap-northeast-${i}-of-${count}`);
+    const sites = names.map((name, i) => ({...state.sites[0], name,
+      role: i === 0 ? 'LEADER' : i < Math.max(3, count - 2) ? 'FOLLOWER' : 'STANDBY',
+      roundTripsUs: Object.fromEntries(names.filter(peer => peer !== name).map(peer => [peer, 288_800]))}));
+    await page.route('**/state*', route => route.fulfill({json: {...state, sites, leader: names[0]}}));
+    await shows('#sites td', names[0]);
+    await checkLabels(`${count} sites`);
+  }
+}
+
 async function hostileText() {
   const markup = '<img src=x onerror=alert(1)>';
-  const state = await (await page.request.get(url + 'state')).text();
+  const state = JSON.stringify({...await (await page.request.get(url + 'state')).json(),
+    market: {instruments: [1], symbols: [leader]}, gateways: [{address: leader, state: 'ready', connections: 12}],
+    recovery: {drillAgeMs: 7_200_000, drillSite: leader}});
   await page.route('**/state*', route => route.fulfill({body: state.replaceAll(leader, markup)}));
-  await shows('#sites td', markup);
+  for (const place of ['#sites td', '#hosts td', '#gateways td', '#instrument option']) await shows(place, markup);
+  await shows('#recovery td', `2 h ago, on ${markup}`);
   assert.equal(await page.locator('img').count(), 0);
   await page.route('**/state*', route => route.abort());
   await shows('#summary', 'The console does not respond.');
@@ -81,7 +130,8 @@ async function hostileText() {
 
 try {
   await page.goto(url);
-  for (const step of [book, smoothness, failover, keyboardAndPhone, hostileText]) await step();
+  const steps = leader ? [book, layout, smoothness, failover, keyboardAndPhone, largerLayouts, hostileText] : [layout];
+  for (const step of steps) await step();
   assert.deepEqual(errors, []);
 } catch (error) {
   await shoot('failed');

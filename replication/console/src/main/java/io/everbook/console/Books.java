@@ -39,7 +39,7 @@ final class Books implements AutoCloseable {
     }
 
     /** Describes the requested instrument, or the first instrument if the requested one does not exist. */
-    Map<String, Object> describe(final int instrument) {
+    Map<String, Object> describe(final String instrument) {
         wantedUntilNs = System.nanoTime() + WANTED_NS;
         synchronized (view) {
             return missing.isEmpty() ? view.describe(instrument) : Map.of("missing", missing);

@@ -19,12 +19,14 @@ import java.util.Objects;
 public final class Console implements AutoCloseable {
     private final StatusPoller poller;
     private final Books books;
+    private final GatewayPoller gateways;
     private MetricsServer server;
 
     private Console(final ConsoleConfig config) {
         poller =
             new StatusPoller(config.sites.get(0), Objects.requireNonNullElse(config.host, config.sites.get(0).host()));
         books = new Books(config.sites, poller::cluster);
+        gateways = new GatewayPoller(config.gateways);
     }
 
     /**
@@ -52,7 +54,7 @@ public final class Console implements AutoCloseable {
         final List<SiteConfig> local = List.copyOf(config.sites);
         new SiteMetrics(config.registry, poller::cluster).register();
         new MachineMetrics(config.registry, local).register();
-        final Page page = new Page(poller, books, local);
+        final Page page = new Page(poller, gateways, books, local);
         server = new MetricsServer(config.address, config.registry, () -> poller.cluster().notReady(local),
             Map.of("/", page::file, "/state", page::state));
     }
@@ -64,6 +66,6 @@ public final class Console implements AutoCloseable {
 
     @Override
     public void close() {
-        CloseHelper.quietCloseAll(server, books, poller);
+        CloseHelper.quietCloseAll(server, gateways, books, poller);
     }
 }

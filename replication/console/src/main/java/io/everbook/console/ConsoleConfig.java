@@ -7,8 +7,10 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 
 /**
  * The configuration of a {@link Console}: the sites to monitor and the address to listen on. Not thread-safe.
@@ -18,6 +20,7 @@ public final class ConsoleConfig {
     public static final int PORT = 9870;
 
     final List<SiteConfig> sites = new ArrayList<>();
+    final Set<InetSocketAddress> gateways = new LinkedHashSet<>();
     InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), PORT);
     PrometheusRegistry registry = new PrometheusRegistry();
     String host;
@@ -43,6 +46,17 @@ public final class ConsoleConfig {
             throw new EverbookException(site.name() + " is named twice; pass each site's configuration once");
         }
         sites.add(site);
+        return this;
+    }
+
+    /**
+     * Adds a gateway, whose state and connections the page then shows.
+     *
+     * @param metrics the address at which the gateway serves its metrics.
+     * @return this.
+     */
+    public ConsoleConfig gateway(final InetSocketAddress metrics) {
+        gateways.add(Objects.requireNonNull(metrics));
         return this;
     }
 

@@ -1,5 +1,7 @@
 package io.everbook.console;
 
+import io.everbook.api.InstrumentDecimals;
+import io.everbook.api.NameSyntax;
 import io.everbook.feed.AuctionFacts;
 import io.everbook.feed.FeedBook;
 import io.everbook.feed.FollowedInstrument;
@@ -9,8 +11,10 @@ import io.everbook.protocol.FeedInstrumentDecoder;
 import io.everbook.protocol.FeedInstrumentRemovedDecoder;
 import io.everbook.protocol.FeedTradeBustedDecoder;
 import io.everbook.protocol.FeedTradeDecoder;
+import io.everbook.protocol.NameKind;
 import io.everbook.protocol.Side;
 
+import java.math.BigDecimal;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -32,26 +36,41 @@ final class MarketView implements MarketDataListener {
     private final NavigableMap<Integer, FollowedInstrument> instruments = new TreeMap<>();
     private final Map<Integer, Deque<List<String>>> trades = new HashMap<>();
 
-    Map<String, Object> describe(final int wanted) {
+    Map<String, Object> describe(final String wanted) {
         if (instruments.isEmpty()) {
             return Map.of("missing", "No instrument is defined yet.");
         }
-        final FollowedInstrument shown = instruments.getOrDefault(wanted, instruments.firstEntry().getValue());
+        final FollowedInstrument shown = instruments.values().stream().filter(each -> isMeant(each.facts(), wanted))
+            .findFirst().orElse(instruments.firstEntry().getValue());
         final InstrumentFacts facts = shown.facts();
         return Map.of("instruments", List.copyOf(instruments.keySet()), "instrument", facts.id(),
-            "state", facts.state(), "auction", auction(facts.auction()),
-            "bids", levels(shown.book(), Side.BUY), "asks", levels(shown.book(), Side.SELL),
+            "symbols", instruments.values().stream().map(each -> each.facts().symbol()).toList(),
+            "state", facts.state(), "auction", auction(facts.auction(), facts.decimals()),
+            "bids", levels(shown, Side.BUY), "asks", levels(shown, Side.SELL),
             "trades", List.copyOf(trades.getOrDefault(facts.id(), new ArrayDeque<>())));
     }
 
-    private static String auction(final AuctionFacts auction) {
-        return auction.price() == AuctionFacts.NO_PRICE || auction.quantity() == 0 ? "" : "Auction, " + auction.stage()
-            + ": " + auction.quantity() + " at " + auction.price() + ", imbalance " + auction.imbalance();
+    private static boolean isMeant(final InstrumentFacts facts, final String symbolOrId) {
+        return symbolOrId.equals(Integer.toString(facts.id())) || !facts.symbol().isEmpty() && NameSyntax
+            .key(NameKind.INSTRUMENT, facts.symbol()).equals(NameSyntax.key(NameKind.INSTRUMENT, symbolOrId));
     }
 
-    private static List<List<String>> levels(final FeedBook book, final Side side) {
-        return IntStream.range(0, Math.min(LEVELS, book.levels(side))).mapToObj(level ->
-            texts(book.price(side, level), book.quantity(side, level), book.orders(side, level))).toList();
+    private static String auction(final AuctionFacts auction, final InstrumentDecimals places) {
+        return auction.price() == AuctionFacts.NO_PRICE || auction.quantity() == 0 ? "" : "Auction, " + auction.stage()
+            + ": " + decimal(auction.quantity(), places.quantity()) + " at " + decimal(auction.price(), places.price())
+            + ", imbalance " + decimal(auction.imbalance(), places.quantity());
+    }
+
+    private static List<List<String>> levels(final FollowedInstrument instrument, final Side side) {
+        final FeedBook book = instrument.book();
+        final InstrumentDecimals places = instrument.facts().decimals();
+        return IntStream.range(0, Math.min(LEVELS, book.levels(side))).mapToObj(level -> texts(
+            decimal(book.price(side, level), places.price()), decimal(book.quantity(side, level), places.quantity()),
+            book.orders(side, level))).toList();
+    }
+
+    private static String decimal(final long units, final int places) {
+        return BigDecimal.valueOf(units, places).toPlainString();
     }
 
     private static List<String> texts(final Object... values) {
@@ -81,7 +100,9 @@ final class MarketView implements MarketDataListener {
         if (last.size() == TRADES) {
             last.removeLast();
         }
-        last.addFirst(texts(trade.tradeId(), trade.price(), trade.quantity()));
+        final InstrumentDecimals places = instrument.facts().decimals();
+        last.addFirst(texts(
+            trade.tradeId(), decimal(trade.price(), places.price()), decimal(trade.quantity(), places.quantity())));
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.everbook.api.EverbookException;
 import io.everbook.site.PeerStatus;
 import io.everbook.site.SiteConfig;
 import io.everbook.site.SiteMember;
+import io.everbook.site.state.BuildVersion;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -14,23 +15,27 @@ import java.security.MessageDigest;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Serves the status page and the JSON state that the page polls. Called on the HTTP server's threads.
  */
 final class Page {
-    private static final Pattern QUERY = Pattern.compile("(?:instrument=(\\d{1,9}))?");
+    private static final Pattern QUERY = Pattern.compile("(?:instrument=([\\w./-]{1,40}))?");
     private static final Gson JSON = new Gson();
 
     private final Reply file = read();
     private final StatusPoller poller;
+    private final GatewayPoller gateways;
     private final Books books;
     private final List<SiteConfig> local;
 
-    Page(final StatusPoller poller, final Books books, final List<SiteConfig> local) {
+    Page(final StatusPoller poller, final GatewayPoller gateways, final Books books, final List<SiteConfig> local) {
         this.poller = poller;
+        this.gateways = gateways;
         this.books = books;
         this.local = local;
     }
@@ -42,22 +47,37 @@ final class Page {
     Reply state(final String query) {
         final Matcher asked = QUERY.matcher(query);
         if (!asked.matches()) {
-            return Reply.text(400, "invalid query; the only parameter is instrument=NUMBER");
+            return Reply.text(400, "invalid query; the only parameter is instrument=NUMBER or instrument=SYMBOL");
         }
         final ClusterView cluster = poller.cluster();
         return new Reply(200, "application/json", Reply.NOTHING, JSON.toJson(Map.of(
             "leader", cluster.leader().map(PeerStatus::name).orElse(""), "spare", cluster.spare(),
-            "concerns", HealthWarnings.of(cluster, local),
+            "concerns", Stream.concat(HealthWarnings.of(cluster, local).stream(), gateways.concerns()).toList(),
+            "gateways", gateways.statuses(),
+            "recovery", RecoveryView.of(cluster),
             "sites", cluster.sites().stream().map(site -> describe(cluster, site)).toList(),
             "samples", poller.history().samples(), "failovers", poller.history().failovers(),
-            "market", books.describe(asked.group(1) == null ? 0 : Integer.parseInt(asked.group(1))))));
+            "market", books.describe(Objects.toString(asked.group(1), "")))));
     }
 
     private static Map<String, Object> describe(final ClusterView cluster, final SiteMember site) {
         return cluster.of(site).map(status -> Map.<String, Object>of("name", site.name(), "role", status.roleName(),
                 "notReady", status.notReady(), "sequence", status.sequence(), "lagBytes", ClusterView.lagBytes(status),
-                "roundTripsUs", cluster.roundTripsUs(status)))
+                "roundTripsUs", cluster.roundTripsUs(status), "host", host(status)))
             .orElse(Map.of("name", site.name(), "role", "SILENT", "notReady", "no response", "roundTripsUs", Map.of()));
+    }
+
+    private static Host host(final PeerStatus status) {
+        return new Host(status.figures().get("diskFreeBytes"), RecoveryView.ageMs(status, "snapshotMs"),
+            status.figures().get("snapshotSequence"),
+            BuildVersion.text(ClusterView.figure(status, BuildVersion.METRIC)), status.logicVersion(),
+            status.maxLogicVersion());
+    }
+
+    /** A site's storage and versions. A value is null if the site's build does not report it. */
+    private record Host(
+        Long diskFreeBytes, Long snapshotAgeMs, Long snapshotSequence, String build, int logicVersion,
+        int maxLogicVersion) {
     }
 
     /** Loads the page, with a content security policy that allows only its own script and style. */

@@ -28,7 +28,7 @@ class ConsoleTest {
 
     @Test
     void shouldSayWhatIsWrongWithARequestOrAPort() {
-        assertThat(console.get("/state?instrument=x")).startsWith("400 ").contains("instrument=NUMBER");
+        assertThat(console.get("/state?instrument=%3C")).startsWith("400 ").contains("instrument=NUMBER");
         assertThat(console.get("/../etc/passwd")).startsWith("404 ").contains("/health/ready");
         assertThatThrownBy(() -> new ConsoleRig(sites, console.port())).hasMessageContaining("cannot listen on");
     }

@@ -41,6 +41,7 @@ import io.everbook.cli.run.SiteCommand;
 import io.everbook.cli.serve.ServeCommand;
 import io.everbook.cli.support.ExitCode;
 import io.everbook.cli.tunnel.NetworkCommand;
+import io.everbook.site.state.BuildVersion;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -64,7 +65,7 @@ import java.util.stream.Stream;
         + " options of a command.",
     mixinStandardHelpOptions = true,
     scope = ScopeType.INHERIT,
-    version = "everbook 0.2.0",
+    version = "everbook " + BuildVersion.TEXT,
     synopsisSubcommandLabel = "COMMAND",
     footer = {
         "",

@@ -12,6 +12,7 @@ import picocli.CommandLine.Option;
 
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
@@ -34,6 +35,10 @@ public final class ConsoleCommand implements Callable<Integer> {
         description = "Local IP address on which to receive responses (default: the address of the site in --config).")
     private String host;
 
+    @Option(names = "--gateway", paramLabel = "[IP:]PORT", converter = ListenAddress.class,
+        description = "The --metrics address of a gateway to show on the page. Repeat the option for each gateway.")
+    private List<InetSocketAddress> gateways = new ArrayList<>();
+
     @Mixin
     private Report report;
 
@@ -45,6 +50,7 @@ public final class ConsoleCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         final ConsoleConfig config = new ConsoleConfig().listen(listen).host(host);
         configs.forEach(file -> config.site(SiteConfig.load(file)));
+        gateways.forEach(config::gateway);
         try (Console console = Console.launch(config)) {
             Runtime.getRuntime().addShutdownHook(new Thread(console::close, "console-close"));
             report.line("READY http://%s:%d/", listen.getHostString(), console.port());

@@ -41,6 +41,7 @@ final class SiteSnapshots implements AutoCloseable {
     private volatile SnapshotFollower follower;
     private volatile Finished newest;
     private volatile long newestBytes;
+    private volatile long newestMs;
     private volatile long promised;
     private volatile long offered;
     private volatile boolean isSuspect;
@@ -69,6 +70,7 @@ final class SiteSnapshots implements AutoCloseable {
         state.figures().add(SnapshotSharing.PROMISED, () -> promised);
         state.figures().add(SnapshotSharing.OFFERED, () -> offered);
         state.figures().add("snapshotSequence", state::snapshotSequence);
+        state.figures().add("snapshotMs", () -> newestMs);
         state.figures().add("snapshotEngine", () -> follower == null || hasFailed() ? 0 : 1);
     }
 
@@ -231,6 +233,7 @@ final class SiteSnapshots implements AutoCloseable {
     private void store(final Finished snapshot) {
         newest = snapshot;
         newestBytes = snapshot.file() == null ? 0 : snapshot.file().toFile().length();
+        newestMs = snapshot.file() == null ? 0 : snapshot.file().toFile().lastModified();
         state.snapshotSequence(snapshot.sequence());
     }
 }

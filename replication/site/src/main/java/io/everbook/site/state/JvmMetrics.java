@@ -16,6 +16,8 @@ public final class JvmMetrics {
         final Runtime runtime = Runtime.getRuntime();
         final List<GarbageCollectorMXBean> collectors = ManagementFactory.getGarbageCollectorMXBeans();
         final long startedMs = ManagementFactory.getRuntimeMXBean().getStartTime();
+        final long build = BuildVersion.number();
+        figures.add(BuildVersion.METRIC, () -> build);
         figures.add("startedMs", () -> startedMs);
         figures.add("heapBytes", () -> runtime.totalMemory() - runtime.freeMemory());
         figures.add("heapMaxBytes", runtime::maxMemory);

@@ -93,7 +93,7 @@ class OperatorViewsTest {
     }
 
     /** The screenshots stay there. */
-    private static Path browser() throws IOException {
+    static Path browser() throws IOException {
         final Path place = Files.createDirectories(Path.of("target", "browser").toAbsolutePath());
         if (Files.notExists(place.resolve("node_modules/playwright-core"))) {
             SystemCommand.run("npm", "install", "--prefix", place.toString(), "--ignore-scripts",

@@ -1,0 +1,42 @@
+package io.everbook.console;
+
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import org.junit.jupiter.api.Test;
+
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+class GatewayPollerTest {
+    @Test
+    void shouldFollowAGatewayUntilItFails() {
+        final InetAddress loopback = InetAddress.getLoopbackAddress();
+        final PrometheusRegistry registry = new PrometheusRegistry();
+        final AtomicBoolean isReady = new AtomicBoolean(true);
+        final MetricFamily metrics = new MetricFamily(registry);
+        metrics.add("gateway_ready", "Ready.", to -> to.add(isReady.get() ? 1 : 0));
+        metrics.add("gateway_connections", "Connections.", to -> to.add(12));
+        metrics.add("gateway_records_total", "Sequence.", to -> to.add(123_456_789_012L));
+        try (MetricsServer server = new MetricsServer(new InetSocketAddress(loopback, 0), registry, () -> "");
+            GatewayPoller poller = new GatewayPoller(List.of(new InetSocketAddress(loopback, server.port())))) {
+            await(() -> poller.statuses().toString().contains("state=ready, connections=12, sequence=123456789012"));
+            await(() -> poller.concerns().findAny().isEmpty());
+            isReady.set(false);
+            await(() -> poller.concerns().anyMatch(concern -> concern.what().endsWith("is not ready.")));
+        }
+    }
+
+    private static void await(final BooleanSupplier condition) {
+        final long deadlineNs = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
+        while (!condition.getAsBoolean()) {
+            assertThat(System.nanoTime() - deadlineNs).as("past the deadline").isNegative();
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(10));
+        }
+    }
+}
