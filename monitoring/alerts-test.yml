@@ -197,6 +197,21 @@ tests:
         eval_time: 30m
         exp_samples: [{labels: '{alertname="EverbookBackupOld"}', value: 1}]
 
+  - name: the last site is upgraded after 90 minutes, and the upgrade is not committed
+    interval: 1m
+    input_series:
+      - {series: 'everbook_leader_present', values: '1x180'}
+      - {series: 'everbook_logic_version{site="a"}', values: '6x180'}
+      - {series: 'everbook_logic_version_supported{site="a"}', values: '7x180'}
+      - {series: 'everbook_logic_version_supported{site="b"}', values: '6x89 7x90'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 80m
+        exp_samples: []
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 170m
+        exp_samples: [{labels: '{alertname="EverbookLogicOutdated"}', value: 1}]
+
   - name: withdrawals and channels as a stale site last saw them
     interval: 1m
     input_series:

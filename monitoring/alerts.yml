@@ -152,6 +152,18 @@ groups:
             Read the log of 'everbook backup --follow', and repair the target or start the command again.
           runbook: docs/operate/backup.md#when-something-fails
 
+      - alert: EverbookLogicOutdated
+        expr: max(everbook_logic_version) < min(everbook_logic_version_supported)
+        for: 1h
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            The exchange runs logic version {{ $value }}, although its sites support a newer one.
+          action: >-
+            Upgrade gateways and clients. When you no longer need to roll back, run 'everbook upgrade commit'.
+          runbook: docs/operate/upgrade.md#upgrade
+
       - alert: EverbookChainsUnequal
         expr: max(everbook_sites_differing) > 0 or max(everbook_halted_differing) > 0
         labels:

@@ -12,6 +12,9 @@ import org.agrona.MutableDirectBuffer;
  * <p>The response is LogicVersionChanged or CommandRejected. The reject reason is INVALID_FIELD if the version is not
  * the current one plus one, and LOGIC_VERSION_UNSUPPORTED if a site has not yet announced in the log that it supports
  * the version. The command requires the MARKET_OPS or SYSTEM role.
+ *
+ * <p>From logic version 7, a request for a version from 2 to the current one succeeds and changes nothing. Its response
+ * states the current version.
  */
 public final class ChangeLogicVersion extends Command<ChangeLogicVersion> {
     private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();

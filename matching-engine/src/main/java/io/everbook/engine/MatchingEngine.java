@@ -2,7 +2,9 @@ package io.everbook.engine;
 
 import io.everbook.api.EverbookException;
 import io.everbook.api.RiskPolicy;
+import io.everbook.api.internal.Internal;
 import io.everbook.engine.admin.PolicyCommands;
+import io.everbook.engine.admin.SiteCommands;
 import io.everbook.engine.book.Instrument;
 import io.everbook.engine.book.OrderId;
 import io.everbook.engine.command.IncomingCommand;
@@ -238,6 +240,15 @@ public final class MatchingEngine {
     /** {@return the newest logic version that this engine supports, which is {@link #LOGIC_VERSION} outside tests} */
     public int maxLogicVersion() {
         return state.maxLogicVersion();
+    }
+
+    /**
+     * {@return the ids of the members that have reported to a new exchange, as a bit set; -1 if it is no longer new}
+     * @hidden
+     */
+    @Internal
+    public long firstReports() {
+        return SiteCommands.isNew(state) ? state.siteVersions().memberBits() : -1;
     }
 
     /**

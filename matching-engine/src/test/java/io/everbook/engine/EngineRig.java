@@ -204,6 +204,13 @@ final class EngineRig {
         return report(connection, member, maxLogicVersion, 0);
     }
 
+    /** With the logic version at which the site would start a new exchange. */
+    List<String> reportInitial(final long connection, final int member, final int maxLogicVersion, final int initial) {
+        new SiteReportEncoder().wrapAndApplyHeader(blank(), 0, new MessageHeaderEncoder())
+            .member(member).members(3).maxLogicVersion(maxLogicVersion).header().partition(1).reserved2(initial);
+        return raw(connection, 8 + SiteReportEncoder.BLOCK_LENGTH);
+    }
+
     /** With the hash of a policy that the site registers. */
     List<String> report(final long connection, final int member, final int maxLogicVersion, final int policy) {
         new SiteReportEncoder().wrapAndApplyHeader(blank(), 0, new MessageHeaderEncoder())

@@ -5,6 +5,7 @@ import io.everbook.api.EverbookException.Category;
 import io.everbook.engine.command.IncomingCommand;
 import io.everbook.engine.event.DefinitionPublisher;
 import io.everbook.engine.partition.EngineState;
+import io.everbook.engine.session.Operator;
 import io.everbook.protocol.ChangeLogicVersionDecoder;
 import io.everbook.protocol.DiskReportDecoder;
 import io.everbook.protocol.Reason;
@@ -14,6 +15,9 @@ import io.everbook.protocol.SiteReportDecoder;
  * Handles the sites' reports of their capabilities, and the logic version change that depends on those reports.
  */
 public final class SiteCommands {
+    /** Builds that support this logic version know the initial version in a report. Older ones ignore it. */
+    private static final int INITIAL_VERSION_SINCE = 7;
+
     private final EngineState state;
     private final DefinitionPublisher publisher;
     private final SiteReportDecoder report = new SiteReportDecoder();
@@ -26,13 +30,23 @@ public final class SiteCommands {
         this.publisher = publisher;
     }
 
+    /** Whether the exchange has yet to choose its initial logic version: it has no command and lacks a report. */
+    public static boolean isNew(final EngineState state) {
+        return state.logicVersion() == 1 && !state.siteVersions().allKnow(1)
+            && state.sessions().find(Operator.SESSION).lastCommandNumber() == 0;
+    }
+
     /** Records a site's newest logic version and one of its policies. The sites compare the checksums themselves. */
     public void report(final IncomingCommand command) {
         report.wrap(command.buffer(), command.bodyOffset(), SiteReportDecoder.BLOCK_LENGTH, 1);
+        final boolean wasNew = isNew(state);
         state.siteVersions().voting(report.members());
         state.siteVersions().put(report.member(), report.maxLogicVersion());
         if (state.policyFaults().areHandled()) {
             state.sitePolicies().put(report.member(), report.pad1());
+        }
+        if (wasNew && state.siteVersions().allKnow(INITIAL_VERSION_SINCE)) {
+            start(report.header().reserved2());
         }
     }
 
@@ -49,6 +63,11 @@ public final class SiteCommands {
     public Reason changeLogicVersion(final IncomingCommand command) {
         change.wrap(command.buffer(), command.bodyOffset(), ChangeLogicVersionDecoder.BLOCK_LENGTH, 1);
         final int version = change.logicVersion();
+        if (state.isBounded() && version > 1 && version <= state.logicVersion()) {
+            // Programs that set up a new cluster request every version in turn.
+            publisher.logicVersionChanged(command, state.logicVersion());
+            return Reason.NONE;
+        }
         if (version != state.logicVersion() + 1) {
             return Reason.INVALID_FIELD;
         }
@@ -59,6 +78,18 @@ public final class SiteCommands {
         state.logicVersion(version);
         publisher.logicVersionChanged(command, version);
         return Reason.NONE;
+    }
+
+    /** It publishes no event, so that the operator's session starts with the same numbers at every version. */
+    private void start(final int requested) {
+        int version = requested;
+        for (int i = 0; i < state.siteVersions().count(); i++) {
+            version = Math.min(version, state.siteVersions().versionAt(i));
+        }
+        if (version > 1) {
+            requireKnown(version);
+            state.logicVersion(version);
+        }
     }
 
     private void requireKnown(final int version) {

@@ -69,6 +69,15 @@ public final class SiteVersions {
         return versions[place];
     }
 
+    /** {@return the ids of the members that have reported, as a bit set} */
+    public long memberBits() {
+        long bits = 0;
+        for (int i = 0; i < count; i++) {
+            bits |= 1L << members[i];
+        }
+        return bits;
+    }
+
     /**
      * Records the newest logic version that a member supports.
      *
@@ -128,7 +137,7 @@ public final class SiteVersions {
         disks.clear();
     }
 
-    /** What the same members have reported about their disks. It is hashed and stored separately. */
+    /** {@return the members' reports about their disks, which are hashed and stored separately} */
     public DiskShortage disks() {
         return disks;
     }

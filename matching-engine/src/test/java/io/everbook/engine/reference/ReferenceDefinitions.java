@@ -69,6 +69,10 @@ final class ReferenceDefinitions {
 
     Outcome logicVersion(final CommandBytes c) {
         final int version = c.i32(48);
+        if (state.logicVersion >= 7 && version >= 2 && version <= state.logicVersion) {
+            state.answer("LogicVersionChanged").with("logicVersion", state.logicVersion);
+            return Outcome.accepted(0);
+        }
         if (version != state.logicVersion + 1) {
             return Outcome.rejected(Reason.INVALID_FIELD);
         }

@@ -66,6 +66,7 @@ final class SiteMetrics {
             PeerStatus::generation);
         add("term", "Leadership term of the site's last record.", status -> Epoch.term(status.epoch()));
         add("logic_version", "Version of the matching rules in force.", PeerStatus::logicVersion);
+        add("logic_version_supported", "Newest logic version that the site supports.", PeerStatus::maxLogicVersion);
         figure("termGapUs", US, "failover_gap_seconds", "Time without a record before the current term began.");
         figure("termsLostAlive", 1, "terms_lost_alive_total", "Unplanned elections while the site was the leader.");
         figure("silenceLimitMs", MS, "silence_limit_seconds", "Current heartbeat timeout.");

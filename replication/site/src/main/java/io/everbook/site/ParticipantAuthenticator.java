@@ -203,7 +203,8 @@ public final class ParticipantAuthenticator implements Authenticator {
         if (verdict == CredentialVerifier.Verdict.LATER) {
             return;
         }
-        if (!state.standing().isOpen() && verdict.key() != null && verdict.key().participant() != Genesis.SITES) {
+        final boolean isOpen = state.standing().isOpen() && !state.firstStart().isWaiting();
+        if (!isOpen && verdict.key() != null && verdict.key().participant() != Genesis.SITES) {
             return;
         }
         pending.remove(session.sessionId());

@@ -1,6 +1,8 @@
 package io.everbook.site;
 
 import io.everbook.api.EverbookException;
+import io.everbook.engine.MatchingEngine;
+import io.everbook.site.idle.CpuPlan;
 import io.everbook.site.state.KnownSites;
 
 import java.util.List;
@@ -21,6 +23,21 @@ final class SiteChecks {
 
     static long nanos(final String key, final long milliseconds) {
         return TimeUnit.MILLISECONDS.toNanos(must(key, milliseconds, milliseconds >= 0, "at least 0"));
+    }
+
+    static long idleNs(final int microseconds) {
+        return TimeUnit.MICROSECONDS.toNanos(
+            must("site.idleUs", microseconds, microseconds >= 1 && microseconds <= 10_000, "from 1 to 10000"));
+    }
+
+    static String cpus(final String list) {
+        CpuPlan.parse(list);
+        return list;
+    }
+
+    static int logicVersion(final int version) {
+        return must("cluster.initialLogicVersion", version, version >= 1 && version <= MatchingEngine.LOGIC_VERSION,
+            "from 1 to " + MatchingEngine.LOGIC_VERSION);
     }
 
     static int termLength(final int length) {

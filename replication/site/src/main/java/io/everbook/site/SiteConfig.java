@@ -5,8 +5,8 @@ import io.everbook.api.internal.Internal;
 import io.everbook.client.connection.Mtu;
 import io.everbook.embedded.Retention;
 import io.everbook.engine.EngineConfig;
+import io.everbook.engine.MatchingEngine;
 import io.everbook.journal.JournalCycle;
-import io.everbook.site.idle.CpuPlan;
 import io.everbook.site.state.KnownSites;
 
 import java.nio.file.Path;
@@ -27,6 +27,7 @@ public final class SiteConfig {
     private String aeronDirectory;
     private List<SiteMember> members = List.of();
     private EngineConfig engine = EngineConfig.defaults();
+    private int initialLogicVersion = MatchingEngine.LOGIC_VERSION;
     private GrayLimits gray = GrayLimits.DEFAULT;
     private ReaderSettings readers = ReaderSettings.NONE;
     private StandbySettings standbys = StandbySettings.NONE;
@@ -56,19 +57,17 @@ public final class SiteConfig {
     }
 
     /**
-     * Reads a configuration from a properties file and concludes it.
+     * {@return the concluded configuration from a properties file}
      * @param file the site's properties file; the manual's configuration reference lists the keys.
-     * @return the configuration.
      */
     public static SiteConfig load(final Path file) {
         return load(file, engine -> { });
     }
 
     /**
-     * Reads a configuration whose engine has policies that the caller supplies in code.
+     * {@return a concluded configuration whose engine has policies that the caller supplies in code}
      * @param file the site's properties file.
      * @param engine registers the policies, after the file's settings have been applied.
-     * @return the configuration, concluded.
      */
     public static SiteConfig load(final Path file, final Consumer<EngineConfig.Builder> engine) {
         return SiteProperties.load(file, engine).conclude();
@@ -271,9 +270,8 @@ public final class SiteConfig {
     }
 
     /**
-     * Lets members that may have lost acknowledged commands start a new generation. It applies to one start.
+     * {@return this, after letting members that may have lost acknowledged commands start a new generation once}
      * @param acceptsLostTail true to accept the loss, which is reported to clients.
-     * @return this.
      */
     public SiteConfig acceptsLostTail(final boolean acceptsLostTail) {
         return set(() -> this.acceptsLostTail = acceptsLostTail);
@@ -285,9 +283,8 @@ public final class SiteConfig {
     }
 
     /**
-     * Sets how often the site reports its checksums through the log, so that divergence is detected.
+     * {@return this, after setting how often the site reports its checksums, so that divergence is detected}
      * @param milliseconds the interval, or 0 to report only once per connection to a leader.
-     * @return this.
      */
     public SiteConfig divergenceIntervalMs(final long milliseconds) {
         return set(() -> divergenceIntervalNs = SiteChecks.nanos("divergence.interval", milliseconds));
@@ -309,13 +306,11 @@ public final class SiteConfig {
     }
 
     /**
-     * Sets the maximum idle sleep of the threads that send heartbeats. Other threads sleep up to three times as long.
+     * {@return this, after setting the maximum idle sleep of heartbeat threads; others sleep up to 3 times as long}
      * @param microseconds from 1 to 10,000. New work wakes a thread early, so a lower value mainly uses more CPU.
-     * @return this.
      */
     public SiteConfig idleUs(final int microseconds) {
-        SiteChecks.must("site.idleUs", microseconds, microseconds >= 1 && microseconds <= 10_000, "from 1 to 10000");
-        return set(() -> idleNs = TimeUnit.MICROSECONDS.toNanos(microseconds));
+        return set(() -> idleNs = SiteChecks.idleNs(microseconds));
     }
 
     /**
@@ -329,22 +324,19 @@ public final class SiteConfig {
     }
 
     /**
-     * Sets how long the site warms up the JIT on a temporary exchange before it joins. It is skipped after a crash.
+     * {@return this, after setting how long the site warms up the JIT before it joins, except after a crash}
      * @param milliseconds the duration, or 0 for no warm-up; the default is 3,000.
-     * @return this.
      */
     public SiteConfig warmUpMs(final long milliseconds) {
         return set(() -> warmUpNs = SiteChecks.nanos("site.warmUp", milliseconds));
     }
 
     /**
-     * Gives the media driver three threads, and makes the threads on the command path busy-spin on these CPUs.
+     * {@return this, after giving the driver three threads and making the command path busy-spin on these CPUs}
      * @param list six CPUs, such as {@code 2-7}: receiver, sender, conductor, consensus module, archive and service.
-     * @return this.
      */
     public SiteConfig cpus(final String list) {
-        CpuPlan.parse(list);
-        return set(() -> cpus = list);
+        return set(() -> cpus = SiteChecks.cpus(list));
     }
 
     /** {@return the CPUs of the pinned threads; empty by default} */
@@ -377,9 +369,8 @@ public final class SiteConfig {
     }
 
     /**
-     * Sets the period that one journal file covers. The default is a day. An existing journal keeps its cycle.
+     * {@return this, after setting the period that one file of a new journal covers; the default is a day}
      * @param cycle use HOURLY above a sustained 40,000 commands/s, and MINUTELY with a short {@link #retention}.
-     * @return this.
      */
     public SiteConfig journalCycle(final JournalCycle cycle) {
         return set(() -> journalCycle = cycle);
@@ -391,10 +382,9 @@ public final class SiteConfig {
     }
 
     /**
-     * Sets the journal's retention period. A file is deleted when all its records are older, the retained snapshots
-     * cover it, and no registered reader needs it. Clients cannot recover events from deleted files.
+     * {@return this, after setting the journal's retention period} A file is deleted when all its records are older,
+     * the retained snapshots cover it, and no registered reader needs it. Clients then cannot recover its events.
      * @param minutes the period, by both record time and the machine's clock; 0, the default, keeps everything.
-     * @return this.
      */
     public SiteConfig retention(final long minutes) {
         return set(() -> retentionMinutes = SiteChecks.must("retention.minutes", minutes, minutes >= 0, "0 or more"));
@@ -435,9 +425,8 @@ public final class SiteConfig {
     }
 
     /**
-     * Sets the longest UDP payload that this site sends to other sites. The default is 1,376.
+     * {@return this, after setting the longest UDP payload sent to other sites; the default is 1,376}
      * @param mtu from 1,200 to 8,192 bytes; it is rounded down to a multiple of 32.
-     * @return this.
      */
     public SiteConfig logMtu(final int mtu) {
         return set(() -> logMtu = Mtu.checked("site.logMtu", mtu));
@@ -449,9 +438,8 @@ public final class SiteConfig {
     }
 
     /**
-     * Sets the longest UDP payload that this site sends to clients, gateways and subscribers. The default is 1,376.
+     * {@return this, after setting the longest UDP payload to clients, gateways and subscribers; by default 1,376}
      * @param mtu from 1,200 to 8,192 bytes; it is rounded down to a multiple of 32.
-     * @return this.
      */
     public SiteConfig clientMtu(final int mtu) {
         return set(() -> clientMtu = Mtu.checked("site.clientMtu", mtu));
@@ -462,14 +450,26 @@ public final class SiteConfig {
         return clientMtu;
     }
 
+    /**
+     * {@return this, after limiting the logic version at which a new exchange starts}
+     * @param version the same on all members; the default is the newest. An existing exchange ignores it.
+     */
+    public SiteConfig initialLogicVersion(final int version) {
+        return set(() -> initialLogicVersion = SiteChecks.logicVersion(version));
+    }
+
+    /** {@return the highest logic version at which a new exchange starts} */
+    public int initialLogicVersion() {
+        return initialLogicVersion;
+    }
+
     /** {@return the quarantine list from the site's directory, or null before {@link #conclude()}} */
     public Quarantine quarantine() {
         return quarantine;
     }
 
     /**
-     * Validates the settings and makes them read-only.
-     * @return this.
+     * {@return this, after validating the settings and making them read-only}
      * @throws EverbookException if a setting is missing or invalid; the message names its key.
      */
     public SiteConfig conclude() {

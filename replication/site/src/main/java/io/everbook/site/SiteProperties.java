@@ -145,6 +145,7 @@ public final class SiteProperties {
             case "site.role", "cluster.standbys", "standby.sources", "standby.catchUp", "site.coldStart" ->
                 config.standbys(config.standbys().with(key, value));
             case "cluster.members" -> config.members(SiteMember.parseAll(value));
+            case "cluster.initialLogicVersion" -> config.initialLogicVersion(number(key, value));
             case SECRET -> secret = value;
             case SECRET_FILE -> secret = SavedText.secret(key, Path.of(value));
             case SECRET_ALSO -> secretAlso = value;

@@ -174,6 +174,7 @@ public final class Drill {
                 + " --drill'");
         }
         return new SiteConfig().name(config.name()).member(config.member()).directory(copy)
+            .initialLogicVersion(config.initialLogicVersion())
             .aeronDirectory(config.aeronDirectory() + "-" + copy.getFileName())
             .members(voting.get(true)).standbys(new StandbySettings(true, voting.get(false), List.of(), 1, false))
             .engine(config.engine()).timers(config.timers()).durability(config.durability())

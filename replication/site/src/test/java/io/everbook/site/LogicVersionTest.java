@@ -13,6 +13,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -60,6 +62,28 @@ class LogicVersionTest {
             Journals.assertEqual(TestFlow.directories(sites, List.of(1, 2)), 12);
             sites.succeeded("the log changes to logic version 2", "sequence=");
         }
+    }
+
+    @Test
+    void shouldOpenANewExchangeAtTheNewestVersionOnceEveryMemberHasJoined() {
+        try (TestCluster sites = new TestCluster("initial").set("cluster.initialLogicVersion", "")) {
+            sites.start(0);
+            sites.start(1);
+            final SiteConfig config = SiteConfig.load(sites.writeConfig(0));
+            sites.await(() -> "the wait for gamma",
+                () -> statuses(config).anyMatch(status -> status.notReady().endsWith("waiting for gamma")));
+
+            sites.start(2);
+
+            sites.await(() -> "the newest version", () -> statuses(config).filter(status ->
+                status.notReady().isEmpty() && status.logicVersion() == status.maxLogicVersion()).count() == 3);
+            assertThat(change(sites, 1)).isEqualTo(CHANGED);
+            sites.succeeded();
+        }
+    }
+
+    private static Stream<PeerStatus> statuses(final SiteConfig config) {
+        return SiteStatuses.ask(config, config.host(), TimeUnit.SECONDS.toNanos(2)).values().stream();
     }
 
     private static void fail(final TestCluster sites) {

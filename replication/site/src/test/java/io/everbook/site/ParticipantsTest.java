@@ -59,6 +59,25 @@ class ParticipantsTest {
     }
 
     @Test
+    void shouldHoldClientsUntilANewExchangeHasItsLogicVersion() {
+        final List<String> answers = new ArrayList<>();
+        final SiteState state = new SiteState();
+        state.firstStart().configure(SiteConfigTest.load("cluster.initialLogicVersion", "7"));
+        state.firstStart().onReports(0);
+        final ParticipantAuthenticator authenticator =
+            new ParticipantAuthenticator(participants, new ClusterSecret("between"), state,
+                new Refusals("connections", answers::add), ParticipantAuthenticator.SessionSources.NONE, Runnable::run);
+
+        authenticator.onConnectRequest(5, "42:a:b".getBytes(US_ASCII), 0);
+        authenticator.onConnectedSession(proxy(5, answers), 0);
+        assertThat(answers).isEmpty();
+
+        state.firstStart().onReports(-1);
+        authenticator.onConnectedSession(proxy(5, answers), 0);
+        assertThat(answers).containsExactly("5 is 42");
+    }
+
+    @Test
     void shouldTellOfConnectionsThatItRefuses() {
         final List<String> told = new ArrayList<>();
         final List<Long> opened = new ArrayList<>();

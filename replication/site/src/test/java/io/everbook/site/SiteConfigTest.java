@@ -115,6 +115,7 @@ public class SiteConfigTest {
         "site.idleUs, 0, site.idleUs=0",
         "engine.maxOrders, many, 'many'",
         "durability, NONE, durability=NONE",
+        "cluster.initialLogicVersion, 0, cluster.initialLogicVersion=0 must be from 1 to",
         "readers, balances, there is no reader 'balances'",
         "readers.live, exchange.example:1, readers.live",
         "readers.port, 1, readers.port",

@@ -264,7 +264,10 @@ public final class TestCluster implements AutoCloseable {
         keys.put("snapshot.interval", "0");
         keys.put("site.idleUs", "1000");
         keys.put("site.warmUp", "0");
+        // Tests raise the version when they need to, and some never start the third member.
+        keys.put("cluster.initialLogicVersion", "1");
         keys.putAll(extra);
+        keys.remove("cluster.initialLogicVersion", "");
         final List<String> lines = new ArrayList<>();
         keys.forEach((key, value) -> lines.add(key + "=" + value));
         try {

@@ -3,6 +3,7 @@ package io.everbook.cli.cluster;
 import io.everbook.api.Epoch;
 import io.everbook.cli.admin.SiteOptions;
 import io.everbook.cli.support.ExitCode;
+import io.everbook.cli.support.LogicVersions;
 import io.everbook.cli.support.MoneySummary;
 import io.everbook.cli.support.OwnCredentials;
 import io.everbook.cli.support.Report;
@@ -69,6 +70,7 @@ public final class StatusCommand implements Callable<Integer> {
             addRow(sites.get(sites.size() - 1));
         }
         table.print(report);
+        printOutdated(LogicVersions.of(answers.values()).filter(LogicVersions::isOutdated).orElse(null));
         answers.values().stream().filter(each -> each.standby() != null).forEach(this::printStandby);
         answers.values().stream().filter(each -> each.figures().getOrDefault(PeerStatus.BACKUP_MS, 0L) > 0)
             .max(Comparator.comparing(each -> each.figures().get(PeerStatus.BACKUP_MS))).ifPresent(this::printBackup);
@@ -140,6 +142,13 @@ public final class StatusCommand implements Callable<Integer> {
         final Long sequence = status.figures().get(PeerStatus.BACKUP_SEQUENCE);
         report.field("backupAgeMs", ageMs).field("backupSequence", sequence)
             .line("newest backup: %d s old, up to sequence %d, from %s", ageMs / 1_000, sequence, status.name());
+    }
+
+    private void printOutdated(final LogicVersions outdated) {
+        report.field("logicOutdated", outdated != null);
+        if (outdated != null) {
+            report.line("%s; %s", outdated.finding(), LogicVersions.FIX);
+        }
     }
 
     private String source(final StandbyStatus standby) {

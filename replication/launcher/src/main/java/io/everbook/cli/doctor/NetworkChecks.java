@@ -1,5 +1,6 @@
 package io.everbook.cli.doctor;
 
+import io.everbook.cli.support.LogicVersions;
 import io.everbook.site.IpEndpoint;
 import io.everbook.site.PeerStatus;
 import io.everbook.site.SiteConfig;
@@ -62,6 +63,8 @@ final class NetworkChecks {
             PathMtu.ofInterfaces(config).forEach(this::mtu);
             probe(probes, waitNs);
             probePaths();
+            LogicVersions.of(running.values()).ifPresent(
+                logic -> findings.add("logic", !logic.isOutdated(), logic.finding(), LogicVersions.FIX));
         } catch (final IOException ex) {
             findings.wrong("address", "cannot bind to " + config.host() + ": " + ex.getMessage(),
                 "bring up the tunnel or interface with that address, or correct site.member or cluster.members");

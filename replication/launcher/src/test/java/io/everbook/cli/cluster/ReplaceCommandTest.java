@@ -70,6 +70,7 @@ class ReplaceCommandTest {
     private void start() throws IOException {
         IntStream.range(0, DELTA).forEach(sites::start);
         IntStream.range(0, DELTA).forEach(sites::awaitReady);
+        sites.await(() -> "the old rules", () -> at(1, "status --timeout 700").contains("version 1 is outdated"));
         assertThat(at(1, withDelta)).contains("upgrade commit", "exit 1");
         Files.writeString(directory.resolve("auth"), "1:" + TestCluster.OPERATOR_SECRET);
         sites.await(() -> "the newest rules", () -> at(1,

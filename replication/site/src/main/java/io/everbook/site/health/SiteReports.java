@@ -25,6 +25,7 @@ final class SiteReports {
     private long nextDiskNs = nextNs;
     private long reportedWork = -1;
     private long reportedHash = -1;
+    private long reportedNs;
     private int policiesLeft;
     private int turn;
     private boolean connected;
@@ -51,11 +52,12 @@ final class SiteReports {
             reportDisk(nowNs);
         }
         final boolean news = newly || config.divergenceIntervalNs() > 0 && isNews();
-        final boolean due = newly || (news || policiesLeft > 0) && nowNs - nextNs >= 0;
+        final boolean due = newly || (news || policiesLeft > 0) && nowNs - nextNs >= 0 || isAwaited(nowNs);
         if (connected && !isMoving && due && session.report(state.read(), state, policy())) {
             reportedWork = state.lastWork();
             reportedHash = state.reportedHash().sequence();
             nextNs = nowNs + config.divergenceIntervalNs();
+            reportedNs = nowNs;
             policiesLeft = (news ? policies.size() : policiesLeft) - 1;
             turn++;
         } else if (newly) {
@@ -81,6 +83,11 @@ final class SiteReports {
 
     private boolean isNews() {
         return state.lastWork() != reportedWork || state.reportedHash().sequence() != reportedHash;
+    }
+
+    /** A lost first report would keep a new exchange closed. */
+    private boolean isAwaited(final long nowNs) {
+        return state.firstStart().awaits(config.member()) && nowNs - reportedNs >= TimeUnit.SECONDS.toNanos(1);
     }
 
     private int policy() {

@@ -105,7 +105,7 @@ public final class SystemSession implements AutoCloseable {
             .members(roster.members().size())
             .maxLogicVersion(state.maxLogicVersion())
             .pad1(policy)
-            .header().partition(config.engine().partition());
+            .header().partition(config.engine().partition()).reserved2(config.initialLogicVersion());
         return cluster != null && ingress.offer(cluster, buffer, LENGTH);
     }
 

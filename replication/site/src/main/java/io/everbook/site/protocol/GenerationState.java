@@ -11,6 +11,7 @@ import io.everbook.protocol.DefineChannelDecoder;
 import io.everbook.protocol.GenerationStartedDecoder;
 import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.protocol.SiteDecreeDecoder;
+import io.everbook.protocol.SiteReportDecoder;
 import io.everbook.site.generation.AdminRequest;
 import io.everbook.site.generation.ControlCommand;
 import io.everbook.site.generation.Generation;
@@ -34,6 +35,7 @@ public final class GenerationState {
     private volatile Generation handOver;
     private volatile boolean isLeavingLog;
     private volatile long firstChecksum;
+    private volatile int logicVersion = 1;
     private volatile boolean isAbandoned;
 
     /** The site with the promotion right, since which sequence, and whether the logic version has such a right. */
@@ -110,7 +112,8 @@ public final class GenerationState {
             onEngine(engine, checksum);
             decrees.removeIf(decree -> decree.id() == id);
         } else if (taken == GenerationStartedDecoder.TEMPLATE_ID || taken == ChangeLogicVersionDecoder.TEMPLATE_ID
-            || taken == DefineChannelDecoder.TEMPLATE_ID) {
+            || taken == DefineChannelDecoder.TEMPLATE_ID
+            || taken == SiteReportDecoder.TEMPLATE_ID && engine.logicVersion() != logicVersion) {
             onEngine(engine, checksum);
         } else if (engine.sequence() == 1) {
             onFirstRecord(checksum);
@@ -120,6 +123,7 @@ public final class GenerationState {
     /** Called when an engine has been restored, with the checksum of its last record. */
     public void onEngine(final MatchingEngine engine, final long checksum) {
         safeMark.onEngine(engine);
+        logicVersion = engine.logicVersion();
         final OutageView view = engine.outage();
         heir = new RightHolder(view.isInForce(), view.heir(), view.heirNamedAt());
         handOver = view.nextGeneration() == 0 || Epoch.generation(engine.epoch()) != history.number() ? null

@@ -97,6 +97,7 @@ public final class SiteResources implements AutoCloseable {
         waker = new ThreadWaker(SystemNanoClock.INSTANCE, cpus.idleNs(config.idleNs()));
         directory = SiteDirectory.open(config.directory());
         state.fresh(directory.isFresh());
+        state.firstStart().configure(config);
         if (!directory.hasJournal()) {
             recordEngine();
         }

@@ -52,6 +52,7 @@ public final class SiteStateUpdater {
     public void tell(final long logPosition) {
         state.logPosition(logPosition);
         state.logicVersions(records.engine().logicVersion(), records.engine().maxLogicVersion());
+        state.firstStart().onReports(records.engine().firstReports());
         if (limits != records.engine().limits()) {
             lookAtLimits();
         }

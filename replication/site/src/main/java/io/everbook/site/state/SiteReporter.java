@@ -25,6 +25,7 @@ public final class SiteReporter {
     private String notReady = "starting";
     private boolean ready;
     private boolean caughtUp;
+    private boolean isVersionChecked;
 
     /** Creates a reporter that logs to {@code out}, and runs {@code onReady} before its READY line. */
     public SiteReporter(final SiteConfig config, final Log out, final Runnable onReady) {
@@ -58,7 +59,18 @@ public final class SiteReporter {
             caughtUp = true;
             once("CAUGHT_UP", moment);
         }
+        if (caughtUp && reason.isEmpty() && !isVersionChecked) {
+            isVersionChecked = true;
+            warnIfOutdated(state.logicVersion(), state.maxLogicVersion());
+        }
         return same ? 0 : 1;
+    }
+
+    private void warnIfOutdated(final int present, final int newest) {
+        if (present < newest) {
+            out.warn("logic version " + present + " is outdated: this site supports version " + newest
+                + "; run 'everbook upgrade commit' when all sites, gateways and clients are upgraded");
+        }
     }
 
     /** Another thread publishes the readiness, which is therefore out of date when a site has just stopped voting. */

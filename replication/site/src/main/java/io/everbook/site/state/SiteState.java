@@ -29,6 +29,7 @@ public final class SiteState {
     private final AtomicLong logPosition = new AtomicLong();
     private final AtomicLong lastWork = new AtomicLong();
     private final AtomicBoolean isWorkDue = new AtomicBoolean();
+    private final FirstStart firstStart = new FirstStart();
     private final StatusMetrics figures = new StatusMetrics();
     private final DiskState disk = new DiskState(figures);
     private final CommandTimes times = new CommandTimes();
@@ -229,7 +230,13 @@ public final class SiteState {
     /** Why the site is not ready; empty: it is. */
     public String notReady() {
         final String forked = fork;
-        return forked.isEmpty() ? notReady : forked;
+        final String reason = forked.isEmpty() ? notReady : forked;
+        return reason.isEmpty() ? firstStart.reason() : reason;
+    }
+
+    /** The wait of a new exchange for its members. */
+    public FirstStart firstStart() {
+        return firstStart;
     }
 
     /** Sets the report of a fork, which takes precedence over other reasons not to be ready. Empty if there is none. */

@@ -96,8 +96,9 @@ final class VerifyRun implements AutoCloseable {
             disks.put(site, disk);
             cleanup.alsoClose(disk);
         }
-        sites = new SiteGroup(
-            config.sites(), workspace, market.secrets(), parts.with(config.settings()), hosts);
+        // Scenarios raise the logic version themselves, under load.
+        final RunComponents pinned = parts.with(Map.of("cluster.initialLogicVersion", "1")).with(parts.settings());
+        sites = new SiteGroup(config.sites(), workspace, market.secrets(), pinned.with(config.settings()), hosts);
         cleanup.alsoKill(sites);
         host = new ClientHost(market, sites, hosts, workspace, parts.opener());
         clients = new Clients(host, new HistoryWriter(workspace.history()), config.seed(), config.rate());

@@ -37,10 +37,10 @@ public final class AlertDrill {
     public static final String NAME = "alerts";
 
     private static final List<String> SITES = List.of("aws-tokyo", "azure-singapore", "onprem-equinix", "standby-a");
-    /** The drill has no wallet service, backup or disk to fill, so only the promtool tests cover these. */
+    /** The drill does not cause these alerts, so only the promtool tests cover them. */
     private static final Set<String> NOT_CAUSED =
         Set.of("EverbookBackupOld", "EverbookWithdrawalsWaiting", "EverbookChannelClosed", "EverbookDiskShort",
-            "EverbookOrdersRefused");
+            "EverbookOrdersRefused", "EverbookLogicOutdated");
     private static final long PATIENCE_MS = 45_000;
     private static final long AFTER_MS = 3_000;
     private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(250);

@@ -104,7 +104,7 @@ public enum Scenario {
     public RunComponents parts(final int rate) {
         if (this == ROLLING_UPGRADE) {
             return new RunComponents(ReleasedBuild.siteJava(), ControlledSite.class.getName(), ExchangeClient::new,
-                Map.of("site.warmUp", "", "site.idleUs", "1000"));
+                Map.of("site.warmUp", "", "site.idleUs", "1000", "cluster.initialLogicVersion", ""));
         }
         if (isHeavy(rate)) {
             return new RunComponents(
