@@ -22,12 +22,16 @@ final class AeronClusterLink implements ClusterLink {
     /** Aeron repeats a NAK after 100 times this delay. With the default it would send 800 in an 80 ms round trip. */
     private static final String FAR = "|nak-delay=300us";
     private static final int TIMEOUTS_A_MOVE = 4;
+    /** An ordinary failover ends within this many searches. */
+    private static final int QUICK_SEARCHES = 2;
+    private static final int FAILURES_PER_DOUBLING = 10;
 
     private final ConnectionToken token = new ConnectionToken();
     private final AeronHolder holder;
     private final ClientConfig config;
     private final Credentials credentials;
     private boolean wanted;
+    private int failures;
     private int shunned = LeaderSearch.NO_MEMBER;
     private LeaderSearch search;
     private ClusterConnection connection;
@@ -74,10 +78,25 @@ final class AeronClusterLink implements ClusterLink {
     }
 
     private LeaderSearch searchAll(final Aeron aeron) {
+        if (failures >= QUICK_SEARCHES) {
+            return searchSlowly(aeron);
+        }
         final long timeoutNs = config.timeouts().connectTimeoutNs();
         final List<SiteAddress> sites = holder.sites().all();
         final LeaderSearch all = search(aeron, sites, sites, timeoutNs * (config.hasStandbys() ? 2 : 1));
         all.limit(config.hasStandbys() ? timeoutNs : 0);
+        return all;
+    }
+
+    /** Waits longer for a site to listen, and then for its response, which an overloaded site may send late. */
+    private LeaderSearch searchSlowly(final Aeron aeron) {
+        final long baseNs = config.timeouts().connectTimeoutNs();
+        final long timeoutNs = baseNs << failures / FAILURES_PER_DOUBLING;
+        final long patienceNs = baseNs * (failures == QUICK_SEARCHES ? 4 : 8);
+        final List<SiteAddress> sites = holder.sites().all();
+        final LeaderSearch all = search(aeron, sites, sites, patienceNs + timeoutNs);
+        all.limit(timeoutNs);
+        all.awaitSite(patienceNs);
         return all;
     }
 
@@ -117,11 +136,13 @@ final class AeronClusterLink implements ClusterLink {
         try {
             cluster = search.poll();
         } catch (final RuntimeException ex) {
+            failures = Math.min(failures + 1, 2 * FAILURES_PER_DOUBLING);
             return failed(explained(String.valueOf(ex.getMessage())));
         }
         if (null != cluster) {
             search.close();
             search = null;
+            failures = 0;
             connection = new ClusterConnection(cluster, holder.sites(), token);
             listener.onConnected(cluster.clusterSessionId(), cluster.leaderMemberId(), cluster.leadershipTermId());
             return 1;

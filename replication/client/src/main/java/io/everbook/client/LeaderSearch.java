@@ -35,6 +35,8 @@ final class LeaderSearch implements AutoCloseable {
     private long timeoutNs;
     private long limitNs;
     private long reached;
+    private long patienceNs;
+    private boolean isAnyReached;
     private int shunned = NO_MEMBER;
 
     /**
@@ -111,6 +113,15 @@ final class LeaderSearch implements AutoCloseable {
     }
 
     /**
+     * Extends the {@link #limit} for as long as no site listens. The attempts notice a returning site at once, and new
+     * ones would only add traffic: a closed publication keeps sending setup frames while it lingers. The attempts' own
+     * timeout must be at least as long.
+     */
+    void awaitSite(final long nanoseconds) {
+        patienceNs = nanoseconds;
+    }
+
+    /**
      * Delays the parallel attempts and repeats the request in the meantime, because a member that is handing over may
      * have dropped it. For the first half of the delay, only the initial members are contacted.
      *
@@ -147,7 +158,12 @@ final class LeaderSearch implements AutoCloseable {
         final long reachedNow = attempts.stream().filter(LeaderSearch::hasReached).count();
         limitNs = reachedNow > reached ? Math.max(limitNs, ageNs + timeoutNs * 3 / 4) : limitNs;
         reached = reachedNow;
-        if (ageNs > limitNs) {
+        if (reachedNow > 0 && !isAnyReached) {
+            isAnyReached = true;
+            // Redirections extend the limit, so a search that has reached a site needs a bound of its own.
+            patienceNs = ageNs + 2 * timeoutNs;
+        }
+        if (ageNs > (isAnyReached ? Math.min(limitNs, patienceNs) : Math.max(limitNs, patienceNs))) {
             throw new EverbookException("no leader was found: there is none, or it does not respond");
         }
     }

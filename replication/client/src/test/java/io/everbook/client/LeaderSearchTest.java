@@ -1,0 +1,49 @@
+package io.everbook.client;
+
+import io.aeron.Aeron;
+import io.aeron.cluster.client.AeronCluster;
+import io.aeron.driver.MediaDriver;
+import io.aeron.driver.ThreadingMode;
+import org.agrona.concurrent.CachedNanoClock;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.net.DatagramSocket;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.List;
+
+import static java.util.concurrent.TimeUnit.HOURS;
+import static java.util.concurrent.TimeUnit.SECONDS;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+class LeaderSearchTest {
+    private final CachedNanoClock clock = new CachedNanoClock();
+
+    @Test
+    void shouldKeepItsAttemptsWhileNoSiteListens(@TempDir final Path directory) throws IOException {
+        try (DatagramSocket silent = new DatagramSocket(new InetSocketAddress("127.0.0.1", 0));
+            MediaDriver driver = MediaDriver.launch(new MediaDriver.Context().threadingMode(ThreadingMode.SHARED)
+                .aeronDirectoryName(directory.resolve("driver").toString()));
+            Aeron aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(driver.aeronDirectoryName()));
+            LeaderSearch search = search(aeron, "127.0.0.1:" + silent.getLocalPort())) {
+            search.limit(SECONDS.toNanos(1));
+            search.awaitSite(SECONDS.toNanos(8));
+
+            clock.update(SECONDS.toNanos(7));
+            assertThat(search.poll()).isNull();
+
+            clock.update(SECONDS.toNanos(9));
+            assertThatThrownBy(search::poll).hasMessageContaining("no leader was found");
+        }
+    }
+
+    private LeaderSearch search(final Aeron aeron, final String endpoint) {
+        final List<SiteAddress> sites = List.of(new SiteAddress(0, endpoint, endpoint));
+        return new LeaderSearch(sites, endpoints -> AeronCluster.asyncConnect(new AeronCluster.Context().aeron(aeron)
+            .ingressChannel(IngressStream.CHANNEL).ingressEndpoints(endpoints)
+            .egressChannel("aeron:udp?endpoint=127.0.0.1:0").messageTimeoutNs(HOURS.toNanos(1))), clock, sites);
+    }
+}
