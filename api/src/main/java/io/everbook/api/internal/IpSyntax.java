@@ -18,4 +18,14 @@ public final class IpSyntax {
 
     private IpSyntax() {
     }
+
+    /**
+     * {@return the address, with square brackets added if it is a bare IPv6 address}
+     *
+     * @param address an address without a port.
+     */
+    public static String bracketed(final String address) {
+        return address != null && address.matches("(\\p{XDigit}*:){2,7}[\\p{XDigit}.]*")
+            ? '[' + address + ']' : address;
+    }
 }

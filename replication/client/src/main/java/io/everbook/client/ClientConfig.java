@@ -260,7 +260,7 @@ public final class ClientConfig {
      * @return this.
      */
     public ClientConfig localAddress(final String localAddress) {
-        this.localAddress = open(localAddress);
+        this.localAddress = IpSyntax.bracketed(open(localAddress));
         return this;
     }
 

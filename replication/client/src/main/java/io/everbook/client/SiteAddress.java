@@ -58,6 +58,7 @@ record SiteAddress(int id, String ingress, String inquiry) {
 
     private static void check(final String endpoint) {
         ClientConfig.check(IpSyntax.ENDPOINT.matcher(endpoint).matches(),
-            "an endpoint must be ip:port (host names are not resolved), but is " + endpoint);
+            "an endpoint must be ip:port (host names are not resolved), but is " + endpoint
+                + "; examples are 10.9.0.1:9000 and [::1]:9000");
     }
 }

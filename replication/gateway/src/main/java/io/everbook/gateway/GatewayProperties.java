@@ -76,7 +76,7 @@ final class GatewayProperties {
     private static InetSocketAddress endpoint(final String key, final String text) {
         final Matcher endpoint = IpSyntax.ENDPOINT.matcher(text);
         GatewayConfig.require(endpoint.matches() && Integer.parseInt(endpoint.group("port")) <= IpSyntax.MAX_PORT,
-            key + "=" + text + " is not a valid IP address and port, such as 0.0.0.0:9880");
+            key + "=" + text + " is not a valid IP address and port, such as 0.0.0.0:9880 or [::1]:9880");
         return new InetSocketAddress(endpoint.group("host"), Integer.parseInt(endpoint.group("port")));
     }
 

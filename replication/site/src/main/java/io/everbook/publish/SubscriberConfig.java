@@ -1,5 +1,6 @@
 package io.everbook.publish;
 
+import io.everbook.api.internal.IpSyntax;
 import io.everbook.client.connection.Mtu;
 import io.everbook.site.IpEndpoint;
 
@@ -40,7 +41,7 @@ public record SubscriberConfig(
         final String aeronDirectory, final String localAddress, final String live, final String requests) {
         IpEndpoint.check("live", live);
         IpEndpoint.check("requests", requests);
-        return new SubscriberConfig(aeronDirectory, localAddress, live, requests, NONE);
+        return new SubscriberConfig(aeronDirectory, IpSyntax.bracketed(localAddress), live, requests, NONE);
     }
 
     /**

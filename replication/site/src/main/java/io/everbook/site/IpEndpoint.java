@@ -96,7 +96,8 @@ public final class IpEndpoint {
     private static Matcher match(final String key, final String endpoint) {
         final Matcher matcher = ENDPOINT.matcher(endpoint);
         if (!matcher.matches()) {
-            throw new EverbookException(key + ": '" + endpoint + "' is not address:port");
+            throw new EverbookException(
+                key + ": '" + endpoint + "' is not address:port, such as 10.9.0.1:9000 or [::1]:9000");
         }
         return matcher;
     }

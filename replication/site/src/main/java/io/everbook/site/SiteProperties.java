@@ -195,8 +195,11 @@ public final class SiteProperties {
         return Boolean.parseBoolean(value);
     }
 
-    /** Other values only cause a warning, because earlier releases accepted them. */
+    /** Earlier releases read any other value as false. That remains, unless the value clearly means the opposite. */
     private static boolean flag(final String key, final String value) {
+        if (value.matches("(?i)yes|y|on|1")) {
+            return strictFlag(key, value);
+        }
         if (!value.matches("(?i)true|false")) {
             LOGGER.warn(key + "=" + value + " is neither true nor false and is treated as false");
         }

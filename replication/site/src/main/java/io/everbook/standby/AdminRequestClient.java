@@ -7,6 +7,7 @@ import io.aeron.Subscription;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.aeron.logbuffer.Header;
+import io.everbook.api.internal.IpSyntax;
 import io.everbook.client.Credentials;
 import io.everbook.client.connection.Mtu;
 import io.everbook.logging.Log;
@@ -74,7 +75,7 @@ final class AdminRequestClient implements AutoCloseable {
     /** The person is null if the request is not attributed to a person. */
     AdminRequestClient(final SiteConfig config, final String host, final Credentials person) {
         this.config = config;
-        this.host = host;
+        this.host = IpSyntax.bracketed(host);
         this.person = person;
     }
 

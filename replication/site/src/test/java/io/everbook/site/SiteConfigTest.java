@@ -124,6 +124,8 @@ public class SiteConfigTest {
         "snapshot.interval, 999, snapshot.interval=999",
         "log.termLength, 100000, log.termLength=100000",
         "auth.7, 12, auth.7",
+        "site.acceptLostTail, yes, site.acceptLostTail=yes must be true or false",
+        "cluster.members, alpha=0@::1:9000, or [::1]:9000",
         "cluster.secret, '', cluster.secret must be set"
     })
     void shouldRefuseWithTheKeyThatIsWrong(final String key, final String value, final String message) {

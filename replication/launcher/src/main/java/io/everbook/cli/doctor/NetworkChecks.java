@@ -4,6 +4,7 @@ import io.everbook.cli.support.LogicVersions;
 import io.everbook.site.IpEndpoint;
 import io.everbook.site.PeerStatus;
 import io.everbook.site.SiteConfig;
+import io.everbook.site.SiteList;
 import io.everbook.site.SiteMember;
 import io.everbook.site.SiteRules;
 import io.everbook.site.SiteSurvey;
@@ -19,11 +20,13 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
@@ -43,15 +46,14 @@ final class NetworkChecks {
     private final SiteConfig config;
     private final Machine machine;
     private final Findings findings;
-    private final List<SiteMember> peers;
-    private final List<Integer> members;
+    private final Set<Integer> members = new HashSet<>();
+    private List<SiteMember> peers;
 
     NetworkChecks(final SiteConfig config, final Machine machine, final Findings findings) {
         this.config = config;
         this.machine = machine;
         this.findings = findings;
-        peers = config.sites().stream().filter(site -> site.id() != config.member()).toList();
-        members = SiteRules.members(config).stream().map(SiteMember::id).toList();
+        SiteRules.members(config).forEach(site -> members.add(site.id()));
     }
 
     /** Runs the checks and returns whether the local site is running. */
@@ -81,6 +83,17 @@ final class NetworkChecks {
                 running.forEach((id, status) -> aheadNs.merge(id, status.wallNs() - machine.wallNs(), Math::max));
                 LockSupport.parkNanos(REST_NS);
             }
+            follow(survey.list());
+        }
+    }
+
+    /** The running sites have a newer list if this site was stopped during a replacement, or has lost its directory. */
+    private void follow(final SiteList list) {
+        peers = list.sites().stream().filter(site -> site.id() != config.member()).toList();
+        if (list.number() > config.known().list().number()) {
+            members.removeAll(running.keySet());
+            running.values().stream().filter(site -> site.standby() == null)
+                .forEach(site -> members.add(site.member()));
         }
     }
 

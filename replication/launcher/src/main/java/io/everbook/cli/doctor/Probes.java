@@ -13,6 +13,7 @@ import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.DatagramChannel;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -68,7 +69,7 @@ final class Probes implements AutoCloseable {
         settings = hash(config.agreement());
         compared = SiteList.newest(config, List.of()).number() == 0 ? -1 : ~OF_MEMBERS;
         ofSites = config.sites().stream().flatMap(Probes::endpoints).map(IpEndpoint::address)
-            .map(InetSocketAddress::getAddress).collect(Collectors.toSet());
+            .map(InetSocketAddress::getAddress).collect(Collectors.toCollection(HashSet::new));
         open(new InetSocketAddress(IpEndpoint.address(config.self().consensus()).getAddress(), 0));
     }
 
@@ -100,6 +101,7 @@ final class Probes implements AutoCloseable {
     }
 
     void aimAt(final SiteMember site) {
+        endpoints(site).forEach(endpoint -> ofSites.add(IpEndpoint.address(endpoint).getAddress()));
         endpoints(site).forEach(endpoint -> routes.add(new Route(site, endpoint, Probe.LENGTH)));
         Stream.concat(Stream.of(mtu), LENGTHS.stream().filter(length -> length < mtu))
             .forEach(length -> routes.add(new Route(site, site.consensus(), length)));

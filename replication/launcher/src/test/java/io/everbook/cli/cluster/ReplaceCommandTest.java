@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -116,6 +117,19 @@ class ReplaceCommandTest {
         aCommandIsDecided();
         assertThat(at(0, "status")).contains("delta", "exit 0").doesNotContain("alpha");
         sites.await(() -> "the members to watch delta", () -> at(1, "status --json").contains("roundTripUsTo" + DELTA));
+        doctorLearnsTheSitesFromTheOthers();
+    }
+
+    private void doctorLearnsTheSitesFromTheOthers() {
+        final Path stale = directory.resolve("stale.properties");
+        try {
+            Files.writeString(stale, Files.readString(sites.writeConfig(1))
+                .replace("site.dir=" + sites.directory(1), "site.dir=" + directory.resolve("empty")));
+        } catch (final IOException ex) {
+            throw new UncheckedIOException(ex);
+        }
+        sites.await(() -> "the doctor to ask delta",
+            () -> run("doctor --wait 1 --config " + stale).matches("(?s).*reach +delta .*"));
     }
 
     private void theOldSiteStaysOut() {

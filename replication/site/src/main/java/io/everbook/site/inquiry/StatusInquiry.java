@@ -5,6 +5,7 @@ import io.aeron.ExclusivePublication;
 import io.aeron.FragmentAssembler;
 import io.aeron.Subscription;
 import io.aeron.logbuffer.Header;
+import io.everbook.api.internal.IpSyntax;
 import io.everbook.client.connection.Mtu;
 import io.everbook.protocol.MessageHeaderEncoder;
 import io.everbook.protocol.ReturnAddressEncoder;
@@ -58,7 +59,8 @@ public final class StatusInquiry implements AutoCloseable {
         this.aeron = aeron;
         this.responseStream = responseStream;
         this.answers = answers;
-        subscription = aeron.addSubscription("aeron:udp?endpoint=" + ownHost + ":0", responseStream);
+        subscription =
+            aeron.addSubscription("aeron:udp?endpoint=" + IpSyntax.bracketed(ownHost) + ":0", responseStream);
         reach(sites);
     }
 

@@ -4,6 +4,7 @@ import io.aeron.Aeron;
 import io.aeron.cluster.client.AeronCluster;
 import io.aeron.cluster.client.EgressListener;
 import io.everbook.protocol.DiskReportEncoder;
+import io.everbook.api.internal.IpSyntax;
 import io.everbook.protocol.LeaderMoveEncoder;
 import io.everbook.protocol.MessageHeaderEncoder;
 import io.everbook.protocol.SiteReportEncoder;
@@ -51,7 +52,7 @@ public final class SystemSession implements AutoCloseable {
     public SystemSession(
         final SiteConfig config, final Roster roster, final Aeron aeron, final String ownHost,
         final EgressListener listener) {
-        this.ownHost = ownHost;
+        this.ownHost = IpSyntax.bracketed(ownHost);
         this.listener = listener;
         this.config = config;
         this.roster = roster;
