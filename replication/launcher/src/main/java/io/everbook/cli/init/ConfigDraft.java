@@ -123,7 +123,7 @@ final class ConfigDraft {
     }
 
     /** Escapes less than {@code Properties.store}, so that the colons in addresses stay readable. */
-    private static String escape(final String value) {
+    static String escape(final String value) {
         return value.replace("\\", "\\\\").replace("\n", "\\n").replace("\r", "\\r");
     }
 

@@ -4,6 +4,7 @@ import io.everbook.api.EverbookException;
 import io.everbook.cli.support.ExitCode;
 import io.everbook.cli.support.Report;
 import io.everbook.cli.support.SystemCommand;
+import io.everbook.site.IpEndpoint;
 import io.everbook.site.SiteConfig;
 import io.everbook.site.SiteMember;
 import io.everbook.site.access.NewKey;
@@ -21,6 +22,7 @@ import java.nio.file.attribute.UserPrincipalNotFoundException;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
@@ -57,6 +59,16 @@ public final class InitCommand implements Callable<Integer> {
             + " (default: none).")
     private String readers;
 
+    @Option(names = "--risk", paramLabel = "NAME",
+        description = "The risk checks of a new exchange: NONE, SPOT, POSITION or the name of a plug-in's policy"
+            + " (default: NONE).")
+    private String risk;
+
+    @Option(names = "--gateway", paramLabel = "IP:PORT",
+        description = "Also create the configuration and key of a gateway on this host, which serves JSON at this"
+            + " address.")
+    private String gateway;
+
     @Option(names = "--to", paramLabel = "DIR",
         description = "Directory for NAME.properties (default: ~/.config/everbook, or /etc/everbook for root).")
     private Path to;
@@ -86,6 +98,10 @@ public final class InitCommand implements Callable<Integer> {
             + " '.', '_' and '-'");
         require(like != null || members != null && !members.isBlank(),
             "pass --members for the first member, or --like with another site's configuration file");
+        require(like == null || risk == null, "--risk cannot be combined with --like, which copies the risk checks");
+        if (gateway != null) {
+            IpEndpoint.check("--gateway", gateway);
+        }
         try {
             init(DefaultDirectories.ofThisUser());
             return ExitCode.DONE;
@@ -101,8 +117,11 @@ public final class InitCommand implements Callable<Integer> {
         final SiteConfig config = draft.check();
         requireFirstOrAlike(config);
         final UserPrincipal owner = owner();
+        final boolean addsProfile = addsProfile(file);
         write(file, draft, config, key, owner);
         printCreated(file, config, owner);
+        printProfile(profileBeside(file), addsProfile);
+        printGateway(GatewayFiles.beside(file));
         printOthers(file, config, draft.leftOut());
         printNext(file, owner);
         report.end();
@@ -116,6 +135,8 @@ public final class InitCommand implements Callable<Integer> {
         draft.set(ConfigDraft.MEMBERS, members);
         draft.set(ConfigDraft.STANDBYS, standbys);
         draft.set("readers", readers);
+        draft.set("engine.risk",
+            risk != null && risk.matches("(?i)none|spot|position") ? risk.toUpperCase(Locale.ROOT) : risk);
         draft.place(absolute(data, places.data().resolve(site)), places.driver(site));
         return draft;
     }
@@ -149,7 +170,7 @@ public final class InitCommand implements Callable<Integer> {
     }
 
     /** The operator's key remains owned by the current user, because the site does not need it. */
-    private static void write(
+    private void write(
         final Path file, final ConfigDraft draft, final SiteConfig config, final NewKey key, final UserPrincipal owner)
         throws IOException {
         final Path directory = config.directory();
@@ -161,6 +182,15 @@ public final class InitCommand implements Callable<Integer> {
             makeForReaders(files, config, owner);
             if (key != null) {
                 files.file(requireNew(keyBeside(file)), "1:" + key.own() + "\n", null);
+            }
+            if (addsProfile(file)) {
+                files.file(profileBeside(file), "config=" + file.getFileName() + "\ncredentials-file="
+                    + keyBeside(file).getFileName() + "\nas-session=1\n", null);
+            }
+            if (gateway != null) {
+                requireNew(GatewayFiles.beside(file).directory());
+                requireEmpty(GatewayFiles.data(config));
+                GatewayFiles.beside(file).write(files, config, gateway, owner);
             }
             files.file(file, draft.text(), owner);
             requireOwned(directory, owner);
@@ -187,6 +217,21 @@ public final class InitCommand implements Callable<Integer> {
         report.line("data directory: %s", config.directory());
         if (key != null) {
             report.line("operator's key (for --credentials-file; back it up, the sites do not need it): %s", key);
+        }
+    }
+
+    private void printProfile(final Path profile, final boolean isAdded) {
+        report.field("profile", isAdded ? profile.toString() : null);
+        if (like == null) {
+            report.line(isAdded ? "operator's profile: %s" : "%s was kept, and may name another exchange", profile);
+        }
+    }
+
+    private void printGateway(final GatewayFiles files) {
+        report.field("gatewayConfig", gateway == null ? null : files.config().toString());
+        if (gateway != null) {
+            report.line("gateway's configuration: %s", files.config());
+            report.line("gateway's public key (for gateway-key in the venue file): %s", files.publicKey());
         }
     }
 
@@ -217,6 +262,14 @@ public final class InitCommand implements Callable<Integer> {
             "everbook status" + config);
         report.field("next", next).line("%nthen run on this host:");
         next.forEach(line -> report.line("    %s", line));
+    }
+
+    private boolean addsProfile(final Path file) {
+        return like == null && !Files.exists(profileBeside(file), LinkOption.NOFOLLOW_LINKS);
+    }
+
+    private static Path profileBeside(final Path file) {
+        return file.resolveSibling("profile");
     }
 
     private static Path keyBeside(final Path file) {

@@ -5,6 +5,7 @@ import com.google.gson.JsonParser;
 import io.everbook.cli.Everbook;
 import io.everbook.cli.support.SystemCommand;
 import io.everbook.client.Credentials;
+import io.everbook.gateway.GatewayConfig;
 import io.everbook.site.SiteConfig;
 import io.everbook.site.SiteMember;
 import io.everbook.site.access.SavedText;
@@ -49,6 +50,27 @@ class InitCommandTest {
         assertThat(file("aws")).content().doesNotContain(own.substring(2));
         assertThat(said).contains("everbook init --site azure --like aws.properties",
             "everbook site --config '" + file("aws") + "'").doesNotContain(secret("aws"), own.substring(2));
+    }
+
+    @Test
+    void shouldPrepareRiskChecksAProfileAndAGateway() {
+        assertThat(init("aws", "--members", MEMBERS, "--risk", "spot", "--gateway", "[::1]:9881")).as(said).isZero();
+
+        final Path gateway = file("aws").resolveSibling("gateway");
+        assertThat(file("aws")).content().contains("engine.risk=SPOT");
+        assertThat(file("aws").resolveSibling("profile"))
+            .hasContent("config=aws.properties\ncredentials-file=operator.key\nas-session=1");
+        assertThat(GatewayConfig.load(gateway.resolve("gateway.properties"))).isNotNull();
+        assertThat(gateway.resolve("gateway.properties")).content().contains(MEMBERS).doesNotContain(secret("aws"));
+        assertThat(mode(gateway.resolve("gateway.key"))).isEqualTo("rw-------");
+    }
+
+    @Test
+    void shouldNameTheValidRiskChecks() {
+        assertThat(init("aws", "--members", MEMBERS, "--risk", "cash")).isEqualTo(2);
+
+        assertThat(said).contains("cash", "NONE, SPOT and POSITION");
+        assertThat(directory).isEmptyDirectory();
     }
 
     @Test
