@@ -13,7 +13,7 @@ import java.util.List;
  */
 @Internal
 public interface VenueLink {
-    /** {@return every {@link io.everbook.engine.DefinitionPage}, from a state that includes every command sent before} */
+    /** {@return every page of definitions, from a state that includes every command sent before} */
     List<byte[]> pages();
 
     /** {@return the session that sends the commands} */
