@@ -42,7 +42,7 @@
       <type name="partition" primitiveType="uint16"/>
       <type name="reserved" primitiveType="uint16" description="On a Logon, 338 if the client decodes CompactBatch; otherwise 0."/>
       <type name="instrument" primitiveType="int32" description="The instrument; 0 if the command concerns no instrument or all instruments."/>
-      <type name="reserved2" primitiveType="int32" description="On a Logon, the newest generation that the client knows; otherwise 0."/>
+      <type name="reserved2" primitiveType="int32" description="On a Logon, the newest generation that the client knows. On a SiteReport, the highest logic version at which a new exchange may start. Otherwise 0."/>
       <type name="validUntilNs" primitiveType="int64" description="The last engine time at which the command is valid; 0 for no limit."/>
     </composite>
 
@@ -668,9 +668,9 @@
     <field name="pad2" id="4" type="pad16"/>
     <field name="pad3" id="5" type="pad32"/>
   </sbe:message>
-  <sbe:message name="ChangeLogicVersion" id="24" semanticType="MARKET_OPS SYSTEM" description="Raises the version of the matching rules by one, from the next command on.">
+  <sbe:message name="ChangeLogicVersion" id="24" semanticType="MARKET_OPS SYSTEM" description="Raises the version of the matching rules by one, from the next command on. From logic version 7, a request for a version from 2 to the current one succeeds without effect.">
     <field name="header" id="1" type="commandHeader"/>
-    <field name="logicVersion" id="2" type="count32" description="The current version plus one (design rule 20)."/>
+    <field name="logicVersion" id="2" type="count32" description="The requested version, at most the current one plus one (design rule 20)."/>
     <field name="pad1" id="3" type="pad32"/>
   </sbe:message>
   <sbe:message name="ChangeInstrument" id="25" semanticType="MARKET_OPS" sinceVersion="2" description="Replaces an instrument's tick size, lot size and ranges, and cancels the orders that no longer fit (INS-1).">
@@ -735,7 +735,7 @@
     <field name="pad1" id="4" type="pad32"/>
   </sbe:message>
 
-  <sbe:message name="SiteReport" id="33" semanticType="SITE" description="Records a site's checksums and supported logic version, for the other sites to compare. It is unnumbered and has no event.">
+  <sbe:message name="SiteReport" id="33" semanticType="SITE" description="Records a site's checksums and supported logic version, for the other sites to compare. It is unnumbered, and has no event unless it selects the logic version of a new exchange.">
     <field name="header" id="1" type="commandHeader"/>
     <field name="reportedSequence" id="2" type="id64"/>
     <field name="chain" id="3" type="hash64" description="The checksum of the record at the reported sequence (design rule 11)."/>
@@ -1339,7 +1339,7 @@
     <field name="reason" id="5" type="StateReason" description="The reason; 0 in schema version 1."/>
     <field name="pad2" id="6" type="pad16"/>
   </sbe:message>
-  <sbe:message name="LogicVersionChanged" id="124" description="Confirms ChangeLogicVersion.">
+  <sbe:message name="LogicVersionChanged" id="124" description="Confirms ChangeLogicVersion. As a signal with session 0, it records the logic version at which a new cluster starts.">
     <field name="header" id="1" type="eventHeader"/>
     <field name="commandNumber" id="2" type="count64"/>
     <field name="logicVersion" id="3" type="count32"/>

@@ -176,7 +176,7 @@ public interface EventListener {
     }
 
     /**
-     * Called with the terminal response to {@link ChangeLogicVersion}.
+     * Called with the terminal response to {@link ChangeLogicVersion}, or a journal's initial version (session 0).
      * @param event the event, valid only during the call.
      */
     default void onLogicVersionChanged(final LogicVersionChangedDecoder event) {

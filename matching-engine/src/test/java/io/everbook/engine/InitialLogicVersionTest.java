@@ -6,6 +6,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+import java.util.List;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 class InitialLogicVersionTest {
@@ -27,7 +29,8 @@ class InitialLogicVersionTest {
         assertThat(rig.engine().firstReports()).isEqualTo(0b101);
         assertThat(rig.engine().logicVersion()).isOne();
 
-        assertThat(rig.reportInitial(SITES, 1, 8, requested)).isEmpty();
+        assertThat(rig.reportInitial(SITES, 1, 8, requested))
+            .isEqualTo(expected == 1 ? List.of() : List.of("0 LOGIC #0 " + expected));
         assertThat(rig.engine().firstReports()).isEqualTo(-1);
         assertThat(rig.engine().logicVersion()).isEqualTo(expected);
 

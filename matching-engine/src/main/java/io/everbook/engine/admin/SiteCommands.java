@@ -80,7 +80,7 @@ public final class SiteCommands {
         return Reason.NONE;
     }
 
-    /** It publishes no event, so that the operator's session starts with the same numbers at every version. */
+    /** The signal tells readers that run no engine, and makes an older build's checksum differ at this record. */
     private void start(final int requested) {
         int version = requested;
         for (int i = 0; i < state.siteVersions().count(); i++) {
@@ -89,6 +89,7 @@ public final class SiteCommands {
         if (version > 1) {
             requireKnown(version);
             state.logicVersion(version);
+            publisher.initialLogicVersion(version);
         }
     }
 

@@ -90,6 +90,13 @@ public final class DefinitionPublisher {
         frame.response(logicVersionChanged.header(), command.session());
     }
 
+    /** Publishes LogicVersionChanged as a signal, so that no session's numbers depend on the initial version. */
+    public void initialLogicVersion(final int version) {
+        final int offset = frame.claimZeroed(LogicVersionChangedEncoder.BLOCK_LENGTH);
+        logicVersionChanged.wrapAndApplyHeader(frame.buffer(), offset, messageHeader).logicVersion(version);
+        frame.signal(logicVersionChanged.header(), 0);
+    }
+
     /** Publishes MassCancelled, after the orders' own events. Any remaining orders need another command. */
     public void massCancelled(final IncomingCommand command, final int cancelled, final int remaining) {
         final int offset = frame.claim(MassCancelledEncoder.BLOCK_LENGTH);
