@@ -86,7 +86,7 @@ final class Assembly extends TradingAssembly {
         reopening = new ReopeningCommands(
             state, new InstrumentSteering(state, scheduler, steps), absentSessions, pegs, accessEvents);
         generations = new Generations(state, reopening, money, frame);
-        final CalendarSteps calendars = new CalendarSteps(state, command, phases, calls, sweeps);
+        final CalendarSteps calendars = new CalendarSteps(state, phases, calls, sweeps);
         dueWork = new DueWork(state, scheduler, sweeps, phases, steps, calendars, absentSessions, pegs, money);
     }
 }

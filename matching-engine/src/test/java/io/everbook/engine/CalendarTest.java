@@ -16,6 +16,7 @@ import io.everbook.api.TradingHours;
 import io.everbook.engine.rules.Rule;
 import io.everbook.engine.state.Budget;
 import io.everbook.protocol.CommandRejectedDecoder;
+import io.everbook.protocol.DecreeKind;
 import io.everbook.protocol.InstrumentState;
 import io.everbook.protocol.InstrumentStateChangedDecoder;
 import io.everbook.protocol.OrderExecutedDecoder;
@@ -51,10 +52,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** How calendars drive instruments. The engine is restored from a snapshot after every record. */
 class CalendarTest {
     private static final EngineConfig CONFIG =
-        EngineConfig.builder().logicVersion(7).maxOrders(1 << 14).maxInstruments(2_048).conclude();
+        EngineConfig.builder().logicVersion(7).maxOrders(1 << 14).maxInstruments(2_048).conclude().amongSites();
     private static final ZoneId ZONE = ZoneId.of("Europe/Berlin");
     private static final LocalDate MONDAY = LocalDate.of(2027, 3, 22);
     private static final long HOUR_NS = TimeUnit.HOURS.toNanos(1);
+    private static final long MINUTE_NS = TimeUnit.MINUTES.toNanos(1);
+    private static final long SITES = 500;
 
     private final EngineRig rig = new EngineRig(CONFIG).readyToTrade();
     private long orders;
@@ -155,10 +158,41 @@ class CalendarTest {
 
     @Test
     @Rule("CAL-4")
-    void shouldNotOpenInTheRecordThatStartsAnOutage() {
+    void shouldNotUncrossBeforeTheOutageOfAColdStart() {
+        assertThat(restartFromAnAuctionAt(ns(1, 10))).isEmpty();
+        assertThat(told(rig.decree(SITES, DecreeKind.OUTAGE, decree -> { })))
+            .isEqualTo("HALTED OUTAGE; DAY_END; DAY_END");
+        assertThat(operator(new Reopen().step(CANCEL_ONLY, HOUR_NS).step(CONTINUOUS, 0)))
+            .isEqualTo("CANCEL_ONLY REOPENING");
+    }
+
+    @Test
+    @Rule("CAL-3")
+    void shouldExtendAnAuctionWhoseEndTheClusterMissed() {
+        assertThat(restartFromAnAuctionAt(ns(0, 10))).isEmpty();
+        assertThat(told(rig.timeAdvanced(ns(0, 10) + MINUTE_NS - 1))).isEmpty();
+        assertThat(told(rig.timeAdvanced(ns(0, 10) + MINUTE_NS))).isEqualTo("CONTINUOUS; fill; fill");
+    }
+
+    @Test
+    @Rule("CAL-3")
+    void shouldNotExtendAnAuctionForAFailover() {
+        assertThat(restartFromAnAuctionAt(ns(0, 9) + TimeUnit.SECONDS.toNanos(5))).isEqualTo("CONTINUOUS; fill; fill");
+    }
+
+    @Test
+    @Rule("CAL-3")
+    void shouldTakeAPostponedStepWhenTheCalendarChanges() {
+        restartFromAnAuctionAt(ns(0, 10));
+        assertThat(operator(tradingDay())).isEqualTo("CONTINUOUS; fill; fill");
+    }
+
+    @Test
+    @Rule("CAL-4")
+    void shouldLeaveAMissedOpeningToThePlanAfterAPromotion() {
         at(0, 8);
         cross(100);
-        assertThat(told(rig.time(ns(0, 10)).generation(0, 35, true))).isEqualTo("HALTED OUTAGE");
+        assertThat(told(rig.generation(0, 35, true))).isEqualTo("HALTED OUTAGE");
         assertThat(at(0, 11)).isEmpty();
         assertThat(operator(new Reopen().step(CANCEL_ONLY, HOUR_NS).step(OPENING_AUCTION, HOUR_NS).step(CONTINUOUS, 0)))
             .isEqualTo("HALTED REOPENING");
@@ -227,6 +261,14 @@ class CalendarTest {
         assertThat(first).hasSizeLessThan(Budget.EVENTS_PER_RECORD / 2).last().asString().endsWith("BUSY");
         assertThat(told(first).split("; ")).filteredOn("fill"::equals).hasSize(4_000);
         assertThat(rig.engine().venue().instruments()).allMatch(listing -> listing.state() == CONTINUOUS);
+    }
+
+    private String restartFromAnAuctionAt(final long timeNs) {
+        at(0, 8);
+        cross(100);
+        rig.open(SITES, Genesis.SITES);
+        rig.report(SITES, 0, 7);
+        return told(rig.time(timeNs).term(2));
     }
 
     private static long ns(final int day, final int hour) {

@@ -8,7 +8,6 @@ import io.everbook.protocol.AmendSpecialOrderDecoder;
 import io.everbook.protocol.CancelOrderDecoder;
 import io.everbook.protocol.CancelReplaceDecoder;
 import io.everbook.protocol.CommandHeaderDecoder;
-import io.everbook.protocol.GenerationStartedDecoder;
 import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.protocol.NewOrderDecoder;
 import io.everbook.protocol.NewOrderListDecoder;
@@ -86,13 +85,6 @@ public final class IncomingCommand {
         readMessageHeader();
         return header == Templates.plainHeader((int) header >>> Short.SIZE)
             && length == MessageHeaderDecoder.ENCODED_LENGTH + blockLength();
-    }
-
-    /** Whether this is the log's GenerationStarted with an outage. It may be called before the headers are read. */
-    public boolean startsGenerationInOutage() {
-        return connection == 0 && length == MessageHeaderDecoder.ENCODED_LENGTH + GenerationStartedDecoder.BLOCK_LENGTH
-            && intAt(-MessageHeaderDecoder.ENCODED_LENGTH) >>> Short.SIZE == GenerationStartedDecoder.TEMPLATE_ID
-            && intAt(GenerationStartedDecoder.outageEncodingOffset()) == 1;
     }
 
     /** Reads the fields of the headers. The caller has checked that they are readable. */

@@ -15,7 +15,7 @@ public final class Assignment {
     /** The first step that has not been taken yet. */
     long stepNs;
 
-    /** The time of the timer: that of the step, or an earlier one at which a pending move continues. */
+    /** The time of the timer: that of the step, earlier if a pending move continues, or later if it is postponed. */
     long dueNs;
 
     boolean isPending;
@@ -30,6 +30,15 @@ public final class Assignment {
     /** {@return the state to which the instrument is still to move, or null} */
     public InstrumentState target(final long nowNs) {
         return mustClose ? InstrumentState.CLOSED : isPending ? calendar.stateAt(nowNs) : null;
+    }
+
+    /** {@return how late the timer of a step is, or 0 if the timer only continues a move} */
+    public long delayNs(final long nowNs) {
+        return dueNs < stepNs ? 0 : nowNs - dueNs;
+    }
+
+    boolean isPostponed() {
+        return dueNs > stepNs;
     }
 
     /** Ends the trading day, and returns whether that was still to be done. */
@@ -69,7 +78,7 @@ public final class Assignment {
             // The calendar's state applies again after a halt. An early close lasts until the next step.
             isPending = next == InstrumentState.HALTED || isPending && (mustClose || next != InstrumentState.CLOSED);
         }
-        if (isPending && (mustClose || next != InstrumentState.HALTED)) {
+        if (isPostponed() || isPending && (mustClose || next != InstrumentState.HALTED)) {
             dueNs = Math.min(dueNs, nowNs);
         }
     }

@@ -72,10 +72,14 @@ public final class Calendars {
 
     private void follow(final Instrument instrument, final Calendar calendar, final boolean moves, final long nowNs) {
         final Assignment assignment = of(instrument);
+        final boolean wasPostponed = assignment.isPostponed();
+        if (wasPostponed) {
+            assignment.advance(nowNs);
+        }
         assignment.calendar = calendar;
         assignment.isPending |= moves;
         assignment.stepNs = calendar.nextStepNs(nowNs);
-        dueAt(instrument, moves ? nowNs : assignment.stepNs);
+        dueAt(instrument, moves || wasPostponed ? nowNs : assignment.stepNs);
     }
 
     /** Takes an instrument off its calendar, if it has one. */

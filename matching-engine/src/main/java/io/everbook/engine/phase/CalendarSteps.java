@@ -1,7 +1,6 @@
 package io.everbook.engine.phase;
 
 import io.everbook.engine.book.Instrument;
-import io.everbook.engine.command.IncomingCommand;
 import io.everbook.engine.command.InstrumentStates;
 import io.everbook.engine.directory.Assignment;
 import io.everbook.engine.directory.Calendars;
@@ -18,32 +17,34 @@ import io.everbook.protocol.StateReason;
  * most one transition, and that transition sets the timer again, so the work can pause between any two.
  */
 public final class CalendarSteps {
+    /** A failover delays a step by less than this. */
+    private static final long MISSED_AFTER_NS = 5_000_000_000L;
+    private static final long EXTENSION_NS = 60_000_000_000L;
+
     private final EngineState state;
     private final Calendars calendars;
-    private final IncomingCommand command;
     private final Phases phases;
     private final StateTransitions calls;
     private final BulkCancellations sweeps;
 
-    /** The command is that of the current record. */
+    /** Creates the component. */
     public CalendarSteps(
         final EngineState state,
-        final IncomingCommand command,
         final Phases phases,
         final StateTransitions calls,
         final BulkCancellations sweeps) {
         this.state = state;
         this.calendars = state.directory().calendars();
-        this.command = command;
         this.phases = phases;
         this.calls = calls;
         this.sweeps = sweeps;
     }
 
     void onDue(final Instrument instrument) {
-        if (command.startsGenerationInOutage()) {
-            // Due work precedes the command. A missed opening must not trade just before the outage halts trading.
-            calendars.dueAt(instrument, DueTimes.after(state.timeNs(), 1));
+        if (instrument.isCollecting() && isCluster()
+            && calendars.of(instrument).delayNs(state.timeNs()) > MISSED_AFTER_NS) {
+            // The outage of a cold start reaches the log a few records later, and nothing may trade before it.
+            calendars.dueAt(instrument, DueTimes.after(state.timeNs(), EXTENSION_NS));
             return;
         }
         final Assignment assignment = calendars.advance(instrument, state.timeNs());
@@ -61,6 +62,11 @@ public final class CalendarSteps {
         if (target != null) {
             pursue(instrument, assignment, target);
         }
+    }
+
+    /** The clock of an embedded exchange may advance in large steps, as in a backtest. */
+    private boolean isCluster() {
+        return state.bounds().amongSites() && state.siteVersions().count() > 0;
     }
 
     private void pursue(final Instrument instrument, final Assignment assignment, final InstrumentState target) {
