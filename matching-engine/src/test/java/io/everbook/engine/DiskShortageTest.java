@@ -2,6 +2,7 @@ package io.everbook.engine;
 
 import io.everbook.api.Command;
 import io.everbook.api.SetClientIdWindow;
+import io.everbook.engine.rules.Rule;
 import io.everbook.protocol.DiskReportEncoder;
 import io.everbook.protocol.InstrumentState;
 import io.everbook.protocol.MessageHeaderEncoder;
@@ -12,7 +13,7 @@ import java.util.List;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** DSK-1. The engine is restored from a snapshot after every report. */
+/** The engine is restored from a snapshot after every report. */
 class DiskShortageTest {
     private static final long SITES = 500;
     private static final EngineConfig CONFIG =
@@ -25,6 +26,7 @@ class DiskShortageTest {
     }
 
     @Test
+    @Rule("DSK-1")
     void shouldRejectOrdersOnlyWhileAMajorityIsShort() {
         report(SITES, 0, 1);
         report(SITES, 0, 2);
@@ -39,6 +41,7 @@ class DiskShortageTest {
     }
 
     @Test
+    @Rule("DSK-1")
     void shouldAcceptWhatReducesRiskAndRecogniseARetry() {
         send(new SetClientIdWindow().orders(8));
         order(1);
@@ -58,6 +61,7 @@ class DiskShortageTest {
     }
 
     @Test
+    @Rule("DSK-1")
     void shouldForgetTheReportsOfFormerMembers() {
         report(SITES, 0, 1);
         report(SITES, 1, 1);
