@@ -50,6 +50,7 @@ groups:
             The disk of {{ $labels.site }} will be full within six hours.
           action: >-
             Enlarge the disk, or run 'everbook journal archive DIR --to DIR --follow' and set retention.minutes.
+          runbook: docs/operate/configure.md#journal-retention
 
       - alert: EverbookDiskShort
         expr: max by (site) (everbook_disk_short) > 0
@@ -60,6 +61,7 @@ groups:
             {{ $labels.site }} is short of disk space, and is using its reserve.
           action: >-
             Enlarge the disk or remove unrelated files. 'everbook status' shows how much space is needed.
+          runbook: docs/operate/troubleshooting.md#disk-space-is-short
 
       - alert: EverbookOrdersRefused
         expr: max(everbook_orders_refused and everbook_site_leader == 1) > 0
@@ -70,7 +72,7 @@ groups:
             A majority of the members is short of disk space, so new orders are rejected.
           action: >-
             Free space on the sites that 'everbook status' names. Trading then resumes by itself.
-          runbook: docs/operate/configure.md#journal-retention
+          runbook: docs/operate/troubleshooting.md#disk-space-is-short
 
       - alert: EverbookReaderBehind
         expr: >-
