@@ -52,6 +52,8 @@ public final class DefinitionPage {
     public enum Section {
         /** By the firm's place. */
         KEYS,
+        /** By place. They follow the keys, so a key that is revoked between two pages is in one of the sections. */
+        REVOKED_KEYS,
         /** In the order of definition. */
         CHANNELS,
         /** By slot. */
@@ -114,6 +116,7 @@ public final class DefinitionPage {
     private int size(final Section section) {
         return switch (section) {
             case KEYS, FIRMS -> state.participants().count();
+            case REVOKED_KEYS -> state.access().revoked().count();
             case CHANNELS -> state.ledger().custody().channels().size();
             case SESSIONS -> state.sessions().count();
             case FEES, ACCOUNTS -> state.accounts().count() + 1;
@@ -143,6 +146,10 @@ public final class DefinitionPage {
     private boolean write(final Section section, final int index) {
         switch (section) {
             case KEYS -> state.access().keys().of(state.participants().at(index)).forEach(this::key);
+            case REVOKED_KEYS -> {
+                start(section, 0, null);
+                put(state.access().revoked().at(index));
+            }
             case CHANNELS -> channel(state.ledger().custody().channels().get(index));
             case SESSIONS -> session(state.sessions().at(index));
             case FEES -> {

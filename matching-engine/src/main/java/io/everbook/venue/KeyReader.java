@@ -57,6 +57,10 @@ final class KeyReader {
             value.require(live == null, "the expiry time has passed; to end the key now, declare it as 'revoked'");
             target.notes.add(target.wanted.title(subject) + " is skipped, because it has expired");
         } else if (target.live.hasKeys) {
+            value.require(live != null && live.proof().equals(key.proof())
+                || !target.live.revokedKeys.contains(Keys.hash(key.proof())),
+                "this key was revoked or replaced; give the current key, or delete the entry (only 'everbook"
+                    + " participants key' can restore a key)");
             target.wanted.keys.put(subject, key);
             value.require(target.wanted.keysOf(firm).size() <= Keys.PER_PARTICIPANT,
                 "a firm can have at most " + Keys.PER_PARTICIPANT + " keys");

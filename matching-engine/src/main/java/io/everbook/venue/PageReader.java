@@ -75,6 +75,7 @@ final class PageReader {
         switch (section) {
             case KEYS -> state.keys.put(Subject.ofKey(id, name),
                 new ParticipantKey(0, id, name, text(), number(), list(), text(), word()));
+            case REVOKED_KEYS -> state.revokedKeys.add(word());
             case CHANNELS -> state.channels.put(id, new Channel(number(), word() == 1));
             case SESSIONS -> state.sessions.put(id, new Session(number(), number(), number(), new SessionSettings(
                 number(), SelfTradePrevention.get(code()), DisconnectPolicy.get(code()), word(), number(), word())));

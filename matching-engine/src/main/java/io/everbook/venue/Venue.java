@@ -16,8 +16,8 @@ import java.util.function.Consumer;
  * }</pre>
  *
  * <p>A venue keeps no record of earlier calls: each one reads the exchange's definitions. A second apply therefore
- * changes nothing, and an interrupted one continues. An apply never lifts a halt or a kill switch, and removes only
- * what the file declares as removed.
+ * changes nothing, and an interrupted one continues. An apply never lifts a halt or a kill switch, does not restore
+ * a revoked key, and removes only what the file declares as removed.
  *
  * <p>Call the methods on the thread that may use the exchange. If the exchange runs on its own thread, use
  * {@link EmbeddedExchange#call}; other commands wait meanwhile.

@@ -35,6 +35,8 @@ final class VenueState {
     final Map<Subject, String> names = new HashMap<>();
     /** The templates that need a second person. */
     final Set<Integer> controlled = new HashSet<>();
+    /** The hashes of proofs that were revoked or replaced. */
+    final Set<Long> revokedKeys = new HashSet<>();
     int logicVersion;
     boolean hasKeys;
     Limits limits;

@@ -11,19 +11,26 @@ import java.util.stream.Stream;
 
 /** A site's engine without a journal, as a venue sees it. Several threads may use it. */
 public final class VenueRig {
+    private static final EngineConfig CONFIG = EngineConfig.builder().maxOrders(64).maxInstruments(2).maxSessions(4)
+        .logicVersion(MatchingEngine.LOGIC_VERSION).conclude().amongSites();
+
     private final EngineRig rig;
     private int commandsLeft = Integer.MAX_VALUE;
 
     /** Starts an engine with small limits. */
     public VenueRig() {
-        rig = new EngineRig(EngineConfig.builder().maxOrders(64).maxInstruments(2).maxSessions(4)
-            .logicVersion(MatchingEngine.LOGIC_VERSION).conclude().amongSites()).time(1_900_000_000_000_000_000L);
+        rig = new EngineRig(CONFIG).time(1_900_000_000_000_000_000L);
         logOn(EngineRig.OPERATOR, null);
     }
 
     /** {@return the engine that the commands go to} */
     public MatchingEngine engine() {
         return rig.engine();
+    }
+
+    /** Replaces the engine with one that is restored from its snapshot. */
+    public void restart() {
+        rig.engine(SnapshotCopy.of(engine(), CONFIG));
     }
 
     /**

@@ -9,9 +9,11 @@ import io.everbook.api.Command;
 import io.everbook.api.DefineAccount;
 import io.everbook.api.DefineChannel;
 import io.everbook.api.DefineInstrument;
+import io.everbook.api.DefineKey;
 import io.everbook.api.Durability;
 import io.everbook.api.NewOrder;
 import io.everbook.api.RequireApproval;
+import io.everbook.api.RevokeKey;
 import io.everbook.api.SetWithdrawalLimit;
 import io.everbook.embedded.EmbeddedConfig;
 import io.everbook.embedded.EmbeddedExchange;
@@ -123,6 +125,25 @@ class VenueTest {
     }
 
     @Test
+    void shouldNotRestoreAKeyThatWasRevokedOrReplaced() {
+        final IntFunction<String> proof = "ed25519:%064d"::formatted;
+        final String file = "firms: {7: {keys: {\n a: {key: '%s'},\n b: '%s'}}}";
+        final String outdated = file.formatted(proof.apply(1), proof.apply(2));
+        apply(outdated);
+        administer(new RevokeKey().participant(7).name("a"),
+            new DefineKey().participant(7).name("b").proof(proof.apply(3)));
+        rig.restart();
+
+        assertThatThrownBy(() -> apply(outdated)).isInstanceOf(VenueFileException.class).hasMessageContainingAll(
+            "venue:2: firms.7.keys.a: this key was revoked or replaced", "venue:3: firms.7.keys.b: this key was");
+        assertThatThrownBy(() -> apply("gateway-key: " + proof.apply(1))).hasMessageContaining("revoked or replaced");
+
+        administer(new DefineKey().participant(7).name("a").proof(proof.apply(1)));
+        assertThat(apply(file.formatted(proof.apply(1), proof.apply(4)).replace("{key:", "{rights: risk, key:"))
+            .executed()).isEqualTo(2);
+    }
+
+    @Test
     void shouldShowChangesAndRemoveOnlyWhatIsDeclaredAsRemoved() {
         apply(FULL);
         final String file = """
@@ -146,7 +167,7 @@ class VenueTest {
         assertThat(plan(file).kept()).contains("fees of account 70", "instrument BTC/USD", "account 71", "channel 2");
         assertThat(rig.engine().venue().instruments()).map(VenueView.Listing::id).containsExactly(1, 2, 4);
         assertThat(rig.engine().venue().key(7, "desk")).isNull();
-        apply(FULL);
+        apply(FULL.substring(0, FULL.indexOf("firms:")));
         assertThat(rig.engine().venue().id(NameKind.INSTRUMENT, "FUT-Z30")).isEqualTo(5);
     }
 

@@ -22,6 +22,7 @@ public final class Access {
     private final Keys keys = new Keys();
     private final Approvals approvals = new Approvals();
     private final RecoveryApprovals recovery = new RecoveryApprovals();
+    private final RevokedKeys revoked = new RevokedKeys();
     private final IdIndex index = new IdIndex();
     private final List<Terms> terms = new ArrayList<>();
     /** Participants whose terms have changed since they were last taken; not part of the state. */
@@ -45,6 +46,11 @@ public final class Access {
     /** {@return the members' approvals of a new operator key, which are hashed and stored separately} */
     public RecoveryApprovals recovery() {
         return recovery;
+    }
+
+    /** {@return the keys that were revoked or replaced, which are hashed and stored separately} */
+    public RevokedKeys revoked() {
+        return revoked;
     }
 
     /** Whether anything was ever set. */

@@ -77,7 +77,8 @@ public final class Keys {
         return null;
     }
 
-    private static long hash(final String proof) {
+    /** {@return the hash of a proof} */
+    public static long hash(final String proof) {
         final Hasher hasher = new Hasher();
         Words.writeText(hasher::add, proof);
         return hasher.value();

@@ -73,7 +73,7 @@ public final class KeyCommands {
             if (isSenders(old, command) || !masters.mayGo(old, key)) {
                 return Reason.WOULD_LOCK_OUT;
             }
-            end(old);
+            end(old, key);
         }
         keys.add(key);
         state.timers().set(Timer.KEY.of(key.id()), key.expireTimeNs() == 0 ? DueTimes.NEVER : key.expireTimeNs());
@@ -104,7 +104,7 @@ public final class KeyCommands {
         }
         access.recovery().clear();
         if (old != null) {
-            end(old);
+            end(old, key);
         }
         keys.add(key);
         access.changed();
@@ -158,7 +158,7 @@ public final class KeyCommands {
         if (isSenders(key, command) || !masters.mayGo(key, null)) {
             return Reason.WOULD_LOCK_OUT;
         }
-        end(key);
+        end(key, null);
         return changed(command);
     }
 
@@ -176,13 +176,16 @@ public final class KeyCommands {
             && connections.isOpenAs(command.connection(), key.participant());
     }
 
-    private void end(final ParticipantKey key) {
+    private void end(final ParticipantKey key, final ParticipantKey successor) {
         if (key.id() == 0) {
             access.revokeConfigured(key.participant());
             absent.dismissKey(key.participant(), 0);
         } else {
             absent.keyEnded(key.id());
             keys.remove(key);
+            if (state.isBounded() && (successor == null || !successor.proof().equals(key.proof()))) {
+                access.revoked().add(key.proof());
+            }
         }
     }
 

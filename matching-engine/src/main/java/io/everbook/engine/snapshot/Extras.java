@@ -43,6 +43,7 @@ final class Extras {
     private static final int TIED_SWITCH = 16;
     private static final int CUSTODY = 17;
     private static final int SAFE_MARK = 18;
+    private static final int REVOKED_KEYS = 19;
     private static final int DISK_SHORTAGE = 30;
     private static final int KEY_RECOVERY = 31;
     private static final int ANY_FLAG = -1;
@@ -141,6 +142,10 @@ final class Extras {
             out.accept(KEY_RECOVERY);
             state.access().recovery().write(out);
         }
+        if (state.access().revoked().count() > 0) {
+            out.accept(REVOKED_KEYS);
+            state.access().revoked().write(out);
+        }
         if (!state.succession().isEmpty()) {
             out.accept(SUCCESSION);
             state.succession().write(out);
@@ -191,6 +196,7 @@ final class Extras {
                 case SUCCESSION -> state.succession().read(in, state.sessions().count());
                 case DISK_SHORTAGE -> state.siteVersions().disks().read(in);
                 case KEY_RECOVERY -> state.access().recovery().read(in);
+                case REVOKED_KEYS -> state.access().revoked().read(in);
                 case WORK -> state.work().read(in, state.expiries());
                 case ASSET -> state.ledger().assets().read(in);
                 case ORDER_LIMITS ->
