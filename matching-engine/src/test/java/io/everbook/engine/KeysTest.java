@@ -1,6 +1,7 @@
 package io.everbook.engine;
 
 import io.everbook.api.AdjustBalance;
+import io.everbook.api.Balances;
 import io.everbook.api.ChangeLogicVersion;
 import io.everbook.api.ChangeSession;
 import io.everbook.api.Command;
@@ -9,6 +10,7 @@ import io.everbook.api.DefineKey;
 import io.everbook.api.Explain;
 import io.everbook.api.KeyRight;
 import io.everbook.api.LogOutParticipant;
+import io.everbook.api.MassCancel;
 import io.everbook.api.MoveLeader;
 import io.everbook.api.NewOrder;
 import io.everbook.api.ParticipantKey;
@@ -16,6 +18,7 @@ import io.everbook.api.Quota;
 import io.everbook.api.RequireApproval;
 import io.everbook.api.RevokeKey;
 import io.everbook.api.SetQuota;
+import io.everbook.api.Transfer;
 import io.everbook.protocol.Side;
 import io.everbook.protocol.TimeInForce;
 import org.junit.jupiter.api.Test;
@@ -24,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -73,9 +77,7 @@ class KeysTest {
     @Test
     void shouldOpenSessionsThatMoveMoneyOnlyWithRightsGivenSinceLogicVersion7() {
         send(key(10, "early").rights(KeyRight.TRADER, KeyRight.CUSTODY, KeyRight.WITHDRAW));
-        rig.open(500, Genesis.SITES);
-        IntStream.range(0, 3).forEach(member -> rig.report(500, member, 7));
-        IntStream.rangeClosed(4, 7).forEach(version -> send(new ChangeLogicVersion().logicVersion(version)));
+        upgradeToVersion7();
         rig.session(104, 10, EngineRig.CUSTODY, 4);
         rig.session(105, 10, EngineRig.WITHDRAW, 4);
         rig.session(106, 10, EngineRig.WITHDRAW | EngineRig.TRADER, 4);
@@ -245,6 +247,34 @@ class KeysTest {
     }
 
     @Test
+    void shouldRequireTwoPersonsForACorrectionWithAnIdInBothDirections() {
+        upgradeToVersion7();
+        requireTwoForDeposits();
+        final Transfer credit = transfer(Balances.CORRECTIONS_ACCOUNT, 5).amount(100);
+
+        assertThat(send(credit)).isEqualTo("NOT_AUTHORISED");
+        assertThat(outcome(ALICE, credit)).isEqualTo("AWAITS_APPROVAL");
+        Stream.of(BOB, ALICE, BOB).forEach(person -> send(person, credit));
+        assertThat(outcome(ALICE, transfer(5, Balances.CORRECTIONS_ACCOUNT).amount(10))).isEqualTo("AWAITS_APPROVAL");
+        send(ALICE, transfer(5, Balances.FEE_ACCOUNT).amount(1));
+
+        assertThat(rig.engine().balance(5, 1)).isEqualTo(99);
+    }
+
+    @Test
+    void shouldHoldOnlyTheOperatorsMassCancelForApproval() {
+        final MassCancel cancel = new MassCancel().targetSession(101);
+        person(ALICE, "alice", 0);
+        person(BOB, "bob", 0);
+        assertThat(send(approval(cancel))).isEqualTo("INVALID_FIELD");
+        upgradeToVersion7();
+        send(approval(cancel));
+
+        assertThat(outcome(ALICE, cancel)).isEqualTo("AWAITS_APPROVAL");
+        assertThat(Stream.of(101, 103, BOB).map(session -> outcome(session, cancel))).containsOnly("MASS_CANCELLED");
+    }
+
+    @Test
     void shouldLetNobodyBeHisOwnSecondPerson() {
         person(4, "carol", 0);
         requireTwoForDeposits();
@@ -279,6 +309,12 @@ class KeysTest {
             assertThat(List.of(rig.raw(connection, length), original.fullHash())).as("step %d, seed %d", i, seed)
                 .isEqualTo(ofCopy);
         }
+    }
+
+    private void upgradeToVersion7() {
+        rig.open(500, Genesis.SITES);
+        IntStream.range(0, 3).forEach(member -> rig.report(500, member, 7));
+        IntStream.rangeClosed(4, 7).forEach(version -> send(new ChangeLogicVersion().logicVersion(version)));
     }
 
     private void requireTwoForDeposits() {
@@ -344,6 +380,10 @@ class KeysTest {
 
     private static RequireApproval approval(final Command<?> of) {
         return new RequireApproval().commandTemplate(of.templateId());
+    }
+
+    private static Transfer transfer(final int from, final int to) {
+        return new Transfer().requestId(new UUID(0, 1)).fromAccount(from).toAccount(to).asset(1);
     }
 
     private static AdjustBalance deposit(final long amount) {
