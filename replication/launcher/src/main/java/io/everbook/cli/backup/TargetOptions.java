@@ -16,8 +16,8 @@ public final class TargetOptions {
     private static final Pattern BUCKET = Pattern.compile("(?i)s3://(\\w[\\w.-]*)((?:/[\\w=-][\\w.=-]*)*)/?");
     private static final Pattern ENDPOINT =
         Pattern.compile("https?://([a-zA-Z0-9.-]+|\\[[\\p{XDigit}:]+])(:\\d{1,5})?/?");
-    private static final Pattern SETTING =
-        Pattern.compile("(?im)^[\\h\\uFEFF]*(?:export\\h+)?(aws_\\w+)\\h*[=:]\\h*(.*?)(?:\\h+#.*)?\\h*$");
+    private static final Pattern SETTING = Pattern.compile(
+        "(?im)^[\\h\\uFEFF]*(?:export\\h+)?(aws_\\w+|region|endpoint_url)\\h*[=:]\\h*(.*?)(?:\\h+#.*)?\\h*$");
 
     @Option(names = "--endpoint", paramLabel = "URL",
         description = "URL of the S3 service (default: the variable AWS_ENDPOINT_URL).")
@@ -56,7 +56,7 @@ public final class TargetOptions {
         final String url = endpoint(settings);
         final String id = credential(settings, "AWS_ACCESS_KEY_ID");
         final String secret = credential(settings, "AWS_SECRET_ACCESS_KEY");
-        return new S3Store(url, region == null ? settings.getOrDefault("AWS_REGION", "us-east-1") : region,
+        return new S3Store(url, region(settings),
             settings.getOrDefault("AWS_SESSION_TOKEN", "").isEmpty() ? Credentials.of(id, secret)
                 : Credentials.of(id, secret, credential(settings, "AWS_SESSION_TOKEN")),
             parts.group(1), (parts.group(2) + '/').substring(1));
@@ -73,6 +73,16 @@ public final class TargetOptions {
         return url.replaceFirst(url.startsWith("https") ? ":443/?$" : ":80/?$", "");
     }
 
+    private String region(final Map<String, String> settings) {
+        final String name = region != null ? region
+            : settings.getOrDefault("AWS_REGION", settings.getOrDefault("AWS_DEFAULT_REGION", "us-east-1"));
+        if (!name.matches("[\\w-]+")) {
+            throw new EverbookException(
+                "the region is '" + name + "', but --region or AWS_REGION must be a name such as eu-west-1");
+        }
+        return name;
+    }
+
     private String credential(final Map<String, String> settings, final String name) {
         final String value = settings.getOrDefault(name, "");
         if (!value.matches("\\p{Graph}+")) {
@@ -86,7 +96,7 @@ public final class TargetOptions {
     static Map<String, String> read(final Path file) {
         final Map<String, String> settings = new HashMap<>();
         SETTING.matcher(SavedText.read("the S3 credentials", file)).results().forEach(line -> {
-            final String name = line.group(1).toUpperCase(Locale.ROOT);
+            final String name = line.group(1).toUpperCase(Locale.ROOT).replaceFirst("^(AWS_)?", "AWS_");
             final String value = line.group(2).replaceFirst("^([\"'])(.*)\\1$", "$2");
             if (!value.equals(settings.computeIfAbsent(name, absent -> value))) {
                 throw new EverbookException(file + " gives " + name + " two values; keep only one");

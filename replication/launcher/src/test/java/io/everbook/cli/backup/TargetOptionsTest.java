@@ -30,6 +30,14 @@ class TargetOptionsTest {
     }
 
     @Test
+    void shouldReadTheRegionAndEndpointOfAProfile() throws IOException {
+        assertThat(TargetOptions.read(Files.writeString(root.resolve("keys"), "region = a\nendpoint_url = b")))
+            .isEqualTo(Map.of("AWS_REGION", "a", "AWS_ENDPOINT_URL", "b"));
+        assertThatThrownBy(() -> open("s3://bucket", KEYS + "endpoint_url=http://127.0.0.1\nAWS_DEFAULT_REGION=a b"))
+            .hasMessageContaining("the region is 'a b'");
+    }
+
+    @Test
     void shouldRequireExplicitAndValidSettings() throws IOException {
         final String endpoint = "AWS_ENDPOINT_URL=http://127.0.0.1\n";
 
