@@ -2,6 +2,7 @@ package io.everbook.cli.backup;
 
 import io.everbook.cli.support.Report;
 import java.time.Instant;
+import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -36,6 +37,11 @@ final class BackupVerifyCommand implements Callable<Integer> {
                 .field("lastTime", time.toString()).field("generation", result.generation())
                 .field("records", result.records()).field("stateHash", Long.toHexString(result.stateHash()))
                 .field("gaps", backup.gaps());
+            if (!fromNewestSnapshot && !backup.gaps().isEmpty()) {
+                final List<Long> gap = backup.gaps().get(backup.gaps().size() - 1);
+                throw new DamagedBackupException(gap.get(0), gap.get(1), "its history has a gap, and only the later"
+                    + " records were checked. To accept the gap, use --from-newest-snapshot or 'backup prune'");
+            }
         });
     }
 }

@@ -7,6 +7,7 @@ import com.google.gson.JsonParser;
 import io.everbook.api.Epoch;
 import io.everbook.api.JournalRecord;
 import io.everbook.embedded.EngineFile;
+import io.everbook.site.state.KnownSites;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -21,7 +22,7 @@ record Point(long sequence, long checksum, int generation, long timeNs) implemen
     static final String ID = POSITION + "-\\d{5}-[0-7]\\p{XDigit}{15}";
     /** The only files that a backup copies from the exchange's directory. None holds a secret. */
     static final List<String> FILES =
-        List.of(EngineFile.NAME, "engine.policies", "history", "generation", "quarantine");
+        List.of(EngineFile.NAME, "engine.policies", "history", "generation", "quarantine", KnownSites.FILE);
     static final String CYCLE = "journal.cycle";
 
     /** Increases along a history. Across a fork, more promotions win, and then the later record. */

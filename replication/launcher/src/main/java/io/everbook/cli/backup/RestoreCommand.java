@@ -7,12 +7,14 @@ import io.everbook.cli.support.ExitCode;
 import io.everbook.cli.support.Report;
 import io.everbook.files.AtomicFiles;
 import io.everbook.site.SiteConfig;
+import io.everbook.site.SiteList;
 import io.everbook.site.generation.Attribution;
 import io.everbook.site.generation.Generation;
 import io.everbook.site.generation.SyncedFile;
 import io.everbook.site.protocol.History;
 import io.everbook.site.protocol.JournalEnd;
 import io.everbook.site.protocol.Restoration;
+import io.everbook.site.state.KnownSites;
 import io.everbook.site.state.Roster;
 import io.everbook.site.state.SiteDirectory;
 import org.agrona.IoUtil;
@@ -131,6 +133,7 @@ public final class RestoreCommand implements Callable<Integer> {
                 mandate, SystemEpochNanoClock.INSTANCE.nanoTime());
             final String file = Restoration.write(
                 next, end.engine().outage(), (name, text) -> SyncedFile.write(draft.resolve(name), text));
+            replaceList(site, draft.resolve(KnownSites.FILE), next);
             if (afterGeneration == null) {
                 RestoreLog.append(store, next);
             }
@@ -138,6 +141,11 @@ public final class RestoreCommand implements Callable<Integer> {
             print(backup, end);
             print(site, next.generation(), site.directory().resolve(file));
         }
+    }
+
+    private static void replaceList(final SiteConfig site, final Path file, final History next) {
+        SyncedFile.read(file).lines().findFirst().map(SiteList::parse).ifPresent(old -> SyncedFile.write(file,
+            new SiteList(Restoration.listNumber(old.number(), next), KnownSites.configured(site)).render() + '\n'));
     }
 
     /** The directory appears only when it is complete, because an embedded exchange opens whatever it finds. */
@@ -171,6 +179,11 @@ public final class RestoreCommand implements Callable<Integer> {
             .field("omitted", backup.lastSequence() - end.sequence())
             .field("stateHash", Long.toHexString(end.stateHash()))
             .line("Restored up to sequence %d, of %s. All later records are lost.", end.sequence(), time);
+        report.field("firstSequence", end.firstSequence());
+        if (end.firstSequence() > 1) {
+            report.line("The journal begins with sequence %d; a snapshot replaces the earlier records.",
+                end.firstSequence());
+        }
     }
 
     private void print(final SiteConfig site, final Generation generation, final Path file) {
@@ -181,7 +194,8 @@ public final class RestoreCommand implements Callable<Integer> {
         report.line("1. Start this site, and then the other sites on empty directories.");
         report.line("2. When they have caught up: everbook promote --config %s --planned --site %s --members %s"
             + " --reason TEXT", config, site.members().get(0).name(), Roster.names(site.members()));
-        report.line(generation.isOutage() ? "3. Instruments are halted; reopen them with 'everbook reopen --plan'."
+        report.line("3. Start the wallet services, which book the lost deposits and payments again, and reconcile.");
+        report.line(generation.isOutage() ? "4. Instruments are halted; reopen them with 'everbook reopen --plan'."
             : "At this logic version, instruments trade as soon as the site leads.");
     }
 

@@ -162,7 +162,13 @@ class BackupTest {
         assertRestores(site, ALL);
         assertRestores(site, before);
         assertRefused(before + 2, before + 1, snapshot - 1);
-        assertThat(verify()).contains("\"gaps\":[[" + (before + 1) + "," + (snapshot - 1) + "]]").endsWith("exit 0");
+        assertThat(verify()).contains("\"missingFrom\":" + (before + 1) + ",\"missingTo\":" + (snapshot - 1),
+            "\"firstSequence\":" + snapshot).endsWith("exit 1");
+        assertThat(Commands.run("backup verify --from-newest-snapshot --from " + target)).endsWith("exit 0");
+        assertThat(Commands.run("restore --dir " + scratch() + " --from " + target))
+            .contains("The journal begins with sequence " + snapshot).endsWith("exit 0");
+        assertThat(Commands.run("backup prune --keep-days 0 --from " + target)).endsWith("exit 0");
+        assertThat(verify()).endsWith("exit 0");
         store.delete(new Catalogue(store).starts.get(0).partName(1));
         assertRefused(ALL, 1, snapshot);
     }

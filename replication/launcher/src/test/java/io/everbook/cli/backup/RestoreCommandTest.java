@@ -119,6 +119,21 @@ class RestoreCommandTest {
     }
 
     @Test
+    void shouldOutrankTheOldListOfSitesWithTheConfiguredOne() throws IOException {
+        assertThat(restore("--force")).endsWith("exit 0");
+        assertThat(site.resolve("sites")).doesNotExist();
+
+        Files.writeString(root.resolve("source/sites"), "500 old=0@127.0.0.1:8000\n");
+        target = root.resolve("replaced");
+        new BackupWriter(root.resolve("source"), new DirectoryStore(target), text -> { }).copy();
+
+        assertThat(again("--json")).endsWith("exit 0");
+        final SiteConfig config = SiteConfig.load(configure(64));
+        assertThat(config.known().list().number()).isGreaterThan(500);
+        assertThat(config.known().ever()).isEqualTo(config.members());
+    }
+
+    @Test
     void shouldRefuseBadInput() throws IOException {
         assertThat(restore("--to-sequence 1 --to-time " + START)).contains("not both").endsWith("exit 2");
         assertThat(restore("--force --after-generation 32767")).contains("at most 32767").endsWith("exit 2");
@@ -144,6 +159,6 @@ class RestoreCommandTest {
     private Path configure(final int maxOrders) throws IOException {
         return Files.write(root.resolve("a.properties"), List.of("site.name=a", "site.member=0", "site.dir=" + site,
             "cluster.members=a=0@127.0.0.1:9000", "cluster.secret=between sites", "engine.maxOrders=" + maxOrders,
-            "auth.1=" + TestCluster.PUBLIC_KEY));
+            "site.aeronDir=" + root.resolve("aeron"), "auth.1=" + TestCluster.PUBLIC_KEY));
     }
 }

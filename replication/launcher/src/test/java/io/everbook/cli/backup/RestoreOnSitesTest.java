@@ -3,6 +3,7 @@ package io.everbook.cli.backup;
 import io.everbook.embedded.SnapshotFile;
 import io.everbook.site.TestCluster;
 import io.everbook.site.TestFlow;
+import io.everbook.site.generation.SyncedFile;
 import io.everbook.testing.Suite;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -50,6 +51,8 @@ class RestoreOnSitesTest {
             TestFlow.define(sites);
             final Path leader = sites.directory(sites.awaitLeader());
             assertThat(run("backup --to " + target + " --dir " + leader)).endsWith("exit 0");
+            // The file that 'replace' leaves. The restored sites must use their own addresses instead.
+            SyncedFile.write(leader.resolve("sites"), "1 alpha=0@" + sites.ingressEndpoint(0) + "\n");
             TestFlow.trade(sites, "before", 1, 10);
             TestFlow.snapshot(sites);
             sites.await(() -> "a snapshot", () -> !SnapshotFile.list(leader.resolve("snapshots")).isEmpty());

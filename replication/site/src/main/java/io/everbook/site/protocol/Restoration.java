@@ -70,6 +70,14 @@ public record Restoration(int site, JournalEnd end, List<History> known) {
         return Takeover.reportName(next.number());
     }
 
+    /**
+     * Returns the number under which the restored site stores its configured sites, if the old ones had a numbered
+     * list. A survivor would otherwise impose that list. The generation leaves room for lists that the backup missed.
+     */
+    public static int listNumber(final int stored, final History next) {
+        return stored + next.number();
+    }
+
     private int highestKnown() {
         return known.stream().mapToInt(History::number).reduce(end.generation(), Math::max);
     }

@@ -4,6 +4,7 @@ import io.everbook.client.history.Lineage;
 import io.everbook.engine.MatchingEngine;
 import io.everbook.site.protocol.History;
 import io.everbook.site.protocol.Restoration;
+import io.everbook.site.protocol.SiteIds;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -20,6 +21,7 @@ final class SimulatedBackup {
     private final List<History> histories = new ArrayList<>();
     private final List<History> restores = new ArrayList<>();
     private Chain<StoredRecord> records = StoredRecord.EMPTY_JOURNAL;
+    private int listNumber;
 
     SimulatedBackup(final World world) {
         this.world = world;
@@ -40,6 +42,7 @@ final class SimulatedBackup {
         } else if (relation == Lineage.Relation.SAME && site.disk.journal.length > records.length) {
             records = site.disk.journal;
         }
+        listNumber = records == site.disk.journal ? site.lists.current().version().number() : listNumber;
     }
 
     /** Sometimes chooses an earlier point, and sometimes overlooks sites that have survived. */
@@ -76,6 +79,11 @@ final class SimulatedBackup {
         machine.disk.journal = kept;
         machine.disk.journalSynced = kept.length;
         Restoration.write(next, engine.outage(), machine.disk::put);
+        if (listNumber > 0) {
+            final int sites = (1 << configured()) - 1;
+            machine.disk.list = new SiteIds(
+                new SiteIds.Version(Restoration.listNumber(listNumber, next), sites), SiteIds.of(sites), true);
+        }
         world.trace(() -> "site" + site + " is restored to sequence " + kept.length + " as " + next.number());
         return true;
     }

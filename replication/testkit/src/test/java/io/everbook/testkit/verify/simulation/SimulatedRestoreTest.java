@@ -60,6 +60,23 @@ class SimulatedRestoreTest {
     }
 
     @Test
+    void shouldNotTakeTheListOfSitesFromASurvivor() {
+        world.backup.awayUntil = 0;
+        assertThat(world.operator.changeList(world.leader(), 0b11111)).isTrue();
+        world.run(60);
+        assertThat(site(STANDBY).lists.current().ids()).hasSize(5);
+        world.backup.awayUntil = SimulatedMachine.NEVER;
+        world.run(40);
+
+        restore(0, 0, 1 << STANDBY);
+        world.operator.ask(site(0), StandbyAction.OVERRIDE, 0, false);
+        world.run(150);
+
+        assertServes(0);
+        assertThat(site(0).lists.current().ids()).containsExactly(0, 1, 2, STANDBY);
+    }
+
+    @Test
     void shouldNotStartBesideMembersThatStillServe() {
         restore(STANDBY, 0, 0b111);
 
@@ -74,7 +91,7 @@ class SimulatedRestoreTest {
     }
 
     private void assertServes(final int id) {
-        assertThat(world.leader()).isSameAs(site(id));
+        assertThat(world.leader()).as(site(id).waitingFor).isSameAs(site(id));
         assertThat(site(id).journal.engine().outage().reopening()).hasSize(1);
         assertThat(world.wallet.log.generation()).isEqualTo(site(id).shared.history().number());
         for (final SimulatedClient client : world.clients) {
