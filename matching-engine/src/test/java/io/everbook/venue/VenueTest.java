@@ -94,7 +94,7 @@ class VenueTest {
         apply("{assets: {A: {decimals: 0}, B: {decimals: 0}}, firms: {7: {sessions: 70}}}");
         rig.logOn(70, null);
         final String file = "instruments: {A/B: {tick: 1, lot: 1, fees: {maker: 1%, taker: 1%}}}";
-        while (plan(file).commands() > 1) {
+        for (int left = plan(file).commands(); left > 1; left--) {
             rig.interruptAfter(1);
             assertThatThrownBy(() -> apply(file)).hasMessage("interrupted");
             assertThat(rig.send(70, bid(2, 2))).isEqualTo(Reason.PRICE_BELOW_MINIMUM);
