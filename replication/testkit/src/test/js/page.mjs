@@ -104,6 +104,7 @@ async function layout() {
 // Larger exchanges, made from the real state, with long names and long round trips.
 async function largerLayouts() {
   const state = await (await page.request.get(url + 'state')).json();
+  state.gateways = [{address: '127.0.0.100:9871', state: 'not recognised', connections: 1200, sequence: 1_234_567_890}];
   for (const count of [3, 4, 5, 7]) {
     const names = Array.from({length: count}, (_, i) => `aws-ap-northeast-${i}-of-${count}`);
     const sites = names.map((name, i) => ({...state.sites[0], name,
