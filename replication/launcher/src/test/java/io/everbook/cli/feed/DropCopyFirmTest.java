@@ -64,13 +64,13 @@ class DropCopyFirmTest {
                 .conclude());
             try (readers) {
                 trade(exchange);
+                checkNames(exchange, driver);
                 MoneyFlow.playOnNew(exchange);
                 assertThat(reports(driver, "2:two")).contains("session 20 ").doesNotContain("session 30 ", "refused");
                 assertThat(reports(driver, "2:" + TWO_OWN)).as("by its key").contains("session 20 ");
                 assertThat(reports(driver, "1:" + TWO_OWN)).as("of another firm").doesNotContain("session 20 ");
                 assertThat(reports(driver, "1:one")).contains("session 20 ", "session 30 ",
                     "DEPOSIT account 700 asset 3 amount 1000 available 1000 reserved 0 held 0 reference tx-1");
-                checkNames(exchange, driver);
             }
         } finally {
             IoUtil.delete(aeron.toFile(), true);
