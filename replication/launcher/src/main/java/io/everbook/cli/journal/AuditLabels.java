@@ -4,6 +4,7 @@ import io.everbook.api.EventDispatcher;
 import io.everbook.api.EventListener;
 import io.everbook.api.EverbookException;
 import io.everbook.api.InstrumentDecimals;
+import io.everbook.cli.support.RequestIds;
 import io.everbook.cli.support.VenueNames;
 import io.everbook.engine.MatchingEngine;
 import io.everbook.journal.JournalReader;
@@ -19,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.UUID;
 import java.util.stream.IntStream;
 
 /** Explains the ids and amounts of admin commands, with the names and decimals that were in force at the time. */
@@ -99,6 +101,10 @@ final class AuditLabels {
                 labels.put(path.replace("header.", ""), label);
             }
         });
+        if (command.field("requestId.high") instanceof Long high
+            && command.field("requestId.low") instanceof Long low) {
+            labels.put("requestId.low", RequestIds.text(new UUID(high, low)));
+        }
         return labels;
     }
 

@@ -91,8 +91,10 @@ final class AuditTrail {
     private AuditEntry decided(final DecodedRecord record) {
         final boolean isDecided = record.events().stream()
             .anyMatch(event -> event.field("header.flags") instanceof List<?> flags && flags.contains("terminal"));
+        final boolean isRepeat =
+            event(record, "TransferBooked").filter(booked -> booked.field("repeated").equals(1L)).isPresent();
         return isDecided ? entry(record, text(record, "CommandAttributed", "name", ParticipantKey.CONFIGURED),
-            text(record, "CommandRejected", "reason", AuditEntry.DONE)) : null;
+            text(record, "CommandRejected", "reason", isRepeat ? "ALREADY_BOOKED" : AuditEntry.DONE)) : null;
     }
 
     private AuditEntry entry(final DecodedRecord record, final String by, final String outcome) {

@@ -2,6 +2,7 @@ package io.everbook.cli.money;
 
 import io.everbook.api.Bytes32;
 import io.everbook.cli.support.Report;
+import io.everbook.cli.support.RequestIds;
 import io.everbook.cli.support.Table;
 import io.everbook.engine.Posting;
 import io.everbook.protocol.NameKind;
@@ -73,9 +74,9 @@ final class StatementWriter {
                 "instrument " + label(NameKind.INSTRUMENT, cause.instrument()) + " trade " + cause.number();
             case DEPOSIT, REVERSAL -> "channel " + cause.counterparty() + " deposit " + cause.number();
             case WITHDRAWAL, WITHDRAWAL_FEE -> "channel " + cause.counterparty() + " request " + cause.requestId();
-            case TRANSFER ->
-                "account " + label(NameKind.ACCOUNT, cause.counterparty()) + " request " + cause.requestId();
-            case CORRECTION -> cause.requestId() == null ? null : "request " + cause.requestId();
+            case TRANSFER -> "account " + label(NameKind.ACCOUNT, cause.counterparty()) + " request "
+                + RequestIds.text(cause.requestId());
+            case CORRECTION -> cause.requestId() == null ? null : "request " + RequestIds.text(cause.requestId());
             case POLICY -> null;
         };
     }

@@ -59,9 +59,7 @@ class DailyCommandsTest {
             haltAndCancel();
             assertThat(change("channel suspend 1")).endsWith("exit 0");
             assertThat(as("alice", "channel list")).contains("1 9 SUSPENDED");
-            assertThat(Commands.run("audit " + sites.directory(0).resolve("journal"))).containsSubsequence(
-                "bob approving alice", "Transfer", "wire-1", "BustTrade", "Reopen", "MassCancel", "ChangeAccount");
-            assertThat(Commands.run("reconcile " + sites.directory(0))).endsWith("exit 0");
+            readReports();
             sites.succeeded();
         }
     }
@@ -140,6 +138,14 @@ class DailyCommandsTest {
         assertThat(change("kill-switch on carol")).endsWith("exit 0");
         assertThat(as("alice", "show account 70 --json"))
             .contains("\"killSwitch\":\"on\"", "\"balance\":\"1000.000000\",\"available\":\"1000.000000\"");
+    }
+
+    private void readReports() {
+        final String audit = "audit " + sites.directory(0).resolve("journal");
+        sites.await(() -> "the last command in the journal", () -> Commands.run(audit).contains("suspended=1"));
+        assertThat(Commands.run(audit)).containsOnlyOnce("ALREADY_BOOKED").containsSubsequence(
+            "bob approving alice", "Transfer", "(wire-1)", "BustTrade", "Reopen", "MassCancel", "ChangeAccount");
+        assertThat(Commands.run("reconcile " + sites.directory(0))).endsWith("exit 0");
     }
 
     private static NewOrder order(final String id, final int account, final long price, final long quantity) {
