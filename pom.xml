@@ -68,7 +68,7 @@
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
     <picocli.version>4.7.7</picocli.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
-    <aws-lightweight-client.version>0.1.24</aws-lightweight-client.version>
+    <aws-sdk.version>2.59.7</aws-sdk.version>
     <commons-csv.version>1.14.1</commons-csv.version>
     <quickfixj.version>3.0.0</quickfixj.version>
     <netty.version>4.2.21.Final</netty.version>
@@ -254,9 +254,20 @@
         <version>${commons-csv.version}</version>
       </dependency>
       <dependency>
-        <groupId>com.github.davidmoten</groupId>
-        <artifactId>aws-lightweight-client-java</artifactId>
-        <version>${aws-lightweight-client.version}</version>
+        <groupId>software.amazon.awssdk</groupId>
+        <artifactId>s3</artifactId>
+        <version>${aws-sdk.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>software.amazon.awssdk</groupId>
+            <artifactId>netty-nio-client</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>software.amazon.awssdk</groupId>
+        <artifactId>apache5-client</artifactId>
+        <version>${aws-sdk.version}</version>
       </dependency>
       <dependency>
         <groupId>me.tongfei</groupId>

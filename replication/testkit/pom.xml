@@ -219,7 +219,9 @@
                   <exclude>uk.co.real-logic:*</exclude>
                   <exclude>org.snakeyaml:*</exclude>
                   <exclude>info.picocli:*</exclude>
-                  <exclude>com.github.davidmoten:*</exclude>
+                  <exclude>software.amazon.*:*</exclude>
+                  <exclude>org.apache.httpcomponents.*:*</exclude>
+                  <exclude>org.reactivestreams:*</exclude>
                   <exclude>me.tongfei:*</exclude>
                   <exclude>org.jline:*</exclude>
                   <exclude>org.hdrhistogram:*</exclude>

@@ -1,6 +1,5 @@
 package io.everbook.cli.backup;
 
-import com.github.davidmoten.aws.lw.client.Credentials;
 import io.everbook.api.EverbookException;
 import io.everbook.site.access.SavedText;
 import java.nio.file.Path;
@@ -10,6 +9,8 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Option;
+import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
+import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
 
 /** A mixin that opens a backup's target. An S3 target has no default endpoint and no implicit credentials. */
 public final class TargetOptions {
@@ -57,8 +58,8 @@ public final class TargetOptions {
         final String id = credential(settings, "AWS_ACCESS_KEY_ID");
         final String secret = credential(settings, "AWS_SECRET_ACCESS_KEY");
         return new S3Store(url, region(settings),
-            settings.getOrDefault("AWS_SESSION_TOKEN", "").isEmpty() ? Credentials.of(id, secret)
-                : Credentials.of(id, secret, credential(settings, "AWS_SESSION_TOKEN")),
+            settings.getOrDefault("AWS_SESSION_TOKEN", "").isEmpty() ? AwsBasicCredentials.create(id, secret)
+                : AwsSessionCredentials.create(id, secret, credential(settings, "AWS_SESSION_TOKEN")),
             parts.group(1), (parts.group(2) + '/').substring(1));
     }
 
@@ -69,8 +70,7 @@ public final class TargetOptions {
                 + (url == null ? "not set" : "'" + url.replaceAll("//.*@", "//...@") + "'")
                 + ", but an s3:// target needs https://HOST[:PORT] or http://HOST[:PORT]");
         }
-        // The Host header omits a default port, so the signature must omit it too.
-        return url.replaceFirst(url.startsWith("https") ? ":443/?$" : ":80/?$", "");
+        return url;
     }
 
     private String region(final Map<String, String> settings) {

@@ -3,7 +3,6 @@ package io.everbook.cli.backup;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.github.davidmoten.aws.lw.client.Credentials;
 import io.everbook.api.EverbookException;
 import io.everbook.site.Deadline;
 import io.everbook.site.generation.SyncedFile;
@@ -21,6 +20,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 
 /** SeaweedFS on loopback, behind a relay that can kill it in the middle of a request's body. */
 final class S3Server implements AutoCloseable {
@@ -59,7 +59,7 @@ final class S3Server implements AutoCloseable {
     }
 
     ObjectStore store(final String secret) {
-        return new S3Store(endpoint(), "us-east-1", Credentials.of("id", secret), "bucket", "other/");
+        return new S3Store(endpoint(), "us-east-1", AwsBasicCredentials.create("id", secret), "bucket", "other/");
     }
 
     /** Returns once an object can be written. The server creates the bucket with the first one. */
