@@ -14,12 +14,16 @@ final class EntryGuard {
     private volatile Thread owner;
 
     void enter() {
-        // This check comes first: a refused thread that held the guard even briefly would make the owner's call fail.
         requireNotElsewhere();
         final Thread me = Thread.currentThread();
-        final Thread other = inside.compareAndExchange(null, me);
-        if (other != null) {
-            throw refusal(other, me);
+        Thread other = inside.compareAndExchange(null, me);
+        while (other != null) {
+            if (other == me || owner != me) {
+                throw refusal(other, me);
+            }
+            // The other thread passed its check before this one became the owner, and is about to leave.
+            Thread.yield();
+            other = inside.compareAndExchange(null, me);
         }
         requireMine(me);
     }
@@ -74,8 +78,10 @@ final class EntryGuard {
     /** Makes the calling thread the owner, once any call in progress has returned. */
     void ownWhenLeft() {
         final Thread me = Thread.currentThread();
+        requireNotElsewhere();
         while (!inside.compareAndSet(null, me)) {
             Thread.yield();
+            requireNotElsewhere();
         }
         requireMine(me);
         owner = me;
