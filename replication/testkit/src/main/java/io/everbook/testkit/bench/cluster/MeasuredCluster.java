@@ -31,7 +31,7 @@ abstract class MeasuredCluster {
     private static final double PACED_PART = 0.8;
     private static final double PACED_RATE = 30_000;
     /** The fraction of the warm-up that is repeated when the kind of load changes. */
-    private static final double REPEATED = 0.1;
+    private static final double REWARM_FRACTION = 0.1;
     final ReplicationSettings settings;
     final Aeron aeron;
     private final RunComponents parts;
@@ -117,7 +117,7 @@ abstract class MeasuredCluster {
 
     /** Measures the throughput after the kind of load has changed, for half of the usual time. */
     final double variant(final LoadClient client) {
-        client.windowed(settings.warmUpSeconds() * REPEATED, settings.window());
+        client.windowed(settings.warmUpSeconds() * REWARM_FRACTION, settings.window());
         final double throughput = client.windowed(settings.seconds() / 2, settings.window());
         client.drain();
         return throughput;
@@ -150,7 +150,8 @@ abstract class MeasuredCluster {
             final Map<String, Map<String, Double>> threads = new LinkedHashMap<>();
             meters.forEach((name, meter) -> threads.put(name, meter.perCommand(commands)));
             final Map<String, Object> workload = workload(client);
-            client.paced(Math.min(settings.latencySeconds(), settings.warmUpSeconds() * REPEATED), settings.rate());
+            client.paced(Math.min(settings.latencySeconds(), settings.warmUpSeconds() * REWARM_FRACTION),
+                settings.rate());
             final Histogram latency = client.paced(settings.latencySeconds(), settings.rate());
             final double withReaders = settings.variants() ? withReaders(client, sites, workspace) : 0;
             client.together(false);
