@@ -1,5 +1,7 @@
 package io.everbook.engine.reference;
 
+import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
@@ -18,6 +20,7 @@ class ShrinkerTest {
     }
 
     @Test
+    @Tag(Suite.SLOW)
     void shouldShrinkReversedTimePriorityToAFewCommands() {
         final Campaign.Failure failure = new Campaign(ReversedTimePriority::new).run(1, COMMANDS);
         assertThat(failure).isNotNull();

@@ -73,6 +73,7 @@ class BadInputTest extends GatewayFixture {
     }
 
     @Test
+    @Tag(Suite.SLOW)
     void shouldNotWaitForWhoSendsByHalvesOrDoesNotRead() {
         restart(gatewayConfig().jsonLimits(0, 0));
         final FixClient silent = line(ANN, "EVERBOOK");

@@ -53,6 +53,7 @@ class LostDiskTest {
     }
 
     @Test
+    @Tag(Suite.SLOW)
     void shouldEndAndNotWaitForEverIfTheArchiveLacksWhatTheClusterCountsOn() {
         try (TestCluster sites = new TestCluster("lostarchive")) {
             sites.startAll();
@@ -99,6 +100,7 @@ class LostDiskTest {
     }
 
     @Test
+    @Tag(Suite.SLOW)
     void shouldVoteByTheOperatorsWord() {
         try (TestCluster sites = new TestCluster("word")) {
             sites.startAll();

@@ -150,11 +150,13 @@ class ClientOnThreeSitesTest {
     }
 
     @Test
+    @Tag(Suite.SLOW)
     void shouldAskAgainWhereAMemberThatHandsOverHasTakenTheRequestAlong() {
         findTheLeaderAfterAskingFirst(MUTE);
     }
 
     @Test
+    @Tag(Suite.SLOW)
     void shouldAskTheOthersWhereTheMemberThatShouldLeadNeverListens() throws SocketException {
         try (DatagramSocket deaf = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
             findTheLeaderAfterAskingFirst("127.0.0.1:" + deaf.getLocalPort());

@@ -9,6 +9,7 @@ import io.everbook.site.ReaderKind;
 import io.everbook.testing.Suite;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -173,6 +174,7 @@ class MarketDataOverAeronTest {
     }
 
     @Test
+    @Tag(Suite.SLOW)
     void shouldSlowNobodyWhereASubscriberStops() {
         rig.startReaders(config().conclude());
         final String driver = rig.driver(seed, 0);

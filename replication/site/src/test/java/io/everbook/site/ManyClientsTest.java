@@ -32,6 +32,7 @@ import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 @Tag(Suite.SYSTEM)
+@Tag(Suite.SLOW)
 class ManyClientsTest {
     private static final int CLIENTS = 240;
     private static final int AT_ONCE = 20;

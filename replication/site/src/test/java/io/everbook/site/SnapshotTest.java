@@ -59,6 +59,7 @@ class SnapshotTest {
     }
 
     @Test
+    @Tag(Suite.SLOW)
     void shouldComeBackFromAKillInTheMiddleOfTheFollowersSnapshot() {
         try (TestCluster sites = new TestCluster("midsnapshot")) {
             sites.set("timers.profile", PATIENT);
@@ -89,6 +90,7 @@ class SnapshotTest {
     }
 
     @Test
+    @Tag(Suite.SLOW)
     void shouldTakeSnapshotsByTheClock() {
         try (TestCluster sites = new TestCluster("byclock")) {
             sites.set("snapshot.interval", "2000").set("timers.profile", "METRO").set("timers.sessionTimeout", "3000")

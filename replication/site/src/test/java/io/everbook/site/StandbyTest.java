@@ -108,6 +108,7 @@ class StandbyTest {
     }
 
     @Test
+    @Tag(Suite.SLOW)
     void shouldFollowThoughItsRecordsTakeLongerToOpenThanTheDriverWaitsForAClient() {
         sites.start(0);
         sites.start(DELTA, "slow", "11");

@@ -16,6 +16,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * leader's: a wrong place there, and it cuts off what was committed. So old snapshots go without touching it.
  */
 @Tag(Suite.SYSTEM)
+@Tag(Suite.SLOW)
 class TermHistoryTest {
     private static final int AWAY = 2;
     private static final List<Integer> STAYED = List.of(0, 1);

@@ -48,6 +48,7 @@ class TimersOnSitesTest {
 
     /** The leader's timers for its snapshots come by the log to sites that never set one. */
     @Test
+    @Tag(Suite.SLOW)
     void shouldExpireOrdersUnderALeaderThatTookNoSnapshotsWhereTheLastOneDid() {
         try (TestCluster sites = new TestCluster("timers-of-others").set("snapshot.interval", "1000")) {
             sites.startAll();

@@ -21,6 +21,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * {@code -Deverbook.malformed=1000000} it is a million to each port.
  */
 @Tag(Suite.SYSTEM)
+@Tag(Suite.SLOW)
 class MalformedMessagesTest {
     private static final int TO_EACH_PORT = Integer.getInteger("everbook.malformed", 3_000);
     private static final int PER_SECOND = Integer.getInteger("everbook.malformed.perSecond", 1_000);

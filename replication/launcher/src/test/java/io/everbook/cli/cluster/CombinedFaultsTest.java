@@ -87,6 +87,7 @@ class CombinedFaultsTest {
     }
 
     @Test
+    @Tag(Suite.SLOW)
     void shouldKeepServingAndReportAForkWhenAMemberReturnsToAStandbyThatMissedItsMoves() throws IOException {
         startOneMemberAndAStandby("stale-standby");
         sites.process(DELTA).kill();
@@ -112,6 +113,7 @@ class CombinedFaultsTest {
     }
 
     @Test
+    @Tag(Suite.SLOW)
     void shouldBeginNoNewExchangeOnEmptyDisksWhileTheStandbyHoldsTheHistory() {
         create("empty-disks", "delta").set("site.acceptLostTail", "true").startAll();
         connect(TestFlow.ALL);
@@ -130,6 +132,7 @@ class CombinedFaultsTest {
     }
 
     @Test
+    @Tag(Suite.SLOW)
     void shouldElectNobodyFromARestoredMemberAndOneThatWasAway() throws IOException {
         create("restored-member").startAll();
         connect(TestFlow.ALL);
@@ -170,6 +173,7 @@ class CombinedFaultsTest {
     }
 
     @Test
+    @Tag(Suite.SLOW)
     void shouldTellARemovedMemberThatItIsSupersededAndRecordItsRemoval() throws IOException {
         startOneMemberAndAStandby("removed-member");
         sites.process(DELTA).kill();

@@ -10,9 +10,11 @@ import io.everbook.publish.Readers;
 import io.everbook.publish.ReadersConfig;
 import io.everbook.site.Deadline;
 import io.everbook.site.ReaderKind;
+import io.everbook.testing.Suite;
 import org.agrona.IoUtil;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -31,6 +33,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * What {@code market-data} says where the readers that it follows die.
  */
+@Tag(Suite.SLOW)
 class SilentSourceTest {
     @TempDir
     Path directory;

@@ -99,6 +99,7 @@ class CommitContractTest {
     }
 
     @Test
+    @Tag(Suite.SLOW)
     void shouldStepDownIfItsOnlyFollowerKeepsReportingTheOldTerm() {
         startWithUncommittedRecord(true);
         final long secondEnd = cluster.join(cluster.elect(firstTerm, firstEnd), firstEnd);

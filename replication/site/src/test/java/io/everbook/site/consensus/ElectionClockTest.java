@@ -13,8 +13,10 @@ import io.everbook.site.SnapshotRule;
 import io.everbook.site.log.LogSnapshots;
 import io.everbook.site.state.Roster;
 import io.everbook.site.validation.ConnectionOwners;
+import io.everbook.testing.Suite;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.CountersManager;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -55,6 +57,7 @@ class ElectionClockTest {
     }
 
     @Test
+    @Tag(Suite.SLOW)
     void shouldStayAsPatientForAWhileAfterTheFirstElectionOfANewGeneration() {
         clock.founds();
         enter(ElectionState.CLOSED);

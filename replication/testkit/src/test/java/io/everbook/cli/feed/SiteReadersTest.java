@@ -27,9 +27,8 @@ import org.agrona.IoUtil;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -80,9 +79,18 @@ class SiteReadersTest {
         IoUtil.delete(aeron.toFile(), true);
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void shouldServeMarketDataDropCopyAndOutcomes(final boolean inProcess) throws Exception {
+    @Test
+    void shouldServeMarketDataDropCopyAndOutcomesFromASeparateProcess() throws Exception {
+        serve(false);
+    }
+
+    @Test
+    @Tag(Suite.SLOW)
+    void shouldServeMarketDataDropCopyAndOutcomesFromTheSitesProcess() throws Exception {
+        serve(true);
+    }
+
+    private void serve(final boolean inProcess) throws Exception {
         final Path config = write(inProcess ? "outcomes,market-data,drop-copy" : "");
         final Path log = start("site", config);
         until(() -> contains(log, "READY"));

@@ -86,6 +86,7 @@ class SweepOnSitesTest {
     }
 
     @Test
+    @Tag(Suite.SLOW)
     void shouldSweepAndUncrossWithoutAnElectionAndAnswerCancelsInOtherInstruments() {
         final Trader bystander = logOn(BYSTANDER);
         final long epoch = operator.client.epoch();
@@ -120,6 +121,7 @@ class SweepOnSitesTest {
     }
 
     @Test
+    @Tag(Suite.SLOW)
     void shouldServeBothProtocolsOfAGatewayDuringASweep() {
         traders.forEach(trader -> trader.client.close());
         providers.startGateway(0);
