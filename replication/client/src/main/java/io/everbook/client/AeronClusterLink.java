@@ -94,7 +94,7 @@ final class AeronClusterLink implements ClusterLink {
         final long timeoutNs = baseNs << failures / FAILURES_PER_DOUBLING;
         final long patienceNs = baseNs * (failures == QUICK_SEARCHES ? 4 : 8);
         final List<SiteAddress> sites = holder.sites().all();
-        final LeaderSearch all = search(aeron, sites, sites, patienceNs + timeoutNs);
+        final LeaderSearch all = search(aeron, sites, sites.subList(0, 1), patienceNs + timeoutNs);
         all.limit(timeoutNs);
         all.awaitSite(patienceNs);
         return all;

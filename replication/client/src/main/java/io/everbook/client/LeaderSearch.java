@@ -190,10 +190,15 @@ final class LeaderSearch implements AutoCloseable {
 
     private void spread() {
         spread = true;
+        final List<SiteAddress> others = new ArrayList<>(members);
         if (timeoutNs > 0 && !hasReached(attempts.get(0))) {
-            CloseHelper.quietClose(attempts.remove(0));
+            if (asked.size() == 1) {
+                others.removeAll(asked);
+            } else {
+                CloseHelper.quietClose(attempts.remove(0));
+            }
         }
-        for (final SiteAddress member : members) {
+        for (final SiteAddress member : others) {
             attempts.add(attempt.apply(SiteAddress.ingressEndpoints(List.of(member))));
         }
     }

@@ -21,6 +21,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 class LeaderSearchTest {
     private final CachedNanoClock clock = new CachedNanoClock();
+    private int attempts;
 
     @Test
     void shouldKeepItsAttemptsWhileNoSiteListens(@TempDir final Path directory) throws IOException {
@@ -34,6 +35,7 @@ class LeaderSearchTest {
 
             clock.update(SECONDS.toNanos(7));
             assertThat(search.poll()).isNull();
+            assertThat(attempts).isOne();
 
             clock.update(SECONDS.toNanos(9));
             assertThatThrownBy(search::poll).hasMessageContaining("no leader was found");
@@ -42,8 +44,13 @@ class LeaderSearchTest {
 
     private LeaderSearch search(final Aeron aeron, final String endpoint) {
         final List<SiteAddress> sites = List.of(new SiteAddress(0, endpoint, endpoint));
-        return new LeaderSearch(sites, endpoints -> AeronCluster.asyncConnect(new AeronCluster.Context().aeron(aeron)
+        return new LeaderSearch(sites, endpoints -> attempt(aeron, endpoints), clock, sites);
+    }
+
+    private AeronCluster.AsyncConnect attempt(final Aeron aeron, final String endpoints) {
+        attempts++;
+        return AeronCluster.asyncConnect(new AeronCluster.Context().aeron(aeron)
             .ingressChannel(IngressStream.CHANNEL).ingressEndpoints(endpoints)
-            .egressChannel("aeron:udp?endpoint=127.0.0.1:0").messageTimeoutNs(HOURS.toNanos(1))), clock, sites);
+            .egressChannel("aeron:udp?endpoint=127.0.0.1:0").messageTimeoutNs(HOURS.toNanos(1)));
     }
 }
