@@ -36,24 +36,29 @@ public final class LogWarmUp {
      * @return whether the message passed.
      */
     public static boolean run(final SiteConfig config) {
+        return run(config, TIMEOUT_NS);
+    }
+
+    static boolean run(final SiteConfig config, final long timeoutNs) {
         final String host = config.self().archiveHost();
         try (Aeron aeron = InquiryClient.connect(config, "rehearsal");
             Subscription follower = aeron.addSubscription("aeron:udp?endpoint=" + host + ":0", STREAM);
             ExclusivePublication leader = aeron.addExclusivePublication(
-                "aeron:udp?control-mode=manual|term-length=64k", STREAM)) {
-            if (!holds(aeron, () -> follower.tryResolveChannelEndpointPort() != null)) {
+                "aeron:udp?control-mode=manual|term-length=64k|control=" + host + ":0", STREAM)) {
+            if (!holds(aeron, timeoutNs, () -> follower.tryResolveChannelEndpointPort() != null)) {
                 return false;
             }
             leader.addDestination(follower.tryResolveChannelEndpointPort());
             final UnsafeBuffer message = new UnsafeBuffer(new byte[Long.BYTES]);
-            return holds(aeron, () -> leader.offer(message) > 0) && holds(aeron, () -> follower.poll(UNREAD, 1) > 0);
+            return holds(aeron, timeoutNs, () -> leader.offer(message) > 0)
+                && holds(aeron, timeoutNs, () -> follower.poll(UNREAD, 1) > 0);
         }
     }
 
-    private static boolean holds(final Aeron aeron, final BooleanSupplier condition) {
+    private static boolean holds(final Aeron aeron, final long timeoutNs, final BooleanSupplier condition) {
         final long startNs = System.nanoTime();
         while (!condition.getAsBoolean()) {
-            if (System.nanoTime() - startNs > TIMEOUT_NS) {
+            if (System.nanoTime() - startNs > timeoutNs) {
                 return false;
             }
             aeron.conductorAgentInvoker().invoke();
