@@ -3,6 +3,8 @@ package io.everbook.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.everbook.api.ChangeSession;
+import io.everbook.protocol.MessageHeaderDecoder;
+import io.everbook.protocol.OrderCancelledDecoder;
 import io.everbook.site.Deadline;
 import io.everbook.site.SiteConfig;
 import io.everbook.site.SiteMember;
@@ -16,6 +18,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.agrona.IoUtil;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -49,6 +52,9 @@ class ClientConnectionsTest {
     static void start() {
         three = new ClientsOfThreeSites("client-connections");
         three.sites.set("timers.sessionTimeout", Long.toString(SESSION_TIMEOUT_MS));
+        // After an election, an absent session keeps its orders for a minute. A busy machine must not cause one.
+        three.sites.set("timers.profile", "WAN").set("timers.heartbeatTimeout", "10000")
+            .set("timers.canvassTimeout", "20000").set("gray.pauseMs", "0").set("gray.commitMs", "0");
         three.sites.set("engine.maxConnections", "8");
         three.start(SESSION, 11, 12, 13, 14, 15, 16, 17, 18);
         final ExchangeClient operator = three.open(
@@ -89,7 +95,11 @@ class ClientConnectionsTest {
 
     @Test
     void shouldKeepItsSessionAndItsOrdersAndGoOnWithinMoments() {
-        final long resumedMs = pause(SESSION_TIMEOUT_MS / 2);
+        client.signal("STOP");
+        final long startNs = System.nanoTime();
+        Deadline.await(60, () -> "the end of the pause",
+            () -> System.nanoTime() - startNs > TimeUnit.MILLISECONDS.toNanos(SESSION_TIMEOUT_MS / 2));
+        final long resumedMs = resume();
 
         Timing.start().atMost("first answer after a client's pause, ms",
             await(PausedClientMain.ACCEPTED, resumedMs) - resumedMs, MOMENT_MS);
@@ -100,7 +110,9 @@ class ClientConnectionsTest {
 
     @Test
     void shouldLogOnAgainByItselfWhenItsSessionWasClosed() {
-        final long resumedMs = pause(SESSION_TIMEOUT_MS + 2_000);
+        client.signal("STOP");
+        awaitCancellation();
+        final long resumedMs = resume();
 
         Timing.start().atMost("logon after a closed session, ms",
             await(PausedClientMain.STATE + ClientState.LOGGED_ON, resumedMs) - resumedMs, 6_000);
@@ -111,8 +123,7 @@ class ClientConnectionsTest {
     void shouldBeClosedAfterTheSessionTimeoutWhenItDied() {
         final Timing timing = Timing.start();
         client.kill();
-        final int before = cancelled();
-        Deadline.await(20, () -> "the cancelling of its orders", () -> cancelled() > before);
+        awaitCancellation();
 
         assertThat(timing.elapsedMs()).as("not before the session timeout").isGreaterThan(SESSION_TIMEOUT_MS - 1_000);
         timing.elapsedAtMost("cancel-on-disconnect for a dead client", SESSION_TIMEOUT_MS + 2_000);
@@ -139,15 +150,17 @@ class ClientConnectionsTest {
         assertThat(refusals.get(0)).contains("engine.maxConnections");
     }
 
-    private int cancelled() {
-        return three.journalled(0, SESSION).size();
+    /** Checks the type of the last event, because an order in flight can still be accepted. */
+    private static void awaitCancellation() {
+        final int leader = three.sites.awaitLeader();
+        three.sites.await(() -> "the cancelling of its orders", () -> {
+            final List<byte[]> events = three.journalled(leader, SESSION);
+            return new MessageHeaderDecoder().wrap(new UnsafeBuffer(events.get(events.size() - 1)), 0).templateId()
+                == OrderCancelledDecoder.TEMPLATE_ID;
+        });
     }
 
-    private long pause(final long milliseconds) {
-        client.signal("STOP");
-        final long startNs = System.nanoTime();
-        Deadline.await(60, () -> "the end of the pause",
-            () -> System.nanoTime() - startNs > TimeUnit.MILLISECONDS.toNanos(milliseconds));
+    private long resume() {
         final long resumedMs = System.currentTimeMillis();
         client.signal("CONT");
         return resumedMs;
@@ -162,6 +175,6 @@ class ClientConnectionsTest {
     private long told(final String what, final long afterMs) {
         return client.out().lines().filter(line -> line.contains(" " + what))
             .mapToLong(line -> Long.parseLong(line.substring(0, line.indexOf(' '))))
-            .filter(atMs -> atMs > afterMs).findFirst().orElse(0);
+            .filter(atMs -> atMs >= afterMs).findFirst().orElse(0);
     }
 }

@@ -86,7 +86,7 @@ class StandbyCommandsTest {
         aColdStartWaitsForTheStandbys();
         soDoesAQuorumThatWasAway();
 
-        Journals.assertEqual(Stream.of(0, 1, DELTA, EPSILON).map(sites::directory).toList(), 1);
+        awaitEqualJournals();
         assertThat(run("audit " + sites.directory(0).resolve("journal"))).containsSubsequence(
             "kind=NAME_HEIR", "reason: nearer", "GenerationStarted generation=36", "reason: fire", "Reopen",
             "kind=HAND_OVER", "reason: back", "kind=OVERRIDE", "reason: scrapped");
@@ -136,6 +136,7 @@ class StandbyCommandsTest {
     }
 
     private void theQuorumIsLost() {
+        awaitEqualJournals();
         Stream.of(DELTA, EPSILON).forEach(site -> sites.process(site).kill());
         assertThat(order()).isEqualTo(Reason.NONE);
         Journals.assertEqual(List.of(sites.directory(0), sites.directory(1)), 1);
@@ -151,8 +152,8 @@ class StandbyCommandsTest {
 
         assertThat(operator("reopen --plan crypto")).endsWith("exit 0");
         awaitStatus("instruments reopening: {CANCEL_ONLY=1}");
-        assertThat(run("market-data --seconds 2 --ipc " + sites.aeronDirectory("delta-readers")))
-            .contains("CANCEL_ONLY", "exit 0");
+        await("the new state in delta's market data", () -> Stream.of("CANCEL_ONLY", "exit 0")
+            .allMatch(run("market-data --seconds 2 --ipc " + sites.aeronDirectory("delta-readers"))::contains));
         assertThat(operator("reopen --steer next")).endsWith("exit 0");
         assertThat(order()).isEqualTo(Reason.NONE);
         assertThat(askOutcome(2)).isEqualTo(OutcomeStatus.REJECTED);
@@ -169,12 +170,14 @@ class StandbyCommandsTest {
         assertThat(run("journal diff " + sites.directory(0).resolve("evidence-36/journal") + " "
             + sites.directory(0).resolve("journal"))).contains("GenerationStarted", "exit 1");
 
+        awaitEqualJournals();
         assertThat(at(0, "promote --planned --members alpha,beta,epsilon --reason back")).endsWith("exit 0");
         assertThat(order()).isEqualTo(Reason.NONE);
         assertThat(losses).hasSize(1);
     }
 
     private void aColdStartWaitsForTheStandbys() {
+        awaitEqualJournals();
         Stream.of(0, 1, EPSILON).forEach(site -> sites.process(site).kill());
         Stream.of(0, EPSILON).forEach(sites::start);
         await("an outage", () -> at(0, "status --timeout 700")
@@ -249,6 +252,11 @@ class StandbyCommandsTest {
         sites.await(() -> "a logon", () -> client.poll() >= 0 && client.submit(command) > 0);
         sites.await(() -> "an answer", () -> client.poll() >= 0 && client.unanswered() == 0);
         return outcome;
+    }
+
+    /** A response proves only that a majority has the record; the other sites may still lack it. */
+    private void awaitEqualJournals() {
+        Journals.assertEqual(Stream.of(0, 1, DELTA, EPSILON).map(sites::directory).toList(), 1);
     }
 
     private void awaitStatus(final String... words) {
