@@ -101,6 +101,9 @@
     <!-- For the site command. A small young generation keeps GC pauses short. -->
     <jvm.site>-Xmn8m</jvm.site>
     <argLine/>
+    <!-- For the engine's tests. The optimising JIT compiler pays off only at the sizes of the full suite. -->
+    <jvm.engine.tests>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</jvm.engine.tests>
+    <shade.skip>false</shade.skip>
     <!-- The tests to run, as an expression over the tags of io.everbook.testing.Suite. The default is the fast suite. -->
     <everbook.suite>!(system | slow) | smoke</everbook.suite>
     <everbook.full>false</everbook.full>
@@ -391,6 +394,9 @@
         <plugin>
           <artifactId>maven-shade-plugin</artifactId>
           <version>3.6.2</version>
+          <configuration>
+            <skip>${shade.skip}</skip>
+          </configuration>
         </plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
@@ -576,6 +582,18 @@
       <properties>
         <everbook.suite>any() | none()</everbook.suite>
         <everbook.full>true</everbook.full>
+        <jvm.engine.tests/>
+      </properties>
+    </profile>
+    <!-- Reuses the main classes, runnable jars and tarball of an earlier build of the same sources. -->
+    <profile>
+      <id>prebuilt</id>
+      <properties>
+        <checkstyle.skip>true</checkstyle.skip>
+        <exec.skip>true</exec.skip>
+        <maven.main.skip>true</maven.main.skip>
+        <shade.skip>true</shade.skip>
+        <assembly.skipAssembly>true</assembly.skipAssembly>
       </properties>
     </profile>
     <!-- Adds Javadoc and an SBOM to the published modules. Both are slow, and the SBOM needs network access. -->

@@ -17,6 +17,7 @@
     <relocation.phase>install</relocation.phase>
     <!-- Tests run in two JVMs here. The replication modules use one, because sites are sensitive to timing. -->
     <forkCount>2</forkCount>
+    <argLine>${jvm.engine.tests}</argLine>
     <pitest-junit5.version>1.2.3</pitest-junit5.version>
   </properties>
 
