@@ -204,12 +204,31 @@ public final class SiteSeed {
      */
     @Internal
     public static void write(final Path directory, final PeerStatus status) {
+        write(directory, new Promise(status.name(), status.sequence(), status.chain(), status.logStart(),
+            status.commitPosition(), status.generation()));
+    }
+
+    /**
+     * Sets the end of the log to copy to 0. Once the site has voted, the same copy would lack what it acknowledged.
+     *
+     * @param directory the site's directory.
+     * @hidden
+     */
+    @Internal
+    public static void markUsed(final Path directory) {
+        final Promise seed = read(directory);
+        if (seed.logEnd() > 0) {
+            write(directory,
+                new Promise(seed.peer(), seed.sequence(), seed.chain(), seed.logStart(), 0, seed.generation()));
+        }
+    }
+
+    private static void write(final Path directory, final Promise seed) {
         try {
             PrivateDirectories.create(directory);
             SyncedFile.write(directory.resolve(FILE),
-                status.name() + " " + status.sequence() + " " + Long.toHexString(status.chain()) + " "
-                    + status.logStart() + " " + status.commitPosition()
-                + " " + status.generation() + "\n");
+                seed.peer() + " " + seed.sequence() + " " + Long.toHexString(seed.chain()) + " "
+                    + seed.logStart() + " " + seed.logEnd() + " " + seed.generation() + "\n");
         } catch (final IOException ex) {
             throw new EverbookException("cannot write to " + directory + ": " + ex, ex);
         }

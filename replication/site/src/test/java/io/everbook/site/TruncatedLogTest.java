@@ -6,6 +6,7 @@ import io.everbook.testing.Suite;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -65,7 +66,13 @@ class TruncatedLogTest {
     /** The empty site waits while it would be needed for a majority, and copies the log once there is a leader. */
     private static void assertSeedsItself(final TestCluster sites) throws IOException {
         TestFlow.ALL.forEach(site -> sites.process(site).kill());
-        Files.move(sites.directory(AWAY), sites.directory(AWAY).resolveSibling("lost"));
+        final Path lost = Files.move(sites.directory(AWAY), sites.directory(AWAY).resolveSibling("lost"));
+        // An interrupted copy leaves recordings without a recording log.
+        final Path archive =
+            Files.move(lost.resolve("archive"), Files.createDirectory(sites.directory(AWAY)).resolve("archive"));
+        final File[] leftovers = archive.toFile().listFiles((parent, name) -> name.endsWith(".rec"));
+        // The position of the earlier seeding must not be used again.
+        Files.move(lost.resolve("seed"), archive.resolveSibling("seed"));
         sites.start(0);
         sites.start(AWAY);
         sites.await(() -> "gamma waits", () -> sites.process(AWAY).out().contains("waiting for a leader to respond"));
@@ -74,6 +81,7 @@ class TruncatedLogTest {
         sites.awaitReady(AWAY);
         sites.await(() -> "caught up", () -> sites.process(AWAY).out().contains("CAUGHT_UP gamma"));
         assertThat(sites.process(AWAY).out()).contains("copying the log of");
+        assertThat(leftovers).isNotEmpty().noneMatch(File::exists);
         Journals.assertEqual(TestFlow.directories(sites, TestFlow.ALL), 3 * MESSAGES);
     }
 

@@ -58,16 +58,15 @@ final class ClusterLog implements Ports.Log {
     }
 
     @Override
-    public boolean isCompatible() {
+    public boolean isCompatible(final Runnable beforeSeeding) {
         final boolean isCompatible = survey.poll();
         if (!isCompatible || !isEmpty() || survey.hasWholeLog()) {
             return isCompatible;
         }
-        // A crash after the copy must not leave a directory that passes for intact. Before a site adopts a later
-        // generation, the protocol has already decided that.
-        if (site.directory.isIncomplete() || state.standing().generation().number() > 0) {
-            survey.seedSource().ifPresent(this::seed);
-        }
+        survey.seedSource().ifPresent(leader -> {
+            beforeSeeding.run();
+            seed(leader);
+        });
         return false;
     }
 

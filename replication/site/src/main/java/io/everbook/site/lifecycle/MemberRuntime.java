@@ -22,6 +22,7 @@ import io.everbook.site.health.DivergenceWatch;
 import io.everbook.site.health.SiteWatch;
 import io.everbook.site.idle.ThreadWaker;
 import io.everbook.site.log.ArchiveTail;
+import io.everbook.site.log.LogPurge;
 import io.everbook.site.log.ServiceSnapshot;
 import io.everbook.site.protocol.Beacon;
 import io.everbook.site.recovery.LogSeed;
@@ -127,6 +128,7 @@ public final class MemberRuntime implements AutoCloseable {
 
     /** Takes part in the log, after {@link #start}. */
     void join() {
+        SiteSeed.markUsed(config.directory());
         vote();
         allocateErrorLogs();
     }
@@ -202,8 +204,8 @@ public final class MemberRuntime implements AutoCloseable {
 
     /** Returns the extent of the log, after copying it from the seed peer if necessary. */
     private LogExtent logExtent() {
-        final SiteSeed.Promise seed = SiteSeed.read(config.directory());
-        if (seed.logStart() > 0 && seed.generation() == generation.number() && directory.isFresh()) {
+        final SiteSeed.Promise seed = SiteSeed.read(config.directory()).in(generation);
+        if (seed.logStart() > 0 && seed.logEnd() > 0 && directory.isFresh()) {
             copyLog(seed.peer(), seed.logEnd());
         } else if (directory.isFresh()) {
             return LogExtent.NOTHING;
@@ -217,6 +219,7 @@ public final class MemberRuntime implements AutoCloseable {
      */
     void seedFrom(final PeerStatus leader) {
         state.keyring(Keyring.UNKNOWN);
+        LogPurge.purgeAll(contexts.startArchive());
         copyLog(leader.name(), leader.commitPosition());
         SiteSeed.write(config.directory(), leader);
         state.log(recordedExtent());

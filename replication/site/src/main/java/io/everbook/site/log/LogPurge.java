@@ -86,6 +86,13 @@ public final class LogPurge {
         }
     }
 
+    /** Deletes every recording, such as those that an interrupted seeding has left. */
+    public static void purgeAll(final AeronArchive.Context context) {
+        try (AeronArchive archive = AeronArchive.connect(context)) {
+            recordings(archive).forEach(archive::purgeRecording);
+        }
+    }
+
     /** The recording log lists every snapshot ever taken, the archive only those that were not purged. */
     private static Set<Long> recordings(final AeronArchive archive) {
         final Set<Long> ids = new HashSet<>();

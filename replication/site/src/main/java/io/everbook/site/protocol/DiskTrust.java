@@ -47,8 +47,7 @@ final class DiskTrust {
 
     void update() {
         if (isUndecided && (view.end.sequence() > 0 || Stream.of(view.heard).anyMatch(this::hasHistory))) {
-            isUndecided = false;
-            lower(Trust.LOST);
+            markLost();
         }
         int next = spentAfter(spent, view.self, view.settings.acceptsLostTail(), trust);
         for (final Beacon peer : view.current) {
@@ -58,6 +57,12 @@ final class DiskTrust {
             spent = next;
             disk.write(SPENT_FILE, next == 0 ? "" : Integer.toBinaryString(next));
         }
+    }
+
+    /** Stores that the site's data is gone, so that a log copied afterwards cannot pass for its own. */
+    void markLost() {
+        isUndecided = false;
+        lower(Trust.LOST);
     }
 
     /** Nothing that the site may have forgotten matters any more. */

@@ -79,8 +79,11 @@ public record Ports(LongSupplier wallClock, Disk disk, Journal journal, Log log,
         /** Opens the stored log without voting, and returns the position of its end. */
         long open();
 
-        /** Whether a majority of the members has been found to have a compatible configuration. */
-        boolean isCompatible();
+        /**
+         * Whether a majority of the members has been found to have a compatible configuration. An empty log that cannot
+         * catch up by replay first runs {@code beforeSeeding}, and then copies the leader's log.
+         */
+        boolean isCompatible(Runnable beforeSeeding);
 
         /** Syncs the records that precede the log, and then takes part in elections and replication. */
         void vote();

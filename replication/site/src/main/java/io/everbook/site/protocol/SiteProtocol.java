@@ -368,7 +368,7 @@ public final class SiteProtocol {
 
     private void awaitAdmission() {
         final boolean hasLeader = view.heardLeader != Beacon.NONE;
-        final boolean isCompatible = ports.log().isCompatible();
+        final boolean isCompatible = ports.log().isCompatible(trust::markLost);
         if (hasLeader ? histories.mustYield() : histories.blocks()) {
             admission.reset();
             ports.observer().onWaiting(histories.isForked() ? "an operator to resolve the fork"

@@ -159,11 +159,6 @@ public final class SiteDirectory implements AutoCloseable {
         }
     }
 
-    /** Whether the site has noted that it may lack what it acknowledged. */
-    public boolean isIncomplete() {
-        return Files.exists(root.resolve("incomplete"));
-    }
-
     /** Whether a journal has ever been opened here. */
     public boolean hasJournal() {
         final String[] files = journal().toFile().list();

@@ -78,7 +78,7 @@ final class RaftLog implements Ports.Log {
     }
 
     @Override
-    public boolean isCompatible() {
+    public boolean isCompatible(final Runnable beforeSeeding) {
         return true;
     }
 
