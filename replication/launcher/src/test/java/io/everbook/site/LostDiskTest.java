@@ -1,6 +1,7 @@
 package io.everbook.site;
 
-import io.aeron.cluster.ClusterTool;
+import io.aeron.cluster.ConsensusModule;
+import io.aeron.cluster.RecordingLog;
 import io.everbook.cli.Everbook;
 import io.everbook.cli.support.ExitCode;
 import io.everbook.testing.Suite;
@@ -8,9 +9,7 @@ import org.agrona.IoUtil;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
@@ -27,12 +26,9 @@ class LostDiskTest {
     @Test
     void shouldComeBackSeededFromAPeer() throws IOException {
         try (TestCluster sites = new TestCluster("lostdisk")) {
-            sites.startAll();
-            TestFlow.define(sites);
+            startAndDefine(sites);
             TestFlow.trade(sites, "trader-1", 1, 20);
-            final int leader = sites.awaitLeader();
-            assertThat(ClusterTool.snapshot(sites.directory(leader).resolve("cluster").toFile(),
-                new PrintStream(new ByteArrayOutputStream()))).isTrue();
+            TestFlow.snapshot(sites);
             sites.process(LOST).kill();
             assertThat(seed(sites)).contains("is not empty");
             TestFlow.trade(sites, "trader-2", 21, 10);
@@ -56,12 +52,10 @@ class LostDiskTest {
     @Tag(Suite.SLOW)
     void shouldEndAndNotWaitForEverIfTheArchiveLacksWhatTheClusterCountsOn() {
         try (TestCluster sites = new TestCluster("lostarchive")) {
-            sites.startAll();
-            TestFlow.define(sites);
-            final int leader = sites.awaitLeader();
-            assertThat(ClusterTool.snapshot(sites.directory(leader).resolve("cluster").toFile(),
-                new PrintStream(new ByteArrayOutputStream()))).isTrue();
+            startAndDefine(sites);
+            TestFlow.snapshot(sites);
             TestFlow.trade(sites, "trader-1", 1, 20);
+            sites.await(() -> "gamma's snapshot", () -> hasSnapshot(sites.directory(LOST)));
             sites.process(LOST).kill();
 
             IoUtil.delete(sites.directory(LOST).resolve("archive").toFile(), false);
@@ -75,8 +69,7 @@ class LostDiskTest {
     @Test
     void shouldVoteOnlyWhereALeaderAnswersUntilItHasCaughtUp() throws IOException {
         try (TestCluster sites = new TestCluster("votes")) {
-            sites.startAll();
-            TestFlow.define(sites);
+            startAndDefine(sites);
             TestFlow.ALL.forEach(site -> sites.process(site).kill());
 
             IoUtil.delete(sites.directory(LOST).toFile(), false);
@@ -103,8 +96,7 @@ class LostDiskTest {
     @Tag(Suite.SLOW)
     void shouldVoteByTheOperatorsWord() {
         try (TestCluster sites = new TestCluster("word")) {
-            sites.startAll();
-            TestFlow.define(sites);
+            startAndDefine(sites);
             TestFlow.ALL.forEach(site -> sites.process(site).kill());
             IoUtil.delete(sites.directory(LOST).toFile(), false);
 
@@ -114,6 +106,21 @@ class LostDiskTest {
             List.of(0, LOST).forEach(sites::awaitReady);
             Journals.assertEqual(TestFlow.directories(sites, List.of(0, LOST)), 5);
             sites.succeeded();
+        }
+    }
+
+    /** The test clients do not resend, so a pause must not cause an election. Any one site can lag behind a commit. */
+    private static void startAndDefine(final TestCluster sites) {
+        sites.set("timers.profile", "WAN").set("gray.pauseMs", "0").set("gray.commitMs", "0").startAll();
+        TestFlow.ALL.forEach(site ->
+            sites.await(() -> "caught up", () -> sites.process(site).out().contains("CAUGHT_UP")));
+        TestFlow.define(sites);
+        Journals.assertEqual(TestFlow.directories(sites, TestFlow.ALL), 5);
+    }
+
+    private static boolean hasSnapshot(final Path site) {
+        try (RecordingLog log = new RecordingLog(site.resolve("cluster").toFile(), false)) {
+            return log.getLatestSnapshot(ConsensusModule.Configuration.SERVICE_ID) != null;
         }
     }
 
