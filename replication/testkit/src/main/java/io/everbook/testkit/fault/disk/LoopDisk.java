@@ -160,12 +160,14 @@ public final class LoopDisk implements AutoCloseable {
      */
     public void fill(final long leavingBytes) {
         final Path filler = directory.resolve(FILLER);
-        for (int turn = 0; turn < FILLINGS && usableBytes() > leavingBytes + BLOCK; turn++) {
+        long free = usableBytes();
+        for (int turn = 0; turn < FILLINGS && free > leavingBytes + BLOCK; turn++) {
             SystemCommand.succeeds("fallocate", "-o", Long.toString(filler.toFile().length()),
-                "-l", Long.toString(usableBytes() - leavingBytes), filler.toString());
+                "-l", Long.toString(free - leavingBytes), filler.toString());
+            free = usableBytes();
         }
-        if (usableBytes() > leavingBytes + BLOCK) {
-            throw new EverbookException(directory + " has " + usableBytes() + " bytes free after filling it");
+        if (free > leavingBytes + BLOCK) {
+            throw new EverbookException(directory + " has " + free + " bytes free after filling it");
         }
     }
 

@@ -73,7 +73,8 @@ final class DiskFault extends Fault {
 
     @Override
     public void tick(final FaultTargets rig, final long lastNs) {
-        if (!struck) {
+        // A site releases its reserve when the disk is full, so that space is taken as well.
+        if (!struck || disaster == Disaster.FULL) {
             struck = true;
             switch (disaster) {
                 case POWER_CUT -> cutPower(rig, victim(), random());
