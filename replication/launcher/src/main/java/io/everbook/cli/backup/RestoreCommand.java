@@ -196,7 +196,8 @@ public final class RestoreCommand implements Callable<Integer> {
             + " --reason TEXT", config, site.members().get(0).name(), Roster.names(site.members()));
         report.line("3. Start the wallet services, which book the lost deposits and payments again, and reconcile.");
         report.line(generation.isOutage() ? "4. Instruments are halted; reopen them with 'everbook reopen --plan'."
-            : "At this logic version, instruments trade as soon as the site leads.");
+            : "At this logic version, instruments trade as soon as the site leads, and step 2 first needs"
+                + " 'everbook upgrade commit'.");
     }
 
     private int refuse(final EverbookException cause) {

@@ -26,7 +26,7 @@ class RestoreOnSitesTest {
         try (TestCluster sites = new TestCluster("restored").set("cluster.secret", "another secret")) {
             final Path config = sites.writeConfig(1);
             assertThat(run("restore --from-newest-snapshot --reason fire --from " + target + " --config " + config))
-                .endsWith("exit 0");
+                .contains("upgrade commit").endsWith("exit 0");
             sites.start(1);
             sites.await(() -> "the restored site", () -> sites.process(1).tail().contains("confirmation from"));
             assertThat(run("restore --from " + target + " --config " + sites.writeConfig(0)))
@@ -34,6 +34,10 @@ class RestoreOnSitesTest {
             sites.start(0);
             sites.start(2);
             TestFlow.ALL.forEach(sites::awaitReady);
+            final Path key = config.resolveSibling("operator");
+            SyncedFile.write(key, "1:" + TestCluster.OPERATOR_SECRET);
+            sites.await(() -> "the upgrade", () -> run("upgrade commit --as-session 1 --reason grow --config " + config
+                + " --credentials-file " + key).endsWith("exit 0"));
             sites.await(() -> "three members", () -> run("promote --planned --site alpha --members alpha,beta,gamma"
                 + " --reason grow --config " + config).endsWith("exit 0"));
 
