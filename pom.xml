@@ -66,6 +66,8 @@
     <jnr-ffi.version>2.2.15</jnr-ffi.version>
     <slf4j.version>2.0.18</slf4j.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
+    <postgresql.version>42.7.15</postgresql.version>
+    <sqlite-jdbc.version>3.54.1.0</sqlite-jdbc.version>
     <picocli.version>4.7.7</picocli.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <aws-sdk.version>2.59.7</aws-sdk.version>
@@ -143,6 +145,11 @@
       </dependency>
       <dependency>
         <groupId>io.everbook</groupId>
+        <artifactId>everbook-history</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.everbook</groupId>
         <artifactId>everbook-launcher</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -199,6 +206,16 @@
         <version>${snakeyaml-engine.version}</version>
       </dependency>
       <dependency>
+        <groupId>org.postgresql</groupId>
+        <artifactId>postgresql</artifactId>
+        <version>${postgresql.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.xerial</groupId>
+        <artifactId>sqlite-jdbc</artifactId>
+        <version>${sqlite-jdbc.version}</version>
+      </dependency>
+      <dependency>
         <groupId>info.picocli</groupId>
         <artifactId>picocli</artifactId>
         <version>${picocli.version}</version>
@@ -227,6 +244,11 @@
       <dependency>
         <groupId>io.netty</groupId>
         <artifactId>netty-codec-http</artifactId>
+        <version>${netty.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.netty</groupId>
+        <artifactId>netty-codec-haproxy</artifactId>
         <version>${netty.version}</version>
       </dependency>
       <dependency>
@@ -344,7 +366,7 @@
               <arg>-Werror</arg>
               <arg>-Xdoclint:all/protected</arg>
               <!-- Generated code, examples and internal packages do not need complete Javadoc tags. -->
-              <arg>-Xdoclint/package:-io.everbook.protocol,-io.everbook.examples,-io.everbook.engine.command,-io.everbook.engine.policy,-io.everbook.engine.partition,-io.everbook.engine.event,-io.everbook.engine.trade,-io.everbook.engine.order,-io.everbook.engine.gate,-io.everbook.engine.phase,-io.everbook.engine.custody,-io.everbook.engine.directory,-io.everbook.engine.money,-io.everbook.engine.admin,-io.everbook.engine.snapshot,-io.everbook.engine.access,-io.everbook.engine.rules,-io.everbook.site.*,-io.everbook.client.*,-io.everbook.gateway.*</arg>
+              <arg>-Xdoclint/package:-io.everbook.protocol,-io.everbook.examples,-io.everbook.engine.command,-io.everbook.engine.policy,-io.everbook.engine.partition,-io.everbook.engine.event,-io.everbook.engine.trade,-io.everbook.engine.order,-io.everbook.engine.gate,-io.everbook.engine.phase,-io.everbook.engine.custody,-io.everbook.engine.directory,-io.everbook.engine.money,-io.everbook.engine.admin,-io.everbook.engine.snapshot,-io.everbook.engine.access,-io.everbook.engine.rules,-io.everbook.site.*,-io.everbook.client.*,-io.everbook.gateway.*,-io.everbook.history.*</arg>
             </compilerArgs>
             <testCompilerArgument>-Xdoclint:none</testCompilerArgument>
           </configuration>

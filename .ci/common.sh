@@ -75,6 +75,8 @@ install_tools() {
     command -v openssl >/dev/null || packages+=(openssl)
     command -v chromium >/dev/null || packages+=(chromium)
     command -v promtool >/dev/null || packages+=(prometheus)
+    command -v nginx >/dev/null || [[ -x /usr/sbin/nginx ]] || packages+=(nginx-light)
+    compgen -G "/usr/lib/postgresql/*/bin/initdb" >/dev/null || packages+=(postgresql)
     command -v jq >/dev/null || packages+=(jq)
     command -v npm >/dev/null || packages+=(npm)
     command -v mkfs.ext4 >/dev/null || [[ -x /sbin/mkfs.ext4 ]] || packages+=(e2fsprogs)

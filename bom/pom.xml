@@ -53,6 +53,11 @@
       </dependency>
       <dependency>
         <groupId>io.everbook</groupId>
+        <artifactId>everbook-history</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.everbook</groupId>
         <artifactId>everbook-launcher</artifactId>
         <version>${project.version}</version>
       </dependency>

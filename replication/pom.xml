@@ -16,6 +16,7 @@
     <module>client</module>
     <module>site</module>
     <module>gateway</module>
+    <module>history</module>
     <module>console</module>
     <module>launcher</module>
     <module>testkit</module>

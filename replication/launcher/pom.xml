@@ -39,6 +39,10 @@
       <artifactId>everbook-console</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.everbook</groupId>
+      <artifactId>everbook-history</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.aeron</groupId>
       <artifactId>aeron-cluster</artifactId>
     </dependency>

@@ -45,6 +45,10 @@
     </dependency>
     <dependency>
       <groupId>io.everbook</groupId>
+      <artifactId>everbook-history</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.everbook</groupId>
       <artifactId>everbook-launcher</artifactId>
     </dependency>
     <dependency>
@@ -127,6 +131,7 @@
                 <source>../client/src/testFixtures/java</source>
                 <source>../site/src/testFixtures/java</source>
                 <source>../gateway/src/testFixtures/java</source>
+                <source>../history/src/testFixtures/java</source>
                 <source>../launcher/src/testFixtures/java</source>
               </sources>
             </configuration>
@@ -211,6 +216,9 @@
                   <exclude>io.everbook:everbook-launcher</exclude>
                   <exclude>io.everbook:everbook-gateway</exclude>
                   <exclude>io.everbook:everbook-console</exclude>
+                  <exclude>io.everbook:everbook-history</exclude>
+                  <exclude>org.postgresql:*</exclude>
+                  <exclude>org.xerial:*</exclude>
                   <exclude>io.prometheus:*</exclude>
                   <exclude>io.aeron:*</exclude>
                   <exclude>io.netty:*</exclude>

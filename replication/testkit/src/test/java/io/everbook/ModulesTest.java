@@ -52,22 +52,25 @@ class ModulesTest {
         .layer("site").definedBy("io.everbook.site..")
         .layer("client").definedBy("io.everbook.client..")
         .layer("gateway").definedBy("io.everbook.gateway..")
+        .layer("history").definedBy("io.everbook.history..")
         .layer("console").definedBy("io.everbook.console..")
         .layer("cli").definedBy("io.everbook.cli..", TEST_KIT)
         .whereLayer("cli").mayNotBeAccessedByAnyLayer()
-        .whereLayer("gateway").mayOnlyBeAccessedByLayers("cli")
+        .whereLayer("history").mayOnlyBeAccessedByLayers("cli")
+        .whereLayer("gateway").mayOnlyBeAccessedByLayers("history", "cli")
         .whereLayer("console").mayOnlyBeAccessedByLayers("cli")
         .whereLayer("standby").mayOnlyBeAccessedByLayers("cli")
-        .whereLayer("client").mayOnlyBeAccessedByLayers("site", "publish", "standby", "gateway", "cli")
+        .whereLayer("client").mayOnlyBeAccessedByLayers("site", "publish", "standby", "gateway", "history", "cli")
         .whereLayer("publish").mayOnlyBeAccessedByLayers("console", "cli")
-        .whereLayer("site").mayOnlyBeAccessedByLayers("publish", "standby", "gateway", "console", "cli")
-        .whereLayer("feed").mayOnlyBeAccessedByLayers("publish", "gateway", "console", "cli")
+        .whereLayer("site").mayOnlyBeAccessedByLayers("publish", "standby", "gateway", "history", "console", "cli")
+        .whereLayer("feed").mayOnlyBeAccessedByLayers("publish", "gateway", "history", "console", "cli")
         .whereLayer("outcome").mayOnlyBeAccessedByLayers("publish", "cli")
-        .whereLayer("embedded").mayOnlyBeAccessedByLayers("site", "standby", "gateway", "cli")
+        .whereLayer("embedded").mayOnlyBeAccessedByLayers("site", "standby", "gateway", "history", "cli")
         .whereLayer("engine")
-        .mayOnlyBeAccessedByLayers("embedded", "publish", "site", "standby", "gateway", "console", "cli")
+        .mayOnlyBeAccessedByLayers("embedded", "publish", "site", "standby", "gateway", "history", "console", "cli")
         .whereLayer("journal")
-        .mayOnlyBeAccessedByLayers("embedded", "outcome", "publish", "site", "standby", "gateway", "console", "cli");
+        .mayOnlyBeAccessedByLayers(
+            "embedded", "outcome", "publish", "site", "standby", "gateway", "history", "console", "cli");
 
     @ArchTest
     static final ArchRule THE_API_SHOWS_NO_THIRD_PARTY_TYPE_BUT_BUFFERS = classes()
@@ -124,7 +127,8 @@ class ModulesTest {
     /** The root packages are left out, because they hold the entry points. */
     @ArchTest
     void shouldHaveNoCyclesBetweenSubPackages(final JavaClasses all) {
-        for (final String root : List.of("io.everbook.gateway", "io.everbook.cli", "io.everbook.testkit")) {
+        for (final String root : List.of(
+            "io.everbook.gateway", "io.everbook.history", "io.everbook.cli", "io.everbook.testkit")) {
             slices().matching(root + ".(**)").should().beFreeOfCycles().check(all);
         }
     }

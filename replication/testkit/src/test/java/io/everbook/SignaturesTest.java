@@ -40,6 +40,7 @@ class SignaturesTest {
         "replication/client, io.everbook.client",
         "replication/console, io.everbook.console",
         "replication/gateway, io.everbook.gateway",
+        "replication/history, io.everbook.history",
         "replication/site, io.everbook.publish io.everbook.site io.everbook.standby"})
     void shouldKeepEverySignatureAndWriteDownNewOnes(final String module, final String packages) throws IOException {
         final Path file = ROOT.resolve(module).resolve("signatures.txt");
