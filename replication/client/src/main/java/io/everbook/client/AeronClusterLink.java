@@ -25,6 +25,8 @@ final class AeronClusterLink implements ClusterLink {
     /** An ordinary failover ends within this many searches. */
     private static final int QUICK_SEARCHES = 2;
     private static final int FAILURES_PER_DOUBLING = 10;
+    /** Well above the several seconds for which the publications of an ended search linger. */
+    private static final int TIMEOUTS_WITHOUT_SITE = 20;
 
     private final ConnectionToken token = new ConnectionToken();
     private final AeronHolder holder;
@@ -92,7 +94,7 @@ final class AeronClusterLink implements ClusterLink {
     private LeaderSearch searchSlowly(final Aeron aeron) {
         final long baseNs = config.timeouts().connectTimeoutNs();
         final long timeoutNs = baseNs << failures / FAILURES_PER_DOUBLING;
-        final long patienceNs = baseNs * (failures == QUICK_SEARCHES ? 4 : 8);
+        final long patienceNs = baseNs * TIMEOUTS_WITHOUT_SITE;
         final List<SiteAddress> sites = holder.sites().all();
         final LeaderSearch all = search(aeron, sites, sites.subList(0, 1), patienceNs + timeoutNs);
         all.limit(timeoutNs);

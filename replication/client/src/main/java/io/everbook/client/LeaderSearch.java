@@ -84,6 +84,8 @@ final class LeaderSearch implements AutoCloseable {
                 failure = ex;
                 CloseHelper.quietClose(one);
                 each.remove();
+                // Only a new search would notice the return of that attempt's site.
+                patienceNs = isAnyReached ? patienceNs : 0;
             }
         }
         if (attempts.isEmpty()) {
