@@ -1,5 +1,7 @@
 package io.everbook.site.protocol;
 
+import io.everbook.client.history.Lineage;
+
 import java.util.stream.Stream;
 
 /** Tracks whether this site may have forgotten votes or log entries, and whose {@code site.acceptLostTail} counts. */
@@ -56,6 +58,25 @@ final class DiskTrust {
         if (next != spent) {
             spent = next;
             disk.write(SPENT_FILE, next == 0 ? "" : Integer.toBinaryString(next));
+        }
+    }
+
+    /**
+     * A standby gains a vote by a move from its own generation, or by its own promotion. If it hears that it gained one
+     * after a promotion that its disk does not record, that disk is out of date, even though it has followed a leader.
+     */
+    void beforeAdoption(final History next, final boolean isPromised) {
+        final Lineage.Link first = next.lineage().after(view.history().number());
+        if (!isPromised && first != null && !first.isPlanned()
+            && !view.isMember(view.self) && view.membersOf(next).contains(view.self)) {
+            markLost();
+        }
+    }
+
+    /** A site cannot have voted in a generation that it was promised, or that its disk did not know at a power cut. */
+    void afterAdoption(final boolean isPromised) {
+        if (isPromised || trust == Trust.POWER_CUT) {
+            restore();
         }
     }
 

@@ -323,14 +323,13 @@ public final class SiteProtocol {
                 shared.abandon();
             }
         }
+        trust.beforeAdoption(next, isPromised);
         final History own = next.withExchangeId(view.history().lineage().exchangeId());
         own.write(ports.disk());
         if (state() != State.SUPERSEDED) {
             ports.disk().useLogOf(next.number());
         }
-        if (isPromised || trust.trust() == Trust.POWER_CUT) {
-            trust.restore();
-        }
+        trust.afterAdoption(isPromised);
         shared.decrees().removeIf(decree -> !isPromised || decree.kind() != DecreeKind.OVERRIDE);
         witnessedNs = isWitnessed ? view.nowNs : view.nowNs - RECENT_NS;
         servedNs = next.generation().isPlanned() ? servedNs : view.nowNs - RECENT_NS;
