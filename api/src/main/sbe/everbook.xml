@@ -218,11 +218,12 @@
       <validValue name="PRO_RATA" description="In proportion to the displayed quantities.">2</validValue>
       <validValue name="TOP_PRO_RATA" description="The order that improved the market trades first, and the rest is pro rata. Before logic version 4, the oldest order is first.">3</validValue>
     </enum>
-    <set name="OrderLimitOptions" encodingType="uint8" description="Options for an instrument's order size limits (SIZ-2 to SIZ-5).">
+    <set name="OrderLimitOptions" encodingType="uint8" description="Options for an instrument's order size limits and fees (SIZ-2 to SIZ-5, FEE-2).">
       <choice name="minimumsOnMarket">0</choice>
       <choice name="minNotionalOnAmend">1</choice>
       <choice name="closeBelowMinimums">2</choice>
       <choice name="feeWithinAmount">3</choice>
+      <choice name="feeInReceivedAsset">4</choice>
     </set>
     <set name="Roles" encodingType="uint8" description="The roles of a session, which determine the commands that it may send.">
       <choice name="trader">0</choice>
@@ -949,7 +950,7 @@
     <field name="asset" id="2" type="id32"/>
     <field name="decimals" id="3" type="count32" description="0 to 30; 8 for an asset that is counted in satoshi."/>
   </sbe:message>
-  <sbe:message name="SetOrderLimits" id="66" semanticType="MARKET_OPS" sinceVersion="2" description="Replaces the options for an instrument's order size limits (SIZ-2 to SIZ-5). Since logic version 7.">
+  <sbe:message name="SetOrderLimits" id="66" semanticType="MARKET_OPS" sinceVersion="2" description="Replaces the options for an instrument's order size limits and fees (SIZ-2 to SIZ-5, FEE-2). Since logic version 7.">
     <field name="header" id="1" type="commandHeader"/>
     <field name="options" id="2" type="OrderLimitOptions"/>
     <field name="pad1" id="3" type="pad8"/>
@@ -1503,7 +1504,7 @@
     <field name="header" id="1" type="eventHeader"/>
     <field name="tradeId" id="2" type="id64"/>
     <field name="orderId" id="3" type="id64"/>
-    <field name="fee" id="4" type="count64" description="The fee in the quote asset. A negative fee is a rebate."/>
+    <field name="fee" id="4" type="count64" description="The fee, in units of the asset. A negative fee is a rebate."/>
     <field name="account" id="5" type="id32"/>
     <field name="asset" id="6" type="id32" description="The asset in which the fee is paid."/>
   </sbe:message>

@@ -6,8 +6,8 @@ import io.everbook.protocol.SetOrderLimitsEncoder;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Chooses how the order limits of the command's instrument apply in the cases where venues differ. It replaces all four
- * options and leaves live orders as they are.
+ * Chooses how the order limits and fees of the command's instrument apply in the cases where venues differ. It replaces
+ * all options and leaves live orders as they are.
  *
  * <p>The response is CommandAccepted or CommandRejected. The command requires logic version 7 and the MARKET_OPS role.
  */
@@ -18,6 +18,7 @@ public final class SetOrderLimits extends Command<SetOrderLimits> {
     private boolean minNotionalOnAmend;
     private boolean closeBelowMinimums;
     private boolean feeWithinAmount;
+    private boolean feeInReceivedAsset;
 
     /**
      * Creates the command with every field at its default.
@@ -70,6 +71,17 @@ public final class SetOrderLimits extends Command<SetOrderLimits> {
         return this;
     }
 
+    /**
+     * Makes each side pay its fee in the asset that it receives, which for a buyer is the base asset (FEE-2).
+     *
+     * @param feeInReceivedAsset false by default.
+     * @return this.
+     */
+    public SetOrderLimits feeInReceivedAsset(final boolean feeInReceivedAsset) {
+        this.feeInReceivedAsset = feeInReceivedAsset;
+        return this;
+    }
+
     @Override
     public int templateId() {
         return SetOrderLimitsEncoder.TEMPLATE_ID;
@@ -84,7 +96,8 @@ public final class SetOrderLimits extends Command<SetOrderLimits> {
     CommandHeaderEncoder encodeBody(final MutableDirectBuffer buffer, final int offset) {
         encoder.wrapAndApplyHeader(buffer, offset, messageHeader).options().clear()
             .minimumsOnMarket(minimumsOnMarket).minNotionalOnAmend(minNotionalOnAmend)
-            .closeBelowMinimums(closeBelowMinimums).feeWithinAmount(feeWithinAmount);
+            .closeBelowMinimums(closeBelowMinimums).feeWithinAmount(feeWithinAmount)
+            .feeInReceivedAsset(feeInReceivedAsset);
         return encoder.header();
     }
 

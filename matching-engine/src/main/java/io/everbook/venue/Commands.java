@@ -20,6 +20,7 @@ import io.everbook.engine.session.Role;
 import io.everbook.protocol.InstrumentState;
 import io.everbook.venue.VenueState.Session;
 import io.everbook.venue.VenueState.SessionSettings;
+
 import java.util.stream.Stream;
 
 /** Builds the commands that have many fields from the values of a {@link VenueState}. */
@@ -69,7 +70,8 @@ final class Commands {
         return new SetOrderLimits().minimumsOnMarket((bits & OrderLimits.MINIMUMS_ON_MARKET) != 0)
             .minNotionalOnAmend((bits & OrderLimits.MIN_NOTIONAL_ON_AMEND) != 0)
             .closeBelowMinimums((bits & OrderLimits.CLOSE_BELOW_MINIMUMS) != 0)
-            .feeWithinAmount((bits & OrderLimits.FEE_WITHIN_AMOUNT) != 0);
+            .feeWithinAmount((bits & OrderLimits.FEE_WITHIN_AMOUNT) != 0)
+            .feeInReceivedAsset((bits & OrderLimits.FEE_IN_RECEIVED_ASSET) != 0);
     }
 
     static DefineSession session(final Session session) {

@@ -1,6 +1,7 @@
 package io.everbook.venue;
 
 import io.everbook.api.KeyRight;
+
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Locale;
@@ -16,7 +17,8 @@ final class Notation {
     static final List<String> ROLES = List.of("trader", "risk", "market-ops", "system", "custody", "withdraw");
     static final List<String> RIGHTS = words(KeyRight.values());
     static final List<String> ORDER_LIMITS =
-        List.of("minimums-on-market", "min-notional-on-amend", "close-below-minimums", "fee-within-amount");
+        List.of("minimums-on-market", "min-notional-on-amend", "close-below-minimums", "fee-within-amount",
+            "fee-in-received-asset");
 
     static final Map<String, Long> TIME_UNITS = Map.of("ns", 1L, "us", 1_000L, "ms", 1_000_000L, "s", 1_000_000_000L,
         "m", 60_000_000_000L, "h", 3_600_000_000_000L);

@@ -14,8 +14,11 @@ public final class OrderLimits {
     public static final int CLOSE_BELOW_MINIMUMS = 1 << 2;
     /** A buy by amount pays its fee out of the amount (SIZ-5). */
     public static final int FEE_WITHIN_AMOUNT = 1 << 3;
+    /** A buyer pays its fee in the base asset (FEE-2). */
+    public static final int FEE_IN_RECEIVED_ASSET = 1 << 4;
     /** Every option. */
-    public static final int ALL = MINIMUMS_ON_MARKET | MIN_NOTIONAL_ON_AMEND | CLOSE_BELOW_MINIMUMS | FEE_WITHIN_AMOUNT;
+    public static final int ALL =
+        MINIMUMS_ON_MARKET | MIN_NOTIONAL_ON_AMEND | CLOSE_BELOW_MINIMUMS | FEE_WITHIN_AMOUNT | FEE_IN_RECEIVED_ASSET;
 
     private final IntTable options = new IntTable();
 

@@ -61,14 +61,14 @@ public final class LedgerPublisher {
     }
 
     /** Publishes FillSettled after the fill, with one side's fee. A rebate is negative. */
-    public void settled(final Instrument instrument, final int order, final long tradeId, final long fee) {
+    public void settled(final int asset, final int order, final long tradeId, final long fee) {
         final long event =
             frame.event(FillSettledEncoder.TEMPLATE_ID, FillSettledEncoder.BLOCK_LENGTH, state.ownerOf(order), false);
         putLong(event + FillSettledEncoder.tradeIdEncodingOffset(), tradeId);
         putLong(event + FillSettledEncoder.orderIdEncodingOffset(), state.orderId(order));
         putLong(event + FillSettledEncoder.feeEncodingOffset(), fee);
         putInt(event + FillSettledEncoder.accountEncodingOffset(), state.accounts().idOf(state.slab().account(order)));
-        putInt(event + FillSettledEncoder.assetEncodingOffset(), instrument.rules().quoteAsset());
+        putInt(event + FillSettledEncoder.assetEncodingOffset(), asset);
     }
 
     /** SettlementFailed, to the operator, after both fills. */

@@ -7,6 +7,7 @@ import io.everbook.engine.book.Ratio;
 import io.everbook.engine.command.OrderTerms;
 import io.everbook.engine.match.Liquidity;
 import io.everbook.engine.partition.EngineState;
+import io.everbook.engine.policy.OrderRates;
 import io.everbook.engine.risk.FeeRates;
 import io.everbook.engine.session.Session;
 import io.everbook.engine.trade.MatchGuard;
@@ -70,7 +71,11 @@ public final class AmountQuantity {
             return terms.quoteAmount;
         }
         final int account = state.accounts().idOf(terms.accountKey);
-        final int rate = FeeRates.taker(state.ledger().rates().of(account, instrument.id()));
+        final long rates = OrderRates.of(state.ledger(), state.orderLimits(), account, instrument, terms.side);
+        if (OrderRates.isInBase(rates)) {
+            return terms.quoteAmount;
+        }
+        final int rate = FeeRates.taker(rates);
         long notional = 0;
         for (long bit = Long.highestOneBit(terms.quoteAmount); bit > 0; bit >>= 1) {
             final long left = terms.quoteAmount - (notional | bit);

@@ -10,6 +10,7 @@ import io.everbook.engine.command.OrderTerms;
 import io.everbook.engine.match.Liquidity;
 import io.everbook.engine.partition.EngineState;
 import io.everbook.engine.policy.Exposure;
+import io.everbook.engine.policy.OrderRates;
 import io.everbook.engine.policy.PolicyFaults;
 import io.everbook.engine.risk.OrderFunds;
 import io.everbook.engine.session.Session;
@@ -78,7 +79,7 @@ public final class PreTradeRiskCheck {
 
     private Reason judgeEntry(final Session session, final Instrument instrument, final OrderTerms terms) {
         final int account = state.accounts().idOf(terms.accountKey);
-        final long rates = state.ledger().rates().of(account, instrument.id());
+        final long rates = OrderRates.of(state.ledger(), state.orderLimits(), account, instrument, terms.side);
         final long quantity = terms.isByAmount() ? amounts.quantity(session, instrument, terms) : terms.quantity;
         final long worst = terms.price != NONE ? terms.price : Reserves.worstPrice(
             instrument, terms.side, terms.type, terms.stopPrice, terms.protection, terms.restsAtProtection());

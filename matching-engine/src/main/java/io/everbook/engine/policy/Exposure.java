@@ -72,19 +72,23 @@ public final class Exposure implements RiskOrder {
         price = worst;
         priced = worst != NONE;
         if (priced) {
-            final int rate = Math.max(Math.max(FeeRates.maker(rates), FeeRates.taker(rates)), 0);
             notional = instrument.terms().quote().unitsUp(worst, quantity);
-            fee = fees.due(account, instrument.id(), rate, notional);
-            fee += rate > 0 && (fee < Long.MAX_VALUE || !isCapped()) ? 1 : 0;
+            fee = OrderRates.isInBase(rates) ? 0 : maxFee(rates);
         }
         return this;
+    }
+
+    private long maxFee(final long rates) {
+        final int rate = Math.max(Math.max(FeeRates.maker(rates), FeeRates.taker(rates)), 0);
+        final long due = fees.due(account, instrument.id(), rate, notional);
+        return due + (rate > 0 && (due < Long.MAX_VALUE || !isCapped()) ? 1 : 0);
     }
 
     /** Sets the cost that a walk of the book has found. */
     public Exposure costing(final long cost, final long rates) {
         priced = true;
         notional = cost;
-        fee = fees.due(account, instrument.id(), FeeRates.taker(rates), cost);
+        fee = OrderRates.isInBase(rates) ? 0 : fees.due(account, instrument.id(), FeeRates.taker(rates), cost);
         return this;
     }
 

@@ -31,10 +31,12 @@ public final class RecentTrades {
 
     /** Word: the trade's id in its instrument. It is negated once the trade is busted, and then written as 0. */
     private static final int ID = 0;
-    /** Word: the instrument's slot, and the flag {@link #UNSETTLED}. */
+    /** Word: the instrument's slot, and the flags {@link #UNSETTLED} and {@link #BASE_FEE}. */
     private static final int INSTRUMENT = 1;
     private static final int LINKS = 8;
     private static final long UNSETTLED = 1L << Integer.SIZE;
+    /** The buyer's rate in the quote asset is 0, and its word holds the fee in the base asset instead. */
+    private static final long BASE_FEE = UNSETTLED << 1;
     private static final int RATE = 2;
     private static final int FEE_WORDS = 4;
     private static final int DEFAULT = SetBustWindow.DEFAULT_TRADES;
@@ -222,7 +224,31 @@ public final class RecentTrades {
      * @param side 0 for the buyer, 1 for the seller.
      */
     public int rate(final int row, final int side) {
-        return (int) feeWord(row, RATE + side);
+        return side == 0 && hasBaseFee(row) ? 0 : (int) feeWord(row, RATE + side);
+    }
+
+    /**
+     * {@return the buyer's fee in the base asset (FEE-2), which is posted for as long as the trade is}
+     *
+     * @param row the trade's row.
+     */
+    public long baseFee(final int row) {
+        return hasBaseFee(row) ? feeWord(row, RATE) : 0;
+    }
+
+    /**
+     * Notes the buyer's fee in the base asset, after {@link #charge}.
+     *
+     * @param row the trade's row.
+     * @param fee in units of the base asset.
+     */
+    public void chargeBase(final int row, final long fee) {
+        set(row, INSTRUMENT, get(row, INSTRUMENT) | BASE_FEE);
+        fees.page(row)[fees.offset(row) + RATE] = fee;
+    }
+
+    private boolean hasBaseFee(final int row) {
+        return (get(row, INSTRUMENT) & BASE_FEE) != 0;
     }
 
     private long feeWord(final long number, final int word) {
@@ -241,7 +267,9 @@ public final class RecentTrades {
     public void charge(final int row, final int side, final long fee, final int rate) {
         final long[] page = row == row(count - 1) ? fees.claim(row) : fees.restore(row);
         page[fees.offset(row) + side] = fee;
-        page[fees.offset(row) + RATE + side] = rate;
+        if (side != 0 || !hasBaseFee(row)) {
+            page[fees.offset(row) + RATE + side] = rate;
+        }
         if (row % DEFAULT >= feeRows) {
             feeRows = maxFeeRows();
         }
@@ -306,7 +334,7 @@ public final class RecentTrades {
         for (int place = 0; place < size(); place++) {
             final int row = row(numberAt(place));
             readWords(rows, row, LINKS, in);
-            final long instrument = get(row, INSTRUMENT) & ~UNSETTLED;
+            final long instrument = get(row, INSTRUMENT) & ~(UNSETTLED | BASE_FEE);
             Invariant.atLeast("a trade's id", 0, get(row, ID));
             Invariant.that(instrument >= 0 && instrument < instruments, "a trade's instrument", instrument);
             checkParty(get(row, BUYER), sessions, accounts);

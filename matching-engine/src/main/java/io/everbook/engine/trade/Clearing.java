@@ -8,10 +8,12 @@ import io.everbook.engine.command.OrderTerms;
 import io.everbook.engine.event.EventPublisher;
 import io.everbook.engine.event.LedgerPublisher;
 import io.everbook.engine.partition.EngineState;
+import io.everbook.engine.policy.OrderRates;
 import io.everbook.engine.policy.PolicyFaults;
 import io.everbook.engine.risk.FeeRates;
 import io.everbook.engine.risk.Ledger;
 import io.everbook.engine.risk.OrderFunds;
+import io.everbook.engine.risk.ProportionalFees;
 import io.everbook.engine.risk.RecentTrades;
 import io.everbook.engine.state.WideSums;
 import io.everbook.protocol.Liquidity;
@@ -31,6 +33,8 @@ public final class Clearing {
     private final OrderFunds funds;
     private final RecentTrades trades;
     private final FeePolicy fees;
+    /** A custom fee policy computes in the quote asset, so it is not asked about fees in the base asset. */
+    private final FeePolicy baseFees = new ProportionalFees();
     private final PolicyFaults faults;
     private final Reserves reserves;
     private final EventPublisher publisher;
@@ -170,8 +174,13 @@ public final class Clearing {
         publisher.executed(instrument, tradeId, order,
             trades.get(row, RecentTrades.PRICE), trades.get(row, RecentTrades.QUANTITY), liquidity);
         final long fee = trades.fee(row, sideOf(order));
-        if (funds.get(order, OrderFunds.RATES) != 0 || fee != 0) {
-            ledgerEvents.settled(instrument, order, tradeId, fee);
+        final long rates = funds.get(order, OrderFunds.RATES);
+        if (OrderRates.inQuote(rates) != 0 || fee != 0) {
+            ledgerEvents.settled(instrument.rules().quoteAsset(), order, tradeId, fee);
+        }
+        if (OrderRates.isInBase(rates)) {
+            ledgerEvents.settled(
+                instrument.rules().baseAsset(), order, tradeId, trades.isSettled(row) ? trades.baseFee(row) : 0);
         }
     }
 
@@ -181,10 +190,19 @@ public final class Clearing {
         final long quantity = trades.get(row, RecentTrades.QUANTITY);
         final Ratio quote = instrument.terms().quote();
         final long rates = funds.get(order, OrderFunds.RATES);
-        final int rate = made ? FeeRates.maker(rates) : FeeRates.taker(rates);
-        final long fee = (rates == 0 ? 0 : fee(instrument, order, rate, quote.units(price, quantity), made))
+        final long quoteRates = OrderRates.inQuote(rates);
+        final int rate = rate(quoteRates, made);
+        final long fee = (quoteRates == 0 ? 0 : fee(fees, instrument, order, rate, quote.units(price, quantity), made))
             + (quote.isOne() || ledger.policy() == null ? 0 : rounding(quote, order, price, quantity));
         trades.charge(row, sideOf(order), fee, rate);
+        if (OrderRates.isInBase(rates)) {
+            trades.chargeBase(row, fee(baseFees, instrument, order, rate(OrderRates.inBase(rates), made),
+                instrument.terms().base().units(1, quantity), made));
+        }
+    }
+
+    private static int rate(final long rates, final boolean made) {
+        return made ? FeeRates.maker(rates) : FeeRates.taker(rates);
     }
 
     /**
@@ -200,19 +218,18 @@ public final class Clearing {
 
     /** Maker's and taker's notional are summed up apart; an auction counts as taking. */
     private long fee(
-        final Instrument instrument, final int order, final int rate, final long notional, final boolean made) {
+        final FeePolicy policy, final Instrument instrument, final int order, final int rate, final long notional,
+        final boolean made) {
         final int word = made ? OrderFunds.MAKER_NOTIONAL : OrderFunds.TAKER_NOTIONAL;
         final long sum = funds.get(order, word);
         // A sum that would overflow restarts at 0. If it saturated, further trades would pay no fee.
         final long before = WideSums.fits(sum, notional) || !state.isBounded() ? sum : 0;
         final long after = OrderTerms.sum(before, notional);
         final int raised = faults.raised();
-        final long due = due(instrument, order, rate, after) - due(instrument, order, rate, before);
+        final int account = state.accounts().idOf(slab.account(order));
+        final long due =
+            policy.due(account, instrument.id(), rate, after) - policy.due(account, instrument.id(), rate, before);
         funds.set(order, word, after);
         return faults.raised() == raised ? due : 0;
-    }
-
-    private long due(final Instrument instrument, final int order, final int rate, final long notional) {
-        return fees.due(state.accounts().idOf(slab.account(order)), instrument.id(), rate, notional);
     }
 }

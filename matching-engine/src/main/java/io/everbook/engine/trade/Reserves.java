@@ -11,6 +11,7 @@ import io.everbook.engine.book.Stops;
 import io.everbook.engine.command.OrderTerms;
 import io.everbook.engine.partition.EngineState;
 import io.everbook.engine.policy.Exposure;
+import io.everbook.engine.policy.OrderRates;
 import io.everbook.engine.policy.PolicyFaults;
 import io.everbook.engine.risk.Ledger;
 import io.everbook.engine.risk.OpenQuantities;
@@ -95,7 +96,8 @@ public final class Reserves {
     public void enter(final int order) {
         if (ledger.isKept()) {
             final int account = state.accounts().idOf(slab.account(order));
-            funds.enter(order, ledger.rates().of(account, instrument(order).id()));
+            funds.enter(order,
+                OrderRates.of(ledger, state.orderLimits(), account, instrument(order), slab.side(order)));
             price(order);
             enterPosition(order);
         }

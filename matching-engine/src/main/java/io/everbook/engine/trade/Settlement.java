@@ -77,7 +77,7 @@ final class Settlement {
         firstSide = first;
         fromPrice = from;
         toPrice = to;
-        final Reason reason = postBalances(buyerFee, sellerFee);
+        final Reason reason = postBalances(buyerFee, sellerFee, Long.signum(bought) * trades.baseFee(row));
         if (reason == Reason.NONE && bought != 0) {
             hold(0, moved);
             hold(1, moved);
@@ -89,7 +89,7 @@ final class Settlement {
         return WideSums.fits(positions.quantity(account(side), instrument.id()), change);
     }
 
-    private Reason postBalances(final long buyerFee, final long sellerFee) {
+    private Reason postBalances(final long buyerFee, final long sellerFee, final long baseFee) {
         balances.watch();
         int done = 0;
         while (done < 2 * SIDES && step(done, quantity())) {
@@ -97,6 +97,7 @@ final class Settlement {
         }
         charge(0, buyerFee);
         charge(1, sellerFee);
+        charge(0, instrument.rules().baseAsset(), baseFee);
         if (done == 2 * SIDES && !balances.hasOverflowed()) {
             balances.keep();
             return Reason.NONE;
@@ -131,12 +132,16 @@ final class Settlement {
     }
 
     void charge(final int side, final long fee) {
+        charge(side, instrument.rules().quoteAsset(), fee);
+    }
+
+    private void charge(final int side, final int asset, final long fee) {
         if (fee != 0) {
             if (balances.observer() != null) {
                 balances.observer().beginFee(instrument.id(), trades.tradeId(row));
             }
-            balances.add(account(side), instrument.rules().quoteAsset(), -fee);
-            balances.add(FEE_ACCOUNT, instrument.rules().quoteAsset(), fee);
+            balances.add(account(side), asset, -fee);
+            balances.add(FEE_ACCOUNT, asset, fee);
             balances.endCause();
         }
     }

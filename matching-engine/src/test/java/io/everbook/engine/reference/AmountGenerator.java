@@ -73,7 +73,7 @@ final class AmountGenerator {
             case 4, 5 -> correction(sender, orders.isHuge() ? UNBOUNDED : instrument, until);
             case 6, 7, 8, 9, 10 -> closing(sender, until);
             default -> CommandBytes.of(CommandBytes.SET_ORDER_LIMITS, sender.id, instrument, until)
-                .putU8(48, chance.percent(50) ? 15 : chance.below(18));
+                .putU8(48, chance.percent(50) ? 15 + 16 * chance.below(2) : chance.below(36));
         };
     }
 

@@ -131,7 +131,7 @@ final class Coverage {
         if (families.contains(Family.AMOUNTS)) {
             expected.addAll(List.of("done DefineAsset", "done SetOrderLimits", "done SetBustWindow", "rule SIZ-1",
                 "rule SIZ-2", "rule SIZ-3", "rule SIZ-4", "rule SIZ-5", "rule AST-2", "rule AST-3 at entry",
-                "rule AST-3 in a correction", "rule AST-3 above 2^62", "done CloseAccount"));
+                "rule AST-3 in a correction", "rule AST-3 above 2^62", "done CloseAccount", "rule FEE-2"));
         }
         if (families.contains(Family.CUSTODY)) {
             expected.addAll(CustodyCoverage.expected());

@@ -130,12 +130,13 @@ final class ReferenceBalances {
         for (int i = 0; i < 2; i++) {
             final ReferenceOrder order = orders.get(i);
             fill.feesOfBoth[side(order)] = money.fee(order, price, quantity, roles.get(i));
+            fill.baseFee += money.fees.inBase(order, quantity, roles.get(i) == Liquidity.MAKER);
             fill.ratesOfBoth[side(order)] = roles.get(i) == Liquidity.MAKER ? order.makerRate : order.takerRate;
         }
         settle(fill, orders);
         for (int i = 0; i < 2; i++) {
             events.executed(orders.get(i), price, quantity, roles.get(i));
-            events.settled(orders.get(i), fill.feesOfBoth[side(orders.get(i))]);
+            events.settled(orders.get(i), fill.feesOfBoth[side(orders.get(i))], fill.settled ? fill.baseFee : 0);
         }
         if (!fill.settled) {
             state.unsettled.add(fill.buyer.instrument);
@@ -157,15 +158,15 @@ final class ReferenceBalances {
                 money.move(order, fill.price, fill.quantity, fill.feesOfBoth[side(order)]);
                 ReferencePositions.hold(order, fill.quantity);
             }
-        } else if (!postings().post(orders, fill.quantity, NULL, fill.price, fill.feesOfBoth)) {
+        } else if (!postings(fill).post(orders, fill.quantity, NULL, fill.price, fill.feesOfBoth)) {
             fill.settled = false;
             fill.buyer.instrument.lastUnsettledTrade = fill.tradeId;
             Arrays.fill(fill.feesOfBoth, 0);
         }
     }
 
-    private ReferencePostings postings() {
-        return new ReferencePostings(state, money);
+    private ReferencePostings postings(final Fill fill) {
+        return new ReferencePostings(state, money, fill.baseFee);
     }
 
     Outcome bust(final CommandBytes c) {
@@ -206,7 +207,7 @@ final class ReferenceBalances {
                 : ReferenceFees.due(fill.ratesOfBoth[side], more).longValueExact();
             fits = Sums.fits(Sums.big(changes[side]).add(Sums.big(fill.feesOfBoth[side])));
         }
-        if (!fits || !postings().post(List.of(fill.buyer, fill.seller), fill.quantity, from, price, changes)) {
+        if (!fits || !postings(fill).post(List.of(fill.buyer, fill.seller), fill.quantity, from, price, changes)) {
             return false;
         }
         Arrays.setAll(fill.feesOfBoth, side -> fill.feesOfBoth[side] + changes[side]);
@@ -246,6 +247,7 @@ final class ReferenceBalances {
         private final int[] ratesOfBoth = new int[2];
         /** Null once the trade is busted. */
         private long price;
+        private long baseFee;
         private boolean settled = true;
         private boolean hasClosedAccount;
 

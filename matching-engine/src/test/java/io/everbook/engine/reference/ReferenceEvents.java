@@ -69,11 +69,18 @@ final class ReferenceEvents {
             .with("side", order.side).with("liquidity", liquidity);
     }
 
-    void settled(final ReferenceOrder order, final long fee) {
+    void settled(final ReferenceOrder order, final long fee, final long baseFee) {
         if (order.makerRate != 0 || order.takerRate != 0 || fee != 0) {
-            of("FillSettled", order).with("tradeId", order.instrument.lastTradeId).with("fee", fee)
-                .with("account", order.account).with("asset", order.instrument.rules.quoteAsset());
+            charged(order, order.instrument.rules.quoteAsset(), fee);
         }
+        if (order.baseMakerRate != 0 || order.baseTakerRate != 0) {
+            charged(order, order.instrument.rules.baseAsset(), baseFee);
+        }
+    }
+
+    private void charged(final ReferenceOrder order, final int asset, final long fee) {
+        of("FillSettled", order).with("tradeId", order.instrument.lastTradeId).with("fee", fee)
+            .with("account", order.account).with("asset", asset);
     }
 
     Event cancelled(final ReferenceOrder order, final EndReason reason) {

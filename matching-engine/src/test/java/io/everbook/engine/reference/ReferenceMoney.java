@@ -17,7 +17,7 @@ import static io.everbook.engine.reference.CommandBytes.NULL;
  * from all live orders whenever somebody asks.
  */
 final class ReferenceMoney {
-    final ReferenceFees fees = new ReferenceFees();
+    final ReferenceFees fees;
     private final ReferenceState state;
     private final ReferenceReach reach;
     private final Map<List<Integer>, Long> balances = new HashMap<>();
@@ -25,6 +25,7 @@ final class ReferenceMoney {
     ReferenceMoney(final ReferenceState state, final ReferenceReach reach) {
         this.state = state;
         this.reach = reach;
+        fees = new ReferenceFees(state);
     }
 
     long balance(final int account, final int asset) {

@@ -71,6 +71,11 @@ final class ReferenceOrder implements Cloneable {
     BigInteger fractions = BigInteger.ZERO;
     int makerRate;
     int takerRate;
+    /** The rates and the amounts received of a buyer that pays in the base asset (FEE-2). */
+    int baseMakerRate;
+    int baseTakerRate;
+    BigInteger baseMade = BigInteger.ZERO;
+    BigInteger baseTaken = BigInteger.ZERO;
     BigInteger makerNotional = BigInteger.ZERO;
     BigInteger takerNotional = BigInteger.ZERO;
     /** What a market order in a call may cost at most; null: it isn't in one, or nobody knows. */

@@ -13,9 +13,11 @@ final class ReferencePostings {
     private final ReferenceState state;
     private final ReferenceMoney money;
     private final Map<List<Integer>, BigInteger> after = new HashMap<>();
+    private final long baseFee;
     private boolean fits = true;
 
-    ReferencePostings(final ReferenceState state, final ReferenceMoney money) {
+    ReferencePostings(final ReferenceState state, final ReferenceMoney money, final long baseFee) {
+        this.baseFee = baseFee;
         this.state = state;
         this.money = money;
     }
@@ -36,6 +38,10 @@ final class ReferencePostings {
         }
         orders.stream().sorted(Comparator.comparing(order -> order.side))
             .forEach(order -> charge(order, Sums.big(fees[order.isBuy() ? 0 : 1])));
+        final ReferenceOrder buyer = orders.get(orders.get(0).isBuy() ? 0 : 1);
+        final long inBase = (to == CommandBytes.NULL ? 0 : baseFee) - (from == CommandBytes.NULL ? 0 : baseFee);
+        add(buyer.account, buyer.instrument.rules.baseAsset(), Sums.big(-inBase));
+        add(0, buyer.instrument.rules.baseAsset(), Sums.big(inBase));
         if (fits) {
             after.forEach((key, balance) -> money.set(key, balance.longValueExact()));
             orders.forEach(order -> ReferencePositions.hold(order, traded));

@@ -27,7 +27,7 @@ final class ReferenceSizes {
 
     Outcome set(final CommandBytes c) {
         final ReferenceState state = parts.state;
-        final Reason reason = first(() -> state.instrumentReason(c), () -> when(c.u8(48) > 15, Reason.INVALID_FIELD));
+        final Reason reason = first(() -> state.instrumentReason(c), () -> when(c.u8(48) > 31, Reason.INVALID_FIELD));
         return state.carryOut(c, reason, () -> state.instruments.get(c.instrument()).limitOptions = c.u8(48));
     }
 

@@ -98,8 +98,12 @@ final class ExecutionReportEncoder {
         if (fill.liquidity() != Liquidity.AUCTION) {
             body.add(Tags.LAST_LIQUIDITY_IND, fill.liquidity() == Liquidity.MAKER ? 1 : 2);
         }
-        return fill.fee() == 0 ? body
-            : body.add(Tags.COMMISSION, symbol.quoteUnits(), fill.fee()).add(Tags.COMM_TYPE, '3');
+        if (fill.fee() == 0) {
+            return body;
+        }
+        body.add(Tags.COMMISSION, fill.isFeeInBase() ? symbol.baseUnits() : symbol.quoteUnits(), fill.fee())
+            .add(Tags.COMM_TYPE, '3');
+        return fill.isFeeInBase() ? body.add(Tags.COMM_CURRENCY, symbol.base()) : body;
     }
 
     private static char execType(final Execution execution) {

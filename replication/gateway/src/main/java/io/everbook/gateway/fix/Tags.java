@@ -82,6 +82,7 @@ final class Tags {
     static final int PARTY_ID = 448;
     static final int PARTY_ROLE = 452;
     static final int NO_PARTY_IDS = 453;
+    static final int COMM_CURRENCY = 479;
     static final int ORDER_PERCENT = 516;
     static final int SECONDARY_EXEC_ID = 527;
     static final int MASS_CANCEL_REQUEST_TYPE = 530;

@@ -99,7 +99,7 @@ final class OrderJsonEncoder {
         final Symbol symbol = trade.order().symbol();
         final Fill fill = trade.fill();
         return Json.object("price", symbol.price().of(fill.price()), "qty", symbol.quantity().of(fill.quantity()),
-            "commission", symbol.quoteUnits().of(fill.fee()), "commissionAsset", symbol.quote(),
+            "commission", fill.commission(symbol), "commissionAsset", fill.commissionAsset(symbol),
             "tradeId", fill.tradeId());
     }
 
@@ -154,8 +154,9 @@ final class OrderJsonEncoder {
             "g", listId(order), "C", execution.kind() == Execution.Kind.AMENDED ? execution.before() : "",
             "x", kind(execution, status), "X", status.name(), "r", "NONE",
             "i", order.id(), "l", symbol.quantity().of(fill.quantity()), "z", symbol.quantity().of(order.executed()),
-            "L", symbol.price().of(fill.price()), "n", symbol.quoteUnits().of(fill.fee()),
-            "N", execution.fill() == null ? null : symbol.quote(), "T", Json.time(timeNs), "t", fill.tradeId(),
+            "L", symbol.price().of(fill.price()), "n", fill.commission(symbol),
+            "N", execution.fill() == null ? null : fill.commissionAsset(symbol),
+            "T", Json.time(timeNs), "t", fill.tradeId(),
             "I", execution.id(), "w", order.isWorking() && order.isLive(), "m", fill.liquidity() == Liquidity.MAKER,
             "M", false, "O", Json.time(order.enteredNs()), "Z", order.notional(),
             "Y", symbol.notional(fill.price(), fill.quantity()), "Q", amount(order));

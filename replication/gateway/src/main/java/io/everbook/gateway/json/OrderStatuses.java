@@ -98,7 +98,8 @@ final class OrderStatuses {
         for (final Execution each : decision.executions()) {
             if (each.kind() == Execution.Kind.TRADED && each.order().id() == order.id()) {
                 traded = traded.add(symbol.notional(each.fill().price(), each.fill().quantity()));
-                costs = costs.add(symbol.quoteUnits().of(1 + (buys ? Math.max(0, each.fill().fee()) : 0)));
+                final long fee = buys && !each.fill().isFeeInBase() ? Math.max(0, each.fill().fee()) : 0;
+                costs = costs.add(symbol.quoteUnits().of(1 + fee));
             }
         }
         return needed.multiply(traded.add(costs)).compareTo(amount.multiply(traded)) <= 0;

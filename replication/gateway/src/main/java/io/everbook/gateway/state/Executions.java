@@ -3,6 +3,7 @@ package io.everbook.gateway.state;
 import io.everbook.api.ClientOrderId;
 import io.everbook.api.EventListener;
 import io.everbook.api.JournalRecord;
+import io.everbook.engine.VenueView;
 import io.everbook.protocol.AmendSpecialOrderDecoder;
 import io.everbook.protocol.CancelReplaceDecoder;
 import io.everbook.protocol.ClientOrderIdDecoder;
@@ -140,8 +141,11 @@ final class Executions implements EventListener {
         final Execution last = last(event.orderId());
         if (last != null && last.kind() == Execution.Kind.TRADED) {
             final Fill fill = last.fill();
+            final VenueView.Listing listing = exchange.view().instrument(last.order().symbol().id());
+            final boolean isInBase =
+                listing != null && event.asset() == listing.base().id() && event.asset() != listing.quote().id();
             replace(last, new Fill(fill.executionId(), fill.tradeId(), fill.price(), fill.quantity(),
-                fill.liquidity(), event.fee()), last.order());
+                fill.liquidity(), event.fee(), isInBase), last.order());
         }
     }
 

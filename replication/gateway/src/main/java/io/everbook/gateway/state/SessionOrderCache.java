@@ -231,7 +231,8 @@ public final class SessionOrderCache {
             executionId = fill.executionId();
             if (correctedPrice != OrderTerms.NONE) {
                 trades.addLast(new Execution(trade.id(), trade.kind(), trade.order(), trade.before(),
-                    new Fill(reportId, tradeId, correctedPrice, fill.quantity(), fill.liquidity(), fill.fee()),
+                    new Fill(reportId, tradeId, correctedPrice, fill.quantity(), fill.liquidity(), fill.fee(),
+                        fill.isFeeInBase()),
                     false));
             }
         }
