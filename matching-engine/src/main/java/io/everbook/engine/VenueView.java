@@ -15,6 +15,7 @@ import io.everbook.engine.book.SpecialTerms;
 import io.everbook.engine.directory.Calendar;
 import io.everbook.engine.directory.Names;
 import io.everbook.engine.partition.EngineState;
+import io.everbook.engine.risk.FeeRates;
 import io.everbook.engine.session.Session;
 import io.everbook.engine.trade.OrderLists;
 import io.everbook.protocol.Contingency;
@@ -186,6 +187,40 @@ public final class VenueView {
     @Internal
     public DefinitionPage definitions(final long cursor) {
         return new DefinitionPage(state, cursor);
+    }
+
+    /**
+     * The terms on which a session's next order would be entered.
+     *
+     * @param isEnabled whether the session's account may trade.
+     * @param makerRate the maker's fee in millionths (FEE-1).
+     * @param takerRate the taker's fee in millionths.
+     * @param maxOpenOrders the account's limit of open orders in the instrument, or 0 for none.
+     * @param selfTradePrevention the mode of orders that name none.
+     * @hidden
+     */
+    @Internal
+    public record TradingTerms(
+        boolean isEnabled, int makerRate, int takerRate, int maxOpenOrders, SelfTradePrevention selfTradePrevention) {
+    }
+
+    /**
+     * Looks up the terms of a session and its default account.
+     *
+     * @param session a session that exists.
+     * @param instrument the instrument, or 0 for the terms that apply where an instrument has none.
+     * @return the terms.
+     * @hidden
+     */
+    @Internal
+    public TradingTerms tradingTerms(final int session, final int instrument) {
+        final Session found = state.sessions().find(session);
+        final Instrument listed = instrument == 0 ? null : state.instruments().find(instrument);
+        final int account = state.accounts().idOf(found.account());
+        final long rates = state.ledger().rates().of(account, instrument);
+        return new TradingTerms(account == 0 || state.accounts().isEnabled(found.account()), FeeRates.maker(rates),
+            FeeRates.taker(rates), listed == null ? 0 : listed.rules().maxOpenOrders(),
+            SelfTradePrevention.get((short) found.selfTradePrevention()));
     }
 
     private long term(final int slot, final int word, final long otherwise) {

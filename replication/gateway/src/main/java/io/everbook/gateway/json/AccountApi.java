@@ -116,7 +116,8 @@ final class AccountApi {
     void balances(final ApiRequest call) {
         final boolean omitsZero = call.params.flag("omitZeroBalances", false);
         final int account = exchange.view().session(call.customer.session()).account();
-        reply(call, Json.object("canTrade", true, "canWithdraw", false, "canDeposit", false, "accountType", "SPOT",
+        reply(call, Json.with(TermsApi.ofAccount(exchange.view().tradingTerms(call.session(), 0)),
+            "canWithdraw", false, "canDeposit", false, "accountType", "SPOT",
             "updateTime", Json.time(exchange.engine().timeNs()), "permissions", Json.array("SPOT"), "uid", account,
             "balances", Json.array(balances(exchange, account, exchange.symbols().all()).stream()
                 .filter(each -> !omitsZero || each.free().signum() != 0 || each.locked().signum() != 0)

@@ -4,7 +4,6 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.everbook.gateway.state.Memo;
 import io.everbook.gateway.transport.GatewayContext;
-import io.everbook.protocol.Contingency;
 
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -38,6 +37,7 @@ final class Api {
         signatures = new Signatures(gateway.customers());
         addMarkets(new MarketApi(gateway.exchange(), Json.array(weights.terms(), orders.terms())));
         addTrading(trading, account);
+        addTerms(new TermsApi(gateway.exchange()));
         addSockets(users);
     }
 
@@ -70,10 +70,18 @@ final class Api {
         signed("order.cancelReplace", "POST" + V3 + "order/cancelReplace", 1, 1, trading::replace);
         signed("order.amend.keepPriority", "PUT" + V3 + "order/amend/keepPriority", 4, 0, trading::amend);
         signed("openOrders.cancelAll", "DELETE" + V3 + "openOrders", 1, 0, trading::cancelAll);
-        signed("orderList.place.oco", "POST" + V3 + "orderList/oco", 1, 2, call -> trading.list(call, Contingency.OCO));
-        signed("orderList.place.oto", "POST" + V3 + "orderList/oto", 1, 2, call -> trading.list(call, Contingency.OTO));
+        signed("orderList.place", "POST" + V3 + "order/oco", 1, 2,
+            call -> trading.list(call, OrderRequestParser.ListKind.OLD_OCO));
+        signed("orderList.place.oco", "POST" + V3 + "orderList/oco", 1, 2,
+            call -> trading.list(call, OrderRequestParser.ListKind.OCO));
+        signed("orderList.place.oto", "POST" + V3 + "orderList/oto", 1, 2,
+            call -> trading.list(call, OrderRequestParser.ListKind.OTO));
         signed("orderList.place.otoco", "POST" + V3 + "orderList/otoco", 1, 3,
-            call -> trading.list(call, Contingency.OTOCO));
+            call -> trading.list(call, OrderRequestParser.ListKind.OTOCO));
+        signed("orderList.place.opo", "POST" + V3 + "orderList/opo", 1, 2,
+            call -> trading.list(call, OrderRequestParser.ListKind.OPO));
+        signed("orderList.place.opoco", "POST" + V3 + "orderList/opoco", 1, 3,
+            call -> trading.list(call, OrderRequestParser.ListKind.OPOCO));
         signed("order.status", "GET" + V3 + "order", 4, 0, account::order);
         signed("openOrders.status", "GET" + V3 + "openOrders", 6, 0, account::openOrders);
         signed("allOrders", "GET" + V3 + "allOrders", 20, 0, account::allOrders);
@@ -84,6 +92,27 @@ final class Api {
         signed("openOrderLists.status", "GET" + V3 + "openOrderList", 6, 0, account::openLists);
         signed("voidedReports", "GET" + V3 + "voidedReports", 20, 0, account::voidedReports);
         methods.put("GET /sapi/v1/capital/config/getall", new Method(10, true, 0, account::coins));
+    }
+
+    private void addTerms(final TermsApi terms) {
+        query("account.commission", "GET" + V3 + "account/commission", 20, terms::commission);
+        query("myFilters", "GET" + V3 + "myFilters", 40, terms::filters);
+        query("account.rateLimits.orders", "GET" + V3 + "rateLimit/order", 40,
+            call -> Json.array(Json.with(orders.terms(), "count", orders.used(call.session()))));
+        query("GET /sapi/v1/asset/tradeFee", null, 1, terms::tradeFees);
+        query("GET /sapi/v1/asset/assetDetail", null, 1, terms::assets);
+        query("GET /sapi/v1/account/apiRestrictions", null, 1, TermsApi::keyRights);
+        // A gateway that is not ready refuses this request like any other.
+        open("GET /sapi/v1/system/status", null, 1, params -> Json.object("status", 0, "msg", "normal"));
+    }
+
+    private void query(
+        final String name, final String route, final int weight, final Function<ApiRequest, JsonElement> get) {
+        signed(name, route, weight, 0, call -> {
+            final JsonElement result = get.apply(call);
+            call.params.requireAllRead();
+            call.reply(result);
+        });
     }
 
     private void addSockets(final UserStreams users) {
@@ -143,7 +172,8 @@ final class Api {
         final Method method = methods.get(name);
         weigh(call.address, method == null ? 1 : method.weight());
         if (method == null) {
-            throw ApiError.UNSUPPORTED.of("Unknown endpoint or method: " + Memo.printable(name) + ".");
+            throw ApiError.UNSUPPORTED.of(
+                "Unknown endpoint or method: " + Memo.printable(name) + "." + LeftOut.method(name));
         }
         requireReady();
         if (!method.isSigned()) {

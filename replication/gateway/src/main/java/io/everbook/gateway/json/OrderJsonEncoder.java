@@ -7,6 +7,7 @@ import io.everbook.gateway.state.Decision;
 import io.everbook.gateway.state.ExchangeView;
 import io.everbook.gateway.state.Execution;
 import io.everbook.gateway.state.Fill;
+import io.everbook.gateway.state.Instructions;
 import io.everbook.gateway.state.LostRecords;
 import io.everbook.gateway.state.Memo;
 import io.everbook.gateway.state.Order;
@@ -14,6 +15,7 @@ import io.everbook.gateway.state.OrderTerms;
 import io.everbook.gateway.state.Symbol;
 import io.everbook.protocol.CancelOrderDecoder;
 import io.everbook.protocol.Liquidity;
+import io.everbook.protocol.PegPrice;
 import io.everbook.protocol.Side;
 
 import java.math.BigDecimal;
@@ -57,13 +59,32 @@ final class OrderJsonEncoder {
         if (terms.instructions().trailingDelta() > 0) {
             to.addProperty("trailingDelta", terms.instructions().trailingDelta());
         }
+        addLabel(to, "strategyId", terms.attribute(OrderRequestParser.STRATEGY_ID));
+        addLabel(to, "strategyType", terms.attribute(OrderRequestParser.STRATEGY_TYPE));
+        addPeg(to, "pegPriceType", "peggedPrice", order);
         return Json.with(to, "price", number(symbol.price(), terms.price()),
             "origQty", symbol.quantity().of(terms.quantity()), "executedQty", symbol.quantity().of(order.executed()),
             "cummulativeQuoteQty", order.notional(), "status", statuses.of(order).name(),
             "timeInForce", terms.timeInForce().name(), "origQuoteOrderQty", amount(order),
             "type", type(terms), "side", terms.side().name(), "stopPrice", number(symbol.price(), terms.stopPrice()),
             "icebergQty", number(symbol.quantity(), terms.displayQuantity()),
-            "workingTime", order.isWorking() ? Json.time(order.enteredNs()) : -1);
+            "workingTime", order.isWorking() ? Json.time(order.enteredNs()) : -1,
+            "selfTradePreventionMode", OrderRequestParser.prevention(terms.instructions().selfTradePrevention()));
+    }
+
+    /** A trader that bypasses the gateway can put any text into a memo. */
+    private static void addLabel(final JsonObject to, final String name, final String value) {
+        if (value != null && Params.WHOLE.matcher(value).matches()) {
+            Json.with(to, name, Long.parseLong(value));
+        }
+    }
+
+    private static void addPeg(final JsonObject to, final String kindName, final String priceName, final Order order) {
+        final Instructions.Peg peg = order.terms().instructions().peg();
+        if (peg != null && (peg.kind() == PegPrice.PRIMARY || peg.kind() == PegPrice.MARKET)) {
+            Json.with(to, kindName, peg.kind() + "_PEG",
+                priceName, number(order.symbol().price(), order.terms().price()));
+        }
     }
 
     JsonObject list(final OrderLists.OrderList list) {
@@ -132,6 +153,9 @@ final class OrderJsonEncoder {
         if (order.terms().instructions().trailingDelta() > 0) {
             report.addProperty("d", order.terms().instructions().trailingDelta());
         }
+        addLabel(report, "j", order.terms().attribute(OrderRequestParser.STRATEGY_ID));
+        addLabel(report, "J", order.terms().attribute(OrderRequestParser.STRATEGY_TYPE));
+        addPeg(report, "gP", "gp", order);
         return List.of(report);
     }
 
@@ -159,7 +183,8 @@ final class OrderJsonEncoder {
             "T", Json.time(timeNs), "t", fill.tradeId(),
             "I", execution.id(), "w", order.isWorking() && order.isLive(), "m", fill.liquidity() == Liquidity.MAKER,
             "M", false, "O", Json.time(order.enteredNs()), "Z", order.notional(),
-            "Y", symbol.notional(fill.price(), fill.quantity()), "Q", amount(order));
+            "Y", symbol.notional(fill.price(), fill.quantity()), "Q", amount(order),
+            "V", OrderRequestParser.prevention(terms.instructions().selfTradePrevention()));
     }
 
     private static String kind(final Execution execution, final OrderStatus status) {

@@ -12,7 +12,7 @@ import io.everbook.gateway.state.Market;
 import io.everbook.gateway.state.Memo;
 import io.everbook.gateway.state.OrderTerms;
 import io.everbook.gateway.state.Symbol;
-import io.everbook.protocol.Contingency;
+import io.everbook.protocol.PegPrice;
 import io.everbook.protocol.Reason;
 import io.everbook.protocol.SelfTradePrevention;
 import io.everbook.protocol.Side;
@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.LongPredicate;
+import java.util.function.LongUnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -36,13 +37,18 @@ final class OrderRequestParser {
     static final int TAKE_PROFIT = 9071;
     /** The memo tag of the client id of the cancel in a cancel-replace. */
     static final int CANCEL_NAME = 9072;
+    /** The memo tags of the labels that a client may give an order. */
+    static final int STRATEGY_ID = 9073;
+    static final int STRATEGY_TYPE = 9074;
     static final String[] TYPES =
         {"LIMIT", "LIMIT_MAKER", "MARKET", "STOP_LOSS", "STOP_LOSS_LIMIT", "TAKE_PROFIT", "TAKE_PROFIT_LIMIT"};
     /** In the order of the schema's modes. */
     static final String[] PREVENTIONS = {"NONE", "EXPIRE_TAKER", "EXPIRE_MAKER", "EXPIRE_BOTH", "DECREMENT"};
 
     private static final List<String> SPECIAL = List.of(
-        "quoteOrderQty", "stopPrice", "trailingDelta", "icebergQty", "selfTradePreventionMode", "reduceOnly");
+        "quoteOrderQty", "stopPrice", "trailingDelta", "icebergQty", "selfTradePreventionMode", "reduceOnly",
+        "pegPriceType");
+    private static final int STRATEGY_TYPE_MIN = 1_000_000;
 
     private final Params params;
     private final Symbol symbol;
@@ -53,6 +59,11 @@ final class OrderRequestParser {
     /** Tests whether a price is already past the one at which a trailing order is to begin. */
     private LongPredicate isPastActivation = price -> false;
 
+    /** The forms in which a request describes an order list. */
+    enum ListKind {
+        OLD_OCO, OCO, OTO, OTOCO, OPO, OPOCO
+    }
+
     OrderRequestParser(final Params params, final Symbol symbol, final Memo memo) {
         this.params = params;
         this.symbol = symbol;
@@ -62,6 +73,10 @@ final class OrderRequestParser {
     static String newName() {
         return new UUID(ThreadLocalRandom.current().nextLong() | Long.MIN_VALUE, ThreadLocalRandom.current().nextLong())
             .toString();
+    }
+
+    static String prevention(final SelfTradePrevention mode) {
+        return PREVENTIONS[mode == SelfTradePrevention.NULL_VAL ? 0 : mode.ordinal()];
     }
 
     /** The names that the client chose. A generated name cannot be a retry. */
@@ -97,6 +112,7 @@ final class OrderRequestParser {
         if (!type.startsWith("LIMIT") && !"MARKET".equals(type)) {
             throw ApiError.MISSING.of("Mandatory parameter 'stopPrice' or 'trailingDelta' was not sent.");
         }
+        readStrategy();
         final NewOrder order = new NewOrder().clientOrderId(id("newClientOrderId")).side(side("side"))
             .quantity(quantity("quantity")).timeInForce(timeInForce("timeInForce"))
                 .postOnly("LIMIT_MAKER".equals(type));
@@ -107,6 +123,7 @@ final class OrderRequestParser {
         final Side side = side("side");
         final NewSpecialOrder order = typed(params.requiredWord("type", TYPES), side)
             .clientOrderId(id("newClientOrderId")).side(side).timeInForce(timeInForce("timeInForce"));
+        readStrategy();
         if (params.has("quoteOrderQty")) {
             order.quoteAmount(params.decimal("quoteOrderQty", symbol.quoteUnits()));
         } else {
@@ -123,8 +140,27 @@ final class OrderRequestParser {
         return params.flag("reduceOnly", false) ? order.reduceOnly() : order;
     }
 
+    private void readStrategy() {
+        if (params.has("strategyId")) {
+            memo.add(STRATEGY_ID, params.whole("strategyId"));
+        }
+        if (params.has("strategyType")) {
+            final long type = params.whole("strategyType");
+            if (type < STRATEGY_TYPE_MIN || type > Integer.MAX_VALUE) {
+                throw Params.malformed("strategyType",
+                    "is " + type + ", but must be from " + STRATEGY_TYPE_MIN + " to " + Integer.MAX_VALUE);
+            }
+            memo.add(STRATEGY_TYPE, type);
+        }
+    }
+
     private NewSpecialOrder typed(final String type, final Side side) {
         final NewSpecialOrder order = new NewSpecialOrder();
+        if (params.has("pegPriceType") && type.startsWith("LIMIT")) {
+            final boolean isPrimary = "PRIMARY_PEG".equals(params.word("pegPriceType", "PRIMARY_PEG", "MARKET_PEG"));
+            order.pegged(isPrimary ? PegPrice.PRIMARY : PegPrice.MARKET, 0);
+            return "LIMIT".equals(type) ? order : order.postOnly();
+        }
         if (params.has("trailingDelta") && !type.startsWith("LIMIT") && !"MARKET".equals(type)) {
             final int distance = (int) Math.min(Integer.MAX_VALUE, params.whole("trailingDelta"));
             final NewSpecialOrder stop =
@@ -150,21 +186,41 @@ final class OrderRequestParser {
         };
     }
 
-    NewOrderList list(final Contingency kind) {
-        if (kind == Contingency.OCO) {
+    /** The operator gives the quantity that a buyer of some quantity can sell again. */
+    NewOrderList list(final ListKind kind, final LongUnaryOperator received) {
+        if (kind == ListKind.OLD_OCO) {
+            return oldOco();
+        }
+        if (kind == ListKind.OCO) {
             final Side side = side("side");
             final long quantity = quantity("quantity");
             final List<OrderLeg> pair = pair("above", "below", side, quantity);
             return new NewOrderList().oco(pair.get(0), pair.get(1));
         }
-        final OrderLeg working = leg("working", side("workingSide"), quantity("workingQuantity"));
+        final boolean paysOther = kind == ListKind.OPO || kind == ListKind.OPOCO;
+        final long workingQuantity = quantity("workingQuantity");
+        final Side workingSide = side("workingSide");
+        final OrderLeg working = leg("working", workingSide, workingQuantity);
         final Side side = side("pendingSide");
-        final long quantity = quantity("pendingQuantity");
-        if (kind == Contingency.OTO) {
+        ApiError.MALFORMED.unless(!paysOther || workingSide == Side.BUY && side == Side.SELL,
+            "In this list, 'workingSide' must be BUY and 'pendingSide' must be SELL.");
+        final long quantity = paysOther ? received.applyAsLong(workingQuantity) : quantity("pendingQuantity");
+        if (kind == ListKind.OTO || kind == ListKind.OPO) {
             return new NewOrderList().oto(working, leg("pending", side, quantity));
         }
         final List<OrderLeg> pair = pair("pendingAbove", "pendingBelow", side, quantity);
         return new NewOrderList().otoco(working, pair.get(0), pair.get(1));
+    }
+
+    private NewOrderList oldOco() {
+        final Side side = side("side");
+        final long quantity = quantity("quantity");
+        final OrderLeg limit = new OrderLeg().clientOrderId(id("limitClientOrderId")).side(side).quantity(quantity)
+            .limit(price("price")).postOnly(true);
+        final OrderLeg stop = new OrderLeg().clientOrderId(id("stopClientOrderId")).side(side).quantity(quantity)
+            .timeInForce(timeInForce("stopLimitTimeInForce"));
+        return new NewOrderList().oco(limit, params.has("stopLimitPrice")
+            ? stop.stopLimit(price("stopPrice"), price("stopLimitPrice")) : stop.stop(price("stopPrice")));
     }
 
     /** The engine takes the limit order of a pair first. For a buyer that is the one below the market. */

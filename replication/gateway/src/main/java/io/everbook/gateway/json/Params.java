@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
  * The parameters of a request. One that no handler reads is an error, so that nothing is ignored.
  */
 final class Params {
-    private static final Pattern WHOLE = Pattern.compile("\\d{1,18}");
+    static final Pattern WHOLE = Pattern.compile("\\d{1,18}");
     /** Larger times are microseconds: this is the year 5138 in milliseconds, and 1973 in microseconds. */
     private static final long MILLIS_MAX = 100_000_000_000_000L;
 
@@ -139,7 +139,8 @@ final class Params {
     void requireAllRead() {
         if (!unread.isEmpty()) {
             throw ApiError.UNREAD.of(
-                "Not all sent parameters were read: " + Memo.printable(unread.keySet().toString()));
+                "Not all sent parameters were read: " + Memo.printable(unread.keySet().toString())
+                + unread.keySet().stream().map(LeftOut::parameter).distinct().collect(Collectors.joining()));
         }
     }
 

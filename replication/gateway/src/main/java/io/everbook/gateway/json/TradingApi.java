@@ -8,6 +8,8 @@ import io.everbook.api.CancelOrder;
 import io.everbook.api.CancelReplace;
 import io.everbook.api.Command;
 import io.everbook.api.MassCancel;
+import io.everbook.api.NewOrderList;
+import io.everbook.engine.VenueView;
 import io.everbook.gateway.state.ClientIds;
 import io.everbook.gateway.state.CommandResult;
 import io.everbook.gateway.state.Decision;
@@ -19,7 +21,6 @@ import io.everbook.gateway.state.Symbol;
 import io.everbook.gateway.transport.GatewayContext;
 import io.everbook.gateway.upstream.RequestCorrelator;
 import io.everbook.protocol.CancelReplaceMode;
-import io.everbook.protocol.Contingency;
 import io.everbook.protocol.EndReason;
 import io.everbook.protocol.Reason;
 
@@ -74,11 +75,23 @@ final class TradingApi {
         form.requireNotActivated(exchange);
     }
 
-    /** The engine looks an order up by one id alone. */
-    private void checkIds(final Submission submission, final Target target, final Symbol symbol) {
-        if (target.hasBoth()) {
-            checks.resolve(submission, target, symbol);
+    /** The engine looks an order up by one id alone, and cancels it whatever it has executed. */
+    private void checkCancel(
+        final Submission submission, final Target target, final Symbol symbol, final boolean needsFill) {
+        if (target.hasBoth() || needsFill) {
+            final Order order = checks.resolve(submission, target, symbol);
+            if (needsFill && order != null && order.isLive() && order.executed() == 0) {
+                submission.awaitAll();
+                throw ApiError.CANCEL_REJECTED.of("Order was not canceled due to cancel restrictions.");
+            }
         }
+    }
+
+    /** A gateway cannot enforce ONLY_NEW: the order may trade while the cancel is on its way. */
+    private static boolean needsFill(final Params params) {
+        final boolean isRestricted = params.has("cancelRestrictions");
+        params.word("cancelRestrictions", "ONLY_PARTIALLY_FILLED");
+        return isRestricted;
     }
 
     void test(final ApiRequest call) {
@@ -86,9 +99,11 @@ final class TradingApi {
         final OrderRequestParser form = new OrderRequestParser(call.params, symbol, new Memo());
         detail(call);
         form.order();
+        final boolean wantsRates = call.params.flag("computeCommissionRates", false);
         call.params.requireAllRead();
         form.requireFilters(exchange.view().instrument(symbol.id()));
-        call.reply(new JsonObject());
+        call.reply(wantsRates ? TermsApi.ofOrder(exchange.view().tradingTerms(call.session(), symbol.id()))
+            : new JsonObject());
     }
 
     private static String detail(final ApiRequest call) {
@@ -117,10 +132,11 @@ final class TradingApi {
         final Symbol symbol = call.params.symbol(exchange);
         final Target target = new Target(call.params, "orderId", "origClientOrderId");
         final String request = call.params.name("newClientOrderId", OrderRequestParser::newName);
+        final boolean needsFill = needsFill(call.params);
         final CancelOrder cancel = target.id == 0 ? new CancelOrder().clientOrderId(ClientIds.of(target.name))
             : new CancelOrder().orderId(target.id);
         submit(call, cancel.instrument(symbol.id()), target.memo().add(Memo.CL_ORD_ID, request),
-            submission -> checkIds(submission, target, symbol),
+            submission -> checkCancel(submission, target, symbol, needsFill),
             decision -> encoder.cancelled(answering(accepted(decision, ApiError.CANCEL_REJECTED)).order(), request,
                 decision.timeNs()));
     }
@@ -198,6 +214,8 @@ final class TradingApi {
         final Target target = new Target(call.params, "cancelOrderId", "cancelOrigClientOrderId");
         final String request = call.params.name("cancelNewClientOrderId", OrderRequestParser::newName);
         final String mode = call.params.requiredWord("cancelReplaceMode", "STOP_ON_FAILURE", "ALLOW_FAILURE");
+        final boolean needsFill = needsFill(call.params);
+        call.params.word("orderRateLimitExceededMode", "DO_NOTHING");
         final String detail = detail(call);
         final Memo memo = target.memo().add(OrderRequestParser.CANCEL_NAME, request);
         final OrderRequestParser form = new OrderRequestParser(call.params, symbol, memo);
@@ -207,7 +225,7 @@ final class TradingApi {
         submit(call, replace, memo, submission -> {
             try {
                 checkNew(submission, form);
-                checkIds(submission, target, symbol);
+                checkCancel(submission, target, symbol, needsFill);
             } catch (final ApiException ex) {
                 throw replaceFailed(ex);
             }
@@ -246,14 +264,18 @@ final class TradingApi {
             "newOrderResponse", order);
     }
 
-    void list(final ApiRequest call, final Contingency kind) {
+    void list(final ApiRequest call, final OrderRequestParser.ListKind kind) {
         final Symbol symbol = call.params.symbol(exchange);
         final boolean isNamed = call.params.has("listClientOrderId");
         final String name = call.params.name("listClientOrderId", OrderRequestParser::newName);
         final Memo memo = new Memo().add(OrderRequestParser.LIST_NAME, name);
         final OrderRequestParser form = new OrderRequestParser(call.params, symbol, memo);
         detail(call);
-        submit(call, form.list(kind).instrument(symbol.id()), memo, submission -> {
+        final VenueView.TradingTerms terms = exchange.view().tradingTerms(call.session(), symbol.id());
+        // The engine gives the orders of a list their session's mode.
+        call.params.word("selfTradePreventionMode", OrderRequestParser.prevention(terms.selfTradePrevention()));
+        final NewOrderList list = form.list(kind, bought -> bought);
+        submit(call, list.instrument(symbol.id()), memo, submission -> {
             if (isNamed) {
                 checks.requireNewList(submission, name);
             }
