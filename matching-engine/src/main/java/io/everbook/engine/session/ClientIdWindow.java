@@ -3,13 +3,14 @@ package io.everbook.engine.session;
 import io.everbook.engine.state.Hasher;
 import io.everbook.engine.state.Words;
 
+import java.util.Arrays;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
 /**
  * A ring of a session's most recently released client order ids, each with its order's result (ID-3). Rows are numbered
  * from 1. Hash chains run from newest to oldest and end at the first overwritten row, so nothing is ever unlinked. It
- * does not allocate after construction.
+ * grows to its size as ids arrive, because most sessions of a retail venue close few orders.
  */
 public final class ClientIdWindow {
     /** The largest size. */
@@ -30,19 +31,20 @@ public final class ClientIdWindow {
     private static final int LOW = 1;
     private static final int OLDER = 6;
     private static final int WORDS = 7;
+    private static final int GROWTH = 4;
 
     private final Hasher hasher = new Hasher();
-    private final long[] rows;
-    private final long[] chains;
+    private final int size;
+    private long[] rows = new long[WORDS];
+    private long[] chains = new long[1];
     private long last;
 
     ClientIdWindow(final int size) {
-        rows = new long[size * WORDS];
-        chains = new long[size];
+        this.size = size;
     }
 
     int size() {
-        return chains.length;
+        return size;
     }
 
     /**
@@ -53,12 +55,28 @@ public final class ClientIdWindow {
      * @return its row, whose words are to be set.
      */
     public long add(final long high, final long low) {
-        final int chain = chain(high, low);
+        if (last == chains.length && last < size) {
+            grow();
+        }
         set(++last, HIGH, high);
         set(last, LOW, low);
-        set(last, OLDER, chains[chain]);
-        chains[chain] = last;
+        link(last);
         return last;
+    }
+
+    /** The ring has not wrapped yet, so the rows keep their offsets. */
+    private void grow() {
+        chains = new long[Math.min(size, GROWTH * chains.length)];
+        rows = Arrays.copyOf(rows, chains.length * WORDS);
+        for (long row = 1; row <= last; row++) {
+            link(row);
+        }
+    }
+
+    private void link(final long row) {
+        final int chain = chain(get(row, HIGH), get(row, LOW));
+        set(row, OLDER, chains[chain]);
+        chains[chain] = row;
     }
 
     /**
@@ -96,7 +114,7 @@ public final class ClientIdWindow {
      * @param word one of the constants of this class.
      */
     public long get(final long row, final int word) {
-        return rows[(int) (row % size()) * WORDS + word];
+        return rows[offset(row) + word];
     }
 
     /**
@@ -107,7 +125,11 @@ public final class ClientIdWindow {
      * @param value the value to write.
      */
     public void set(final long row, final int word, final long value) {
-        rows[(int) (row % size()) * WORDS + word] = value;
+        rows[offset(row) + word] = value;
+    }
+
+    private int offset(final long row) {
+        return (int) ((row - 1) % size) * WORDS;
     }
 
     private long first() {
@@ -115,7 +137,7 @@ public final class ClientIdWindow {
     }
 
     private int chain(final long high, final long low) {
-        return Math.floorMod(hasher.begin(high).add(low).value(), size());
+        return Math.floorMod(hasher.begin(high).add(low).value(), chains.length);
     }
 
     /** Copies the ids from the window that this one replaces. */

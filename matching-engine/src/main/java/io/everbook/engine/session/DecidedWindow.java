@@ -3,6 +3,8 @@ package io.everbook.engine.session;
 import io.everbook.engine.state.Hasher;
 import io.everbook.protocol.Reason;
 
+import java.util.Arrays;
+
 /**
  * A ring of a session's most recently decided commands by number, which makes retries idempotent. Numbers are
  * contiguous from 1, so it holds the last min(number, size) commands. Each is one row of 24 bytes:
@@ -10,11 +12,13 @@ import io.everbook.protocol.Reason;
  *   word 0  digest of its content    word 2  order that it created or named
  *   word 1  sequence, 56 bits | result, 8 bits
  * </pre>
+ * Many sessions send few commands or none, so the ring gets its full length only when its first rows are used up.
  */
 public final class DecidedWindow {
     /** The largest size. */
     public static final int MAX_SIZE = 4096;
 
+    private static final int FIRST_ROWS = 4;
     private static final int WORDS = 3;
     private static final int DIGEST = 0;
     private static final int DECISION = 1;
@@ -22,8 +26,8 @@ public final class DecidedWindow {
     private static final int RESULT_BITS = 8;
     private static final int RESULT = (1 << RESULT_BITS) - 1;
 
-    private final long[] rows;
     private final int mask;
+    private long[] rows = new long[FIRST_ROWS * WORDS];
 
     /**
      * Creates an empty window.
@@ -31,7 +35,6 @@ public final class DecidedWindow {
      * @param size a power of two, at most {@link #MAX_SIZE}.
      */
     public DecidedWindow(final int size) {
-        rows = new long[size * WORDS];
         mask = size - 1;
     }
 
@@ -66,6 +69,9 @@ public final class DecidedWindow {
     public void put(
         final long number, final long digest, final long sequence, final Reason result, final long orderId) {
         final int row = row(number);
+        if (row >= rows.length) {
+            rows = Arrays.copyOf(rows, size() * WORDS);
+        }
         rows[row + DIGEST] = digest;
         rows[row + DECISION] = sequence << RESULT_BITS | result.value();
         rows[row + ORDER] = orderId;

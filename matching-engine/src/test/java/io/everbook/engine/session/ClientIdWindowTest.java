@@ -1,7 +1,10 @@
 package io.everbook.engine.session;
 
+import com.sun.management.ThreadMXBean;
+import io.everbook.protocol.Reason;
 import org.junit.jupiter.api.Test;
 
+import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -35,6 +38,32 @@ class ClientIdWindowTest {
     void shouldLeadFromAnOrdersFirstIdToItsLast() {
         LongStream.of(7, 7, 8).forEach(order -> window.set(window.add(0, 0), ClientIdWindow.ORDER_ID, order));
         assertThat(window.newestOfOrder(1)).isEqualTo(2);
+    }
+
+    @Test
+    void shouldFindEveryIdWhileItGrowsAndWraps() {
+        final ClientIdWindow growing = new ClientIdWindow(100);
+        for (long newest = 1; newest <= 250; newest++) {
+            growing.add(7, newest);
+            for (long id = 1; id <= newest; id++) {
+                assertThat(growing.find(7, id)).isEqualTo(id > newest - 100 ? id : ClientIdWindow.NONE);
+            }
+        }
+    }
+
+    @Test
+    void shouldTakeLittleMemoryForASessionThatHasTradedOnce() {
+        final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        final SessionIndex index = new SessionIndex();
+        final Session[] sessions = new Session[5_000];
+        final long before = threads.getCurrentThreadAllocatedBytes();
+        for (int i = 0; i < sessions.length; i++) {
+            sessions[i] = new Session(i, i, i, Role.TRADER, 64, index);
+            sessions[i].keepClientIds(1_024);
+            sessions[i].decided(1, 1, Reason.NONE, 1);
+            sessions[i].clientIds().add(1, 1);
+        }
+        assertThat((threads.getCurrentThreadAllocatedBytes() - before) / sessions.length).isLessThan(1_500);
     }
 
     private static void assertFinds(final ClientIdWindow window, final long newest) {
