@@ -6,6 +6,7 @@ import io.everbook.gateway.state.LostRecords;
 import io.everbook.gateway.state.Market;
 import io.everbook.gateway.state.Symbol;
 import io.everbook.gateway.transport.GatewayContext;
+import io.everbook.gateway.transport.KeyWatch;
 import io.everbook.gateway.transport.ProtocolServer;
 import io.everbook.gateway.upstream.GatewayRemarks;
 import io.everbook.protocol.InstrumentState;
@@ -31,7 +32,7 @@ public final class FixAcceptor implements ProtocolServer, AutoCloseable {
     private final List<FixConnection> copies = new ArrayList<>();
     private final List<MarketData> watchers = new CopyOnWriteArrayList<>();
     private final Deque<FixConnection> awake = new ArrayDeque<>();
-    private final GatewayContext gateway;
+    private final KeyWatch keys;
     private final FixSettings settings;
     private final MessageParser parser = new MessageParser();
     private final ThrottledLog log;
@@ -44,7 +45,7 @@ public final class FixAcceptor implements ProtocolServer, AutoCloseable {
     public FixAcceptor(
         final GatewayContext gateway, final GatewayRemarks remarks, final FixSettings settings, final Path directory,
         final int spoolMb) {
-        this.gateway = gateway;
+        keys = new KeyWatch(key -> gateway.customers().holds(key));
         this.settings = settings;
         log = new ThrottledLog(gateway.messages(), System.nanoTime());
         store = new ResendStore(directory, spoolMb);
@@ -58,6 +59,10 @@ public final class FixAcceptor implements ProtocolServer, AutoCloseable {
 
     MessageParser parser() {
         return parser;
+    }
+
+    KeyWatch keys() {
+        return keys;
     }
 
     Logons logons() {
@@ -85,6 +90,7 @@ public final class FixAcceptor implements ProtocolServer, AutoCloseable {
 
     void onClosed(final FixConnection connection) {
         connections.remove(connection);
+        keys.remove(connection);
         copies.remove(connection);
         watchers.removeIf(watcher -> watcher.connection == connection);
     }
@@ -109,23 +115,13 @@ public final class FixAcceptor implements ProtocolServer, AutoCloseable {
     @Override
     public void tick(final long nowNs) {
         log.tick(nowNs);
-        for (final FixConnection connection : List.copyOf(connections)) {
-            if (connection.key() != null && connection.isOpen() && !gateway.customers().holds(connection.key())) {
-                connection.logOut("the key is revoked or has expired");
-            }
-            connection.tick(nowNs);
-        }
+        keys.expire(System.currentTimeMillis());
+        List.copyOf(connections).forEach(connection -> connection.tick(nowNs));
     }
 
     @Override
     public void disconnect(final String reason) {
         List.copyOf(connections).forEach(FixConnection::close);
-    }
-
-    @Override
-    public void onLoggedOut(final int participant) {
-        connections.stream().filter(each -> each.key() != null && each.key().participant() == participant).toList()
-            .forEach(connection -> connection.logOut("the operator has disconnected the participant"));
     }
 
     @Override
@@ -136,6 +132,12 @@ public final class FixAcceptor implements ProtocolServer, AutoCloseable {
     @Override
     public void onRecord(final JournalRecord record) {
         outboxes.copies().onRecord(record);
+        keys.onRecord(record);
+    }
+
+    @Override
+    public void onLoggedOut(final int participant) {
+        keys.onLoggedOut(participant);
     }
 
     @Override

@@ -36,7 +36,6 @@ final class FixConnection extends SimpleChannelInboundHandler<FixFrameDecoder.Fr
     private FixMessageWriter writer;
     private Service service;
     private SessionLayer layer;
-    private ParticipantKey key;
     private boolean isReplaced;
     private boolean explainsRefusal;
     private boolean serviceReads = true;
@@ -79,10 +78,6 @@ final class FixConnection extends SimpleChannelInboundHandler<FixFrameDecoder.Fr
     /** Returns null unless the connection is logged on. */
     Service service() {
         return layer != null && isOpen() ? service : null;
-    }
-
-    ParticipantKey key() {
-        return key;
     }
 
     String address() {
@@ -163,7 +158,9 @@ final class FixConnection extends SimpleChannelInboundHandler<FixFrameDecoder.Fr
     /** Starts the service for an accepted Logon. The key is null if the service needs none. */
     void serve(final Service chosen, final ParticipantKey authenticated) {
         service = chosen;
-        key = authenticated;
+        if (authenticated != null && isOpen()) {
+            acceptor.keys().put(this, authenticated, cause -> logOut(cause.text()));
+        }
         advance(State.LOGGING_ON);
         chosen.open(logon.fields(), expected -> {
             if (!logon.isResetLogon() && logon.sequenceNumber() < expected) {

@@ -181,6 +181,12 @@ final class HttpConnection extends Peer<FullHttpRequest> {
     }
 
     @Override
+    long nextTickNs(final long nowNs) {
+        final long timeoutNs = TimeUnit.SECONDS.toNanos(TIMEOUT_S);
+        return nowNs + timeoutNs - Math.max(0, nowNs - receivedNs - 1) % timeoutNs;
+    }
+
+    @Override
     void disconnect(final String reason) {
         channel.close();
     }

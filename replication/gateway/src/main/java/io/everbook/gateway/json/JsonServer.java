@@ -1,17 +1,17 @@
 package io.everbook.gateway.json;
 
 import io.everbook.api.JournalRecord;
-import io.everbook.api.ParticipantKey;
 import io.everbook.gateway.state.Decision;
 import io.everbook.gateway.state.ExchangeView;
 import io.everbook.gateway.state.LostRecords;
 import io.everbook.gateway.state.Market;
 import io.everbook.gateway.state.Symbol;
+import io.everbook.gateway.transport.Deadlines;
 import io.everbook.gateway.transport.GatewayContext;
+import io.everbook.gateway.transport.KeyWatch;
 import io.everbook.gateway.transport.ProtocolServer;
 import io.everbook.protocol.Side;
 import io.netty.channel.Channel;
-import io.netty.handler.codec.http.websocketx.WebSocketCloseStatus;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -24,8 +24,10 @@ import java.util.Set;
  */
 public final class JsonServer implements ProtocolServer {
     private final Set<Peer<?>> peers = new LinkedHashSet<>();
+    private final Deadlines<Peer<?>> timeouts = new Deadlines<>();
     private final Deque<WebSocketConnection> awake = new ArrayDeque<>();
     private final GatewayContext gateway;
+    private final KeyWatch keys;
     private final Streams streams;
     private final OrderStatuses statuses;
     private final OrderLists lists;
@@ -37,6 +39,7 @@ public final class JsonServer implements ProtocolServer {
     public JsonServer(final GatewayContext gateway, final int weightLimit, final int orderLimit) {
         this.gateway = gateway;
         final ExchangeView exchange = gateway.exchange();
+        keys = new KeyWatch(key -> gateway.customers().holds(key));
         streams = new Streams(exchange);
         statuses = new OrderStatuses(exchange);
         lists = new OrderLists(exchange);
@@ -44,7 +47,7 @@ public final class JsonServer implements ProtocolServer {
         exchange.checkpointed("json.names", RecentNames.State.class, names::save, names::restore);
         final OrderJsonEncoder encoder = new OrderJsonEncoder(exchange, statuses);
         final OrderChecks checks = new OrderChecks(gateway, names, lists, encoder);
-        users = new UserStreams(exchange, encoder);
+        users = new UserStreams(exchange, encoder, keys);
         api = new Api(gateway, new TradingApi(gateway, checks, lists, encoder),
             new AccountApi(gateway, checks, lists, encoder), users, weightLimit, orderLimit);
     }
@@ -61,8 +64,8 @@ public final class JsonServer implements ProtocolServer {
         return streams;
     }
 
-    boolean holds(final ParticipantKey key) {
-        return gateway.customers().holds(key);
+    KeyWatch keys() {
+        return keys;
     }
 
     void warn(final String what) {
@@ -71,10 +74,12 @@ public final class JsonServer implements ProtocolServer {
 
     void add(final Peer<?> peer) {
         peers.add(peer);
+        timeouts.set(peer, peer.nextTickNs(System.nanoTime()));
     }
 
     void remove(final Peer<?> peer) {
         peers.remove(peer);
+        timeouts.remove(peer);
     }
 
     void wake(final WebSocketConnection socket) {
@@ -99,22 +104,18 @@ public final class JsonServer implements ProtocolServer {
     @Override
     public void tick(final long nowNs) {
         streams.tick();
-        List.copyOf(peers).forEach(peer -> peer.tick(nowNs));
+        keys.expire(System.currentTimeMillis());
+        for (final Peer<?> peer : timeouts.takeDue(nowNs)) {
+            peer.tick(nowNs);
+            if (peers.contains(peer)) {
+                timeouts.set(peer, peer.nextTickNs(nowNs));
+            }
+        }
     }
 
     @Override
     public void disconnect(final String reason) {
         List.copyOf(peers).forEach(peer -> peer.disconnect(reason));
-    }
-
-    @Override
-    public void onLoggedOut(final int participant) {
-        for (final Peer<?> peer : List.copyOf(peers)) {
-            if (peer instanceof WebSocketConnection socket && socket.isOf(participant)) {
-                socket.end(WebSocketCloseStatus.POLICY_VIOLATION,
-                    "the operator has disconnected the participant");
-            }
-        }
     }
 
     @Override
@@ -127,6 +128,12 @@ public final class JsonServer implements ProtocolServer {
     @Override
     public void onRecord(final JournalRecord record) {
         users.onRecord(record);
+        keys.onRecord(record);
+    }
+
+    @Override
+    public void onLoggedOut(final int participant) {
+        keys.onLoggedOut(participant);
     }
 
     @Override

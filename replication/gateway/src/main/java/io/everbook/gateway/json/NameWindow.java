@@ -59,6 +59,11 @@ final class NameWindow {
         return forgottenNs;
     }
 
+    /** The time of the oldest id. The window must not be empty. */
+    long oldestNs() {
+        return ring[head + TIME];
+    }
+
     void markForgotten(final long timeNs) {
         forgottenNs = Math.max(forgottenNs, timeNs);
     }

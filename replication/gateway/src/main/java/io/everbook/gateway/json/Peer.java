@@ -26,7 +26,11 @@ abstract class Peer<T> extends SimpleChannelInboundHandler<T> {
         address = GatewayContext.address(channel);
     }
 
+    /** Acts on the timeouts that have passed. */
     abstract void tick(long nowNs);
+
+    /** Returns when to call {@link #tick} next. No timeout may end earlier, whatever happens in the meantime. */
+    abstract long nextTickNs(long nowNs);
 
     /** Closes the connection because the gateway has stopped serving customers. */
     abstract void disconnect(String reason);

@@ -6,6 +6,7 @@ import io.everbook.gateway.state.Decision;
 import io.everbook.gateway.state.Execution;
 import io.everbook.gateway.state.Memo;
 import io.everbook.gateway.state.Order;
+import io.everbook.gateway.transport.Deadlines;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -33,6 +34,8 @@ final class RecentNames {
     private static final long SWEEP_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final Int2ObjectHashMap<NameWindow> windows = new Int2ObjectHashMap<>();
+    /** The windows that are not empty, by the time of their oldest id. */
+    private final Deadlines<NameWindow> oldest = new Deadlines<>();
     private final OrderStatuses statuses;
     private final int sessionMax;
     private long total;
@@ -70,12 +73,16 @@ final class RecentNames {
         gapNs = state.gapNs();
         state.sessions().forEach(each -> windows.put(each.session(), new NameWindow(each)));
         total = windows.values().stream().mapToLong(NameWindow::size).sum();
+        windows.values().forEach(this::schedule);
     }
 
     void onDecision(final Decision decision) {
         gapNs = decision.sequence() == sequence + 1 ? gapNs : decision.timeNs();
         if (decision.timeNs() / SWEEP_NS != timeNs / SWEEP_NS) {
-            windows.values().forEach(window -> trim(window, decision.timeNs() - WINDOW_NS));
+            for (final NameWindow window : oldest.takeDue(decision.timeNs() - WINDOW_NS)) {
+                trim(window, decision.timeNs() - WINDOW_NS);
+                schedule(window);
+            }
         }
         sequence = decision.sequence();
         timeNs = decision.timeNs();
@@ -110,6 +117,15 @@ final class RecentNames {
         window.add(key, timeNs, order.id(), order.symbol().id());
         total++;
         trim(window, 0);
+        if (window.size() == 1) {
+            schedule(window);
+        }
+    }
+
+    private void schedule(final NameWindow window) {
+        if (window.size() > 0) {
+            oldest.set(window, window.oldestNs());
+        }
     }
 
     private void trim(final NameWindow window, final long beforeNs) {

@@ -9,6 +9,7 @@ import io.everbook.gateway.state.Execution;
 import io.everbook.gateway.state.LostRecords;
 import io.everbook.gateway.state.Order;
 import io.everbook.gateway.state.Symbol;
+import io.everbook.gateway.transport.KeyWatch;
 import io.everbook.protocol.AdjustBalanceDecoder;
 import io.everbook.protocol.BalanceAdjustedDecoder;
 import io.everbook.protocol.BalanceChange;
@@ -42,6 +43,7 @@ final class UserStreams {
     private final EventCursor events = new EventCursor();
     private final ExchangeView exchange;
     private final OrderJsonEncoder encoder;
+    private final KeyWatch keys;
     private long lossReportSequence;
 
     /** One session's stream on one connection, authorised by the connection's logon or by a signature. */
@@ -51,9 +53,10 @@ final class UserStreams {
         }
     }
 
-    UserStreams(final ExchangeView exchange, final OrderJsonEncoder encoder) {
+    UserStreams(final ExchangeView exchange, final OrderJsonEncoder encoder, final KeyWatch keys) {
         this.exchange = exchange;
         this.encoder = encoder;
+        this.keys = keys;
     }
 
     void subscribe(final ApiRequest call, final ApiRequest.Customer customer, final boolean isByLogon) {
@@ -69,6 +72,7 @@ final class UserStreams {
         final Subscription subscription = new Subscription(socket, socket.nextSubscriptionId(), customer, isByLogon);
         socket.subscriptions().put(subscription.id(), subscription);
         index(subscription);
+        keys.put(subscription, customer.key(), socket::onAccessEnded);
         call.reply(Json.object("subscriptionId", subscription.id()));
         exchange.losses().forEach(loss -> sendLoss(subscription, loss));
     }
@@ -85,6 +89,7 @@ final class UserStreams {
         for (final Subscription each : socket.subscriptions().values().stream().filter(selected).toList()) {
             socket.subscriptions().remove(each.id());
             unindex(each);
+            keys.remove(each);
             each.send(Json.object("e", "eventStreamTerminated", "E", Json.now()));
         }
     }

@@ -8,6 +8,7 @@ import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
 import com.google.gson.JsonPrimitive;
 import io.everbook.gateway.state.Memo;
+import io.everbook.gateway.transport.KeyWatch;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -88,6 +89,7 @@ final class WebSocketConnection extends Peer<WebSocketFrame> {
     private void leave() {
         server.streams().unsubscribe(this, streams.keySet());
         server.users().end(this, subscription -> true);
+        server.keys().remove(this);
     }
 
     private void serveHeld() {
@@ -162,9 +164,7 @@ final class WebSocketConnection extends Peer<WebSocketFrame> {
 
     @Override
     void tick(final long nowNs) {
-        if (subscriptions.values().stream().anyMatch(each -> !server.holds(each.customer().key()))) {
-            end(WebSocketCloseStatus.POLICY_VIOLATION, "the key is revoked or has expired");
-        } else if (nowNs - receivedNs > IDLE_TIMEOUT_NS) {
+        if (nowNs - receivedNs > IDLE_TIMEOUT_NS) {
             end(WebSocketCloseStatus.POLICY_VIOLATION, "no complete request or pong was received for a minute");
         } else if (nowNs - pingedNs > PING_NS) {
             pingedNs = nowNs;
@@ -173,13 +173,24 @@ final class WebSocketConnection extends Peer<WebSocketFrame> {
     }
 
     @Override
+    long nextTickNs(final long nowNs) {
+        return nowNs + Math.min(pingedNs + PING_NS - nowNs, receivedNs + IDLE_TIMEOUT_NS - nowNs);
+    }
+
+    @Override
     void disconnect(final String reason) {
         end(WebSocketCloseStatus.TRY_AGAIN_LATER, reason);
     }
 
-    boolean isOf(final int participant) {
-        return Stream.concat(Stream.of(customer), subscriptions.values().stream().map(each -> each.customer()))
-            .anyMatch(each -> each != null && each.key().participant() == participant);
+    void onAccessEnded(final KeyWatch.Cause cause) {
+        end(WebSocketCloseStatus.POLICY_VIOLATION, cause.text());
+    }
+
+    /** A connection without a subscription outlives its key, so that it can log on with another. */
+    private void onLogonEnded(final KeyWatch.Cause cause) {
+        if (cause == KeyWatch.Cause.LOGGED_OUT) {
+            onAccessEnded(cause);
+        }
     }
 
     boolean isCombined() {
@@ -212,6 +223,11 @@ final class WebSocketConnection extends Peer<WebSocketFrame> {
     JsonObject logOn(final ApiRequest.Customer next) {
         server.users().end(this, subscription -> subscription.isByLogon() && !subscription.customer().equals(next));
         customer = next;
+        if (next != null && channel.isOpen()) {
+            server.keys().put(this, next.key(), this::onLogonEnded);
+        } else {
+            server.keys().remove(this);
+        }
         authorisedMs = System.currentTimeMillis();
         return status();
     }

@@ -2,7 +2,6 @@ package io.everbook.gateway.upstream;
 
 import io.everbook.api.Command;
 import io.everbook.api.Durability;
-import io.everbook.api.EventListener;
 import io.everbook.api.EverbookException;
 import io.everbook.api.TradingSession;
 import io.everbook.embedded.EmbeddedExchange;
@@ -14,7 +13,6 @@ import io.everbook.gateway.state.ExchangeViewListener;
 import io.everbook.journal.JournalReader;
 import io.everbook.journal.RecordView;
 import org.agrona.CloseHelper;
-import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.collections.IntHashSet;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentTerminationException;
@@ -36,15 +34,13 @@ import java.util.function.Consumer;
  */
 public final class EmbeddedExchangeLink extends ExchangeLink implements ExchangeViewListener {
     private static final int RECORDS_A_POLL = 2_048;
-    private static final EventListener NO_OP = new EventListener() {
-    };
 
-    private final Int2ObjectHashMap<TradingSession> sessions = new Int2ObjectHashMap<>();
     private final Deque<Unsent> unsent = new ArrayDeque<>();
     private final RecordView record = new RecordView();
     private final ExchangeView view;
     private final EmbeddedExchange exchange;
     private final Consumer<String> messages;
+    private final EmbeddedLogons logons;
     private final Agent agent;
     private final JournalReader journal;
     private boolean isCaughtUp;
@@ -59,6 +55,7 @@ public final class EmbeddedExchangeLink extends ExchangeLink implements Exchange
         this.view = view;
         this.messages = messages;
         this.exchange = exchange;
+        logons = new EmbeddedLogons(view, exchange);
         agent = exchange.agent();
         journal = JournalReader.open(exchange.config().directory().resolve("journal"));
         try {
@@ -166,7 +163,7 @@ public final class EmbeddedExchangeLink extends ExchangeLink implements Exchange
 
     @Override
     public void onLoggedOut(final int participant) {
-        sessions.keySet().removeIf(session -> view.orderCache(session).participant() == participant);
+        logons.onLoggedOut(participant);
     }
 
     @Override
@@ -198,15 +195,15 @@ public final class EmbeddedExchangeLink extends ExchangeLink implements Exchange
     }
 
     private String submit(final Request request, final Command<?> command) {
-        final TradingSession known = sessions.get(request.session());
+        TradingSession known = logons.find(request.session());
         long result = known == null ? TradingSession.CLOSED : known.submit(command);
         if (result == TradingSession.CLOSED) {
             try {
-                sessions.put(request.session(), exchange.logon(request.session(), NO_OP));
+                known = logons.logOn(request.session());
             } catch (final EverbookException ex) {
                 return ex.getMessage();
             }
-            result = sessions.get(request.session()).submit(command);
+            result = known.submit(command);
         }
         return result > 0 ? null : "the exchange is short of disk space, and accepts only cancellations";
     }

@@ -20,8 +20,8 @@ final class SessionSendQueue {
     private static final long LOGON_TIMEOUT_MAX_NS = TimeUnit.SECONDS.toNanos(8);
     private static final int IN_FLIGHT_MAX = 1_024;
 
-    private final Deque<Request> unsent = new ArrayDeque<>();
-    private final Deque<Request> sent = new ArrayDeque<>();
+    private final Deque<Request> unsent = new ArrayDeque<>(1);
+    private final Deque<Request> sent = new ArrayDeque<>(1);
     private final int session;
     private final BiConsumer<Request, String> back;
     private State state = State.UNBOUND;
