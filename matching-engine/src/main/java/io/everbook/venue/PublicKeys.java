@@ -19,7 +19,7 @@ final class PublicKeys {
     private static final Pattern ED25519 = Pattern.compile("MCowBQYDK2VwAyEA([A-Za-z0-9+/]{43}=)");
     private static final Pattern PRIVATE = Pattern.compile("(?m)PRIVATE KEY-----|^\\d+:");
     private static final Pattern INLINE =
-        Pattern.compile("(?i)-----|ed25519:|pbkdf2:|^\\d+:|^ssh-\\S+ |^\\p{XDigit}{64}$");
+        Pattern.compile("(?i)-----|ed25519:|pbkdf2:|hmac(-master)?:|^\\d+:|^ssh-\\S+ |^\\p{XDigit}{64}$");
 
     /** Each file is read once, so that an apply that waits for approval keeps to the keys that it has shown. */
     private final Map<String, String> proofs = new HashMap<>();

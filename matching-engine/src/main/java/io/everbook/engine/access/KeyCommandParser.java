@@ -11,10 +11,16 @@ import java.util.List;
  * Decodes a key from its command and validates that sites can parse its text fields.
  */
 public final class KeyCommandParser {
+    /** Starts the proof of a key whose secret gateways derive from a master key. Sites cannot verify such a key. */
+    public static final String HMAC = "hmac:";
+    /** The rights that a customer can use at a gateway. */
+    public static final int CUSTOMER_RIGHTS = KeyRight.bits(KeyRight.TRADER, KeyRight.DROP_COPY);
+
     static final int RIGHTS = KeyRight.bits(KeyRight.values());
 
     private static final String NAME = "\\p{Alnum}[\\w.@-]*";
-    private static final String PROOF = "(ed25519|pbkdf2:[1-9]\\d{3,5}:([0-9a-f]{2})+):[0-9a-f]{64}";
+    private static final String PROOF = "(ed25519|pbkdf2:[1-9]\\d{3,5}:([0-9a-f]{2})+):[0-9a-f]{64}|"
+        + HMAC + "[0-9a-f]{8}:[0-9a-f]{32}";
     private static final String OCTET = "(25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)";
     private static final String IPV4 = OCTET + "(\\." + OCTET + "){3}(/(3[0-2]|[12]?\\d))?";
     private static final String GROUP = "\\p{XDigit}{1,4}";
@@ -41,7 +47,12 @@ public final class KeyCommandParser {
     /** Whether all fields are valid. */
     public static boolean isRight(final ParticipantKey key) {
         return isName(key.name()) && isProof(key.proof()) && areNetworks(key.networks())
-            && key.rights() > 0 && key.rights() <= RIGHTS;
+            && key.rights() > 0 && key.rights() <= RIGHTS && (!isHmac(key) || (key.rights() & ~CUSTOMER_RIGHTS) == 0);
+    }
+
+    /** Whether it is an HMAC key. */
+    public static boolean isHmac(final ParticipantKey key) {
+        return key.proof().startsWith(HMAC);
     }
 
     /** Whether a text is a valid key name. */
@@ -49,7 +60,7 @@ public final class KeyCommandParser {
         return text.matches(NAME) && !ParticipantKey.CONFIGURED.equalsIgnoreCase(text);
     }
 
-    /** Whether it is a public key, or a slow digest. */
+    /** Whether it is a public key, a slow digest, or a master key's id and a salt. */
     public static boolean isProof(final String text) {
         return text.matches(PROOF);
     }

@@ -118,7 +118,8 @@ public final class KeyCommands {
 
     private Reason keyFault(final ParticipantKey key, final ParticipantKey old) {
         if (!KeyCommandParser.isRight(key) || key.isExpired(state.timeNs())
-            || key.has(KeyRight.JOURNAL) && !state.hasGatewayRules()) {
+            || key.has(KeyRight.JOURNAL) && !state.hasGatewayRules()
+            || KeyCommandParser.isHmac(key) && !state.isBounded()) {
             return Reason.INVALID_FIELD;
         }
         if (!state.participants().contains(key.participant())) {

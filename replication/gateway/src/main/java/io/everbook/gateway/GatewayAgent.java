@@ -78,8 +78,10 @@ final class GatewayAgent implements AutoCloseable {
             config.maxConnections, config.maxConnectionsOfAddress);
         link = links.apply(exchange);
         correlator = new RequestCorrelator(exchange, link);
+        final CustomerAuthenticator customers = new CustomerAuthenticator(
+            exchange, config.keys, config.secrets, loop, text -> config.messages.accept(text));
         final GatewayContext gateway = new GatewayContext(
-            exchange, correlator, new CustomerAuthenticator(exchange, config.keys, loop), () -> notReady,
+            exchange, correlator, customers, () -> notReady,
             text -> config.messages.accept(text));
         if (config.fix != null) {
             fix = new FixAcceptor(gateway, link.remarks(), config.fixSettings(), config.directory, config.spoolMb);

@@ -5,7 +5,9 @@ import io.everbook.api.FatalErrorHandler;
 import io.everbook.api.ParticipantKey;
 import io.everbook.client.ClientConfig;
 import io.everbook.engine.EngineConfig;
+import io.everbook.engine.access.KeyCommandParser;
 import io.everbook.gateway.fix.FixSettings;
+import io.everbook.gateway.keys.HmacSecrets;
 import io.everbook.gateway.state.SymbolName;
 import io.everbook.logging.Log;
 import io.everbook.site.access.Proofs;
@@ -33,6 +35,7 @@ public final class GatewayConfig {
     final List<ParticipantKey> keys = new ArrayList<>();
     final Map<String, Integer> sessionNames = new TreeMap<>();
     final Map<String, Integer> dropCopyNames = new TreeMap<>();
+    HmacSecrets secrets = HmacSecrets.NONE;
     Path directory;
     InetSocketAddress fix;
     InetSocketAddress json;
@@ -129,8 +132,21 @@ public final class GatewayConfig {
      * @throws EverbookException if the key's public key or digest cannot be parsed.
      */
     public GatewayConfig key(final ParticipantKey key) {
-        Proofs.parse("the key " + key.name(), key.proof());
+        if (!KeyCommandParser.isHmac(key) || !KeyCommandParser.isProof(key.proof())) {
+            Proofs.parse("the key " + key.name(), key.proof());
+        }
         keys.add(key);
+        return this;
+    }
+
+    /**
+     * Sets the master keys from which the secrets of HMAC keys are derived. All gateways need the same ones.
+     *
+     * @param masterKeys the contents of files that {@code everbook secret master} wrote. New keys use the first.
+     * @return this.
+     */
+    public GatewayConfig hmacMasterKeys(final List<String> masterKeys) {
+        secrets = new HmacSecrets(masterKeys);
         return this;
     }
 

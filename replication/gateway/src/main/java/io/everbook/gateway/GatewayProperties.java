@@ -5,6 +5,7 @@ import io.everbook.client.ClientConfig;
 import io.everbook.client.Credentials;
 import io.everbook.client.connection.Mtu;
 import io.everbook.engine.EngineConfig;
+import io.everbook.gateway.keys.MasterKey;
 import io.everbook.site.access.SavedText;
 
 import java.net.InetSocketAddress;
@@ -18,6 +19,7 @@ import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Reads a gateway's properties file.
@@ -53,6 +55,8 @@ final class GatewayProperties {
         if (unread.containsKey("tls.certificate") || unread.containsKey("tls.key")) {
             config.tls(Path.of(required("tls.certificate")), Path.of(required("tls.key")));
         }
+        optional("hmac.masterKeyFiles", files -> config.hmacMasterKeys(Stream.of(files.split(","))
+            .map(file -> MasterKey.read("hmac.masterKeyFiles", Path.of(file.strip())).text()).toList()));
         all("symbol.").forEach((id, name) -> config.symbol(parse("symbol." + id, id), name));
         GatewayConfig.require(unread.isEmpty(), "the configuration has unknown keys: " + unread.keySet());
         return config;

@@ -33,6 +33,7 @@ import io.everbook.cli.money.ReconcileCommand;
 import io.everbook.cli.money.StatementCommand;
 import io.everbook.cli.participants.KeyCommand;
 import io.everbook.cli.participants.ParticipantsCommand;
+import io.everbook.cli.participants.SecretCommand;
 import io.everbook.cli.run.ClassesCommand;
 import io.everbook.cli.run.ConsoleCommand;
 import io.everbook.cli.run.GatewayCommand;
@@ -77,7 +78,7 @@ public final class Everbook implements Runnable {
         DepositCommand.class, TransferCommand.class, ChannelCommand.class, ShowCommand.class, CompletionCommand.class,
         AuditCommand.class, DropCopyCommand.class, JournalCommand.class, KeyCommand.class, MarketDataCommand.class,
         NetworkCommand.class, ParticipantsCommand.class, QuarantineCommand.class, ReadersCommand.class,
-        BackupCommand.class, RestoreCommand.class,
+        BackupCommand.class, RestoreCommand.class, SecretCommand.class,
         SiteCommand.class, StatusCommand.class, SwitchoverCommand.class, UpgradeCommand.class,
         PromoteCommand.class, ReopenCommand.class, StandbyCommand.class, GatewayCommand.class, ConsoleCommand.class,
         DoctorCommand.class, LimitsCommand.class, ReplaceCommand.class, ConfigCommand.class, InitCommand.class,

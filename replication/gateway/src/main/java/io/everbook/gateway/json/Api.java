@@ -24,6 +24,7 @@ final class Api {
     private final RateLimiter<Integer> orders;
     private final GatewayContext gateway;
     private final Signatures signatures;
+    private final ReadOnlyMethods readOnly = new ReadOnlyMethods();
 
     private record Method(int weight, boolean isSigned, int orders, Consumer<ApiRequest> handler) {
     }
@@ -147,6 +148,7 @@ final class Api {
 
     private void add(final String name, final String route, final Method method) {
         methods.put(name, method);
+        readOnly.add(name, route);
         if (route != null) {
             methods.put(route, method);
         }
@@ -181,6 +183,7 @@ final class Api {
             return;
         }
         signatures.check(call, () -> {
+            readOnly.check(name, call);
             requireReady();
             orders.take(call.session(), method.orders(), ApiError.TOO_MANY_ORDERS, "Too many new orders.");
             method.handler().accept(call);

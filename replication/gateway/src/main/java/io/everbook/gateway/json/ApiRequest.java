@@ -1,6 +1,7 @@
 package io.everbook.gateway.json;
 
 import com.google.gson.JsonElement;
+import io.everbook.api.KeyRight;
 import io.everbook.api.ParticipantKey;
 
 /**
@@ -18,6 +19,10 @@ abstract class ApiRequest {
 
     /** A trading session and the key that authenticated it. */
     record Customer(int session, ParticipantKey key) {
+        boolean isReadOnly() {
+            return !key.has(KeyRight.TRADER);
+        }
+
         String apiKey() {
             return session + "." + key.name();
         }

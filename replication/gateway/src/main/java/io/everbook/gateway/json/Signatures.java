@@ -46,7 +46,7 @@ final class Signatures {
         final Matcher named = API_KEY.matcher(String.valueOf(apiKey));
         ApiError.KEY_FORMAT.unless(named.matches(), "API-key format invalid. Expected SESSION.NAME, such as 2.api.");
         final int session = Integer.parseInt(named.group(1));
-        final ParticipantKey key = customers.trader(session, named.group(2));
+        final ParticipantKey key = customers.traderOrReader(session, named.group(2));
         final byte[] signature = CustomerAuthenticator.signature(call.params.text("signature"));
         final CustomerAuthenticator.Proof proof =
             new CustomerAuthenticator.Proof(null, call.signed().getBytes(UTF_8), signature);

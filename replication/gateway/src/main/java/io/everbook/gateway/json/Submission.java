@@ -43,9 +43,16 @@ final class Submission implements RequestCallback {
             new Submission(call, checks, then));
     }
 
-    /** Runs a step once all earlier commands of the session, from any gateway, are decided or never will be. */
+    /**
+     * Runs a step once all earlier commands of the session, from any gateway, are decided or never will be. A read-only
+     * key does not wait, because the fence would take the session away from the program that trades in it.
+     */
     static void afterFence(final RequestCorrelator correlator, final ApiRequest call, final Runnable step) {
-        send(correlator, call, new Remark(), new Memo(), submission -> { }, decision -> step.run());
+        if (call.customer.isReadOnly()) {
+            step.run();
+        } else {
+            send(correlator, call, new Remark(), new Memo(), submission -> { }, decision -> step.run());
+        }
     }
 
     int session() {

@@ -1,6 +1,7 @@
 package io.everbook.gateway.sandbox;
 
 import io.everbook.client.Credentials;
+import io.everbook.gateway.keys.Hmac;
 import io.everbook.site.access.NewKey;
 
 import java.security.GeneralSecurityException;
@@ -8,6 +9,7 @@ import java.security.KeyFactory;
 import java.security.Signature;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.Base64;
+import java.util.HexFormat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -16,10 +18,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
  */
 public final class Signer {
     private final byte[] encoded;
+    private final boolean isHmac;
 
-    /** Uses the private half of an Ed25519 key pair. */
+    /** Uses the private half of an Ed25519 key pair, or the secret of an HMAC key. */
     public Signer(final NewKey key) {
-        encoded = Credentials.pkcs8(key.own());
+        isHmac = !key.own().startsWith(Credentials.KEY);
+        encoded = isHmac ? key.own().getBytes(UTF_8) : Credentials.pkcs8(key.own());
     }
 
     /** Returns the private key in PEM format. */
@@ -28,8 +32,11 @@ public final class Signer {
             + "\n-----END PRIVATE KEY-----\n";
     }
 
-    /** Returns the signature of the text in Base64. */
+    /** Returns the signature of the text: in hexadecimal for HMAC, otherwise in Base64. */
     public String sign(final String text) {
+        if (isHmac) {
+            return HexFormat.of().formatHex(Hmac.of(encoded, text.getBytes(UTF_8)));
+        }
         try {
             final Signature signature = Signature.getInstance("Ed25519");
             signature.initSign(KeyFactory.getInstance("Ed25519").generatePrivate(new PKCS8EncodedKeySpec(encoded)));

@@ -3,10 +3,14 @@ package io.everbook.gateway.transport;
 import io.everbook.api.KeyRight;
 import io.everbook.api.ParticipantKey;
 import io.everbook.engine.VenueView;
+import io.everbook.engine.access.KeyCommandParser;
+import io.everbook.engine.session.Role;
+import io.everbook.gateway.keys.HmacSecrets;
 import io.everbook.gateway.state.ExchangeView;
 
 import java.util.Base64;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
@@ -15,12 +19,16 @@ import java.util.function.Consumer;
 
 /**
  * Authenticates customers against the keys in the log and those in the gateway's configuration. It is used by the
- * gateway's thread; passwords and signatures are checked on other threads.
+ * gateway's thread; passwords and Ed25519 signatures are checked on other threads.
  */
 public final class CustomerAuthenticator {
+    private static final int HMAC_DIGITS = 64;
+
     private final ExchangeView exchange;
     private final Map<KeyName, ParticipantKey> configured = new HashMap<>();
     private final ProofChecker checker;
+    private final HmacChecker hmac;
+    private final Executor gateway;
 
     /** What a customer presents: a password, or else a message and its signature. */
     public record Proof(String secret, byte[] message, byte[] signature) {
@@ -31,8 +39,11 @@ public final class CustomerAuthenticator {
 
     /** Delivers results through the executor, which must run them on the gateway's thread. */
     public CustomerAuthenticator(
-        final ExchangeView exchange, final List<ParticipantKey> given, final Executor gateway) {
+        final ExchangeView exchange, final List<ParticipantKey> given, final HmacSecrets secrets,
+        final Executor gateway, final Consumer<String> messages) {
         this.exchange = exchange;
+        this.gateway = gateway;
+        hmac = new HmacChecker(secrets, messages);
         checker = new ProofChecker(gateway);
         given.forEach(key -> configured.putIfAbsent(new KeyName(key.participant(), key.name()), key));
     }
@@ -43,6 +54,17 @@ public final class CustomerAuthenticator {
         final ParticipantKey key = terms == null ? null : find(terms.participant(), name);
         return key != null && key.has(KeyRight.TRADER) && key.opens(session, terms.participant(), terms.roles())
             ? key : null;
+    }
+
+    /** {@return the key of that name if it may trade in the session or is a read-only key for it, otherwise null} */
+    public ParticipantKey traderOrReader(final int session, final String name) {
+        final ParticipantKey trader = trader(session, name);
+        final VenueView.SessionTerms terms = exchange.view().session(session);
+        if (trader != null || terms == null) {
+            return trader;
+        }
+        final ParticipantKey key = reader(terms.participant(), name);
+        return key != null && !key.hasRole() && terms.roles() == Role.TRADER ? key : null;
     }
 
     /** {@return the key of that name if it is authorised for the participant's drop copy, otherwise null} */
@@ -65,14 +87,19 @@ public final class CustomerAuthenticator {
     /** Checks a proof of a key, which may be null. The callback receives the refusal, or null on success. */
     public void verify(
         final ParticipantKey key, final String address, final Proof proof, final Consumer<Refusal> then) {
-        checker.check(key, address, proof,
-            refusal -> then.accept(refusal == null && !holds(key) ? Refusal.WRONG_KEY : refusal));
+        final Consumer<Refusal> checked =
+            refusal -> then.accept(refusal == null && !holds(key) ? Refusal.WRONG_KEY : refusal);
+        if (key != null && KeyCommandParser.isHmac(key)) {
+            gateway.execute(() -> checked.accept(hmac.check(key, address, proof)));
+        } else {
+            checker.check(key, address, proof, checked);
+        }
     }
 
-    /** {@return the decoded signature, or no bytes if the text is not valid Base64} */
+    /** {@return the decoded signature, or no bytes if the text is neither a hexadecimal HMAC nor Base64} */
     public static byte[] signature(final String text) {
         try {
-            return Base64.getDecoder().decode(text);
+            return text.length() == HMAC_DIGITS ? HexFormat.of().parseHex(text) : Base64.getDecoder().decode(text);
         } catch (final IllegalArgumentException ex) {
             return new byte[0];
         }

@@ -3,6 +3,7 @@ package io.everbook.cli.journal;
 import io.everbook.api.JournalRecord;
 import io.everbook.api.ParticipantKey;
 import io.everbook.client.Credentials;
+import io.everbook.engine.access.KeyCommandParser;
 import io.everbook.protocol.GenerationStartedDecoder;
 import io.everbook.protocol.LeaderMoveDecoder;
 import io.everbook.protocol.MassCancelDecoder;
@@ -112,7 +113,8 @@ final class AuditTrail {
                 fields.put(path.replace("header.", ""), DecodedMessage.text(value));
             }
         });
-        fields.computeIfPresent("proof", (name, proof) -> proof.startsWith(Credentials.KEY) ? proof : "secret");
+        fields.computeIfPresent("proof", (name, proof) ->
+            proof.startsWith(Credentials.KEY) || proof.startsWith(KeyCommandParser.HMAC) ? proof : "secret");
         fields.computeIfPresent("commandTemplate", (name, template) -> AdminCommands.name(Integer.parseInt(template)));
         return fields;
     }

@@ -34,7 +34,8 @@ final class DefineKeyCommand implements Callable<Integer> {
     private String name;
 
     @Parameters(index = "2", paramLabel = "PROOF",
-        description = "Public key or digest, which 'everbook key' prints after 'auth.N='.")
+        description = "Public key or digest, which 'everbook key' prints after 'auth.N=', or the proof that 'everbook"
+            + " secret hmac' prints.")
     private String proof;
 
     @Option(names = "--rights", paramLabel = "RIGHT", split = ",", defaultValue = "TRADER",
@@ -63,7 +64,10 @@ final class DefineKeyCommand implements Callable<Integer> {
         require(IntStream.of(sessions).allMatch(session -> session > 0), "--sessions: ids must be 1 or greater");
         require(expires == null || expires.timeNs() > TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis()),
             "--expires must be in the future");
-        if ((KeyRight.bits(rights) & KeyRight.bits(KeyRight.CUSTODY, KeyRight.WITHDRAW)) != 0) {
+        final boolean isHmac = known.startsWith(KeyCommandParser.HMAC);
+        require(!isHmac || (KeyRight.bits(rights) & ~KeyCommandParser.CUSTOMER_RIGHTS) == 0,
+            "--rights is " + List.of(rights) + ", but an HMAC key can have only TRADER and DROP_COPY");
+        if (isHmac || (KeyRight.bits(rights) & KeyRight.bits(KeyRight.CUSTODY, KeyRight.WITHDRAW)) != 0) {
             ParticipantsCommand.requireMoneyRules(runner);
         }
         return runner.step("key " + name, new DefineKey().participant(participant).name(name).proof(known)

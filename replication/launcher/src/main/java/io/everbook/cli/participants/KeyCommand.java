@@ -113,7 +113,7 @@ public final class KeyCommand implements Callable<Integer> {
             + " KEY-----\n";
     }
 
-    private static void write(final Path file, final String credentials) {
+    static void write(final Path file, final String credentials) {
         try {
             Files.writeString(Files.createFile(file,
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))), credentials);

@@ -92,13 +92,16 @@ public final class ServeCommand implements Callable<Integer> {
             throw new EverbookException(directory + " was created with --venue; pass it again, or use another --dir");
         }
         final List<OrderRow> rows = recorded == null ? List.of() : OrderRow.read(recorded);
-        try (SandboxExchange served = new SandboxExchange(directory, engine(),
-            SandboxMarket.gatewayConfig(directory.resolve("gateway"), fixPort, jsonPort), ServeCommand::warn)) {
+        final EngineConfig engine = engine();
+        final SandboxSecrets secrets = new SandboxSecrets(directory);
+        final GatewayConfig config =
+            secrets.addTo(SandboxMarket.gatewayConfig(directory.resolve("gateway"), fixPort, jsonPort));
+        try (SandboxExchange served = new SandboxExchange(directory, engine, config, ServeCommand::warn)) {
             Runtime.getRuntime().addShutdownHook(new Thread(served::close, "serve-close"));
             if (Files.notExists(keys())) {
                 addTraders(served);
             }
-            printConnectionDetails(served.gateway());
+            printConnectionDetails(served, secrets);
             if (!rows.isEmpty()) {
                 MarketReplay.start(served.exchange().submitter(MAKER), rows, rate);
             }
@@ -118,6 +121,7 @@ public final class ServeCommand implements Callable<Integer> {
         final InetAddress loopback = InetAddress.getLoopbackAddress();
         final GatewayConfig config = new GatewayConfig().directory(directory.resolve("gateway"))
             .fix(new InetSocketAddress(loopback, fixPort)).json(new InetSocketAddress(loopback, jsonPort));
+        new SandboxSecrets(directory).addTo(config);
         try (SandboxExchange served =
             new SandboxExchange(directory, engine(), config, ServeCommand::warn, market::setUp)) {
             Runtime.getRuntime().addShutdownHook(new Thread(served::close, "serve-close"));
@@ -164,11 +168,16 @@ public final class ServeCommand implements Callable<Integer> {
         SandboxMarket.trader(MAKER).forEach(served::administer);
     }
 
-    private void printConnectionDetails(final Gateway gateway) throws IOException {
+    private void printConnectionDetails(final SandboxExchange served, final SandboxSecrets secrets) throws IOException {
+        final Gateway gateway = served.gateway();
         final String url = "http://127.0.0.1:" + gateway.jsonPort();
         report.line("BTC/USDT and ETH/USDT: FIX 4.4 at 127.0.0.1:%d, JSON at %s%n", gateway.fixPort(), url);
         for (int id = SandboxMarket.FIRST_TRADER; id < MAKER; id++) {
             report.line("trader %d  JSON  API key %d.%s, private key %s", id, id, SandboxMarket.KEY, pem(id));
+            final String secret = secrets.ofTrader(served, id, keys().resolve(id + ".hmac"));
+            if (secret != null) {
+                report.line("          HMAC  API key %d.%s, secret %s", id, SandboxSecrets.KEY, secret);
+            }
             report.line("          FIX   SenderCompID=%d TargetCompID=EVERBOOK LogonTag=553=%s LogonTag1=554=%s", id,
                 SandboxMarket.PASSWORD, Files.readString(keys().resolve(id + ".password")));
         }

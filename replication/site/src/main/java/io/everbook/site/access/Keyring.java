@@ -4,6 +4,7 @@ import io.everbook.api.ParticipantKey;
 import io.everbook.api.Quota;
 import io.everbook.engine.AccessView;
 import io.everbook.engine.access.IndexedList;
+import io.everbook.engine.access.KeyCommandParser;
 import io.everbook.engine.access.Keys;
 
 import java.util.List;
@@ -64,6 +65,9 @@ public final class Keyring {
     }
 
     private Proofs proofsOf(final ParticipantKey key) {
+        if (KeyCommandParser.isHmac(key)) {
+            return Proofs.NONE;
+        }
         return proofs.computeIfAbsent(key.participant(), participant -> new ConcurrentHashMap<>())
             .computeIfAbsent(key.proof(), text -> Proofs.parse(key.name(), text));
     }
