@@ -223,6 +223,20 @@ public final class VenueView {
             SelfTradePrevention.get((short) found.selfTradePrevention()));
     }
 
+    /**
+     * Looks up the prices and further rules of an instrument.
+     *
+     * @param id the instrument id.
+     * @return the details, or null if there is no such instrument.
+     * @hidden
+     */
+    @Internal
+    public ListingDetails listingDetails(final int id) {
+        final Instrument found = state.instruments().find(id);
+        return found == null ? null : new ListingDetails(found.lastPrice(), found.reference(),
+            found.rules().entryBand(), found.rules().executionBand(), found.rules().maxOpenOrders());
+    }
+
     private long term(final int slot, final int word, final long otherwise) {
         final long value = state.slab().isAnyOf(slot, OrderSlab.SPECIAL)
             ? state.orders().specials().get(slot, word) : SpecialTerms.NONE;

@@ -27,8 +27,9 @@ class ManualTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = ';', value = {
-        "json/Api.java; integrate/json.md; (?:open|signed|put)\\(\"([a-z][\\w.]+)\"; `%s`",
-        "json/Api.java; integrate/json.md; V3 \\+ \"([\\w/]+)\"; /%s`",
+        "json/Api.java; integrate/json.md integrate/json-market-data.md; "
+            + "(?:open|signed|put)\\(\"([a-z][\\w.]+)\"; `%s`",
+        "json/Api.java; integrate/json.md integrate/json-market-data.md; V3 \\+ \"([\\w/]+)\"; /%s`",
         "json/ApiError.java; integrate/json.md; \\d, (-\\d+)\\); | %s |",
         "fix/Tags.java; integrate/fix.md integrate/fix-orders.md; "
             + "(?:_ID|_PX|_QTY|PRICE|INST|TIME|TYPE|ECT) = (\\d+)\\W; %s",

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.IntUnaryOperator;
 
 /**
  * Routes JSON requests to their handlers. It defines each method's WebSocket name, HTTP route and rate limit weight. It
@@ -36,7 +37,9 @@ final class Api {
         weights = new RateLimiter<>("REQUEST_WEIGHT", 1, TimeUnit.MINUTES, weightLimit);
         orders = new RateLimiter<>("ORDERS", 10, TimeUnit.SECONDS, orderLimit);
         signatures = new Signatures(gateway.customers());
-        addMarkets(new MarketApi(gateway.exchange(), Json.array(weights.terms(), orders.terms())));
+        addMarkets(new MarketApi(gateway.exchange()));
+        addRules(new ExchangeInfoApi(gateway.exchange(), Json.array(weights.terms(), orders.terms())));
+        addTickers(new TickerApi(gateway.exchange(), System::currentTimeMillis));
         addTrading(trading, account);
         addTerms(new TermsApi(gateway.exchange()));
         addSockets(users);
@@ -45,14 +48,10 @@ final class Api {
     private void addMarkets(final MarketApi markets) {
         open("ping", "GET" + V3 + "ping", 1, params -> new JsonObject());
         open("time", "GET" + V3 + "time", 1, params -> Json.object("serverTime", Json.now()));
-        open("exchangeInfo", "GET" + V3 + "exchangeInfo", 20, markets::exchangeInfo);
         open("depth", "GET" + V3 + "depth", 25, markets::depth);
         open("trades.recent", "GET" + V3 + "trades", 25, markets::trades);
         open("trades.aggregate", "GET" + V3 + "aggTrades", 4, markets::aggregateTrades);
         open("klines", "GET" + V3 + "klines", 4, markets::klines);
-        open("ticker.book", "GET" + V3 + "ticker/bookTicker", 4, params -> markets.each(params, markets::best));
-        open("ticker.price", "GET" + V3 + "ticker/price", 4, params -> markets.each(params, markets::price));
-        open("ticker.24hr", "GET" + V3 + "ticker/24hr", 40, params -> markets.each(params, markets::day));
         // Libraries ask for every kind of market before they trade. There are no futures or margin markets.
         for (final String path : List.of("fapi/v1/exchangeInfo", "dapi/v1/exchangeInfo",
             "sapi/v1/equity/market/exchangeInfo")) {
@@ -62,6 +61,23 @@ final class Api {
         for (final String path : List.of("margin/allPairs", "margin/isolated/allPairs")) {
             methods.put("GET /sapi/v1/" + path, new Method(1, false, 0, call -> call.reply(Json.array())));
         }
+    }
+
+    private void addRules(final ExchangeInfoApi rules) {
+        open("exchangeInfo", "GET" + V3 + "exchangeInfo", 20, rules::exchangeInfo);
+        open("executionRules", "GET" + V3 + "executionRules", count -> Math.min(40, 2 * count), rules::executionRules);
+        open("referencePrice", "GET" + V3 + "referencePrice", 2, rules::referencePrice);
+        open("referencePrice.calculation", "GET" + V3 + "referencePrice/calculation", 2, rules::referenceCalculation);
+    }
+
+    private void addTickers(final TickerApi tickers) {
+        open("avgPrice", "GET" + V3 + "avgPrice", 2, tickers::average);
+        open("ticker.book", "GET" + V3 + "ticker/bookTicker", count -> count == 1 ? 2 : 4, tickers::book);
+        open("ticker.price", "GET" + V3 + "ticker/price", count -> count == 1 ? 2 : 4, tickers::price);
+        open("ticker.24hr", "GET" + V3 + "ticker/24hr", count -> count <= 20 ? 2 : 40, tickers::day);
+        open("ticker", "GET" + V3 + "ticker", count -> Math.min(200, 4 * count), tickers::rolling);
+        open("ticker.tradingDay", "GET" + V3 + "ticker/tradingDay", count -> Math.min(200, 4 * count),
+            tickers::tradingDay);
     }
 
     private void addTrading(final TradingApi trading, final AccountApi account) {
@@ -134,7 +150,16 @@ final class Api {
 
     private void open(
         final String name, final String route, final int weight, final Function<Params, JsonElement> get) {
-        add(name, route, new Method(weight, false, 0, call -> {
+        open(name, route, count -> weight, get);
+    }
+
+    /** The weight is a function of the number of symbols. A request for all symbols has the highest weight. */
+    private void open(
+        final String name, final String route, final IntUnaryOperator weight, final Function<Params, JsonElement> get) {
+        final int least = weight.applyAsInt(1);
+        add(name, route, new Method(least, false, 0, call -> {
+            final int count = MarketParams.count(call.params);
+            weigh(call.address, weight.applyAsInt(count == 0 ? Short.MAX_VALUE : count) - least);
             final JsonElement result = get.apply(call.params);
             call.params.requireAllRead();
             call.reply(result);

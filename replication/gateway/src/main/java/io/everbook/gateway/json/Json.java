@@ -54,7 +54,7 @@ final class Json {
     }
 
     static String text(final JsonElement tree, final boolean usesMicros) {
-        return (usesMicros ? Timestamp.inMicros(tree) : tree).toString();
+        return JsonText.of(tree, usesMicros);
     }
 
     private static JsonElement of(final Object value) {

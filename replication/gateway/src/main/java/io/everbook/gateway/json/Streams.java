@@ -1,11 +1,14 @@
 package io.everbook.gateway.json;
 
+import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import io.everbook.gateway.state.Candles;
 import io.everbook.gateway.state.ExchangeView;
 import io.everbook.gateway.state.ExchangeViewListener;
 import io.everbook.gateway.state.Market;
-import io.everbook.gateway.state.Memo;
 import io.everbook.gateway.state.Symbol;
+import io.everbook.gateway.stream.FanOut;
 import io.everbook.protocol.Side;
 import org.agrona.collections.Int2ObjectHashMap;
 
@@ -14,32 +17,33 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.IntFunction;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
  * Publishes the WebSocket market data streams to their subscribers. It is used only by the gateway's thread.
  */
 final class Streams implements ExchangeViewListener {
-    private static final Pattern NAME =
-        Pattern.compile("([a-z0-9._-]+)@(trade|bookTicker|depth(5|10|20)?)(@100ms|@1000ms)?");
+    /** The instrument id that stands for a stream of all symbols. */
+    private static final int ALL = 0;
     private static final int STREAMS_MAX = 1_024;
     private static final Market.Level GONE = new Market.Level(0, 0);
 
     private final Int2ObjectHashMap<Followed> markets = new Int2ObjectHashMap<>();
     private final Set<Followed> changed = new LinkedHashSet<>();
+    private final Map<String, MarketStream> ofAll = new HashMap<>();
+    private final FanOut fanOut = new FanOut(System::nanoTime, this::publishBestPrices);
     private final ExchangeView exchange;
+    private long tickedMs;
 
     /** A market that has subscribers, with the changes that are not published yet. */
     private static final class Followed {
-        private final Map<String, Set<WebSocketConnection>> byStream = new HashMap<>();
+        private final Map<String, MarketStream> byKind = new HashMap<>();
         private final Map<Long, Market.Level> bids = new TreeMap<>(Comparator.reverseOrder());
         private final Map<Long, Market.Level> asks = new TreeMap<>();
         private Symbol symbol;
@@ -57,15 +61,33 @@ final class Streams implements ExchangeViewListener {
         ApiError.TOO_LARGE.unless(socket.streams().size() + names.size() <= STREAMS_MAX,
             "A connection may subscribe to at most " + STREAMS_MAX + " streams.");
         for (int i = 0; i < names.size(); i++) {
-            final Symbol symbol = symbols.get(i);
-            if (socket.streams().getOrDefault(names.get(i), symbol.id()) != symbol.id()) {
-                // The name has moved to another instrument.
-                unsubscribe(socket, List.of(names.get(i)));
-            }
-            final Followed followed = markets.computeIfAbsent(symbol.id(), (IntFunction<Followed>) id -> begin(symbol));
-            followed.byStream.computeIfAbsent(names.get(i), name -> new LinkedHashSet<>()).add(socket);
-            socket.streams().put(names.get(i), symbol.id());
+            subscribe(socket, names.get(i), symbols.get(i));
         }
+    }
+
+    private void subscribe(final WebSocketConnection socket, final String name, final Symbol symbol) {
+        final int instrument = symbol == null ? ALL : symbol.id();
+        if (socket.streams().getOrDefault(name, instrument) != instrument) {
+            // The name has moved to another instrument.
+            unsubscribe(socket, List.of(name));
+        }
+        if (symbol != null && !markets.containsKey(instrument)) {
+            markets.put(instrument, begin(symbol));
+        }
+        final MarketStream stream = stream(name, instrument);
+        stream.add(socket, name);
+        socket.streams().put(name, instrument);
+        if (symbol != null) {
+            Optional.ofNullable(stream.sampler(symbol, System.currentTimeMillis())).ifPresent(Sampler::repeat);
+        }
+    }
+
+    private MarketStream stream(final String name, final int instrument) {
+        return byKind(instrument).computeIfAbsent(StreamName.of(name).kind(), kind -> new MarketStream(fanOut, kind));
+    }
+
+    private Map<String, MarketStream> byKind(final int instrument) {
+        return instrument == ALL ? ofAll : markets.get(instrument).byKind;
     }
 
     private Followed begin(final Symbol symbol) {
@@ -75,13 +97,11 @@ final class Streams implements ExchangeViewListener {
         return followed;
     }
 
+    /** Returns null for a stream of all symbols. */
     private Symbol symbolOf(final String name) {
-        final Matcher parts = NAME.matcher(name);
-        if (!parts.matches()) {
-            throw ApiError.MALFORMED.of("There is no stream " + Memo.printable(name) + ".");
-        }
-        final Symbol symbol = exchange.symbols().find(parts.group(1).toUpperCase(Locale.ROOT));
-        ApiError.UNKNOWN_SYMBOL.unless(symbol != null, "Invalid symbol.");
+        final String pair = StreamName.of(name).pair();
+        final Symbol symbol = pair == null ? null : exchange.symbols().find(pair);
+        ApiError.UNKNOWN_SYMBOL.unless(pair == null || symbol != null, "Invalid symbol.");
         return symbol;
     }
 
@@ -89,14 +109,23 @@ final class Streams implements ExchangeViewListener {
         for (final String name : List.copyOf(names)) {
             final Integer instrument = socket.streams().remove(name);
             if (instrument != null) {
-                final Followed followed = markets.get(instrument);
-                followed.byStream.get(name).remove(socket);
-                followed.byStream.values().removeIf(Set::isEmpty);
-                if (followed.byStream.isEmpty()) {
+                stream(name, instrument).remove(socket, name);
+                byKind(instrument).values().removeIf(MarketStream::isEmpty);
+                if (byKind(instrument).isEmpty()) {
                     markets.remove(instrument);
                 }
             }
         }
+    }
+
+    /** Runs a change of a connection's format so that it neither misses a message nor gets one twice. */
+    void changeFormat(final WebSocketConnection socket, final Runnable change) {
+        socket.streams().forEach((name, instrument) -> {
+            stream(name, instrument).handOver();
+            stream(name, instrument).remove(socket, name);
+        });
+        change.run();
+        socket.streams().forEach((name, instrument) -> stream(name, instrument).add(socket, name));
     }
 
     @Override
@@ -115,6 +144,10 @@ final class Streams implements ExchangeViewListener {
                 "s", symbol.pair(), "t", trade.id(), "p", symbol.price().of(trade.price()),
                 "q", symbol.quantity().of(trade.quantity()),
                 "T", Json.time(trade.timeNs()), "m", trade.isBuyerMaker(), "M", true));
+            publish(followed, "aggTrade", () -> Json.object("e", "aggTrade", "E", Json.time(trade.timeNs()),
+                "s", symbol.pair(), "a", trade.id(), "p", symbol.price().of(trade.price()),
+                "q", symbol.quantity().of(trade.quantity()), "f", trade.id(), "l", trade.id(),
+                "T", Json.time(trade.timeNs()), "m", trade.isBuyerMaker(), "M", true));
         }
     }
 
@@ -125,11 +158,15 @@ final class Streams implements ExchangeViewListener {
         if (followed != null) {
             (side == Side.BUY ? followed.bids : followed.asks).put(price, level == null ? GONE : level);
             changed.add(followed);
+            fanOut.requestRound();
         }
     }
 
-    /** Best prices are published at once. */
     void flush() {
+        fanOut.poll();
+    }
+
+    private void publishBestPrices() {
         for (final Followed followed : changed) {
             publish(followed, "bookTicker", () -> {
                 final JsonObject best = MarketApi.best(
@@ -142,39 +179,63 @@ final class Streams implements ExchangeViewListener {
         changed.clear();
     }
 
-    /** Updates are numbered by the sequences that they cover, which are the same at every gateway. */
     void tick() {
+        final long nowMs = System.currentTimeMillis();
         for (final Followed followed : markets.values()) {
-            final Symbol symbol = followed.symbol;
-            final long changedAt = exchange.market(symbol).changedAt();
-            if (changedAt != followed.publishedAt) {
-                publish(followed, "depth", () -> Json.object("e", "depthUpdate", "E", Json.now(),
-                    "s", symbol.pair(), "U", followed.publishedAt + 1, "u", changedAt,
-                    "b", MarketApi.levels(symbol, followed.bids, Integer.MAX_VALUE),
-                    "a", MarketApi.levels(symbol, followed.asks, Integer.MAX_VALUE)));
-                IntStream.of(5, 10, 20).forEach(
-                    levels -> publish(followed, "depth" + levels, () -> MarketApi.book(exchange, symbol, levels)));
-                followed.publishedAt = changedAt;
-                followed.bids.clear();
-                followed.asks.clear();
+            publishDepth(followed);
+            if (isDue(followed.symbol.id(), nowMs)) {
+                followed.byKind.values().forEach(stream -> sample(stream, followed.symbol, nowMs, stream::publish));
             }
+        }
+        ofAll.forEach((kind, stream) -> {
+            if (isDue(kind.hashCode(), nowMs)) {
+                final JsonArray events = new JsonArray();
+                exchange.symbols().all().forEach(symbol -> sample(stream, symbol, nowMs, events::add));
+                if (!events.isEmpty()) {
+                    stream.publish(events);
+                }
+            }
+        });
+        tickedMs = nowMs;
+    }
+
+    /** Is true once a second, in a tenth that depends on the key, so that the work is spread over the ticks. */
+    private boolean isDue(final int key, final long nowMs) {
+        final long phaseMs = Sampler.CLOSE_DELAY_MS + Math.floorMod(key, 10) * Candles.SECOND / 10;
+        return (nowMs - phaseMs) / Candles.SECOND != (tickedMs - phaseMs) / Candles.SECOND;
+    }
+
+    private void sample(
+        final MarketStream stream, final Symbol symbol, final long nowMs, final Consumer<JsonElement> events) {
+        final Sampler sampler = stream.sampler(symbol, nowMs);
+        if (sampler != null) {
+            sampler.sample(exchange, symbol, nowMs, events);
+        }
+    }
+
+    /** Updates are numbered by the sequences that they cover, which are the same at every gateway. */
+    private void publishDepth(final Followed followed) {
+        final Symbol symbol = followed.symbol;
+        final long changedAt = exchange.market(symbol).changedAt();
+        if (changedAt != followed.publishedAt) {
+            publish(followed, "depth", () -> Json.object("e", "depthUpdate", "E", Json.now(),
+                "s", symbol.pair(), "U", followed.publishedAt + 1, "u", changedAt,
+                "b", MarketApi.levels(symbol, followed.bids, Integer.MAX_VALUE),
+                "a", MarketApi.levels(symbol, followed.asks, Integer.MAX_VALUE)));
+            IntStream.of(5, 10, 20).forEach(
+                levels -> publish(followed, "depth" + levels, () -> MarketApi.book(exchange, symbol, levels)));
+            followed.publishedAt = changedAt;
+            followed.bids.clear();
+            followed.asks.clear();
         }
     }
 
     /** The event is built once, and only if it has a subscriber. The supplier returns null to publish nothing. */
     private static void publish(final Followed followed, final String kind, final Supplier<JsonObject> supplier) {
-        final List<String> names =
-            followed.byStream.keySet().stream().filter(name -> name.split("@")[1].equals(kind)).toList();
-        final JsonObject event = names.isEmpty() ? null : supplier.get();
-        if (event == null) {
-            return;
-        }
-        final Map<Boolean, String> texts = new HashMap<>();
-        for (final String name : names) {
-            for (final WebSocketConnection socket : followed.byStream.get(name)) {
-                final String text = texts.computeIfAbsent(socket.usesMicros(), micros -> Json.text(event, micros));
-                socket.send(socket.isCombined() ? "{\"stream\":\"" + name + "\",\"data\":" + text + '}' : text);
-            }
+        final MarketStream stream = followed.byKind.get(kind);
+        final JsonObject event = stream == null ? null : supplier.get();
+        if (event != null) {
+            stream.publish(event);
         }
     }
 }

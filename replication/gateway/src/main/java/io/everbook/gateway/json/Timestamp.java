@@ -1,10 +1,5 @@
 package io.everbook.gateway.json;
 
-import com.google.gson.JsonArray;
-import com.google.gson.JsonElement;
-import com.google.gson.JsonObject;
-import com.google.gson.JsonPrimitive;
-
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -27,18 +22,8 @@ final class Timestamp extends Number {
         return isMicros;
     }
 
-    /** Returns a copy of the tree with all times in microseconds. */
-    static JsonElement inMicros(final JsonElement tree) {
-        if (tree instanceof JsonObject object) {
-            final JsonObject copy = new JsonObject();
-            object.asMap().forEach((name, value) -> copy.add(name, inMicros(value)));
-            return copy;
-        }
-        if (tree instanceof JsonArray array) {
-            return Json.array(array.asList().stream().map(Timestamp::inMicros));
-        }
-        return tree instanceof JsonPrimitive value && value.isNumber() && value.getAsNumber() instanceof Timestamp time
-            ? new JsonPrimitive(time.micros) : tree;
+    long micros() {
+        return micros;
     }
 
     @Override

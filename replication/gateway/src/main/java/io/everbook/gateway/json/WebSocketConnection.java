@@ -8,7 +8,9 @@ import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
 import com.google.gson.JsonPrimitive;
 import io.everbook.gateway.state.Memo;
+import io.everbook.gateway.stream.Subscriber;
 import io.everbook.gateway.transport.KeyWatch;
+import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -27,6 +29,7 @@ import io.netty.handler.codec.http.websocketx.WebSocketFrameAggregator;
 import io.netty.handler.codec.http.websocketx.WebSocketServerHandshaker;
 import io.netty.handler.codec.http.websocketx.WebSocketServerHandshaker13;
 import io.netty.handler.codec.http.websocketx.WebSocketServerHandshakerFactory;
+import io.netty.util.ReferenceCounted;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -40,7 +43,7 @@ import java.util.stream.Stream;
  * A WebSocket connection, either to the request API or to the market data streams. A client that does not keep up is
  * disconnected. It runs on the gateway's thread.
  */
-final class WebSocketConnection extends Peer<WebSocketFrame> {
+final class WebSocketConnection extends Peer<WebSocketFrame> implements Subscriber {
     private static final long PING_NS = TimeUnit.SECONDS.toNanos(20);
     private static final long IDLE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
     private static final int UNANSWERED_MAX = 1_024;
@@ -58,6 +61,7 @@ final class WebSocketConnection extends Peer<WebSocketFrame> {
     private boolean returnsLimits = true;
     private long nextSubscriptionId;
     private boolean usesMicros;
+    private boolean isCombined;
     private boolean isVerifying;
     private boolean isAwake;
     private boolean isEnding;
@@ -66,6 +70,7 @@ final class WebSocketConnection extends Peer<WebSocketFrame> {
     WebSocketConnection(final JsonServer server, final Channel channel, final String path) {
         super(server, channel);
         this.path = path;
+        isCombined = "/stream".equals(path);
     }
 
     /** Completes the upgrade and replaces the HTTP connection. */
@@ -78,7 +83,9 @@ final class WebSocketConnection extends Peer<WebSocketFrame> {
         usesMicros = uri.parameters().getOrDefault("timeUnit", List.of()).stream().anyMatch(Timestamp::isMicros);
         final String named = isCombined() ? String.join("/", uri.parameters().getOrDefault("streams", List.of()))
             : path.replaceFirst("^/ws(-api/v3)?", "");
-        server.streams().subscribe(this, Stream.of(named.split("/")).filter(name -> name.contains("@")).toList());
+        // URL decoding has turned the plus sign of a time zone into a space.
+        server.streams().subscribe(this,
+            Stream.of(named.replace(' ', '+').split("/")).filter(name -> name.contains("@")).toList());
         channel.closeFuture().addListener(closed -> channel.eventLoop().execute(this::leave));
         handshaker.handshake(channel, request);
         channel.pipeline().remove("arrivals");
@@ -131,6 +138,18 @@ final class WebSocketConnection extends Peer<WebSocketFrame> {
     }
 
     private void write(final WebSocketFrame frame) {
+        if (offer(frame) && !isAwake) {
+            isAwake = true;
+            server.wake(this);
+        }
+    }
+
+    @Override
+    public void queue(final ByteBuf frames) {
+        offer(frames);
+    }
+
+    private boolean offer(final ReferenceCounted frame) {
         if (!channel.isWritable()) {
             channel.flush();
         }
@@ -139,16 +158,14 @@ final class WebSocketConnection extends Peer<WebSocketFrame> {
         }
         if (isEnding) {
             frame.release();
-            return;
+            return false;
         }
         channel.write(frame);
-        if (!isAwake) {
-            isAwake = true;
-            server.wake(this);
-        }
+        return true;
     }
 
-    void flush() {
+    @Override
+    public void flush() {
         isAwake = false;
         channel.flush();
     }
@@ -194,7 +211,7 @@ final class WebSocketConnection extends Peer<WebSocketFrame> {
     }
 
     boolean isCombined() {
-        return "/stream".equals(path);
+        return isCombined;
     }
 
     /** The instrument of each subscribed market stream. */
@@ -292,10 +309,25 @@ final class WebSocketConnection extends Peer<WebSocketFrame> {
             switch (method) {
                 case "SUBSCRIBE" -> server.streams().subscribe(WebSocketConnection.this, names);
                 case "UNSUBSCRIBE" -> server.streams().unsubscribe(WebSocketConnection.this, names);
-                default -> ApiError.UNSUPPORTED.unless("LIST_SUBSCRIPTIONS".equals(method),
-                    "This endpoint supports only SUBSCRIBE, UNSUBSCRIBE and LIST_SUBSCRIPTIONS.");
+                case "SET_PROPERTY" -> {
+                    final boolean combines = names.equals(List.of("combined", "true"));
+                    ApiError.MALFORMED.unless(combines || names.equals(List.of("combined", "false")),
+                        "'params' must be the property 'combined' and true or false.");
+                    if (combines != isCombined) {
+                        server.streams().changeFormat(WebSocketConnection.this, () -> isCombined = combines);
+                    }
+                }
+                case "GET_PROPERTY" -> {
+                    ApiError.MALFORMED.unless(names.equals(List.of("combined")), "The only property is 'combined'.");
+                    return new JsonPrimitive(isCombined);
+                }
+                case "LIST_SUBSCRIPTIONS" -> {
+                    return Json.array(streams.keySet().stream());
+                }
+                default -> throw ApiError.UNSUPPORTED.of("This endpoint supports only SUBSCRIBE, UNSUBSCRIBE,"
+                    + " LIST_SUBSCRIPTIONS, SET_PROPERTY and GET_PROPERTY.");
             }
-            return "LIST_SUBSCRIPTIONS".equals(method) ? Json.array(streams.keySet().stream()) : JsonNull.INSTANCE;
+            return JsonNull.INSTANCE;
         }
 
         @Override

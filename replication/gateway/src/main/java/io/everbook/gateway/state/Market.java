@@ -1,5 +1,6 @@
 package io.everbook.gateway.state;
 
+import io.everbook.gateway.state.Candles.Candle;
 import io.everbook.protocol.Side;
 
 import java.util.ArrayDeque;
@@ -7,6 +8,7 @@ import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.TreeMap;
 
 /**
@@ -22,6 +24,7 @@ public final class Market {
     private final Candles candles = new Candles();
     private final int instrument;
     private long changedAt;
+    private long seeds;
 
     /** The displayed quantity and the number of orders at one price. */
     public record Level(long quantity, int orders) {
@@ -32,7 +35,7 @@ public final class Market {
     }
 
     /** The book is not saved, because the engine has it. */
-    record State(int instrument, long changedAt, List<Trade> trades, List<List<Candles.Candle>> candles) {
+    record State(int instrument, long changedAt, List<Trade> trades, List<List<Candle>> candles) {
     }
 
     Market(final int instrument) {
@@ -62,6 +65,46 @@ public final class Market {
     /** {@return the candles of all trades that the gateway has read} */
     public Candles candles() {
         return candles;
+    }
+
+    /**
+     * Fills in what the gateway has not read from stored minute candles and trades, both oldest first. They must not
+     * be ahead of the gateway. Trades that it has read are not counted again, so the call can be repeated. Returns
+     * false if the stored candles were too far behind to complete a minute; newer ones will.
+     */
+    public boolean seed(final Symbol symbol, final List<Candle> minutes, final List<Trade> latest) {
+        final List<Candle> current = minutes.stream().map(stored -> updated(stored, symbol))
+            .filter(Objects::nonNull).toList();
+        candles.complete(current);
+        seeds++;
+        if (!latest.isEmpty() && (trades.isEmpty() || trades.getLast().id() < latest.get(latest.size() - 1).id())) {
+            trades.clear();
+            trades.addAll(latest.subList(Math.max(0, latest.size() - TRADES), latest.size()));
+        }
+        return current.size() == minutes.size();
+    }
+
+    /** {@return the number of calls of {@link #seed}, for invalidating caches} */
+    public long seeds() {
+        return seeds;
+    }
+
+    /** Adds the later trades of its minute to a stored candle. Returns null if they are no longer kept. */
+    private Candle updated(final Candle stored, final Symbol symbol) {
+        final Candle own = candles.minuteFrom(stored.openMs());
+        if (own == null || own.openMs() != stored.openMs() || own.lastId() <= stored.lastId()) {
+            return stored;
+        }
+        if (own.trades() > own.lastId() - stored.firstId()) {
+            return own;
+        }
+        Candle sum = stored;
+        for (final Trade trade : trades) {
+            if (trade.id() == sum.lastId() + 1 && trade.id() <= own.lastId()) {
+                sum = sum.and(Candle.of(trade, symbol), sum.openMs());
+            }
+        }
+        return sum.lastId() == own.lastId() ? sum : null;
     }
 
     State save() {

@@ -1,0 +1,38 @@
+package io.everbook.gateway.json;
+
+import io.everbook.gateway.state.Interval;
+import io.everbook.gateway.state.Memo;
+
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The parts of a market data stream's name.
+ *
+ * @param pair the symbol in upper case, or null for a stream of all symbols.
+ * @param kind the content, such as depth5 or kline_1d@+08:00, without the update speed.
+ */
+record StreamName(String pair, String kind) {
+    static final String KLINE = "kline_";
+    static final String UTC_8 = "@+08:00";
+
+    private static final String TICKERS = "miniTicker|ticker|ticker_1h|ticker_4h|ticker_1d";
+    private static final String SPEED = "(?:@100ms|@1000ms)?";
+    private static final Pattern OF_ALL = Pattern.compile("!(" + TICKERS + ")@arr" + SPEED);
+    private static final Pattern OF_ONE = Pattern.compile(
+        "([a-z0-9._-]+)@(trade|aggTrade|bookTicker|depth(?:5|10|20)?|avgPrice|referencePrice|" + TICKERS + '|' + KLINE
+        + "(?:" + Interval.NAMES + ")(?:" + Pattern.quote(UTC_8) + ")?)" + SPEED);
+
+    static StreamName of(final String name) {
+        final Matcher one = OF_ONE.matcher(name);
+        if (one.matches()) {
+            return new StreamName(one.group(1).toUpperCase(Locale.ROOT), one.group(2));
+        }
+        final Matcher all = OF_ALL.matcher(name);
+        if (all.matches()) {
+            return new StreamName(null, all.group(1));
+        }
+        throw ApiError.MALFORMED.of("There is no stream " + Memo.printable(name) + ".");
+    }
+}
