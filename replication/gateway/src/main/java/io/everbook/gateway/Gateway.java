@@ -30,6 +30,7 @@ public final class Gateway implements AutoCloseable {
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private volatile GatewayAgent agent;
     private volatile boolean isClosing;
+    private volatile boolean isDraining;
 
     private Gateway(final GatewayConfig config, final int partition, final Function<ExchangeView, ExchangeLink> link) {
         config.check();
@@ -74,7 +75,7 @@ public final class Gateway implements AutoCloseable {
 
     private void run(final GatewayConfig config, final int partition, final Function<ExchangeView, ExchangeLink> link) {
         try {
-            while (!isClosing) {
+            while (!isClosing && !isDraining) {
                 serve(config, partition, link);
             }
         } catch (final Throwable ex) {
@@ -93,8 +94,11 @@ public final class Gateway implements AutoCloseable {
             next.start(link, agent == null ? 0 : fixPort(), agent == null ? 0 : jsonPort());
             agent = next;
             started.complete(null);
-            while (!isClosing) {
+            while (!isClosing && !isDraining) {
                 next.cycle();
+            }
+            if (!isClosing) {
+                next.drain(() -> isClosing);
             }
         } catch (final JournalDiscontinuityException ex) {
             config.messages.accept(ex.getMessage() + "; the gateway rebuilds its state");
@@ -150,6 +154,17 @@ public final class Gateway implements AutoCloseable {
             throw new EverbookException(ex.getCause() instanceof EverbookException ? ex.getCause().getMessage()
                 : "the gateway has failed: " + ex.getCause(), ex.getCause());
         }
+    }
+
+    /**
+     * Stops the gateway gracefully, and blocks until it has stopped. The health check fails first. After
+     * {@link LoadBalancerSettings#drainDelay} the ports close, requests in flight get their responses, and WebSocket
+     * and FIX clients are told to leave. {@link LoadBalancerSettings#drainTimeout} bounds that, and {@link #close()}
+     * cuts it short.
+     */
+    public void drain() {
+        isDraining = true;
+        ended.exceptionally(failure -> null).join();
     }
 
     @Override

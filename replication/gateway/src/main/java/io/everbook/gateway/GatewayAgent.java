@@ -24,11 +24,13 @@ import org.agrona.concurrent.IdleStrategy;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /**
@@ -37,6 +39,7 @@ import java.util.function.Function;
 final class GatewayAgent implements AutoCloseable {
     private static final long TICK_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long SLEEP_NS = TimeUnit.MILLISECONDS.toNanos(1);
+    private static final long DRAIN_POLL_NS = TimeUnit.MILLISECONDS.toNanos(10);
     /** The longest outage that customers wait out. After it they are disconnected, so that they try another gateway. */
     private static final long OUTAGE_NS = TimeUnit.SECONDS.toNanos(5);
 
@@ -59,6 +62,7 @@ final class GatewayAgent implements AutoCloseable {
     private int fixPort;
     private int jsonPort;
     private String notReady = "the gateway is starting";
+    private boolean isDraining;
     private long servedNs;
     private long tickedNs = System.nanoTime() - TICK_NS;
     private volatile GatewayStatus status = new GatewayStatus(notReady, 0, 0, 0, 0, 0);
@@ -75,7 +79,8 @@ final class GatewayAgent implements AutoCloseable {
         lockDirectory();
         ports = new Listeners(
             loop, config.certificate == null ? null : Listeners.tls(config.certificate, config.privateKey),
-            config.maxConnections, config.maxConnectionsOfAddress);
+            config.maxConnections, config.maxConnectionsOfAddress, config.balancer.proxies,
+            text -> config.messages.accept(text));
         link = links.apply(exchange);
         correlator = new RequestCorrelator(exchange, link);
         final CustomerAuthenticator customers = new CustomerAuthenticator(
@@ -90,7 +95,7 @@ final class GatewayAgent implements AutoCloseable {
         }
         if (config.json != null) {
             jsonPort =
-                open(config.json, previousJsonPort, new JsonServer(gateway, config.weightLimit, config.orderLimit));
+                open(config.json, previousJsonPort, new JsonServer(gateway, config.jsonSettings()));
         }
         exchange.add(correlator);
         final Recovery recovery = new Recovery(exchange, config.directory, config.messages);
@@ -115,7 +120,9 @@ final class GatewayAgent implements AutoCloseable {
     }
 
     private int listen(final InetSocketAddress address, final ProtocolServer server) {
-        final ChannelFuture bound = ports.open(address, server);
+        final ChannelFuture bound = ports.open(address, server,
+            server == fix ? config.balancer.hasFixHeader
+                : server instanceof JsonServer && config.balancer.hasJsonHeader);
         while (!bound.isDone()) {
             loop.runNow();
         }
@@ -159,19 +166,59 @@ final class GatewayAgent implements AutoCloseable {
             }
             servedNs = nowNs;
             notReady = null;
-            if (fix != null && !fixServer.isOpen()) {
+            if (fix != null && !fixServer.isOpen() && !isDraining) {
                 listen(new InetSocketAddress(config.fix.getAddress(), fixPort), fix);
             }
         } else if (notReady != null || nowNs - servedNs >= OUTAGE_NS && !link.isCatchingUp()) {
             stopServing(now);
         }
         servers.forEach(server -> server.tick(nowNs));
-        status = new GatewayStatus(notReady == null ? "" : notReady, exchange.sequence(), ports.connections(),
-            ports.refused(), correlator.waiting(), correlator.decided());
+        publishStatus();
         if (notReady == null) {
             ready.complete(null);
             checkpoints.poll(nowNs);
         }
+    }
+
+    private void publishStatus() {
+        status = new GatewayStatus(isDraining ? ProtocolServer.DRAINING : notReady == null ? "" : notReady,
+            exchange.sequence(), ports.connections(), ports.refused(), correlator.waiting(), correlator.decided());
+    }
+
+    /** Fails the health check, serves on for the delay, and then ends connections as their requests finish. */
+    void drain(final BooleanSupplier isCutShort) {
+        isDraining = true;
+        servers.forEach(ProtocolServer::announceDrain);
+        publishStatus();
+        cycleUntil(config.balancer.drainDelay, () -> notReady != null || isCutShort.getAsBoolean());
+        ports.close();
+        if (!cycleUntil(config.balancer.drainTimeout, () -> drainServers() || isCutShort.getAsBoolean())) {
+            config.messages.accept("gateway.drainTimeoutSeconds has passed with " + ports.connections()
+                + " connections open and " + correlator.waiting() + " commands undecided");
+        }
+    }
+
+    private boolean drainServers() {
+        boolean isDone = true;
+        for (final ProtocolServer server : servers) {
+            isDone &= server.drain();
+        }
+        return isDone && correlator.waiting() == 0;
+    }
+
+    /** Returns false on a timeout. The condition may visit every connection, so it is not tested in each cycle. */
+    private boolean cycleUntil(final Duration timeout, final BooleanSupplier isDone) {
+        final long beganNs = System.nanoTime();
+        while (!isDone.getAsBoolean()) {
+            final long testedNs = System.nanoTime();
+            if (testedNs - beganNs >= timeout.toNanos()) {
+                return false;
+            }
+            do {
+                cycle();
+            } while (System.nanoTime() - testedNs < DRAIN_POLL_NS);
+        }
+        return true;
     }
 
     private void stopServing(final String reason) {

@@ -7,7 +7,9 @@ import io.everbook.client.ClientConfig;
 import io.everbook.engine.EngineConfig;
 import io.everbook.engine.access.KeyCommandParser;
 import io.everbook.gateway.fix.FixSettings;
+import io.everbook.gateway.json.JsonSettings;
 import io.everbook.gateway.keys.HmacSecrets;
+import io.everbook.gateway.proxy.Cors;
 import io.everbook.gateway.state.SymbolName;
 import io.everbook.logging.Log;
 import io.everbook.site.access.Proofs;
@@ -21,6 +23,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 
 /**
@@ -51,6 +54,10 @@ public final class GatewayConfig {
     int spoolMb = 4_096;
     int weightLimit = 6_000;
     int orderLimit = 1_000;
+    Integer keyWeightLimit;
+    LongSupplier rateClockMs = System::currentTimeMillis;
+    Cors cors = new Cors(List.of());
+    LoadBalancerSettings balancer = new LoadBalancerSettings();
     boolean spins;
     FatalErrorHandler fatalErrorHandler = FatalErrorHandler.KEEP_RUNNING;
     Consumer<String> messages = Log.of(Gateway.class)::warn;
@@ -260,7 +267,8 @@ public final class GatewayConfig {
     }
 
     /**
-     * Limits the concurrent connections, counting FIX and JSON together.
+     * Limits the concurrent connections, counting FIX and JSON together. Further connections stay open briefly, so that
+     * customers can still cancel orders.
      *
      * @param all the total limit; the default is 16,384.
      * @param perAddress the limit for each IP address; the default is 1,024.
@@ -302,6 +310,45 @@ public final class GatewayConfig {
     }
 
     /**
+     * Sets the rate limit of each API key. By default it equals the limit per IP address.
+     *
+     * @param weight the request weight per minute, or 0 for no limit.
+     * @return this.
+     */
+    public GatewayConfig jsonKeyWeight(final int weight) {
+        require(weight >= 0, "json.keyWeight=" + weight + " must not be negative");
+        keyWeightLimit = weight;
+        return this;
+    }
+
+    /**
+     * Lets web pages of other origins call the JSON API (CORS). By default none may.
+     *
+     * @param origins origins such as {@code https://www.example.com}, or {@code *} for all.
+     * @return this.
+     */
+    public GatewayConfig corsOrigins(final String... origins) {
+        cors = new Cors(List.of(origins));
+        return this;
+    }
+
+    JsonSettings jsonSettings() {
+        return new JsonSettings(
+            weightLimit, Objects.requireNonNullElse(keyWeightLimit, weightLimit), orderLimit, cors, rateClockMs);
+    }
+
+    /**
+     * Sets the trusted proxies and the timing of a drain.
+     *
+     * @param settings the settings.
+     * @return this.
+     */
+    public GatewayConfig loadBalancer(final LoadBalancerSettings settings) {
+        balancer = Objects.requireNonNull(settings);
+        return this;
+    }
+
+    /**
      * Sets whether the gateway busy-spins, which occupies a CPU core. Otherwise an unsolicited event, such as the fill
      * of a resting order, may be delayed by up to 1 ms.
      *
@@ -337,6 +384,7 @@ public final class GatewayConfig {
     }
 
     void check() {
+        balancer.check();
         require(directory != null, "gateway.dir is required");
         require(fix != null || json != null, "at least one of fix.listen and json.listen is required");
     }

@@ -10,6 +10,7 @@ import io.everbook.site.access.SavedText;
 
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,6 +47,9 @@ final class GatewayProperties {
             .jsonLimits(number("json.weight", config.weightLimit), number("json.orders", config.orderLimit));
         optional("fix.listen", text -> config.fix(endpoint("fix.listen", text)));
         optional("json.listen", text -> config.json(endpoint("json.listen", text)));
+        optional("json.keyWeight", text -> config.jsonKeyWeight(parse("json.keyWeight", text)));
+        optional("json.corsOrigins", text -> config.corsOrigins(list(text)));
+        config.loadBalancer(loadBalancer());
         optional("fix.compId", config::compId);
         optional("fix.microseconds", text -> config.fixMicroseconds(flag("fix.microseconds", text)));
         config.fixMaxResendAgeSeconds(number("fix.maxResendAgeSeconds", config.maxResendAgeSeconds));
@@ -70,6 +74,23 @@ final class GatewayProperties {
             .localAddress(required("gateway.host")).participant(Integer.parseInt(key.group(1))).secret(key.group(2));
         optional("cluster.standbys", client::standbys);
         return client.mtu(Mtu.checked("gateway.mtu", number("gateway.mtu", Mtu.DEFAULT)));
+    }
+
+    private LoadBalancerSettings loadBalancer() {
+        final LoadBalancerSettings settings = new LoadBalancerSettings();
+        optional("proxy.trusted", text -> settings.trustedProxies(list(text)));
+        optional("fix.proxyProtocol", text -> settings.fixProxyProtocol(flag("fix.proxyProtocol", text)));
+        optional("json.proxyProtocol", text -> settings.jsonProxyProtocol(flag("json.proxyProtocol", text)));
+        optional("gateway.drainDelaySeconds",
+            text -> settings.drainDelay(Duration.ofSeconds(parse("gateway.drainDelaySeconds", text))));
+        optional("gateway.drainTimeoutSeconds",
+            text -> settings.drainTimeout(Duration.ofSeconds(parse("gateway.drainTimeoutSeconds", text))));
+        settings.check();
+        return settings;
+    }
+
+    private static String[] list(final String text) {
+        return text.split("[,;\\h]+");
     }
 
     private EngineConfig engine() {

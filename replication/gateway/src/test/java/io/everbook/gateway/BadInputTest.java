@@ -14,7 +14,6 @@ import io.netty.handler.ssl.SslContextBuilder;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-import java.io.EOFException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -97,7 +96,7 @@ class BadInputTest extends GatewayFixture {
         final FixClient ann = trader(ANN);
         trader(BOB);
 
-        assertThatThrownBy(line(ANN, "EVERBOOK")::receive).hasCauseInstanceOf(EOFException.class);
+        expectEnd(line(ANN, "EVERBOOK-DC").logOn(signers.get(ANN), "|141=Y"), "too many connections");
         expect(ann.send("D", FixClient.order("1", 1, "1")), "150=0");
     }
 

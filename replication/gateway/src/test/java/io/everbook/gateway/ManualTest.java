@@ -52,6 +52,9 @@ class ManualTest {
     @CsvSource(delimiter = ';', value = {
         "gateway.mtu=9000; gateway.mtu=9000 must be from 1200 to 8192",
         "fix.port=1; unknown keys: [fix.port]", "symbol.2=btc; expected BASE/QUOTE", "symbol.2=BTCU/SDT; the same name",
+        "proxy.trusted=10.0.0.1, nginx; proxy.trusted has 'nginx'", "proxy.trusted=0.0.0.0/0; prefix length above 0",
+        "proxy.trusted=10.0.0.0/33; has '10.0.0.0/33'", "json.proxyProtocol=true; addresses in proxy.trusted",
+        "json.corsOrigins=example.com; such as https://", "gateway.drainDelaySeconds=5000; must be from 0 to 3600",
         "json.listen=localhost:80; not a valid IP address", "json.weight=many; 'many' is not an integer",
         "tls.key=k; tls.certificate is required", "engine.maxOrder=3; not a setting of the engine"})
     void shouldNameWhatIsWrongWithAFile(final String line, final String cause) throws IOException {

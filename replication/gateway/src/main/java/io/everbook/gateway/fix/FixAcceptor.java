@@ -120,6 +120,12 @@ public final class FixAcceptor implements ProtocolServer, AutoCloseable {
     }
 
     @Override
+    public boolean drain() {
+        List.copyOf(connections).forEach(connection -> connection.logOut(DRAINING));
+        return connections.isEmpty();
+    }
+
+    @Override
     public void disconnect(final String reason) {
         List.copyOf(connections).forEach(FixConnection::close);
     }

@@ -3,6 +3,7 @@ package io.everbook.gateway.fix;
 import io.everbook.api.ParticipantKey;
 import io.everbook.gateway.transport.CustomerAuthenticator;
 import io.everbook.gateway.transport.GatewayContext;
+import io.everbook.gateway.transport.Source;
 import io.everbook.gateway.upstream.GatewayRemarks;
 import io.everbook.gateway.upstream.Lease;
 import quickfix.field.EncryptMethod;
@@ -66,6 +67,8 @@ final class Logons {
             final String fault = Optional.ofNullable(fault(logon)).orElseGet(gateway.notReady());
             if (fault != null) {
                 connection.refuse(fault);
+            } else if (!trades && Source.of(connection.channel()).isOverLimit()) {
+                connection.refuse("the gateway or this address has too many connections");
             } else if (isMarketData) {
                 start(connection, logon, new MarketData(connection, gateway.exchange()), null, null);
             } else {
@@ -102,13 +105,15 @@ final class Logons {
             return;
         }
         final ParticipantKey key = trades ? gateway.customers().trader(id, name) : gateway.customers().reader(id, name);
-        gateway.customers().verify(key, connection.address(), proof(logon), refusal -> {
+        gateway.customers().verify(key, connection.address(), proof(connection, logon), refusal -> {
             if (refusal != null) {
                 connection.refuse(refusal.text());
             } else if (connection.isOpen() && trades) {
                 start(connection, logon, new OrderEntry(connection, gateway, lease, outboxes.of(id), id), key,
                     trading.get(id));
                 if (connection.isOpen()) {
+                    // A session has one such connection, and needs it to cancel orders.
+                    Source.of(connection.channel()).waiveAddressLimit();
                     Optional.ofNullable(trading.put(id, connection)).ifPresent(FixConnection::replace);
                 }
             } else if (connection.isOpen()) {
@@ -135,7 +140,7 @@ final class Logons {
         }
     }
 
-    private static CustomerAuthenticator.Proof proof(final InboundMessage logon) {
+    private static CustomerAuthenticator.Proof proof(final FixConnection connection, final InboundMessage logon) {
         if (logon.get(Tags.RAW_DATA).isEmpty()) {
             return new CustomerAuthenticator.Proof(logon.get(Tags.PASSWORD), null, null);
         }
@@ -144,7 +149,7 @@ final class Logons {
             Tags.MSG_TYPE, Tags.SENDER_COMP_ID, Tags.TARGET_COMP_ID, Tags.MSG_SEQ_NUM, Tags.SENDING_TIME}) {
             signed.add(logon.get(tag));
         }
-        return new CustomerAuthenticator.Proof(
-            null, signed.toString().getBytes(ISO_8859_1), CustomerAuthenticator.signature(logon.get(Tags.RAW_DATA)));
+        return new CustomerAuthenticator.Proof(null, signed.toString().getBytes(ISO_8859_1),
+            CustomerAuthenticator.signature(logon.get(Tags.RAW_DATA)), connection::isOpen);
     }
 }

@@ -4,10 +4,13 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.everbook.gateway.state.Memo;
 import io.everbook.gateway.transport.GatewayContext;
+import io.everbook.gateway.transport.Source;
+import io.netty.channel.Channel;
 
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -19,9 +22,12 @@ import java.util.function.IntUnaryOperator;
  */
 final class Api {
     private static final String V3 = " /api/v3/";
+    /** The cancels, and the logon that precedes them on a WebSocket. */
+    private static final Set<String> PROTECTED = Set.of("order.cancel", "DELETE" + V3 + "order", "orderList.cancel",
+        "DELETE" + V3 + "orderList", "openOrders.cancelAll", "DELETE" + V3 + "openOrders", "session.logon");
 
     private final Map<String, Method> methods = new LinkedHashMap<>();
-    private final RateLimiter<String> weights;
+    private final RequestWeights weights;
     private final RateLimiter<Integer> orders;
     private final GatewayContext gateway;
     private final Signatures signatures;
@@ -32,10 +38,10 @@ final class Api {
 
     Api(
         final GatewayContext gateway, final TradingApi trading, final AccountApi account, final UserStreams users,
-        final int weightLimit, final int orderLimit) {
+        final JsonSettings settings) {
         this.gateway = gateway;
-        weights = new RateLimiter<>("REQUEST_WEIGHT", 1, TimeUnit.MINUTES, weightLimit);
-        orders = new RateLimiter<>("ORDERS", 10, TimeUnit.SECONDS, orderLimit);
+        weights = new RequestWeights(settings.addressWeight(), settings.keyWeight(), settings.clockMs());
+        orders = new RateLimiter<>("ORDERS", 10, TimeUnit.SECONDS, settings.orders(), settings.clockMs());
         signatures = new Signatures(gateway.customers());
         addMarkets(new MarketApi(gateway.exchange()));
         addRules(new ExchangeInfoApi(gateway.exchange(), Json.array(weights.terms(), orders.terms())));
@@ -186,7 +192,7 @@ final class Api {
         return all;
     }
 
-    RateLimiter<String> weightLimit() {
+    RequestWeights weightLimit() {
         return weights;
     }
 
@@ -197,7 +203,11 @@ final class Api {
     /** Handles a request. The response may be sent immediately or later. */
     void take(final String name, final ApiRequest call) {
         final Method method = methods.get(name);
-        weigh(call.address, method == null ? 1 : method.weight());
+        call.isProtected = PROTECTED.contains(name);
+        if (!call.isProtected) {
+            requireWithinLimit(call.connection);
+            weigh(call.address, method == null ? 1 : method.weight());
+        }
         if (method == null) {
             throw ApiError.UNSUPPORTED.of(
                 "Unknown endpoint or method: " + Memo.printable(name) + "." + LeftOut.method(name));
@@ -210,13 +220,19 @@ final class Api {
         signatures.check(call, () -> {
             readOnly.check(name, call);
             requireReady();
+            weights.chargeKey(call, method.weight());
             orders.take(call.session(), method.orders(), ApiError.TOO_MANY_ORDERS, "Too many new orders.");
             method.handler().accept(call);
         });
     }
 
     void weigh(final String address, final int weight) {
-        weights.take(address, weight, ApiError.TOO_MANY_REQUESTS, "Too much request weight used in this minute.");
+        weights.chargeAddress(address, weight);
+    }
+
+    static void requireWithinLimit(final Channel connection) {
+        ApiError.TOO_MANY_REQUESTS.unless(!Source.of(connection).isOverLimit(),
+            "Too many connections. This one accepts only cancels.");
     }
 
     void requireReady() {

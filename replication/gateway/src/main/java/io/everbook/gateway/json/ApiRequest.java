@@ -3,12 +3,14 @@ package io.everbook.gateway.json;
 import com.google.gson.JsonElement;
 import io.everbook.api.KeyRight;
 import io.everbook.api.ParticipantKey;
+import io.netty.channel.Channel;
 
 /**
  * The state of one HTTP or WebSocket request until its response is sent. It is used only by the gateway's thread.
  */
 abstract class ApiRequest {
     final Params params = new Params();
+    final Channel connection;
     final String address;
     /** The sender; null until it is authenticated. */
     Customer customer;
@@ -16,6 +18,8 @@ abstract class ApiRequest {
     long validUntilNs;
     /** Whether a request of several commands has had an effect already. */
     boolean isPartlyDone;
+    /** Whether it is a cancel or a logon, which the traffic of other customers must not get refused. */
+    boolean isProtected;
 
     /** A trading session and the key that authenticated it. */
     record Customer(int session, ParticipantKey key) {
@@ -28,7 +32,8 @@ abstract class ApiRequest {
         }
     }
 
-    ApiRequest(final String address) {
+    ApiRequest(final Channel connection, final String address) {
+        this.connection = connection;
         this.address = address;
     }
 

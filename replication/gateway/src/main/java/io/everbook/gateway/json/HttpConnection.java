@@ -3,6 +3,7 @@ package io.everbook.gateway.json;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.everbook.gateway.state.Memo;
+import io.everbook.gateway.transport.Source;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -49,18 +50,23 @@ final class HttpConnection extends Peer<FullHttpRequest> {
     private static final Pattern SIGNATURE = Pattern.compile("(^|&)signature=[^&]*");
     private static final Pattern ORIGIN = Pattern.compile("^https?://[^/?]*");
     private static final Pattern OF_SOCKET = Pattern.compile("/ws-api/v3|/stream|/ws(/.*)?");
+    private static final String FORWARDED_FOR = "X-Forwarded-For";
 
     private final Deque<Request> waiting = new ArrayDeque<>();
+    private final Source source;
     private long receivedNs = System.nanoTime();
     private boolean isBegun = true;
+    private boolean hasReceived;
     private boolean isEnding;
     private boolean isServing;
     private boolean isInputClosed;
     /** The error that ends the connection once all earlier requests have their responses. */
     private ApiException lastError;
+    private String lastOrigin;
 
     private HttpConnection(final JsonServer server, final Channel channel) {
         super(server, channel);
+        source = Source.of(channel);
     }
 
     static void accept(final JsonServer server, final Channel channel) {
@@ -76,14 +82,19 @@ final class HttpConnection extends Peer<FullHttpRequest> {
         if (isEnding || lastError != null) {
             return;
         }
+        lastOrigin = request.headers().get(HttpHeaderNames.ORIGIN);
+        final String sender = source.senderOf(request.headers().getAll(FORWARDED_FOR));
         final Throwable malformed = request.decoderResult().cause();
         if (malformed != null) {
             end((malformed instanceof TooLongFrameException ? ApiError.TOO_LARGE : ApiError.MALFORMED)
                 .of("The request cannot be parsed: " + Memo.printable(String.valueOf(malformed.getMessage()))));
+        } else if (sender == null) {
+            end(ApiError.MALFORMED.of("The proxy's entry in " + FORWARDED_FOR + " must be an IP address."));
         } else if (waiting.isEmpty() && request.headers().containsValue(HttpHeaderNames.UPGRADE, "websocket", true)) {
+            source.beginRequest(sender);
             upgrade(request);
         } else {
-            waiting.add(new Request(request));
+            waiting.add(new Request(request, sender));
             serveNext();
         }
     }
@@ -112,11 +123,18 @@ final class HttpConnection extends Peer<FullHttpRequest> {
             isServing = true;
             waiting.getFirst().begin();
         } else if (lastError != null) {
-            writeResponse(response(lastError.status(), lastError.json(), false), false);
+            final FullHttpResponse response = response(
+                lastError.status(), lastError.json(), false, server.api().weightLimit().used(source.address()));
+            server.cors().addHeaders(lastOrigin, false, response.headers());
+            writeResponse(response, false);
         } else if (isInputClosed) {
-            isEnding = true;
-            channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
+            closeWhenWritten();
         }
+    }
+
+    private void closeWhenWritten() {
+        isEnding = true;
+        channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
     }
 
     private void upgrade(final FullHttpRequest request) {
@@ -124,7 +142,11 @@ final class HttpConnection extends Peer<FullHttpRequest> {
             final QueryStringDecoder uri = new QueryStringDecoder(request.uri());
             ApiError.UNSUPPORTED.unless(OF_SOCKET.matcher(uri.path()).matches(),
                 "WebSockets are at /ws, /stream and /ws-api/v3.");
-            server.api().weigh(address, 2);
+            // A connection to the request API may be needed for a cancel, so only its requests are limited.
+            if (!uri.path().startsWith("/ws-api")) {
+                Api.requireWithinLimit(channel);
+                server.api().weigh(source.address(), 2);
+            }
             server.api().requireReady();
             new WebSocketConnection(server, channel, uri.path()).begin(this, request, uri);
             channel.config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, false);
@@ -142,12 +164,13 @@ final class HttpConnection extends Peer<FullHttpRequest> {
         }
     }
 
-    private FullHttpResponse response(final int status, final JsonElement body, final boolean usesMicros) {
+    private FullHttpResponse response(
+        final int status, final JsonElement body, final boolean usesMicros, final int usedWeight) {
         final FullHttpResponse response = new DefaultFullHttpResponse(HttpVersion.HTTP_1_1,
             HttpResponseStatus.valueOf(status), ByteBufUtil.writeUtf8(channel.alloc(), Json.text(body, usesMicros)));
         response.headers().set(HttpHeaderNames.CONTENT_TYPE, "application/json;charset=UTF-8")
             .setInt(HttpHeaderNames.CONTENT_LENGTH, response.content().readableBytes())
-            .setInt("X-MBX-USED-WEIGHT-1M", server.api().weightLimit().used(address));
+            .setInt("X-MBX-USED-WEIGHT-1M", usedWeight);
         if (status == ApiError.TOO_MANY_REQUESTS.status() || status == ApiError.BUSY.status()) {
             response.headers().set(HttpHeaderNames.RETRY_AFTER, retrySeconds(body.getAsJsonObject()));
         }
@@ -187,6 +210,13 @@ final class HttpConnection extends Peer<FullHttpRequest> {
     }
 
     @Override
+    void drain() {
+        if (waiting.isEmpty() && !isEnding && !(isBegun && hasReceived)) {
+            closeWhenWritten();
+        }
+    }
+
+    @Override
     void disconnect(final String reason) {
         channel.close();
     }
@@ -197,21 +227,38 @@ final class HttpConnection extends Peer<FullHttpRequest> {
         private final String body;
         private final String apiKey;
         private final String timeUnit;
+        private final String origin;
+        private final boolean isPreflight;
         private final boolean keepsAlive;
         private boolean usesMicros;
 
-        private Request(final FullHttpRequest request) {
-            super(HttpConnection.this.address);
+        private Request(final FullHttpRequest request, final String sender) {
+            super(channel, sender);
             method = request.method().name();
             uri = ORIGIN.matcher(request.uri()).replaceFirst("");
             timeUnit = request.headers().get("X-MBX-TIME-UNIT");
             body = request.content().toString(UTF_8);
             apiKey = request.headers().get("X-MBX-APIKEY");
+            origin = request.headers().get(HttpHeaderNames.ORIGIN);
+            isPreflight = "OPTIONS".equals(method) && server.cors().allows(origin);
             keepsAlive = HttpUtil.isKeepAlive(request);
         }
 
         private void begin() {
-            attempt(() -> server.api().take(method + ' ' + read(), this));
+            source.beginRequest(address);
+            attempt(() -> serve(method + ' ' + read()));
+        }
+
+        /** Health checks are not limited, nor are preflight requests, which precede a browser's cancels. */
+        private void serve(final String route) {
+            if (isPreflight) {
+                reply(new JsonObject());
+            } else if ("GET /health".equals(route) || "HEAD /health".equals(route)) {
+                ApiError.UNAVAILABLE.unless(server.unhealthy() == null, "Not ready: " + server.unhealthy() + ".");
+                reply(Json.object("status", "READY"));
+            } else {
+                server.api().take(route, this);
+            }
         }
 
         /** Reads the parameters and returns the path. As at Binance, the query takes precedence over the body. */
@@ -250,11 +297,15 @@ final class HttpConnection extends Peer<FullHttpRequest> {
 
         @Override
         void respond(final int status, final JsonElement result) {
-            final FullHttpResponse response = response(status, result, usesMicros);
+            final FullHttpResponse response =
+                response(status, result, usesMicros, server.api().weightLimit().used(this));
+            server.cors().addHeaders(origin, isPreflight, response.headers());
             if (customer != null) {
                 response.headers().setInt("X-MBX-ORDER-COUNT-10S", server.api().orderLimit().used(customer.session()));
             }
-            writeResponse(response, keepsAlive);
+            final boolean isLast = (server.isDrainAnnounced() || source.isOverLimit()) && waiting.size() == 1;
+            source.endRequest();
+            writeResponse(response, keepsAlive && !isLast);
             waiting.removeFirst();
             isServing = false;
             if (!waiting.isEmpty() || lastError != null || isInputClosed) {
@@ -269,6 +320,7 @@ final class HttpConnection extends Peer<FullHttpRequest> {
         public void channelRead(final ChannelHandlerContext context, final Object bytes) {
             receivedNs = isBegun || isEnding ? receivedNs : System.nanoTime();
             isBegun = true;
+            hasReceived = true;
             context.fireChannelRead(bytes);
         }
     }
@@ -280,6 +332,7 @@ final class HttpConnection extends Peer<FullHttpRequest> {
 
         @Override
         protected void handleOversizedMessage(final ChannelHandlerContext context, final HttpMessage oversized) {
+            lastOrigin = oversized.headers().get(HttpHeaderNames.ORIGIN);
             end(ApiError.TOO_LARGE.of("The request body must not exceed " + LENGTH_MAX + " bytes."));
         }
     }

@@ -1,6 +1,7 @@
 package io.everbook.gateway.json;
 
 import io.everbook.api.JournalRecord;
+import io.everbook.gateway.proxy.Cors;
 import io.everbook.gateway.state.Decision;
 import io.everbook.gateway.state.ExchangeView;
 import io.everbook.gateway.state.LostRecords;
@@ -34,10 +35,13 @@ public final class JsonServer implements ProtocolServer {
     private final RecentNames names;
     private final UserStreams users;
     private final Api api;
+    private final Cors cors;
+    private boolean isDrainAnnounced;
 
-    /** The limits are the weight per address per minute and the orders per session per ten seconds; 0 disables one. */
-    public JsonServer(final GatewayContext gateway, final int weightLimit, final int orderLimit) {
+    /** Creates the endpoint. */
+    public JsonServer(final GatewayContext gateway, final JsonSettings settings) {
         this.gateway = gateway;
+        cors = settings.cors();
         final ExchangeView exchange = gateway.exchange();
         keys = new KeyWatch(key -> gateway.customers().holds(key));
         streams = new Streams(exchange);
@@ -49,7 +53,7 @@ public final class JsonServer implements ProtocolServer {
         final OrderChecks checks = new OrderChecks(gateway, names, lists, encoder);
         users = new UserStreams(exchange, encoder, keys);
         api = new Api(gateway, new TradingApi(gateway, checks, lists, encoder),
-            new AccountApi(gateway, checks, lists, encoder), users, weightLimit, orderLimit);
+            new AccountApi(gateway, checks, lists, encoder), users, settings);
     }
 
     UserStreams users() {
@@ -58,6 +62,19 @@ public final class JsonServer implements ProtocolServer {
 
     Api api() {
         return api;
+    }
+
+    Cors cors() {
+        return cors;
+    }
+
+    boolean isDrainAnnounced() {
+        return isDrainAnnounced;
+    }
+
+    /** Returns why a load balancer should send no customers here, or null. */
+    String unhealthy() {
+        return isDrainAnnounced ? DRAINING : gateway.notReady().get();
     }
 
     Streams streams() {
@@ -111,6 +128,17 @@ public final class JsonServer implements ProtocolServer {
                 timeouts.set(peer, peer.nextTickNs(nowNs));
             }
         }
+    }
+
+    @Override
+    public void announceDrain() {
+        isDrainAnnounced = true;
+    }
+
+    @Override
+    public boolean drain() {
+        List.copyOf(peers).forEach(Peer::drain);
+        return peers.isEmpty();
     }
 
     @Override

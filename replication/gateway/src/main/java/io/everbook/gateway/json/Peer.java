@@ -32,6 +32,9 @@ abstract class Peer<T> extends SimpleChannelInboundHandler<T> {
     /** Returns when to call {@link #tick} next. No timeout may end earlier, whatever happens in the meantime. */
     abstract long nextTickNs(long nowNs);
 
+    /** Ends the connection if it has no request in flight. It is called repeatedly while the gateway drains. */
+    abstract void drain();
+
     /** Closes the connection because the gateway has stopped serving customers. */
     abstract void disconnect(String reason);
 

@@ -48,8 +48,8 @@ final class Signatures {
         final int session = Integer.parseInt(named.group(1));
         final ParticipantKey key = customers.traderOrReader(session, named.group(2));
         final byte[] signature = CustomerAuthenticator.signature(call.params.text("signature"));
-        final CustomerAuthenticator.Proof proof =
-            new CustomerAuthenticator.Proof(null, call.signed().getBytes(UTF_8), signature);
+        final CustomerAuthenticator.Proof proof = new CustomerAuthenticator.Proof(
+            null, call.signed().getBytes(UTF_8), signature, call.isProtected ? call.connection::isOpen : null);
         call.holdLaterRequests(true);
         customers.verify(key, call.address, proof, refusal -> {
             call.attempt(() -> {

@@ -47,6 +47,7 @@ final class WebSocketConnection extends Peer<WebSocketFrame> implements Subscrib
     private static final long PING_NS = TimeUnit.SECONDS.toNanos(20);
     private static final long IDLE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
     private static final int UNANSWERED_MAX = 1_024;
+    private static final long CLOSE_TIMEOUT_S = 1;
 
     private final Map<String, Integer> streams = new TreeMap<>();
     private final Map<Long, UserStreams.Subscription> subscriptions = new TreeMap<>();
@@ -66,6 +67,7 @@ final class WebSocketConnection extends Peer<WebSocketFrame> implements Subscrib
     private boolean isAwake;
     private boolean isEnding;
     private boolean isDismissed;
+    private boolean isDraining;
 
     WebSocketConnection(final JsonServer server, final Channel channel, final String path) {
         super(server, channel);
@@ -109,7 +111,11 @@ final class WebSocketConnection extends Peer<WebSocketFrame> implements Subscrib
     @Override
     protected void channelRead0(final ChannelHandlerContext context, final WebSocketFrame frame) {
         receivedNs = System.nanoTime();
-        if (frame instanceof TextWebSocketFrame text) {
+        if (isDraining && isEnding) {
+            if (frame instanceof CloseWebSocketFrame) {
+                channel.close();
+            }
+        } else if (frame instanceof TextWebSocketFrame text) {
             if (++unanswered == UNANSWERED_MAX) {
                 channel.config().setAutoRead(false);
             }
@@ -189,6 +195,19 @@ final class WebSocketConnection extends Peer<WebSocketFrame> implements Subscrib
         }
     }
 
+    /** Waits for the client's close frame: closing with unread input resets the socket, which can lose responses. */
+    @Override
+    void drain() {
+        isDraining = true;
+        if (unanswered == 0 && !isEnding) {
+            isEnding = true;
+            channel.writeAndFlush(
+                    new CloseWebSocketFrame(WebSocketCloseStatus.ENDPOINT_UNAVAILABLE, JsonServer.DRAINING))
+                .addListener(written ->
+                    channel.eventLoop().schedule(() -> channel.close(), CLOSE_TIMEOUT_S, TimeUnit.SECONDS));
+        }
+    }
+
     @Override
     long nextTickNs(final long nowNs) {
         return nowNs + Math.min(pingedNs + PING_NS - nowNs, receivedNs + IDLE_TIMEOUT_NS - nowNs);
@@ -263,7 +282,7 @@ final class WebSocketConnection extends Peer<WebSocketFrame> implements Subscrib
         private boolean wantsLimits = returnsLimits;
 
         private Request() {
-            super(WebSocketConnection.this.address);
+            super(channel, WebSocketConnection.this.address);
         }
 
         private void take(final String text) {
@@ -271,6 +290,7 @@ final class WebSocketConnection extends Peer<WebSocketFrame> implements Subscrib
             id = request.get("id") instanceof JsonPrimitive given ? given : id;
             ApiError.MISSING.unless(request.get("method") instanceof JsonPrimitive, "A request must have a 'method'.");
             final String method = request.get("method").getAsString();
+            ApiError.UNAVAILABLE.unless(!isDraining, "Not submitted: " + JsonServer.DRAINING + ".");
             if (isOfApi) {
                 ApiError.UNSUPPORTED.unless(!method.contains(" "), "There is no such method.");
                 read(request.get("params"));
@@ -368,8 +388,7 @@ final class WebSocketConnection extends Peer<WebSocketFrame> implements Subscrib
 
         private JsonArray limits() {
             final Api api = server.api();
-            final JsonArray limits =
-                Json.array(Json.with(api.weightLimit().terms(), "count", api.weightLimit().used(address)));
+            final JsonArray limits = Json.array(api.weightLimit().usage(this));
             if (customer != null) {
                 limits.add(Json.with(api.orderLimit().terms(), "count", api.orderLimit().used(customer.session())));
             }

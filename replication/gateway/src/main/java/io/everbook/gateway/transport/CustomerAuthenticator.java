@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -30,8 +31,17 @@ public final class CustomerAuthenticator {
     private final HmacChecker hmac;
     private final Executor gateway;
 
-    /** What a customer presents: a password, or else a message and its signature. */
-    public record Proof(String secret, byte[] message, byte[] signature) {
+    /**
+     * What a customer presents: a password, or else a message and its signature.
+     *
+     * @param isAwaited null, unless the signature is that of a cancel or logon. Others' traffic cannot get it refused
+     *     while this returns true, which it may do for one proof per open connection.
+     */
+    public record Proof(String secret, byte[] message, byte[] signature, BooleanSupplier isAwaited) {
+        /** Creates a proof that may be refused under load. */
+        public Proof(final String secret, final byte[] message, final byte[] signature) {
+            this(secret, message, signature, null);
+        }
     }
 
     private record KeyName(int participant, String name) {

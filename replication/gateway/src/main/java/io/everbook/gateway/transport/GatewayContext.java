@@ -4,7 +4,6 @@ import io.everbook.gateway.state.ExchangeView;
 import io.everbook.gateway.upstream.RequestCorrelator;
 import io.netty.channel.Channel;
 
-import java.net.InetSocketAddress;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -16,8 +15,8 @@ import java.util.function.Supplier;
  */
 public record GatewayContext(ExchangeView exchange, RequestCorrelator correlator, CustomerAuthenticator customers,
     Supplier<String> notReady, Consumer<String> messages) {
-    /** {@return the IP address from which a connection comes} */
+    /** {@return the IP address from which a connection comes, as a trusted proxy states it if there is one} */
     public static String address(final Channel channel) {
-        return ((InetSocketAddress) channel.remoteAddress()).getAddress().getHostAddress();
+        return Source.of(channel).address();
     }
 }

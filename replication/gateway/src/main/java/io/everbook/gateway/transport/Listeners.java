@@ -1,6 +1,8 @@
 package io.everbook.gateway.transport;
 
 import io.everbook.api.EverbookException;
+import io.everbook.gateway.proxy.ProxyHeaderReader;
+import io.everbook.gateway.proxy.TrustedProxies;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -13,38 +15,47 @@ import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /**
- * Opens the listening sockets of the protocol servers, adds TLS and enforces the connection limits. It is used only by
- * the gateway's thread.
+ * Opens the listening sockets of the protocol servers, reads PROXY protocol headers, adds TLS and enforces the
+ * connection limits. It is used only by the gateway's thread.
  */
 public final class Listeners implements AutoCloseable {
     /** The number of unsent bytes above which a client counts as a slow reader. */
     public static final int UNSENT_MAX = 1 << 20;
 
     private static final int BACKLOG = 4_096;
+    private static final long WARNING_NS = TimeUnit.MINUTES.toNanos(1);
 
     private final List<Channel> servers = new ArrayList<>();
-    private final Map<String, Integer> byAddress = new HashMap<>();
     private final EventLoopGroup loop;
     private final SslContext tls;
-    private final int most;
-    private final int mostOfAddress;
-    private int connections;
-    private long refused;
+    private final ConnectionLimits limits;
+    private final TrustedProxies proxies;
+    private final Consumer<String> warnings;
+    private long warnedNs = System.nanoTime() - WARNING_NS;
 
-    /** Creates the listeners. A null TLS context means plain TCP. */
+    /** Creates listeners that trust no proxy. A null TLS context means plain TCP. */
     public Listeners(final EventLoopGroup loop, final SslContext tls, final int most, final int mostOfAddress) {
+        this(loop, tls, most, mostOfAddress, new TrustedProxies(List.of()), warning -> { });
+    }
+
+    /** Creates listeners that take customers' addresses from these proxies. */
+    public Listeners(
+        final EventLoopGroup loop, final SslContext tls, final int most, final int mostOfAddress,
+        final TrustedProxies proxies, final Consumer<String> warnings) {
         this.loop = loop;
         this.tls = tls;
-        this.most = most;
-        this.mostOfAddress = mostOfAddress;
+        this.proxies = proxies;
+        this.warnings = warnings;
+        limits = new ConnectionLimits(most, mostOfAddress);
     }
 
     /** {@return a TLS server context for the certificate chain and the key in two PEM files} */
@@ -59,6 +70,11 @@ public final class Listeners implements AutoCloseable {
 
     /** Starts to listen. The event loop must run for the returned future to complete. */
     public ChannelFuture open(final InetSocketAddress address, final ProtocolServer protocol) {
+        return open(address, protocol, false);
+    }
+
+    /** Starts to listen, and optionally requires a PROXY protocol header from trusted proxies. */
+    public ChannelFuture open(final InetSocketAddress address, final ProtocolServer protocol, final boolean hasHeader) {
         final ChannelFuture bound = new ServerBootstrap().group(loop).channel(NioServerSocketChannel.class)
             .option(ChannelOption.SO_BACKLOG, BACKLOG)
             .childOption(ChannelOption.TCP_NODELAY, true)
@@ -66,7 +82,7 @@ public final class Listeners implements AutoCloseable {
             .childHandler(new ChannelInitializer<>() {
                 @Override
                 protected void initChannel(final Channel channel) {
-                    admit(channel, protocol);
+                    admit(channel, protocol, hasHeader);
                 }
             }).bind(address);
         servers.removeIf(server -> !server.isOpen());
@@ -74,19 +90,35 @@ public final class Listeners implements AutoCloseable {
         return bound;
     }
 
-    private void admit(final Channel channel, final ProtocolServer protocol) {
-        final String address = channel.remoteAddress() == null ? null : GatewayContext.address(channel);
-        if (address == null || connections >= most || byAddress.getOrDefault(address, 0) >= mostOfAddress) {
-            refused++;
+    private void admit(final Channel channel, final ProtocolServer protocol, final boolean hasHeader) {
+        if (!(channel.remoteAddress() instanceof InetSocketAddress remote)) {
             channel.close();
             return;
         }
-        connections++;
-        byAddress.merge(address, 1, Integer::sum);
-        channel.closeFuture().addListener(closed -> {
-            connections--;
-            byAddress.compute(address, (same, count) -> count == 1 ? null : count - 1);
-        });
+        final InetAddress peer = remote.getAddress();
+        final ConnectionLimits.Place place = limits.admit(channel);
+        final Consumer<InetAddress> onSource = source -> {
+            // A proxy that names no source may still relay a customer's bytes, so their X-Forwarded-For is not read.
+            Source.attach(channel, place, (source == null ? peer : source).getHostAddress(),
+                source != null && proxies.contains(source) ? proxies : null);
+            serve(channel, protocol);
+        };
+        if (hasHeader && proxies.contains(peer)) {
+            ProxyHeaderReader.install(channel, onSource, () -> onInvalidHeader(peer));
+        } else {
+            onSource.accept(peer);
+        }
+    }
+
+    private void onInvalidHeader(final InetAddress proxy) {
+        if (System.nanoTime() - warnedNs >= WARNING_NS) {
+            warnedNs = System.nanoTime();
+            warnings.accept("a connection from " + proxy.getHostAddress() + " had no valid PROXY protocol header;"
+                + " enable the protocol at that proxy, or check fix.proxyProtocol and json.proxyProtocol");
+        }
+    }
+
+    private void serve(final Channel channel, final ProtocolServer protocol) {
         if (tls != null) {
             channel.pipeline().addLast(tls.newHandler(channel.alloc()));
         }
@@ -95,12 +127,12 @@ public final class Listeners implements AutoCloseable {
 
     /** {@return the number of open connections} */
     public int connections() {
-        return connections;
+        return limits.connections();
     }
 
-    /** {@return the number of connections that were refused because of a limit} */
+    /** {@return the number of connections that exceeded a limit} */
     public long refused() {
-        return refused;
+        return limits.refused();
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.everbook.gateway.transport;
 
 import io.everbook.api.ParticipantKey;
+import io.everbook.gateway.proxy.Addresses;
 import io.everbook.site.access.LogonThrottle;
 import io.everbook.site.access.Networks;
 import io.everbook.site.access.Proofs;
@@ -59,12 +60,18 @@ final class ProofChecker {
     void check(
         final ParticipantKey key, final String address, final CustomerAuthenticator.Proof proof,
         final Consumer<Refusal> then) {
-        final String source = address + ":0";
-        final Credential credential = key != null && Networks.hold(key.networks(), source) ? credential(key)
+        final String source = Addresses.group(address) + ":0";
+        final Credential credential = key != null && Networks.hold(key.networks(), address + ":0") ? credential(key)
             : new Credential(Proofs.NONE, new AtomicBoolean(true));
         if (proof.secret() == null) {
-            signatures.submit(source, () -> evaluate(signatureBrake, source, credential,
-                proofs -> proofs.hasSigned(proof.message(), proof.signature())), then);
+            final Predicate<Proofs> isProven = proofs -> proofs.hasSigned(proof.message(), proof.signature());
+            if (proof.isAwaited() == null || credential.proofs() == Proofs.NONE) {
+                signatures.submit(source, () -> evaluate(signatureBrake, source, credential, isProven), then);
+            } else {
+                // Anyone at the address can make the key's last check fail, so the throttle would lock its owner out.
+                signatures.submit(
+                    source, proof.isAwaited(), () -> examine(signatureBrake, source, credential, isProven), then);
+            }
             return;
         }
         final byte[] password = proof.secret().getBytes(ISO_8859_1);
@@ -108,9 +115,13 @@ final class ProofChecker {
     private static Refusal evaluate(
         final LogonThrottle throttle, final String source, final Credential credential,
         final Predicate<Proofs> isProven) {
-        if (isThrottled(throttle, source, credential)) {
-            return Refusal.THROTTLED;
-        }
+        return isThrottled(throttle, source, credential) ? Refusal.THROTTLED
+            : examine(throttle, source, credential, isProven);
+    }
+
+    private static Refusal examine(
+        final LogonThrottle throttle, final String source, final Credential credential,
+        final Predicate<Proofs> isProven) {
         final boolean isRight = isProven.test(credential.proofs());
         credential.hasLastCheckFailed().set(!isRight);
         if (isRight) {

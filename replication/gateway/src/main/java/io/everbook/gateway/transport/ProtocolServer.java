@@ -7,6 +7,9 @@ import io.netty.channel.Channel;
  * Serves one protocol on one port. It is used only by the gateway's thread.
  */
 public interface ProtocolServer extends ExchangeViewListener {
+    /** The reason that customers and health checks are given during a drain. */
+    String DRAINING = "the gateway is shutting down";
+
     /** Installs the handlers of a new connection. */
     void accept(Channel channel);
 
@@ -15,6 +18,15 @@ public interface ProtocolServer extends ExchangeViewListener {
 
     /** Runs the timers. It is called ten times per second. */
     void tick(long nowNs);
+
+    /** Makes the health check fail from now on. Customers are still served. */
+    default void announceDrain() {
+    }
+
+    /** Ends each connection after its requests in flight. It is called repeatedly, and returns true when done. */
+    default boolean drain() {
+        return true;
+    }
 
     /** Closes every connection because the gateway cannot serve them. */
     void disconnect(String reason);

@@ -2,6 +2,8 @@ package io.everbook.gateway.checkpoint;
 
 import io.everbook.gateway.fix.FixAcceptor;
 import io.everbook.gateway.json.JsonServer;
+import io.everbook.gateway.json.JsonSettings;
+import io.everbook.gateway.proxy.Cors;
 import io.everbook.gateway.state.ExchangeView;
 import io.everbook.gateway.transport.GatewayContext;
 import org.junit.jupiter.api.Test;
@@ -35,7 +37,7 @@ class CheckpointFormatTest {
         final ExchangeView venue = new ExchangeView(Map.of(), 1);
         final GatewayContext gateway = new GatewayContext(venue, null, null, () -> null, text -> { });
         new FixAcceptor(gateway, null, null, directory, 1).close();
-        new JsonServer(gateway, 0, 0);
+        new JsonServer(gateway, new JsonSettings(0, 0, 0, new Cors(List.of()), () -> 0));
         venue.parts().forEach(part -> describe(part.name(), part.type()));
         final Path actual = Files.write(Path.of("target", "checkpoint-keys.txt"), lines);
 

@@ -13,6 +13,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -35,6 +36,24 @@ class CredentialChecksTest {
         gate.complete(null);
 
         assertThat(await(7)).containsExactly("a5 OVERLOAD", "a1", "b1", "a2", "b2", "a3", "a4");
+    }
+
+    @Test
+    void shouldQueueAnAwaitedCheckWithoutAPlaceAndDropAbandonedOnes() throws InterruptedException {
+        final CheckQueue queue = new CheckQueue("checks", 1, 2, gateway::add);
+        final CompletableFuture<Refusal> gate = new CompletableFuture<>();
+        final AtomicBoolean isOpen = new AtomicBoolean(true);
+        queue.submit("a", gate::join, result("first"));
+        for (int i = 1; i < CheckQueue.SWEEP_INTERVAL; i++) {
+            queue.submit("a", isOpen::get, gate::join, result("closed"));
+        }
+        isOpen.set(false);
+        queue.submit("a", () -> true, gate::join, result("cancel"));
+        queue.submit("b", gate::join, result("other"));
+        gate.complete(null);
+
+        assertThat(await(CheckQueue.SWEEP_INTERVAL + 2).stream().distinct())
+            .containsExactly("closed OVERLOAD", "first", "other", "cancel");
     }
 
     @Test
