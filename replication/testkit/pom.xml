@@ -51,6 +51,18 @@
       <groupId>io.everbook</groupId>
       <artifactId>everbook-launcher</artifactId>
     </dependency>
+    <!-- The history scenario and benchmark start PostgreSQL as the tests do. -->
+    <dependency>
+      <groupId>io.everbook</groupId>
+      <artifactId>everbook-testing</artifactId>
+      <scope>compile</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>org.junit.jupiter</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <dependency>
       <groupId>io.aeron</groupId>
       <artifactId>aeron-cluster</artifactId>
