@@ -51,7 +51,8 @@ final class RecordCopier implements AutoCloseable {
         this.config = config;
         this.link = link;
         this.records = records;
-        this.snapshot = new SnapshotDownload(snapshot, Long.MAX_VALUE);
+        this.snapshot = new SnapshotDownload(snapshot,
+            listener instanceof ResumingJournalListener resuming ? resuming.snapshotLimit() : Long.MAX_VALUE);
         this.listener = listener;
         search = new ResumeSearch(listener, records);
         credentials = config.credentials();

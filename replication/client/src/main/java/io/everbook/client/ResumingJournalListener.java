@@ -21,6 +21,11 @@ public interface ResumingJournalListener extends JournalListener {
     /** {@return the sequence of the saved state to try next, or 0 if none is left} */
     long savedSequence();
 
+    /** {@return the highest sequence of a snapshot to begin with, if no saved state fits} */
+    default long snapshotLimit() {
+        return Long.MAX_VALUE;
+    }
+
     /**
      * Decides whether to resume from that state. If the listener declines, the client asks for the next state.
      *

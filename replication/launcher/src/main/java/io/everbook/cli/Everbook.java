@@ -26,6 +26,7 @@ import io.everbook.cli.daily.TransferCommand;
 import io.everbook.cli.doctor.DoctorCommand;
 import io.everbook.cli.feed.DropCopyCommand;
 import io.everbook.cli.feed.MarketDataCommand;
+import io.everbook.cli.history.HistoryCommand;
 import io.everbook.cli.init.InitCommand;
 import io.everbook.cli.journal.AuditCommand;
 import io.everbook.cli.journal.JournalCommand;
@@ -81,6 +82,7 @@ public final class Everbook implements Runnable {
         BackupCommand.class, RestoreCommand.class, SecretCommand.class,
         SiteCommand.class, StatusCommand.class, SwitchoverCommand.class, UpgradeCommand.class,
         PromoteCommand.class, ReopenCommand.class, StandbyCommand.class, GatewayCommand.class, ConsoleCommand.class,
+        HistoryCommand.class,
         DoctorCommand.class, LimitsCommand.class, ReplaceCommand.class, ConfigCommand.class, InitCommand.class,
         ClassesCommand.class, ServeCommand.class, VenueCommand.class, SafetyCommand.class,
         StatementCommand.class, ReconcileCommand.class);

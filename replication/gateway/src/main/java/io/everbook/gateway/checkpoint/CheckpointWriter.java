@@ -79,6 +79,11 @@ public final class CheckpointWriter implements AutoCloseable {
         }, task -> new Thread(task, "gateway-checkpoint").start());
     }
 
+    /** Waits until the checkpoint in progress, if any, is written. */
+    public void awaitWritten() {
+        notBeforeNs.join();
+    }
+
     /** Takes a last checkpoint and waits until it is written. */
     @Override
     public void close() {

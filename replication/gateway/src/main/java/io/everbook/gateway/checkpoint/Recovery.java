@@ -12,6 +12,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 
 /**
@@ -47,6 +48,17 @@ public final class Recovery {
             candidates.add(CheckpointFile.open(file));
         } catch (final IOException | JsonParseException ex) {
             skip(file, ex.getMessage());
+        }
+    }
+
+    /** Keeps only the candidates whose sequence and checksum a database has, and salvages nothing from any other. */
+    public void restrictTo(final BiPredicate<Long, Long> isInDatabase) {
+        hasSalvaged = true;
+        for (final CheckpointFile file : List.copyOf(candidates)) {
+            if (!isInDatabase.test(file.header().sequence(), file.header().chain())) {
+                candidates.remove(file);
+                skip(file.path(), "the database does not have its sequence " + file.header().sequence());
+            }
         }
     }
 

@@ -203,7 +203,7 @@ final class OrderJsonEncoder {
         return number(order.symbol().quoteUnits(), order.terms().instructions().quoteAmount());
     }
 
-    private static String type(final OrderTerms terms) {
+    static String type(final OrderTerms terms) {
         final String trailing = terms.attribute(OrderRequestParser.TAKE_PROFIT) == null ? "STOP_LOSS" : "TAKE_PROFIT";
         return switch (terms.type()) {
             case MARKET -> "MARKET";

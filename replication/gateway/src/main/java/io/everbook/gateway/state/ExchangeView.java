@@ -148,6 +148,16 @@ public final class ExchangeView {
         return Symbols.named(saved, names.get(saved.id()));
     }
 
+    /** Returns the generation of the last record. */
+    public int generation() {
+        return promotions.generation();
+    }
+
+    /** Returns the time of the last record. */
+    public long timeNs() {
+        return promotions.timeNs();
+    }
+
     /** Returns the checksum of the last record. */
     public long chain() {
         return chain;
@@ -184,6 +194,9 @@ public final class ExchangeView {
     /** Applies the next record. */
     public void onRecord(final JournalRecord record) {
         isApplying = true;
+        for (final ExchangeViewListener listener : listeners) {
+            listener.beforeRecord(record);
+        }
         final LostRecords loss = promotions.onRecord(record, engine.logicVersion(), salvagedCaches.values());
         if (firstSequence == 0) {
             onFirstRecord(record);

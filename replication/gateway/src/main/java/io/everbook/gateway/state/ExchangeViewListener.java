@@ -10,6 +10,10 @@ import io.everbook.protocol.StateReason;
  * gateway's thread.
  */
 public interface ExchangeViewListener {
+    /** Called with each record before anything has been changed by it. */
+    default void beforeRecord(final JournalRecord record) {
+    }
+
     /** Called with each record after {@link #onDecision}. The record is valid only during the call. */
     default void onRecord(final JournalRecord record) {
     }

@@ -80,6 +80,14 @@ final class Promotions {
         return ids / IDS_PER_GENERATION;
     }
 
+    int generation() {
+        return generation;
+    }
+
+    long timeNs() {
+        return timeNs;
+    }
+
     long idOffset() {
         return idOffset;
     }

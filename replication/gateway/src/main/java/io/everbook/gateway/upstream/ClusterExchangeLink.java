@@ -62,6 +62,7 @@ public final class ClusterExchangeLink extends ExchangeLink implements ResumingJ
     private final CommandHeaderDecoder command = new CommandHeaderDecoder();
     private final ExchangeView exchange;
     private final Consumer<String> messages;
+    private final long snapshotLimit;
     private EngineConfig engine;
     private Recovery recovery;
     private DriverDirectory driverDirectory;
@@ -81,7 +82,15 @@ public final class ClusterExchangeLink extends ExchangeLink implements ResumingJ
     public ClusterExchangeLink(
         final ExchangeView exchange, final ClientConfig config, final EngineConfig engine, final Path directory,
         final Consumer<String> messages) {
+        this(exchange, config, engine, directory, messages, Long.MAX_VALUE);
+    }
+
+    /** Creates a link that begins with no snapshot above a sequence, so that the engine executes all later records. */
+    public ClusterExchangeLink(
+        final ExchangeView exchange, final ClientConfig config, final EngineConfig engine, final Path directory,
+        final Consumer<String> messages, final long snapshotLimit) {
         super(new GatewayRemarks(exchange, engine.partition(), messages));
+        this.snapshotLimit = snapshotLimit;
         this.exchange = exchange;
         this.engine = engine.amongSites();
         this.messages = messages;
@@ -199,6 +208,11 @@ public final class ClusterExchangeLink extends ExchangeLink implements ResumingJ
             batch = new Batch(client, engine.partition(), this::isCompactAllowed);
         }
         engine.requirePolicies();
+    }
+
+    @Override
+    public long snapshotLimit() {
+        return snapshotLimit;
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.everbook.api.Command;
 import io.everbook.api.Durability;
 import io.everbook.api.EverbookException;
 import io.everbook.api.TradingSession;
+import io.everbook.embedded.EmbeddedConfig;
 import io.everbook.embedded.EmbeddedExchange;
 import io.everbook.embedded.EngineStart;
 import io.everbook.embedded.GatewayAccess;
@@ -69,10 +70,16 @@ public final class EmbeddedExchangeLink extends ExchangeLink implements Exchange
 
     @Override
     public void start(final Recovery recovery) {
-        final EngineStart start =
-            new EngineStart(exchange.config().engine(), exchange.config().directory().resolve("snapshots"));
+        start(recovery, exchange.config(), journal, messages);
+    }
+
+    /** Starts an exchange view from a checkpoint or as early as possible, and moves the reader to its next record. */
+    public static void start(
+        final Recovery recovery, final EmbeddedConfig config, final JournalReader journal,
+        final Consumer<String> messages) {
+        final EngineStart start = new EngineStart(config.engine(), config.directory().resolve("snapshots"));
         while (recovery.sequence() > 0) {
-            if (recovery.tryResume(seekAfter(recovery.sequence(), recovery.chain()), start.config())) {
+            if (recovery.tryResume(seekAfter(journal, recovery.sequence(), recovery.chain()), start.config())) {
                 return;
             }
         }
@@ -83,7 +90,7 @@ public final class EmbeddedExchangeLink extends ExchangeLink implements Exchange
         }
     }
 
-    private boolean seekAfter(final long sequence, final long chain) {
+    private static boolean seekAfter(final JournalReader journal, final long sequence, final long chain) {
         if (sequence + 1 < journal.firstSequence() || sequence > journal.lastSequence()) {
             return false;
         }

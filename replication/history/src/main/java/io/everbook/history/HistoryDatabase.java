@@ -1,0 +1,161 @@
+package io.everbook.history;
+
+import io.everbook.api.EverbookException;
+import io.everbook.api.internal.Internal;
+import io.everbook.site.access.SavedText;
+import org.postgresql.Driver;
+import org.sqlite.JDBC;
+import org.sqlite.SQLiteConfig;
+import org.sqlite.SQLiteOpenMode;
+
+import java.net.URLDecoder;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+/** The address of a history database in PostgreSQL or SQLite, with its credentials. It is immutable. */
+public final class HistoryDatabase {
+    private static final String SQLITE = "jdbc:sqlite:";
+    private static final Pattern PASSWORD = Pattern.compile("(?i)password\\s*=|//[^?]*@");
+    private static final Pattern PASSWORD_PARAMETER =
+        Pattern.compile("(?<=[?&])password=((?:[^&%]|%\\p{XDigit}{2})*+)(&|$)");
+    private static final int SQLITE_BUSY_TIMEOUT_MS = 10_000;
+    private static final int SQLITE_CACHE_KB = 65_536;
+
+    private final String url;
+    private final String user;
+    private final String password;
+
+    private HistoryDatabase(final String url, final String user, final String password) {
+        this.url = url;
+        this.user = user;
+        this.password = password;
+    }
+
+    /**
+     * {@return a SQLite database}
+     *
+     * @param file the database's file, which the writer creates.
+     */
+    public static HistoryDatabase sqlite(final Path file) {
+        return of(SQLITE + file.toUri());
+    }
+
+    /**
+     * {@return the database of a URL}
+     *
+     * @param url the JDBC URL.
+     * @throws EverbookException if the URL is invalid.
+     */
+    public static HistoryDatabase of(final String url) {
+        return of(url, null, null);
+    }
+
+    /**
+     * {@return a database with credentials}
+     *
+     * @param url      {@code jdbc:postgresql://HOST:PORT/DATABASE} or {@code jdbc:sqlite:FILE}.
+     * @param user     the user, or null.
+     * @param password the password, or null.
+     * @throws EverbookException if the URL is invalid.
+     */
+    public static HistoryDatabase of(final String url, final String user, final String password) {
+        final Matcher parameter = PASSWORD_PARAMETER.matcher(url);
+        if (parameter.find()) {
+            // The driver logs URLs, so it gets the password separately.
+            final String decoded = URLDecoder.decode(parameter.group(1), UTF_8);
+            return of(parameter.replaceFirst("").replaceFirst("[?&]$", ""), user, decoded);
+        }
+        final boolean isSqlite = url.startsWith(SQLITE);
+        HistoryConfig.require(isSqlite || !PASSWORD.matcher(url).find(),
+            "history.url has credentials in an unsupported form: use history.user and history.passwordFile");
+        HistoryConfig.require(isSqlite ? !url.matches(SQLITE + "(:memory:)?") : new Driver().acceptsURL(url),
+            "history.url is '" + url + "'; expected jdbc:postgresql://HOST:PORT/DATABASE or jdbc:sqlite:FILE");
+        return new HistoryDatabase(url, user, password);
+    }
+
+    /**
+     * {@return the database of the keys history.url, history.user and history.passwordFile}
+     *
+     * @param keys the keys of a configuration file, from which these three are removed.
+     * @throws EverbookException if the URL is missing or invalid, or the password cannot be read.
+     * @hidden
+     */
+    @Internal
+    public static HistoryDatabase of(final Map<String, String> keys) {
+        final String url = keys.remove("history.url");
+        final String file = keys.remove("history.passwordFile");
+        HistoryConfig.require(url != null, "history.url is required");
+        return of(url, keys.remove("history.user"),
+            file == null || file.isEmpty() ? null : SavedText.secret("history.passwordFile", Path.of(file)));
+    }
+
+    /** {@return the JDBC URL, which contains no password} */
+    public String url() {
+        return url;
+    }
+
+    /** {@return whether the database is a SQLite file} */
+    public boolean isSqlite() {
+        return url.startsWith(SQLITE);
+    }
+
+    /**
+     * Opens a connection in auto-commit mode. It creates neither a file nor tables.
+     *
+     * @return the connection, which the caller closes.
+     * @throws SQLException if the database is not available.
+     */
+    public Connection connect() throws SQLException {
+        return connect(false);
+    }
+
+    Connection connect(final boolean isWriter) throws SQLException {
+        return isSqlite() ? JDBC.createConnection(url, sqliteSettings(isWriter))
+            : new Driver().connect(url, postgresSettings(isWriter));
+    }
+
+    /** A commit that a power cut undoes is written again from the journal, so it needs no fsync. */
+    private static Properties sqliteSettings(final boolean isWriter) {
+        final SQLiteConfig settings = new SQLiteConfig();
+        settings.setBusyTimeout(SQLITE_BUSY_TIMEOUT_MS);
+        if (isWriter) {
+            settings.setJournalMode(SQLiteConfig.JournalMode.WAL);
+            settings.setSynchronous(SQLiteConfig.SynchronousMode.NORMAL);
+            settings.setCacheSize(-SQLITE_CACHE_KB);
+            settings.setGetGeneratedKeys(false);
+        } else {
+            settings.resetOpenMode(SQLiteOpenMode.CREATE);
+        }
+        return settings.toProperties();
+    }
+
+    /** Parameters in the URL take precedence. */
+    private Properties postgresSettings(final boolean isWriter) {
+        final Properties settings = new Properties();
+        Optional.ofNullable(user).ifPresent(value -> settings.setProperty("user", value));
+        Optional.ofNullable(password).ifPresent(value -> settings.setProperty("password", value));
+        settings.setProperty("ApplicationName", isWriter ? "everbook-history" : "everbook");
+        settings.setProperty("tcpKeepAlive", "true");
+        settings.setProperty("loginTimeout", "10");
+        if (isWriter) {
+            settings.setProperty("socketTimeout", "300");
+            // A writer whose host has failed must not keep the position locked.
+            settings.setProperty("options", "-c idle_in_transaction_session_timeout=60s");
+        }
+        return settings;
+    }
+
+    /** {@return the URL without its parameters} */
+    @Override
+    public String toString() {
+        return url.replaceFirst("\\?.*", "");
+    }
+}

@@ -1,0 +1,45 @@
+package io.everbook.history.sql;
+
+import java.util.Locale;
+
+/** The tables that are written in batches, with the columns in the order in which rows give their values. */
+public enum Table {
+    GAPS("first_sequence, last_sequence, from_ns, until_ns, missing"),
+    ORDERS("sequence, ordinal, time_ns, order_id, participant, session, account, instrument, side,"
+        + " quote_order_quantity, trailing_delta, self_trade_prevention, list_id, list_client_order_id, contingency,"
+        + " peg, peg_offset, attributes", "order_id", "updated_ns, " + Table.ORDER_STATE),
+    EXECUTIONS("sequence, ordinal, time_ns, order_id, execution_id, kind, trade_id, previous_client_order_id, "
+        + Table.ORDER_STATE),
+    TRADES("sequence, ordinal, time_ns, instrument, trade_id, price, quantity, quote_quantity, status, original_price,"
+        + " is_buyer_maker, buy_order_id, sell_order_id"),
+    FILLS("sequence, ordinal, time_ns, instrument, trade_id, price, quantity, quote_quantity, status, order_id,"
+        + " list_id, participant, session, account, side, liquidity, fee, fee_asset"),
+    TRADE_CORRECTIONS("sequence, time_ns, instrument, trade_id, status, price"),
+    POSTINGS("sequence, ordinal, time_ns, book, account, asset, amount_units, balance_units, kind, instrument, number,"
+        + " counterparty, request_id, external_reference"),
+    CANDLES("instrument, length_ms, open_ms", "instrument, length_ms, open_ms", "open, high, low, close, volume,"
+        + " quote_volume, taker_buy_volume, taker_buy_quote_volume, trades, first_trade_id, last_trade_id"),
+    NAME_CHANGES("sequence, time_ns, kind, id, name, decimals, base_asset, quote_asset");
+
+    /** The columns of an order that change. Each execution has them too, so that a change can be undone. */
+    public static final String ORDER_STATE = "client_order_id, type, time_in_force, price, stop_price,"
+        + " display_quantity, quantity, executed_quantity, executed_quote_quantity, status, end_reason, is_working";
+
+    final String columns;
+    final String onConflict;
+
+    Table(final String columns) {
+        this.columns = columns;
+        onConflict = "";
+    }
+
+    Table(final String fixed, final String key, final String changing) {
+        columns = fixed + ", " + changing;
+        onConflict = " ON CONFLICT (" + key + ") DO UPDATE SET " + changing.replaceAll("\\w+", "$0 = excluded.$0");
+    }
+
+    @Override
+    public String toString() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}

@@ -1,0 +1,189 @@
+package io.everbook.history.write;
+
+import io.everbook.api.JournalRecord;
+import io.everbook.engine.MatchingEngine;
+import io.everbook.gateway.checkpoint.CheckpointWriter;
+import io.everbook.gateway.checkpoint.Recovery;
+import io.everbook.gateway.json.OrderDescriptions;
+import io.everbook.gateway.state.Decision;
+import io.everbook.gateway.state.ExchangeView;
+import io.everbook.gateway.state.ExchangeViewListener;
+import io.everbook.history.sql.Sql;
+import io.everbook.history.sql.Table;
+
+import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/**
+ * Runs the writer's duty cycle for the life of one connection. After any failure the agent is discarded with all its
+ * state, and the next one starts from the database's position. A commit with an unknown outcome needs no more.
+ */
+public final class WriterAgent implements ExchangeViewListener, AutoCloseable {
+    private static final int BATCH_ROWS = 8_192;
+    private static final long MIN_COMMIT_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(10);
+    private static final long MAX_COMMIT_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(200);
+    private static final long CHECK_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
+
+    private final Sql sql;
+    private final Timeline timeline;
+    private final ExchangeView exchange;
+    private final RecordSource source;
+    private final Progress progress;
+    private final Consumer<String> messages;
+    private final OrderDescriptions descriptions;
+    private CheckpointWriter checkpoints;
+    /** Null while the records are those that the database already has. */
+    private RecordRows rows;
+    private Decision decision;
+    private long firstAfterGap;
+    private long committedNs = System.nanoTime();
+    private long checkedNs = committedNs;
+    private boolean hasCaughtUp;
+
+    /** Creates an agent with a new exchange view. */
+    public WriterAgent(
+        final Sql sql, final Timeline timeline, final ExchangeView exchange, final RecordSource source,
+        final Progress progress, final Consumer<String> messages) {
+        this.sql = sql;
+        this.timeline = timeline;
+        this.exchange = exchange;
+        this.source = source;
+        this.progress = progress;
+        this.messages = messages;
+        descriptions = new OrderDescriptions(exchange);
+    }
+
+    /** Starts from the newest checkpoint in the directory that both the database and the journal continue. */
+    public void start(final Path directory) {
+        exchange.add(descriptions);
+        exchange.add(this);
+        final Recovery recovery = new Recovery(exchange, directory, messages);
+        recovery.restrictTo(timeline::has);
+        checkpoints = new CheckpointWriter(exchange, recovery, directory, () -> { }, messages);
+        source.open(exchange, recovery, timeline.position().sequence());
+    }
+
+    /** Runs one duty cycle, and returns the amount of work done. */
+    public int poll() {
+        final int work = source.poll();
+        final boolean isIdle = work == 0 && source.isCaughtUp();
+        if (isIdle && source.knowsEnd()) {
+            timeline.onEndOfJournal(exchange);
+        }
+        if (isIdle && isCommitted()) {
+            onIdle();
+        }
+        if (System.nanoTime() - committedNs >= (isIdle ? MIN_COMMIT_INTERVAL_NS : MAX_COMMIT_INTERVAL_NS)
+            || isBatchFull()) {
+            commit();
+        }
+        if (isCommitted()) {
+            progress.onVerified(exchange.sequence());
+            hasCaughtUp |= source.isCaughtUp();
+            if (exchange.canSave()) {
+                checkpoints.poll(System.nanoTime());
+            }
+        }
+        return work;
+    }
+
+    /** Without commits, the writer would not notice that the database has failed or was restored. */
+    private void onIdle() {
+        if (System.nanoTime() - checkedNs >= CHECK_INTERVAL_NS) {
+            timeline.requireUnchanged();
+            checkedNs = System.nanoTime();
+        }
+        progress.onIdle();
+    }
+
+    /** Whether the database has reached the end of the journal since this agent started. */
+    public boolean hasCaughtUp() {
+        return hasCaughtUp;
+    }
+
+    private boolean isCommitted() {
+        return exchange.sequence() == timeline.position().sequence();
+    }
+
+    private boolean isBatchFull() {
+        return rows != null && Math.max(rows.batch().size(), rows.batch().records()) >= BATCH_ROWS;
+    }
+
+    @Override
+    public void beforeRecord(final JournalRecord record) {
+        if (rows == null) {
+            if (!timeline.isNew(record, exchange)) {
+                return;
+            }
+            rows = new RecordRows(sql, exchange, descriptions);
+            recordGaps(record);
+        }
+        if (record.sequence() == firstAfterGap || isBatchFull()) {
+            commit();
+        }
+        rows.batch().begin(record);
+        if (record.sequence() == firstAfterGap) {
+            rows.restate();
+        }
+    }
+
+    /** Postings come from the engine, so they are missing up to the snapshot from which it has started. */
+    private void recordGaps(final JournalRecord first) {
+        final Position stored = timeline.position();
+        final MatchingEngine engine = exchange.engine();
+        timeline.commit(stored, new Rollback(sql, stored)::truncateGaps);
+        if (first.sequence() > stored.sequence() + 1) {
+            gap(stored.sequence() + 1, first.sequence() - 1, stored.timeNs(), first.timeNs(), "ALL");
+        }
+        if (first.sequence() <= engine.sequence()) {
+            gap(first.sequence(), engine.sequence(), first.timeNs(), engine.timeNs(), "POSTINGS");
+        }
+        if (engine.sequence() > stored.sequence()
+            || sql.one(row -> true, "SELECT 1 FROM gaps WHERE last_sequence = ?", stored.sequence()) != null) {
+            firstAfterGap = engine.sequence() + 1;
+        }
+    }
+
+    private void gap(final long first, final long last, final long fromNs, final long untilNs, final String missing) {
+        rows.batch().add(Table.GAPS, first, last, fromNs, untilNs, missing);
+        messages.accept("the start of the journal was deleted, so the history has a gap from sequence " + first + " to "
+            + last + " (missing: " + missing + ")");
+    }
+
+    @Override
+    public void onDecision(final Decision next) {
+        decision = next;
+    }
+
+    @Override
+    public void onRecord(final JournalRecord record) {
+        if (rows != null) {
+            rows.onRecord(record, decision);
+        }
+    }
+
+    private void commit() {
+        if (rows != null && rows.batch().records() > 0) {
+            final Position last = Position.of(exchange);
+            progress.onCommitted(last, rows.commit(timeline, last));
+            committedNs = System.nanoTime();
+        }
+    }
+
+    /** Commits what has been read, and takes a last checkpoint. */
+    public void finish() {
+        commit();
+        if (isCommitted()) {
+            checkpoints.close();
+        }
+    }
+
+    @Override
+    public void close() {
+        source.close();
+        if (checkpoints != null) {
+            checkpoints.awaitWritten();
+        }
+    }
+}

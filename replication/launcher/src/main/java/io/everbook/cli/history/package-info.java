@@ -1,0 +1,2 @@
+/** The commands that write and export the history database. */
+package io.everbook.cli.history;
