@@ -1,0 +1,137 @@
+package io.everbook.gateway.json;
+
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
+import io.everbook.api.ChangeInstrumentRules;
+import io.everbook.api.ChangeInstrumentState;
+import io.everbook.gateway.sandbox.JsonClient;
+import io.everbook.protocol.InstrumentState;
+import org.junit.jupiter.api.Test;
+
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+class JsonMarketDataTest extends JsonRig {
+    private static final String MINI =
+        "symbol openPrice highPrice lowPrice lastPrice volume quoteVolume openTime closeTime firstId lastId count";
+    private static final String FULL = MINI + " priceChange priceChangePercent weightedAvgPrice";
+
+    @Test
+    void shouldAnswerWithBinancesFieldsAndNameBadParameters() {
+        assertThat(get("ticker/24hr")).contains("'lastPrice':'0.00'", "'firstId':-1");
+        assertThat(get("ticker/bookTicker")).contains("'bidQty':'0.00000000'");
+        trade();
+        assertThat(get("ticker/24hr")).contains("'lastPrice':'100.00'", "'firstId':1");
+        assertThat(get("ticker/bookTicker")).contains("'bidQty':'1.00000000'");
+        assertThat(text(send(request("ticker/24hr").header("X-MBX-TIME-UNIT", "MICROSECOND"))))
+            .containsPattern("'closeTime':\\d{16},");
+        Map.of("ticker/24hr?", FULL + " prevClosePrice lastQty bidPrice bidQty askPrice askQty",
+            "ticker/24hr?type=MINI&", MINI, "ticker?", FULL, "ticker?type=MINI&windowSize=7d&", MINI,
+            "ticker/tradingDay?timeZone=+8&", FULL, "ticker/tradingDay?type=MINI&", MINI,
+            "avgPrice?", "mins price closeTime").forEach((path, fields) ->
+            assertFields(JsonParser.parseString(send(request(path + BTC)).body()), fields));
+
+        Map.of("ticker", "-1102", "ticker?windowSize=24h&" + BTC, "'windowSize' is 24h, but must be",
+            "ticker/tradingDay?timeZone=-12:01&" + BTC, "'timeZone' is -12:01", "ticker/24hr?type=ALL", "FULL, MINI",
+            "ticker/price?symbols=ETHUSDT&" + BTC, "-1104", "ticker?symbols=%5B%5D", "-1121",
+            "depth?symbolStatus=HALT&" + BTC, "-1220", "referencePrice?symbol=ETHUSDT", "-2043",
+            "ticker?symbols=" + IntStream.range(0, 101).mapToObj(i -> "S" + i).collect(Collectors.joining(",")),
+            "has 101 symbols").forEach((path, error) -> assertThat(get(path)).startsWith("400").contains(error));
+    }
+
+    @Test
+    void shouldDescribeTheRulesThatTheEngineEnforces() {
+        assertThat(get("exchangeInfo")).contains("'permissionSets':[['SPOT']]", "'limit':1000", "Delta':9999")
+            .doesNotContain("PERCENT_PRICE", "MAX_NUM_ORDERS");
+        served.administer(new ChangeInstrumentState().instrument(2).state(InstrumentState.HALTED));
+        served.administer(new ChangeInstrumentRules().instrument(1).assets(1, 3).staticPrice(10_000).bands(500, 100)
+            .maxOpenOrders(7));
+
+        assertThat(order(ANN, "side=BUY&type=LIMIT&price=105.01&quantity=1")).contains("PERCENT_PRICE");
+        assertThat(order(ANN, BID + "&icebergQty=0.002")).startsWith("200");
+        assertThat(order(ANN, BID + "&icebergQty=0.00199")).startsWith("400");
+        assertThat(order(ANN, "side=SELL&type=STOP_LOSS&quantity=1&trailingDelta=9999")).startsWith("200");
+        assertThat(order(ANN, "side=SELL&type=STOP_LOSS&quantity=1&trailingDelta=10000")).startsWith("400");
+        assertThat(get("exchangeInfo?symbolStatus=TRADING")).doesNotContain("ETHUSDT")
+            .contains("'multiplierUp':'1.0500','multiplierDown':'0.9500'", "'maxNumOrders':7");
+        assertThat(get("exchangeInfo?showPermissionSets=false")).contains("'permissionSets':[]");
+        assertThat(get("exchangeInfo?permissions=MARGIN")).contains("'symbols':[]");
+        assertThat(get("executionRules")).contains("'bidLimitMultUp':'1.0100','askLimitMultDown':'0.9900'");
+        assertThat(get("referencePrice?" + BTC)).contains("'referencePrice':'100.00'");
+        assertThat(get("ticker/price?symbolStatus=HALT")).isEqualTo("200 [{'symbol':'ETHUSDT','price':'0.00'}]");
+    }
+
+    @Test
+    void shouldWeighATickerByItsSymbols() {
+        restart(gatewayConfig().jsonLimits(39, 0));
+
+        assertThat(get("ticker/24hr?" + BTC)).startsWith("200");
+        assertThat(get("ticker?symbols=A,B,C,D,E,F,G,H,I,J,K")).startsWith("429");
+    }
+
+    @Test
+    void shouldStreamBinancesFields() {
+        final String mini = "e E s c o h l v q";
+        final String rolling = mini + " p P w O C F L n";
+        final Map<String, String> fields = Map.of("btcusdt@aggTrade", "e E s a p q f l T m M",
+            "btcusdt@kline_1d@+08:00", "t T s i f L o c h l v n x q V Q B", "btcusdt@miniTicker", mini,
+            "btcusdt@ticker", rolling + " x Q b B a A", "btcusdt@ticker_4h", rolling, "btcusdt@avgPrice", "e E s i w T",
+            "btcusdt@referencePrice", "e s r t", "!miniTicker@arr", mini, "!ticker_1h@arr", rolling);
+        final JsonClient client = socket("/stream?streams=" + String.join("/", fields.keySet()));
+        trade();
+
+        final Set<String> awaited = new TreeSet<>(fields.keySet());
+        while (!awaited.isEmpty()) {
+            final JsonObject message = JsonParser.parseString(client.receive()).getAsJsonObject();
+            final String name = message.get("stream").getAsString();
+            final JsonElement data = message.get("data");
+            assertFields(name.startsWith("!") ? data.getAsJsonArray().get(0)
+                : name.contains("kline") ? data.getAsJsonObject().get("k") : data, fields.get(name));
+            if (data.toString().contains("\"100.00")) {
+                awaited.remove(name);
+            }
+        }
+        assertThat(next(socket("/ws/btcusdt@ticker"))).contains("'e':'24hrTicker'", "'c':'100.00'");
+    }
+
+    @Test
+    void shouldGiveEachSubscriberItsOwnFormat() {
+        final JsonClient micros = socket("/ws/btcusdt@trade?timeUnit=MICROSECOND");
+        final JsonClient client = socket("/ws/btcusdt@trade");
+        trade();
+        assertThat(next(micros)).containsPattern("'T':\\d{16},");
+        assertThat(next(client)).startsWith("{'e':'trade'").containsPattern("'T':\\d{13},");
+
+        assertThat(control(client, "SET_PROPERTY", "'combined',1")).contains("-1100");
+        assertThat(control(client, "SET_PROPERTY", "'combined',true")).contains("'result':null");
+        assertThat(control(client, "GET_PROPERTY", "'combined'")).contains("'result':true");
+        assertThat(control(client, "SUBSCRIBE", "'btcusdt@aggTrade','btcusdt@kline_2m'")).contains("no stream");
+        trade();
+        assertThat(next(client)).startsWith("{'stream':'btcusdt@trade','data':").contains("'t':2");
+
+        assertThat(control(client, "UNSUBSCRIBE", "'btcusdt@trade'")).contains("'result':null");
+        trade();
+        assertThat(next(micros) + next(micros)).containsSubsequence("'t':2", "'t':3");
+        assertThat(control(client, "LIST_SUBSCRIPTIONS", "")).isEqualTo("{'id':1,'result':[]}");
+    }
+
+    private void trade() {
+        order(ANN, BID);
+        assertThat(order(BOB, "side=SELL&type=MARKET&quantity=1")).contains("FILLED");
+    }
+
+    private static String control(final JsonClient client, final String method, final String params) {
+        client.send(("{'id':1,'method':'" + method + "','params':[" + params + "]}").replace('\'', '"'), true);
+        return next(client);
+    }
+
+    private static void assertFields(final JsonElement json, final String fields) {
+        assertThat(json.getAsJsonObject().keySet()).containsExactlyInAnyOrder(fields.split(" "));
+    }
+}
