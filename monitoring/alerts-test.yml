@@ -226,6 +226,24 @@ tests:
         eval_time: 30m
         exp_samples: []
 
+  - name: the history writer keeps up, lags, recovers and disappears
+    interval: 1m
+    input_series:
+      - {series: 'everbook_history_lag_seconds', values: '0x9 60x9 0x9'}
+    promql_expr_test:
+      - expr: count(ALERTS{alertname="EverbookHistoryLagging", alertstate="firing"})
+        eval_time: 8m
+        exp_samples: []
+      - expr: count(ALERTS{alertname="EverbookHistoryLagging", alertstate="firing"})
+        eval_time: 18m
+        exp_samples: [{labels: '{}', value: 1}]
+      - expr: count(ALERTS{alertname="EverbookHistoryLagging", alertstate="firing"})
+        eval_time: 28m
+        exp_samples: []
+      - expr: count(ALERTS{alertname="EverbookHistoryLagging", alertstate="firing"})
+        eval_time: 45m
+        exp_samples: [{labels: '{}', value: 1}]
+
   - name: a majority is short of disk space
     interval: 1m
     input_series:

@@ -143,6 +143,20 @@ groups:
           runbook: docs/operate/troubleshooting.md#alerts
 
       # The range keeps the alert firing when the site that was backed up no longer responds.
+      - alert: EverbookHistoryLagging
+        expr: >-
+          min(everbook_history_lag_seconds) > 5
+          or (count(last_over_time(everbook_history_lag_seconds[1d])) unless count(everbook_history_lag_seconds))
+        for: 2m
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            The history database is behind the exchange, or its writer is gone, so history requests fail.
+          action: >-
+            Read the log of 'everbook history', and check the database. Act before the sites delete the missing records.
+          runbook: docs/operate/history.md#when-something-fails
+
       - alert: EverbookBackupOld
         expr: time() - (max(max_over_time(everbook_backup_timestamp_seconds[7d])) > 0) > 900
         labels:

@@ -3,6 +3,7 @@ package io.everbook.gateway;
 import io.everbook.api.EventListener;
 import io.everbook.gateway.sandbox.FixClient;
 import io.everbook.gateway.sandbox.GatewayFixture;
+import io.everbook.gateway.sandbox.JournalCuts;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 

@@ -8,6 +8,7 @@ import io.everbook.api.RemoveInstrument;
 import io.everbook.api.SetName;
 import io.everbook.gateway.sandbox.FixClient;
 import io.everbook.gateway.sandbox.GatewayFixture;
+import io.everbook.gateway.sandbox.JournalCuts;
 import io.everbook.gateway.sandbox.JsonClient;
 import io.everbook.protocol.InstrumentState;
 import io.everbook.protocol.NameKind;

@@ -4,6 +4,7 @@ import io.everbook.api.Epoch;
 import io.everbook.embedded.EmbeddedExchange;
 import io.everbook.gateway.sandbox.FixClient;
 import io.everbook.gateway.sandbox.GatewayFixture;
+import io.everbook.gateway.sandbox.JournalCuts;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 

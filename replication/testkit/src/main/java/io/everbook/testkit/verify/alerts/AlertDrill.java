@@ -40,7 +40,7 @@ public final class AlertDrill {
     /** The drill does not cause these alerts, so only the promtool tests cover them. */
     private static final Set<String> NOT_CAUSED =
         Set.of("EverbookBackupOld", "EverbookWithdrawalsWaiting", "EverbookChannelClosed", "EverbookDiskShort",
-            "EverbookOrdersRefused", "EverbookLogicOutdated");
+            "EverbookOrdersRefused", "EverbookLogicOutdated", "EverbookHistoryLagging");
     private static final long PATIENCE_MS = 45_000;
     private static final long AFTER_MS = 3_000;
     private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(250);

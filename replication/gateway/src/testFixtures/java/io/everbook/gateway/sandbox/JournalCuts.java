@@ -1,4 +1,4 @@
-package io.everbook.gateway;
+package io.everbook.gateway.sandbox;
 
 import io.everbook.api.Epoch;
 import io.everbook.api.JournalRecord;
@@ -20,11 +20,12 @@ import java.nio.file.Path;
 /**
  * Changes a closed exchange's journal as retention or a promotion does.
  */
-final class JournalCuts {
+public final class JournalCuts {
     private JournalCuts() {
     }
 
-    static void removeBefore(final Path directory, final long first) throws IOException {
+    /** Deletes the records before a sequence. */
+    public static void removeBefore(final Path directory, final long first) throws IOException {
         try (JournalReader reader = moveAside(directory); JournalWriter writer = create(directory)) {
             reader.seek(first);
             writer.beginAt(first, reader.chain());
@@ -33,7 +34,8 @@ final class JournalCuts {
     }
 
     /** Keeps the records up to a sequence, and appends the first record of an unplanned generation. */
-    static void promote(final Path directory, final long keptSequence, final int generation) throws IOException {
+    public static void promote(final Path directory, final long keptSequence, final int generation)
+        throws IOException {
         IoUtil.delete(directory.resolve("snapshots").toFile(), true);
         try (JournalReader reader = moveAside(directory); JournalWriter writer = create(directory)) {
             copy(reader, writer, keptSequence);
@@ -49,7 +51,16 @@ final class JournalCuts {
         }
     }
 
+    /** Deletes the records after a sequence, as a power cut does. */
+    public static void removeAfter(final Path directory, final long last) throws IOException {
+        IoUtil.delete(directory.resolve("snapshots").toFile(), true);
+        try (JournalReader reader = moveAside(directory); JournalWriter writer = create(directory)) {
+            copy(reader, writer, last);
+        }
+    }
+
     private static JournalReader moveAside(final Path directory) throws IOException {
+        IoUtil.delete(directory.resolve("old-journal").toFile(), true);
         return JournalReader.open(Files.move(directory.resolve("journal"), directory.resolve("old-journal")));
     }
 
