@@ -101,6 +101,30 @@ abstract class WriterContract extends WriterFixture {
     }
 
     @Test
+    void shouldNotLetReplacedSitesVoidANewerGeneration() throws IOException {
+        trade(random, 30);
+        final long kept = exchange.sequence();
+        trade(random, 30);
+        promote(kept, 1);
+        trade(random, 30);
+        write();
+        final List<String> promoted = contents(database);
+        exchange.close();
+        IoUtil.delete(home().resolve("journal").toFile(), false);
+        Files.move(home().resolve("old-journal"), home().resolve("journal"));
+        open();
+
+        final HistoryWriter writer = launch(config("writer"));
+        awaitWarning("generation 0, but the database has generation 32");
+        writer.close();
+        assertThat(contents(database)).isEqualTo(promoted);
+
+        promote(kept + 10, 2);
+        write();
+        assertThat(contents(database)).isEqualTo(fresh());
+    }
+
+    @Test
     void shouldVoidRecordsBeyondTheEndOfTheJournal() throws IOException {
         trade(random, 50);
         exchange.close();

@@ -6,6 +6,8 @@ import java.util.concurrent.TimeUnit;
 public final class Progress {
     /** The number with which this writer last claimed the database, or 0. */
     long claim;
+    /** The checksum of a record of an old generation that a later promotion or restore is known to have kept. */
+    long confirmedChecksum;
     private volatile long sequence;
     private volatile long completeMs = System.currentTimeMillis();
     private volatile long rows;

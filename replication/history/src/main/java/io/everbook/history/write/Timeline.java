@@ -1,5 +1,6 @@
 package io.everbook.history.write;
 
+import io.everbook.api.Epoch;
 import io.everbook.api.EverbookException;
 import io.everbook.api.JournalRecord;
 import io.everbook.api.Xxh64;
@@ -29,6 +30,8 @@ public final class Timeline {
     private Position position;
     private long writer;
     private boolean isClaimed;
+    /** The first differing record, if it may come from sites that a promotion has replaced. */
+    private Position doubted;
 
     /** Reads the database's position. */
     public Timeline(final Sql sql, final Progress progress, final boolean acceptsGap, final Consumer<String> messages) {
@@ -69,6 +72,9 @@ public final class Timeline {
 
     /** Returns whether a record must be written. Once it has returned true, all later records must be written too. */
     boolean isNew(final JournalRecord record, final ExchangeView exchange) {
+        if (doubted != null) {
+            return false;
+        }
         final long sequence = record.sequence();
         final boolean leavesGap = sequence > position.sequence() + 1;
         final OptionalLong stored = checksumAt(sequence);
@@ -87,6 +93,11 @@ public final class Timeline {
                 + ", so it belongs to another exchange: check history.url, or use an empty database");
         }
         if (sequence <= position.sequence()) {
+            if (Epoch.generation(record.epoch()) < position.generation()
+                && record.checksum() != progress.confirmedChecksum) {
+                doubted = new Position(sequence, record.checksum(), exchange.generation(), record.timeNs());
+                return false;
+            }
             voidAfter(new Position(
                 sequence - 1, checksumAt(sequence - 1).orElse(0), exchange.generation(), exchange.timeNs()));
             if (sequence <= exchange.engine().sequence()) {
@@ -94,6 +105,18 @@ public final class Timeline {
             }
         }
         return true;
+    }
+
+    /** An old generation may void the rows of a newer one only if the journal goes on to start another generation. */
+    void resolveDoubt(final ExchangeView exchange, final boolean isCaughtUp) {
+        if (doubted != null && exchange.generation() != doubted.generation()) {
+            progress.confirmedChecksum = doubted.checksum();
+            throw new RestartException("the exchange has abandoned generation " + position.generation());
+        }
+        if (doubted != null && isCaughtUp) {
+            throw new RestartException("the sites run generation " + exchange.generation() + ", but the database has"
+                + " generation " + position.generation() + ": stop the old sites, and check cluster.members");
+        }
     }
 
     private boolean follows(final JournalRecord record) {

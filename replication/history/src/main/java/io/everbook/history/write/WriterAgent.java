@@ -67,6 +67,7 @@ public final class WriterAgent implements ExchangeViewListener, AutoCloseable {
     /** Runs one duty cycle, and returns the amount of work done. */
     public int poll() {
         final int work = source.poll();
+        timeline.resolveDoubt(exchange, source.isCaughtUp());
         final boolean isIdle = work == 0 && source.isCaughtUp();
         if (isIdle && source.knowsEnd()) {
             timeline.onEndOfJournal(exchange);
@@ -103,7 +104,8 @@ public final class WriterAgent implements ExchangeViewListener, AutoCloseable {
     }
 
     private boolean isCommitted() {
-        return exchange.sequence() == timeline.position().sequence();
+        return exchange.sequence() == timeline.position().sequence()
+            && exchange.chain() == timeline.position().checksum();
     }
 
     private boolean isBatchFull() {
