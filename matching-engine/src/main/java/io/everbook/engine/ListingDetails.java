@@ -10,8 +10,10 @@ import io.everbook.api.internal.Internal;
  * @param entryBand      the entry band in basis points.
  * @param executionBand  the execution band in basis points.
  * @param maxOpenOrders  the limit on an account's live orders.
+ * @param lastTradeId    the id of the last trade, which is also the number of trades.
  * @hidden
  */
 @Internal
-public record ListingDetails(long lastPrice, long referencePrice, int entryBand, int executionBand, int maxOpenOrders) {
+public record ListingDetails(
+    long lastPrice, long referencePrice, int entryBand, int executionBand, int maxOpenOrders, long lastTradeId) {
 }

@@ -234,7 +234,8 @@ public final class VenueView {
     public ListingDetails listingDetails(final int id) {
         final Instrument found = state.instruments().find(id);
         return found == null ? null : new ListingDetails(found.lastPrice(), found.reference(),
-            found.rules().entryBand(), found.rules().executionBand(), found.rules().maxOpenOrders());
+            found.rules().entryBand(), found.rules().executionBand(), found.rules().maxOpenOrders(),
+            found.lastTradeId());
     }
 
     private long term(final int slot, final int word, final long otherwise) {

@@ -5,6 +5,8 @@ import io.everbook.files.PrivateDirectories;
 import io.everbook.gateway.checkpoint.CheckpointWriter;
 import io.everbook.gateway.checkpoint.Recovery;
 import io.everbook.gateway.fix.FixAcceptor;
+import io.everbook.gateway.history.HistoryQueries;
+import io.everbook.gateway.history.MarketSeeder;
 import io.everbook.gateway.json.JsonServer;
 import io.everbook.gateway.state.ExchangeView;
 import io.everbook.gateway.transport.CustomerAuthenticator;
@@ -53,6 +55,8 @@ final class GatewayAgent implements AutoCloseable {
     private ExchangeLink link;
     private CheckpointWriter checkpoints;
     private RequestCorrelator correlator;
+    private HistoryQueries queries;
+    private MarketSeeder seeder;
     private Listeners ports;
     private FixAcceptor fix;
     /**
@@ -88,6 +92,9 @@ final class GatewayAgent implements AutoCloseable {
         final GatewayContext gateway = new GatewayContext(
             exchange, correlator, customers, () -> notReady,
             text -> config.messages.accept(text));
+        queries = new HistoryQueries(
+            exchange, config.history == null ? null : config.history.database(), loop, gateway.messages());
+        seeder = new MarketSeeder(exchange, queries);
         if (config.fix != null) {
             fix = new FixAcceptor(gateway, link.remarks(), config.fixSettings(), config.directory, config.spoolMb);
             fixPort = open(config.fix, previousFixPort, fix);
@@ -95,7 +102,7 @@ final class GatewayAgent implements AutoCloseable {
         }
         if (config.json != null) {
             jsonPort =
-                open(config.json, previousJsonPort, new JsonServer(gateway, config.jsonSettings()));
+                open(config.json, previousJsonPort, new JsonServer(gateway, config.jsonSettings(), queries));
         }
         exchange.add(correlator);
         final Recovery recovery = new Recovery(exchange, config.directory, config.messages);
@@ -177,6 +184,7 @@ final class GatewayAgent implements AutoCloseable {
         if (notReady == null) {
             ready.complete(null);
             checkpoints.poll(nowNs);
+            seeder.tick(nowNs);
         }
     }
 
@@ -254,7 +262,7 @@ final class GatewayAgent implements AutoCloseable {
             correlator.abandon(notReady);
         }
         servers.forEach(server -> server.disconnect(notReady));
-        CloseHelper.close(ports);
+        CloseHelper.closeAll(ports, queries);
         loop.shutdownGracefully(0, 0, TimeUnit.SECONDS);
         while (!loop.isTerminated()) {
             loop.runNow();

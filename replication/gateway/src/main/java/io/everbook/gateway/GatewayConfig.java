@@ -43,6 +43,7 @@ public final class GatewayConfig {
     InetSocketAddress fix;
     InetSocketAddress json;
     ClientConfig sites;
+    HistorySettings history;
     EngineConfig engine = EngineConfig.defaults();
     String compId = "EVERBOOK";
     int maxResendAgeSeconds = 60;
@@ -245,6 +246,17 @@ public final class GatewayConfig {
      */
     public GatewayConfig fixMicroseconds(final boolean isEnabled) {
         hasMicroseconds = isEnabled;
+        return this;
+    }
+
+    /**
+     * Answers history requests from a database. Without one, the gateway serves only what it holds in memory.
+     *
+     * @param settings the database that a history writer fills.
+     * @return this.
+     */
+    public GatewayConfig history(final HistorySettings settings) {
+        history = settings;
         return this;
     }
 

@@ -11,6 +11,8 @@ import io.everbook.site.access.SavedText;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -61,6 +63,9 @@ final class GatewayProperties {
         }
         optional("hmac.masterKeyFiles", files -> config.hmacMasterKeys(Stream.of(files.split(","))
             .map(file -> MasterKey.read("hmac.masterKeyFiles", Path.of(file.strip())).text()).toList()));
+        if (unread.keySet().stream().anyMatch(key -> key.startsWith("history."))) {
+            config.history(history());
+        }
         all("symbol.").forEach((id, name) -> config.symbol(parse("symbol." + id, id), name));
         GatewayConfig.require(unread.isEmpty(), "the configuration has unknown keys: " + unread.keySet());
         return config;
@@ -91,6 +96,23 @@ final class GatewayProperties {
 
     private static String[] list(final String text) {
         return text.split("[,;\\h]+");
+    }
+
+    private HistorySettings history() {
+        final HistorySettings history = new HistorySettings(required("history.url"));
+        optional("history.user", history::user);
+        optional("history.passwordFile",
+            file -> history.password(SavedText.secret("history.passwordFile", Path.of(file))));
+        optional("history.threads", text -> history.threads(parse("history.threads", text)));
+        optional("history.timeoutMs", text -> history.timeoutMs(parse("history.timeoutMs", text)));
+        optional("history.since", text -> {
+            try {
+                history.since(Instant.parse(text.contains("T") ? text : text + "T00:00:00Z"));
+            } catch (final DateTimeParseException ex) {
+                GatewayConfig.require(false, "history.since=" + text + " is not a time such as 2026-03-01T09:30:00Z");
+            }
+        });
+        return history;
     }
 
     private EngineConfig engine() {

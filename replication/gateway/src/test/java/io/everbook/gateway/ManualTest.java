@@ -56,6 +56,7 @@ class ManualTest {
         "proxy.trusted=10.0.0.0/33; has '10.0.0.0/33'", "json.proxyProtocol=true; addresses in proxy.trusted",
         "json.corsOrigins=example.com; such as https://", "gateway.drainDelaySeconds=5000; must be from 0 to 3600",
         "json.listen=localhost:80; not a valid IP address", "json.weight=many; 'many' is not an integer",
+        "history.user=u; history.url is required",
         "tls.key=k; tls.certificate is required", "engine.maxOrder=3; not a setting of the engine"})
     void shouldNameWhatIsWrongWithAFile(final String line, final String cause) throws IOException {
         final Path key = Files.writeString(directory.resolve("key"), "1:ed25519:" + "0".repeat(64) + "\r\n");

@@ -5,7 +5,6 @@ import com.google.gson.JsonObject;
 import io.everbook.engine.VenueView;
 import io.everbook.gateway.state.Decimals;
 import io.everbook.gateway.state.ExchangeView;
-import io.everbook.gateway.state.Execution;
 import io.everbook.gateway.state.Order;
 import io.everbook.gateway.state.SessionOrderCache;
 import io.everbook.gateway.state.Symbol;
@@ -13,15 +12,14 @@ import io.everbook.gateway.transport.GatewayContext;
 
 import java.math.BigDecimal;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
- * Handles the JSON queries about a customer's orders, trades and balances. It is used only by the gateway's thread.
+ * Handles the JSON queries about a customer's current orders and balances. It is used only by the gateway's thread.
  */
 final class AccountApi {
     private final GatewayContext gateway;
@@ -29,15 +27,17 @@ final class AccountApi {
     private final OrderChecks checks;
     private final OrderLists lists;
     private final OrderJsonEncoder encoder;
+    private final HistoryApi history;
 
     AccountApi(
         final GatewayContext gateway, final OrderChecks checks, final OrderLists lists,
-        final OrderJsonEncoder encoder) {
+        final OrderJsonEncoder encoder, final HistoryApi history) {
         this.gateway = gateway;
         exchange = gateway.exchange();
         this.checks = checks;
         this.lists = lists;
         this.encoder = encoder;
+        this.history = history;
     }
 
     void order(final ApiRequest call) {
@@ -49,22 +49,30 @@ final class AccountApi {
             // For an order known only from a snapshot, the gateway has a digest, and the request supplies the name.
             return target.name == null || !order.terms().hasName(target.name) ? encoder.status(order)
                 : Json.with(encoder.status(order), "clientOrderId", target.name);
-        });
+        }, error -> history.oldOrder(call, symbol, target, error));
     }
 
     void list(final ApiRequest call) {
         final Target target = new Target(call.params, "orderListId", "origClientOrderId");
         lookUp(call, () -> encoder.list(Optional.ofNullable(target.in(lists, call.session()))
-            .orElseThrow(() -> checks.listNotFound(call.session(), target))));
+            .orElseThrow(() -> checks.listNotFound(call.session(), target))),
+            error -> history.oldList(call, target, error));
     }
 
     /** A failed lookup is repeated after a fence, because the order may be in flight here or at another gateway. */
-    private void lookUp(final ApiRequest call, final Supplier<JsonElement> result) {
+    private void lookUp(
+        final ApiRequest call, final Supplier<JsonElement> result, final Consumer<ApiException> otherwise) {
         call.params.requireAllRead();
         try {
             call.reply(result.get());
         } catch (final ApiException notYet) {
-            Submission.afterFence(gateway.correlator(), call, () -> call.reply(result.get()));
+            Submission.afterFence(gateway.correlator(), call, () -> {
+                try {
+                    call.reply(result.get());
+                } catch (final ApiException notInMemory) {
+                    otherwise.accept(notInMemory);
+                }
+            });
         }
     }
 
@@ -92,25 +100,6 @@ final class AccountApi {
         reply(call, Json.array(orderCache(call).liveOrders().stream()
             .filter(order -> only == 0 ? order.symbol().isNamed() : order.symbol().id() == only)
             .map(encoder::status)));
-    }
-
-    /** Order ids do not increase with time, so they cannot be used for paging. */
-    void allOrders(final ApiRequest call) {
-        final int only = call.params.symbol(exchange).id();
-        final Stream<Order> orders =
-            Stream.concat(orderCache(call).endedOrders().stream(), orderCache(call).liveOrders().stream())
-                .filter(order -> order.symbol().id() == only).sorted(Comparator.comparingLong(Order::enteredNs));
-        reply(call, Json.array(MarketApi.page(call.params, "startTime", orders, order -> order.enteredNs(),
-            order -> order.enteredNs()).map(encoder::status)));
-    }
-
-    void trades(final ApiRequest call) {
-        final int only = call.params.symbol(exchange).id();
-        final long orderId = call.params.whole("orderId", 0);
-        final Stream<Execution> trades = orderCache(call).trades().stream()
-            .filter(trade -> trade.order().symbol().id() == only && (orderId == 0 || trade.order().id() == orderId));
-        reply(call, Json.array(MarketApi.page(call.params, "fromId", trades, trade -> trade.fill().tradeId(),
-            trade -> trade.order().changedNs()).map(OrderJsonEncoder::trade)));
     }
 
     void balances(final ApiRequest call) {

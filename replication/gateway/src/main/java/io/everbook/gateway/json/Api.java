@@ -55,9 +55,6 @@ final class Api {
         open("ping", "GET" + V3 + "ping", 1, params -> new JsonObject());
         open("time", "GET" + V3 + "time", 1, params -> Json.object("serverTime", Json.now()));
         open("depth", "GET" + V3 + "depth", 25, markets::depth);
-        open("trades.recent", "GET" + V3 + "trades", 25, markets::trades);
-        open("trades.aggregate", "GET" + V3 + "aggTrades", 4, markets::aggregateTrades);
-        open("klines", "GET" + V3 + "klines", 4, markets::klines);
         // Libraries ask for every kind of market before they trade. There are no futures or margin markets.
         for (final String path : List.of("fapi/v1/exchangeInfo", "dapi/v1/exchangeInfo",
             "sapi/v1/equity/market/exchangeInfo")) {
@@ -107,8 +104,6 @@ final class Api {
             call -> trading.list(call, OrderRequestParser.ListKind.OPOCO));
         signed("order.status", "GET" + V3 + "order", 4, 0, account::order);
         signed("openOrders.status", "GET" + V3 + "openOrders", 6, 0, account::openOrders);
-        signed("allOrders", "GET" + V3 + "allOrders", 20, 0, account::allOrders);
-        signed("myTrades", "GET" + V3 + "myTrades", 20, 0, account::trades);
         signed("account.status", "GET" + V3 + "account", 20, 0, account::balances);
         signed("orderList.cancel", "DELETE" + V3 + "orderList", 1, 0, trading::cancelList);
         signed("orderList.status", "GET" + V3 + "orderList", 4, 0, account::list);
@@ -136,6 +131,21 @@ final class Api {
             call.params.requireAllRead();
             call.reply(result);
         });
+    }
+
+    void addHistory(final HistoryApi own, final MarketHistoryApi markets) {
+        signed("allOrders", "GET" + V3 + "allOrders", 20, 0, own::orders);
+        signed("allOrderLists", "GET" + V3 + "allOrderList", 20, 0, own::lists);
+        signed("myTrades", "GET" + V3 + "myTrades", 20, 0, own::trades);
+        unsigned("trades.recent", "GET" + V3 + "trades", 25, markets::recentTrades);
+        unsigned("trades.historical", "GET" + V3 + "historicalTrades", 25, markets::historicalTrades);
+        unsigned("trades.aggregate", "GET" + V3 + "aggTrades", 4, markets::aggregateTrades);
+        unsigned("klines", "GET" + V3 + "klines", 4, markets::klines);
+        unsigned("uiKlines", "GET" + V3 + "uiKlines", 4, markets::klines);
+    }
+
+    private void unsigned(final String name, final String route, final int weight, final Consumer<ApiRequest> handler) {
+        add(name, route, new Method(weight, false, 0, handler));
     }
 
     private void addSockets(final UserStreams users) {

@@ -50,6 +50,11 @@ abstract class ApiRequest {
     /** Returns the WebSocket on which the request arrived, or null for HTTP. */
     abstract WebSocketConnection socket();
 
+    /** Whether the response has its times in microseconds. */
+    boolean usesMicros() {
+        return socket().usesMicros();
+    }
+
     abstract void respond(int status, JsonElement body);
 
     /** Holds or releases the connection's later requests, so that none overtakes this one's signature check. */

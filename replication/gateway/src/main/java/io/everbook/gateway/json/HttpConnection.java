@@ -291,6 +291,11 @@ final class HttpConnection extends Peer<FullHttpRequest> {
         }
 
         @Override
+        boolean usesMicros() {
+            return usesMicros;
+        }
+
+        @Override
         WebSocketConnection socket() {
             return null;
         }

@@ -1,6 +1,7 @@
 package io.everbook.gateway.json;
 
 import io.everbook.api.JournalRecord;
+import io.everbook.gateway.history.HistoryQueries;
 import io.everbook.gateway.proxy.Cors;
 import io.everbook.gateway.state.Decision;
 import io.everbook.gateway.state.ExchangeView;
@@ -39,7 +40,7 @@ public final class JsonServer implements ProtocolServer {
     private boolean isDrainAnnounced;
 
     /** Creates the endpoint. */
-    public JsonServer(final GatewayContext gateway, final JsonSettings settings) {
+    public JsonServer(final GatewayContext gateway, final JsonSettings settings, final HistoryQueries queries) {
         this.gateway = gateway;
         cors = settings.cors();
         final ExchangeView exchange = gateway.exchange();
@@ -52,8 +53,11 @@ public final class JsonServer implements ProtocolServer {
         final OrderJsonEncoder encoder = new OrderJsonEncoder(exchange, statuses);
         final OrderChecks checks = new OrderChecks(gateway, names, lists, encoder);
         users = new UserStreams(exchange, encoder, keys);
+        final HistoryReplies replies = new HistoryReplies(queries);
+        final HistoryApi history = new HistoryApi(gateway, replies, statuses);
         api = new Api(gateway, new TradingApi(gateway, checks, lists, encoder),
-            new AccountApi(gateway, checks, lists, encoder), users, settings);
+            new AccountApi(gateway, checks, lists, encoder, history), users, settings);
+        api.addHistory(history, new MarketHistoryApi(exchange, replies));
     }
 
     UserStreams users() {

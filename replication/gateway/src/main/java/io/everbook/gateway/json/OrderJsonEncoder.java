@@ -22,7 +22,8 @@ import java.math.BigDecimal;
 import java.util.List;
 
 /**
- * Encodes orders, order lists and trades in Binance's JSON formats. It is used only by the gateway's thread.
+ * Encodes orders, order lists and trades in Binance's JSON formats. Query threads may call the static methods, and
+ * only the gateway's thread uses an instance.
  */
 final class OrderJsonEncoder {
     private final ExchangeView exchange;
@@ -39,7 +40,7 @@ final class OrderJsonEncoder {
     }
 
     JsonObject result(final Order order, final long timeNs) {
-        return terms(ack(order, timeNs), order);
+        return terms(ack(order, timeNs), order, statuses.of(order).name());
     }
 
     JsonObject cancelled(final Order order, final String request, final long timeNs) {
@@ -47,13 +48,17 @@ final class OrderJsonEncoder {
     }
 
     JsonObject status(final Order order) {
+        return status(order, statuses.of(order).name());
+    }
+
+    static JsonObject status(final Order order, final String name) {
         final JsonObject status = ack(order, 0);
         status.remove("transactTime");
-        return Json.with(terms(status, order), "time", Json.time(order.enteredNs()),
+        return Json.with(terms(status, order, name), "time", Json.time(order.enteredNs()),
             "updateTime", Json.time(order.changedNs()), "isWorking", order.isWorking());
     }
 
-    private JsonObject terms(final JsonObject to, final Order order) {
+    private static JsonObject terms(final JsonObject to, final Order order, final String status) {
         final Symbol symbol = order.symbol();
         final OrderTerms terms = order.terms();
         if (terms.instructions().trailingDelta() > 0) {
@@ -64,7 +69,7 @@ final class OrderJsonEncoder {
         addPeg(to, "pegPriceType", "peggedPrice", order);
         return Json.with(to, "price", number(symbol.price(), terms.price()),
             "origQty", symbol.quantity().of(terms.quantity()), "executedQty", symbol.quantity().of(order.executed()),
-            "cummulativeQuoteQty", order.notional(), "status", statuses.of(order).name(),
+            "cummulativeQuoteQty", order.notional(), "status", status,
             "timeInForce", terms.timeInForce().name(), "origQuoteOrderQty", amount(order),
             "type", type(terms), "side", terms.side().name(), "stopPrice", number(symbol.price(), terms.stopPrice()),
             "icebergQty", number(symbol.quantity(), terms.displayQuantity()),
@@ -88,7 +93,10 @@ final class OrderJsonEncoder {
     }
 
     JsonObject list(final OrderLists.OrderList list) {
-        final String pair = exchange.symbols().of(list.instrument()).pair();
+        return list(list, exchange.symbols().of(list.instrument()).pair());
+    }
+
+    static JsonObject list(final OrderLists.OrderList list, final String pair) {
         return Json.object("orderListId", list.id(), "contingencyType", list.isOco() ? "OCO" : "OTO",
             "listStatusType", list.isLive() ? "EXEC_STARTED" : "ALL_DONE",
             "listOrderStatus", list.isLive() ? "EXECUTING" : "ALL_DONE", "listClientOrderId", list.name(),

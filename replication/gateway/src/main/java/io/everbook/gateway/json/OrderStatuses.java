@@ -15,6 +15,9 @@ import java.math.BigDecimal;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * Gives each order its status. Two final statuses depend on the record that closed the order, and are stored for as
@@ -39,7 +42,19 @@ final class OrderStatuses {
             state -> state.statuses().forEach(each -> stored.put(each.orderId(), each)));
     }
 
+    /** Returns the statuses of a session's current orders, for use on another thread. */
+    Function<Order, OrderStatus> copy(final int session) {
+        final Map<Long, Stored> own = exchange.orderCache(session).endedOrders().stream()
+            .map(order -> stored.get(order.id())).filter(Objects::nonNull)
+            .collect(Collectors.toMap(Stored::orderId, each -> each));
+        return order -> of(order, own);
+    }
+
     OrderStatus of(final Order order) {
+        return of(order, stored);
+    }
+
+    private static OrderStatus of(final Order order, final Map<Long, Stored> stored) {
         final Stored special = order.isLive() ? null : stored.get(order.id());
         if (special != null) {
             return special.status();

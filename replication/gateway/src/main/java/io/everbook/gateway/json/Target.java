@@ -44,7 +44,7 @@ final class Target {
         return id != 0 && name != null;
     }
 
-    private void requireName(final Predicate<String> isCurrent) {
+    void requireName(final Predicate<String> isCurrent) {
         ApiError.WRONG_CLIENT_ID.unless(!hasBoth() || isCurrent.test(name),
             "Client order ID is not correct for this order ID.");
     }

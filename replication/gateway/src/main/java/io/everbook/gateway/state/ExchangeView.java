@@ -57,6 +57,7 @@ public final class ExchangeView {
     private ShadowEngine shadow;
     private Symbols symbols;
     private long firstSequence;
+    private long firstTimeNs;
     private long firstExecutionId;
     private long sequence;
     private long chain;
@@ -66,7 +67,7 @@ public final class ExchangeView {
 
     record State(
         long firstSequence, long firstExecutionId, long sequence, long chain, Set<Integer> paused,
-        Map<Integer, SessionOrderCache.State> sessions, List<Market.State> markets) {
+        Map<Integer, SessionOrderCache.State> sessions, List<Market.State> markets, long firstTimeNs) {
     }
 
     /** Creates a view that is empty until {@link #begin} is called. */
@@ -115,12 +116,14 @@ public final class ExchangeView {
     private State save() {
         final Map<Integer, SessionOrderCache.State> sessions = new HashMap<>();
         orderCaches.forEach((session, orderCache) -> sessions.put(session, orderCache.save()));
-        return new State(
-            firstSequence, firstExecutionId, sequence, chain, Set.copyOf(paused), sessions, markets.save());
+        return new State(firstSequence, firstExecutionId, sequence, chain, Set.copyOf(paused), sessions, markets.save(),
+            firstTimeNs);
     }
 
     private void restore(final State state) {
         firstSequence = state.firstSequence();
+        // An older checkpoint lacks this time.
+        firstTimeNs = state.firstTimeNs() == 0 ? engine.timeNs() : state.firstTimeNs();
         firstExecutionId = state.firstExecutionId();
         sequence = state.sequence();
         chain = state.chain();
@@ -231,6 +234,7 @@ public final class ExchangeView {
 
     private void onFirstRecord(final JournalRecord record) {
         firstSequence = record.sequence();
+        firstTimeNs = record.timeNs();
         firstExecutionId = executionId(record.firstExecutionId());
         if (salvaged != null && salvaged.sequence() < firstSequence) {
             markets.restore(salvaged.markets());
@@ -324,6 +328,11 @@ public final class ExchangeView {
     /** Whether it has read the journal from its very first record. */
     public boolean knowsAll() {
         return firstSequence == 1;
+    }
+
+    /** {@return the latest possible time of a record that was not read, or 0 if all were} */
+    public long unreadUntilNs() {
+        return knowsAll() ? 0 : firstSequence == 0 ? engine.timeNs() : firstTimeNs;
     }
 
     /** Whether matching in an instrument continues in a later record. */

@@ -29,6 +29,7 @@ public final class SessionOrderCache {
     private boolean hasForgotten;
     private String massCancel = "";
     private long massCancelled;
+    private long evictedTradeNs;
 
     /** A client order id and the order that has or had it. */
     public record Alias(UUID clientId, long orderId) {
@@ -38,7 +39,7 @@ public final class SessionOrderCache {
     public record State(
         int participant, long lastEvent, boolean hasForgotten, List<Order> live, List<Order> ended, List<Alias> names,
         List<Alias> earlierNames, List<Alias> requestNames, List<Execution> trades, String massCancel,
-        long massCancelled) {
+        long massCancelled, long evictedTradeNs) {
     }
 
     SessionOrderCache(final int participant) {
@@ -122,10 +123,15 @@ public final class SessionOrderCache {
         return trades;
     }
 
+    /** {@return the time of the newest trade that is no longer kept, or 0} */
+    public long evictedTradeNs() {
+        return evictedTradeNs;
+    }
+
     State save() {
         return new State(participant, lastEvent, hasForgotten, List.copyOf(live.values()), List.copyOf(ended.values()),
             List.copyOf(names.values()), List.copyOf(earlierNames.values()), List.copyOf(requestNames.values()),
-            List.copyOf(trades), massCancel, massCancelled);
+            List.copyOf(trades), massCancel, massCancelled, evictedTradeNs);
     }
 
     void restore(final State state) {
@@ -141,6 +147,9 @@ public final class SessionOrderCache {
         state.requestNames().forEach(alias -> requestNames.put(alias.clientId(), alias));
         trades.clear();
         trades.addAll(state.trades());
+        // An older checkpoint lacks this time.
+        evictedTradeNs = state.evictedTradeNs() == 0 && trades.size() == KEPT ? trades.getFirst().order().changedNs()
+            : state.evictedTradeNs();
     }
 
     /** A gap in the numbers means that some of the session's records were not read. */
@@ -213,7 +222,7 @@ public final class SessionOrderCache {
 
     void traded(final Execution trade) {
         if (trades.size() == KEPT) {
-            trades.removeFirst();
+            evictedTradeNs = trades.removeFirst().order().changedNs();
         }
         trades.addLast(trade);
     }

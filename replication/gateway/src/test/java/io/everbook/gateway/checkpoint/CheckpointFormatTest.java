@@ -37,7 +37,7 @@ class CheckpointFormatTest {
         final ExchangeView venue = new ExchangeView(Map.of(), 1);
         final GatewayContext gateway = new GatewayContext(venue, null, null, () -> null, text -> { });
         new FixAcceptor(gateway, null, null, directory, 1).close();
-        new JsonServer(gateway, new JsonSettings(0, 0, 0, new Cors(List.of()), () -> 0));
+        new JsonServer(gateway, new JsonSettings(0, 0, 0, new Cors(List.of()), () -> 0), null);
         venue.parts().forEach(part -> describe(part.name(), part.type()));
         final Path actual = Files.write(Path.of("target", "checkpoint-keys.txt"), lines);
 

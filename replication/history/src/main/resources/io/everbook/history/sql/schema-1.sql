@@ -57,6 +57,9 @@ CREATE TABLE orders (
     is_working BOOLEAN NOT NULL
 );
 CREATE INDEX orders_by_time ON orders (session, instrument, time_ns, sequence, ordinal);
+-- The expression keeps the planner from walking the primary key through other sessions' orders.
+CREATE INDEX orders_by_id ON orders (session, instrument, (order_id + 0));
+CREATE INDEX lists_by_id ON orders (session, (order_id + 0)) WHERE list_id = order_id;
 CREATE INDEX orders_by_name ON orders (session, client_order_id, sequence);
 CREATE INDEX orders_by_list ON orders (list_id) WHERE list_id IS NOT NULL;
 CREATE INDEX lists_by_time ON orders (session, time_ns, sequence, ordinal) WHERE list_id = order_id;

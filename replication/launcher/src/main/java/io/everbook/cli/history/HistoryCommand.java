@@ -18,7 +18,8 @@ import java.nio.file.Path;
 import java.util.concurrent.Callable;
 
 /** {@code everbook history} writes a cluster's history to a database until the process is stopped. */
-@Command(name = "history", description = "Write orders, trades, postings and candles to PostgreSQL or SQLite.")
+@Command(name = "history", description = "Write orders, trades, postings and candles to PostgreSQL or SQLite.",
+    subcommands = ExportCommand.class)
 public final class HistoryCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;

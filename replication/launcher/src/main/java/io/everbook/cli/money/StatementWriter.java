@@ -1,6 +1,7 @@
 package io.everbook.cli.money;
 
 import io.everbook.api.Bytes32;
+import io.everbook.cli.csv.CsvText;
 import io.everbook.cli.support.Report;
 import io.everbook.cli.support.RequestIds;
 import io.everbook.cli.support.Table;
@@ -9,9 +10,7 @@ import io.everbook.protocol.NameKind;
 
 import java.io.PrintWriter;
 import java.time.Instant;
-import java.util.HexFormat;
 import java.util.Objects;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -20,7 +19,6 @@ final class StatementWriter {
     private static final String[] COLUMNS = {
         ">sequence", ">index", "time", "kind", ">asset", ">amount", ">balance", "reference", "external"};
     private static final int LINES_PER_FLUSH = 1_000;
-    private static final Pattern HARMLESS = Pattern.compile("\\w[\\w.:/-]*( \\w[\\w.:/-]*)*");
 
     enum Format { TABLE, CSV, JSON }
 
@@ -81,14 +79,12 @@ final class StatementWriter {
         };
     }
 
-    /** A payer can choose this text. Quotes would not stop a formula in a spreadsheet that splits at semicolons. */
+    /** A payer can choose this text. */
     private String external(final Bytes32 value) {
         if (value.equals(Bytes32.ZERO)) {
             return null;
         }
-        final String text = value.toString();
-        return format != Format.CSV || HARMLESS.matcher(text).matches()
-            ? text : HexFormat.of().formatHex(value.bytes());
+        return format == Format.CSV ? CsvText.safe(value.toString(), value.bytes()) : value.toString();
     }
 
     private void line(final Object... cells) {

@@ -22,11 +22,15 @@ import io.everbook.cli.Commands;
 import io.everbook.embedded.EmbeddedConfig;
 import io.everbook.embedded.EmbeddedExchange;
 import io.everbook.engine.EngineConfig;
+import io.everbook.history.HistoryConfig;
+import io.everbook.history.HistoryDatabase;
+import io.everbook.history.HistoryWriter;
 import io.everbook.protocol.CommandRejectedDecoder;
 import io.everbook.protocol.Reason;
 import io.everbook.protocol.Side;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -94,6 +98,16 @@ final class Books implements AutoCloseable, EventListener {
         exchange.commit();
         assertThat(rejections).isEmpty();
         return exchange.sequence();
+    }
+
+    /** Returns the URL of a history database with all records so far. */
+    String history() {
+        final HistoryDatabase database = HistoryDatabase.sqlite(directory.resolve("history.db"));
+        try (HistoryWriter writer = HistoryWriter.launch(
+            new HistoryConfig().database(database).directory(directory.resolve("history")), exchange)) {
+            assertThat(writer.awaitSequence(exchange.sequence(), Duration.ofMinutes(1))).isTrue();
+        }
+        return database.url();
     }
 
     Path snapshot() {

@@ -1,0 +1,73 @@
+package io.everbook.gateway.history;
+
+import io.everbook.gateway.state.Candles;
+import io.everbook.gateway.state.Execution;
+import io.everbook.gateway.state.Interval;
+import io.everbook.gateway.state.Market;
+import io.everbook.gateway.state.Order;
+import io.everbook.gateway.state.Symbol;
+
+import java.util.List;
+import java.util.function.Supplier;
+
+/**
+ * One connection to the history database, used by one thread. Queries run between {@link #begin} and {@link #end}, and
+ * see one state of the database. They throw a {@link HistoryException} if it fails, or if rows may be missing.
+ */
+public interface HistoryReader extends AutoCloseable {
+    /** The service that the history library provides. */
+    interface Provider {
+        /** Checks the settings without connecting. The user and the password may be null. */
+        Supplier<HistoryReader> readers(String url, String user, String password);
+    }
+
+    /** An order with its status in the JSON API. */
+    record OrderRow(Order order, String status) {
+    }
+
+    /** An order list. The pair is its instrument's last known name. */
+    record ListRow(
+        long id, int instrument, String pair, String name, boolean isOco, long enteredNs, long changedNs,
+        List<Leg> legs) {
+    }
+
+    /** An order of a list. */
+    record Leg(long id, String name, boolean isLive) {
+    }
+
+    /**
+     * Connects if necessary, and returns whether the database has the record with this sequence and checksum. The
+     * deadline is a value of {@link System#nanoTime()}.
+     */
+    boolean begin(long sequence, long checksum, long deadlineNs);
+
+    /** Follows every call of {@link #begin}, and never fails. */
+    void end();
+
+    /** {@return the sequence of the database's last record} */
+    long sequence();
+
+    /** Returns orders by id if the page begins at an id, and otherwise by time of entry. */
+    List<OrderRow> orders(int session, Symbol symbol, Page page);
+
+    /** Returns the order with the id or, if that is 0, the newest with the name; null if there is none. */
+    OrderRow order(int session, Symbol symbol, long id, String name);
+
+    /** Returns order lists, sorted like orders. */
+    List<ListRow> lists(int session, Page page);
+
+    /** Returns the list with the id or, if that is 0, the newest with the name; null if there is none. */
+    ListRow list(int session, long id, String name);
+
+    /** Returns a session's fills at their current prices, without busted ones. Order id 0 selects all orders. */
+    List<Execution> fills(int session, Symbol symbol, long orderId, Page page);
+
+    /** Returns trades as they were published. */
+    List<Market.Trade> trades(Symbol symbol, Page page);
+
+    /** Returns the candles whose open times are within the page. */
+    List<Candles.Candle> candles(Symbol symbol, Interval interval, Page page);
+
+    @Override
+    void close();
+}

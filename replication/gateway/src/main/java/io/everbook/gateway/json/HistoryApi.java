@@ -1,0 +1,139 @@
+package io.everbook.gateway.json;
+
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import io.everbook.gateway.history.HistoryReader;
+import io.everbook.gateway.history.Page;
+import io.everbook.gateway.history.RecentOrders;
+import io.everbook.gateway.state.ExchangeView;
+import io.everbook.gateway.state.Order;
+import io.everbook.gateway.state.Symbol;
+import io.everbook.gateway.transport.GatewayContext;
+
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * Handles the requests for a session's past orders and trades: from the database if there is one, and otherwise from
+ * memory. It is used only by the gateway's thread.
+ */
+final class HistoryApi {
+    private final GatewayContext gateway;
+    private final ExchangeView exchange;
+    private final HistoryReplies replies;
+    private final OrderStatuses statuses;
+
+    HistoryApi(final GatewayContext gateway, final HistoryReplies replies, final OrderStatuses statuses) {
+        this.gateway = gateway;
+        exchange = gateway.exchange();
+        this.replies = replies;
+        this.statuses = statuses;
+    }
+
+    void trades(final ApiRequest call) {
+        final int session = call.session();
+        final Symbol symbol = call.params.symbol(exchange);
+        final long orderId = call.params.whole("orderId", 0);
+        final Page page = replies.page(call.params, "fromId", true);
+        if (replies.hasDatabase()) {
+            replies.fromDatabase(call, reader ->
+                Json.array(reader.fills(session, symbol, orderId, page).stream().map(OrderJsonEncoder::trade)));
+        } else {
+            remembered(call, recent -> replies.fromMemory(call, () ->
+                Json.array(recent.fills(symbol, orderId, page).stream().map(OrderJsonEncoder::trade))));
+        }
+    }
+
+    void orders(final ApiRequest call) {
+        final int session = call.session();
+        final Symbol symbol = call.params.symbol(exchange);
+        final Page page = replies.page(call.params, "orderId", true);
+        if (replies.hasDatabase()) {
+            replies.fromDatabase(call, reader -> Json.array(reader.orders(session, symbol, page).stream()
+                .map(row -> OrderJsonEncoder.status(row.order(), row.status()))));
+        } else {
+            remembered(call, recent -> {
+                final Function<Order, OrderStatus> status = statuses.copy(session);
+                replies.fromMemory(call, () -> Json.array(recent.orders(symbol, page).stream()
+                    .map(order -> OrderJsonEncoder.status(order, status.apply(order).name()))));
+            });
+        }
+    }
+
+    /** The rows show the time of entry, by which they are paged. */
+    void lists(final ApiRequest call) {
+        final int session = call.session();
+        final Page page = replies.page(call.params, "fromId", true);
+        if (replies.hasDatabase()) {
+            final List<Symbol> symbols = exchange.symbols().all();
+            replies.fromDatabase(call, reader -> Json.array(
+                reader.lists(session, page).stream().map(row -> list(row, session, symbols, row.enteredNs()))));
+        } else {
+            remembered(call, recent ->
+                replies.fromMemory(call, () -> Json.array(recent.lists(page).stream().map(HistoryApi::list))));
+        }
+    }
+
+    /** Looks up an order that memory lacks. If the database cannot decide, the error from memory still holds. */
+    void oldOrder(final ApiRequest call, final Symbol symbol, final Target target, final ApiException ofMemory) {
+        final int session = call.session();
+        // The summary of a recent order has its id even if the request gives an earlier name.
+        final long id = ofMemory.json().get("data") instanceof JsonObject data
+            && data.get("order") instanceof JsonObject summary ? summary.get("orderId").getAsLong() : target.id;
+        lookUp(call, ofMemory, reader -> {
+            final HistoryReader.OrderRow row = reader.order(session, symbol, id, target.name);
+            ApiError.NO_SUCH_ORDER.unless(row != null, "Order does not exist.");
+            target.requireName(row.order().terms()::hasName);
+            return OrderJsonEncoder.status(row.order(), row.status());
+        });
+    }
+
+    void oldList(final ApiRequest call, final Target target, final ApiException ofMemory) {
+        final int session = call.session();
+        final List<Symbol> symbols = exchange.symbols().all();
+        lookUp(call, ofMemory, reader -> {
+            final HistoryReader.ListRow row = reader.list(session, target.id, target.name);
+            ApiError.NO_SUCH_ORDER.unless(row != null, "Order list does not exist.");
+            target.requireName(row.name()::equals);
+            return list(row, session, symbols, row.changedNs());
+        });
+    }
+
+    private void lookUp(
+        final ApiRequest call, final ApiException ofMemory, final Function<HistoryReader, JsonElement> result) {
+        if (!replies.hasDatabase() || ofMemory.fault() != ApiError.ARCHIVED) {
+            throw ofMemory;
+        }
+        replies.fromDatabase(call, result, failure -> ofMemory);
+    }
+
+    /** One event of a session shows whether it had any in the records that the gateway has not read. */
+    private void remembered(final ApiRequest call, final Consumer<RecentOrders> then) {
+        final Runnable step = () -> then.accept(new RecentOrders(exchange, call.session()));
+        if (exchange.knowsAll() || exchange.orderCache(call.session()).lastEvent() >= 0) {
+            step.run();
+        } else {
+            Submission.afterFence(gateway.correlator(), call, step);
+        }
+    }
+
+    private static JsonObject list(
+        final HistoryReader.ListRow row, final int session, final List<Symbol> symbols, final long timeNs) {
+        return OrderJsonEncoder.list(
+            new OrderLists.OrderList(row.id(), session, row.instrument(), row.name(), row.isOco(), timeNs,
+                row.legs().stream().map(leg -> new OrderLists.Leg(leg.id(), leg.name(), leg.isLive())).toList()),
+            symbols.stream().filter(each -> each.id() == row.instrument()).findAny().map(Symbol::pair)
+                .orElse(row.pair()));
+    }
+
+    private static JsonObject list(final List<Order> legs) {
+        final Order first = legs.get(0);
+        OrderLists.OrderList list = new OrderLists.OrderList(first);
+        for (final Order leg : legs) {
+            list = list.with(leg);
+        }
+        return Json.with(
+            OrderJsonEncoder.list(list, first.symbol().pair()), "transactionTime", Json.time(first.enteredNs()));
+    }
+}

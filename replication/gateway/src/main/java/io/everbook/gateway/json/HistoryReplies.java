@@ -1,0 +1,92 @@
+package io.everbook.gateway.json;
+
+import com.google.gson.JsonElement;
+import io.everbook.gateway.history.HistoryException;
+import io.everbook.gateway.history.HistoryQueries;
+import io.everbook.gateway.history.HistoryReader;
+import io.everbook.gateway.history.Page;
+import io.everbook.gateway.proxy.Addresses;
+
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * Reads the paging parameters of history requests, and has their results computed and encoded on query threads. The
+ * functions that it is given run there, so they may use only immutable values. It is used by the gateway's thread.
+ */
+final class HistoryReplies {
+    private static final int ROWS = 500;
+    private static final int ROWS_MAX = 1_000;
+
+    private final HistoryQueries queries;
+
+    HistoryReplies(final HistoryQueries queries) {
+        this.queries = queries;
+    }
+
+    boolean hasDatabase() {
+        return queries.hasDatabase();
+    }
+
+    /** Reads the limit, and the id parameter unless it is null. They must be the last parameters that are read. */
+    Page page(final Params params, final String fromId, final boolean hasTimes) {
+        final long start = hasTimes ? params.whole("startTime", Page.NONE) : Page.NONE;
+        final Page page = new Page(fromId == null ? Page.NONE : params.whole(fromId, Page.NONE),
+            start == Page.NONE ? Page.NONE : Params.nanos(start), hasTimes ? params.lastNs("endTime") : Long.MAX_VALUE,
+            params.limit(ROWS, ROWS_MAX), start == Page.NONE ? queries.sinceNs() : 0);
+        if (page.limit() == 0) {
+            throw Params.malformed("limit", "is 0, but must be from 1 to " + ROWS_MAX);
+        }
+        params.requireAllRead();
+        return page;
+    }
+
+    void fromMemory(final ApiRequest call, final Supplier<JsonElement> result) {
+        final boolean usesMicros = call.usesMicros();
+        queries.compute(caller(call), () -> encode(call, result, usesMicros), Runnable::run,
+            failure -> refuse(call, error(failure)));
+    }
+
+    void fromDatabase(final ApiRequest call, final Function<HistoryReader, JsonElement> result) {
+        fromDatabase(call, result, HistoryReplies::error);
+    }
+
+    void fromDatabase(
+        final ApiRequest call, final Function<HistoryReader, JsonElement> result,
+        final Function<HistoryException, ApiException> error) {
+        final boolean usesMicros = call.usesMicros();
+        queries.read(caller(call), reader -> encode(call, () -> result.apply(reader), usesMicros), Runnable::run,
+            failure -> refuse(call, error.apply(failure)));
+    }
+
+    private static Runnable encode(
+        final ApiRequest call, final Supplier<JsonElement> result, final boolean usesMicros) {
+        try {
+            final JsonElement encoded = JsonText.encodedOnce(result);
+            // The first use encodes it, so the gateway's thread only copies the text.
+            Json.text(encoded, usesMicros);
+            return () -> call.reply(encoded);
+        } catch (final ApiException ex) {
+            return () -> refuse(call, ex);
+        }
+    }
+
+    private static HistoryQueries.Caller caller(final ApiRequest call) {
+        return call.customer == null
+            ? new HistoryQueries.Caller(HistoryQueries.Audience.PUBLIC, Addresses.group(call.address))
+            : new HistoryQueries.Caller(HistoryQueries.Audience.CUSTOMER, call.customer.key().participant());
+    }
+
+    static ApiException error(final HistoryException failure) {
+        return switch (failure.kind()) {
+            case UNAVAILABLE -> ApiError.UNAVAILABLE.of(failure.getMessage());
+            case BUSY -> ApiError.BUSY.of(failure.getMessage());
+            case INCOMPLETE -> ApiError.ARCHIVED.of(failure.getMessage())
+                .with("completeSince", Json.timeMs(failure.completeSinceMs()));
+        };
+    }
+
+    private static void refuse(final ApiRequest call, final ApiException error) {
+        call.respond(error.status(), error.json());
+    }
+}

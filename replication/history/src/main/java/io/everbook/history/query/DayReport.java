@@ -1,0 +1,186 @@
+package io.everbook.history.query;
+
+import io.everbook.api.EverbookException;
+import io.everbook.history.sql.Schema;
+
+import java.math.BigDecimal;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.OffsetDateTime;
+import java.time.ZoneId;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Reads the trades, balances and fees of a period that has ended. Later corrections and renames do not change them.
+ * Each table begins with its column names, and rows are streamed. It is used by one thread.
+ */
+public final class DayReport {
+    private static final int FETCH_SIZE = 1_000;
+    private static final String FILL = "f.ordinal, f.instrument, f.trade_id, f.side, f.liquidity, f.participant,"
+        + " f.account, f.order_id, f.quantity, f.fee, f.fee_asset";
+    private static final String TRADES = "SELECT f.sequence, f.time_ns, 'TRADED' AS event, (SELECT original_price"
+        + " FROM trades t WHERE t.instrument = f.instrument AND t.trade_id = f.trade_id) AS price, " + FILL
+        + " FROM fills f WHERE f.sequence >= ? AND f.sequence < ?"
+        + " UNION ALL SELECT c.sequence, c.time_ns, c.status, c.price, "
+        + FILL.replace("f.instrument, f.trade_id", "c.instrument, c.trade_id") + " FROM trade_corrections c"
+        + " LEFT JOIN trades t ON t.instrument = c.instrument AND t.trade_id = c.trade_id"
+        + " LEFT JOIN fills f ON f.order_id IN (t.buy_order_id, t.sell_order_id) AND f.trade_id = t.trade_id"
+        + " WHERE c.time_ns >= ? AND c.time_ns < ? ORDER BY 1, 5";
+    private static final String BALANCE = "(SELECT balance_units FROM postings WHERE book = 'ACCOUNT' AND account ="
+        + " k.account AND asset = k.asset AND sequence < ? ORDER BY sequence DESC, ordinal DESC LIMIT 1)";
+    /** Skips through the index, so the cost depends on the number of balances and not on that of postings. */
+    private static final String NEXT_BALANCE = "SELECT account, asset, " + BALANCE + ", " + BALANCE
+        + " FROM (SELECT account, asset FROM postings WHERE book = 'ACCOUNT' AND (account, asset) >= (?, ?)"
+        + " ORDER BY account, asset LIMIT 1) k";
+
+    private final Map<String, String> names = new HashMap<>();
+    private final Map<Integer, Integer> decimals = new HashMap<>();
+    private final Connection connection;
+    private final ZoneId zone;
+    private final long fromNs;
+    private final long untilNs;
+
+    /** Receives rows. A cell is a number, text, an {@link OffsetDateTime} or null. */
+    public interface Sink {
+        /** Receives one row. */
+        void row(Object... cells);
+    }
+
+    private interface RowHandler {
+        void accept(ResultSet row) throws SQLException;
+    }
+
+    /** Begins a transaction. Throws an EverbookException unless the database has the whole day. */
+    public DayReport(final Connection connection, final LocalDate day, final ZoneId zone) throws SQLException {
+        this.connection = connection;
+        this.zone = zone;
+        fromNs = TimeUnit.SECONDS.toNanos(day.atStartOfDay(zone).toEpochSecond());
+        untilNs = TimeUnit.SECONDS.toNanos(day.plusDays(1).atStartOfDay(zone).toEpochSecond());
+        Schema.require(connection);
+        connection.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
+        connection.setAutoCommit(false);
+        each("SELECT time_ns FROM history_position WHERE time_ns < ?", row -> {
+            throw new EverbookException("the day " + day + " is incomplete: the database's last record is from "
+                + time(row.getLong(1)) + "; expected one from " + time(untilNs) + " or later");
+        }, untilNs);
+        each("SELECT from_ns, until_ns FROM gaps WHERE until_ns >= ? AND from_ns < ?", row -> {
+            throw new EverbookException("the day " + day + " is incomplete: the database has a gap from "
+                + time(row.getLong(1)) + " to " + time(row.getLong(2)));
+        }, fromNs, untilNs);
+        each("SELECT kind, id, name, decimals FROM name_changes WHERE time_ns < ? ORDER BY sequence", row -> {
+            names.put(row.getString("kind") + row.getInt("id"), row.getString("name"));
+            if ("ASSET".equals(row.getString("kind"))) {
+                decimals.put(row.getInt("id"), row.getInt("decimals"));
+            }
+        }, untilNs);
+    }
+
+    /** Lists both sides of each trade as it was made, and of each bust or correction on the day of that change. */
+    public void trades(final Sink sink) throws SQLException {
+        sink.row("sequence", "time", "event", "instrument", "trade_id", "side", "liquidity", "participant", "account",
+            "order_id", "price", "quantity", "quote_quantity", "fee", "fee_asset");
+        each(TRADES, row -> {
+            final boolean isNew = "TRADED".equals(row.getString("event"));
+            final BigDecimal price = RowMappers.decimal(row, "price");
+            final BigDecimal quantity = RowMappers.decimal(row, "quantity");
+            sink.row(row.getLong("sequence"), time(row.getLong("time_ns")), row.getString("event"),
+                name("INSTRUMENT", row.getInt("instrument")), row.getLong("trade_id"), row.getString("side"),
+                row.getString("liquidity"), row.getObject("participant"), row.getObject("account"),
+                row.getObject("order_id"), price, quantity, quantity == null ? null : price.multiply(quantity),
+                isNew ? RowMappers.decimal(row, "fee") : null, isNew ? name("ASSET", row.getInt("fee_asset")) : null);
+        }, sequenceAt("fills", fromNs), sequenceAt("fills", untilNs), fromNs, untilNs);
+    }
+
+    /** Lists each balance that is not zero at the start or at the end of the day. */
+    public void balances(final Sink sink) throws SQLException {
+        sink.row("account", "asset", "opening", "closing");
+        try (PreparedStatement next = prepare(
+            NEXT_BALANCE, sequenceAt("postings", fromNs), sequenceAt("postings", untilNs), Integer.MIN_VALUE, 0)) {
+            while (true) {
+                final int account;
+                final int asset;
+                try (ResultSet row = next.executeQuery()) {
+                    if (!row.next()) {
+                        return;
+                    }
+                    account = row.getInt(1);
+                    asset = row.getInt(2);
+                    if (row.getLong(3) != 0 || row.getLong(4) != 0) {
+                        sink.row(account, name("ASSET", asset), amount(asset, row.getLong(3)),
+                            amount(asset, row.getLong(4)));
+                    }
+                }
+                next.setLong(3, account);
+                next.setLong(4, asset + 1L);
+            }
+        }
+    }
+
+    /** Lists the sums of each account's fee postings. A fee that was paid is negative. */
+    public void fees(final Sink sink) throws SQLException {
+        sink.row("account", "asset", "kind", "instrument", "amount");
+        each("SELECT account, asset, kind, instrument, SUM(amount_units) FROM postings WHERE sequence >= ?"
+            + " AND sequence < ? AND book NOT IN ('CHANNEL', 'CORRECTIONS') AND kind IN ('FEE', 'WITHDRAWAL_FEE')"
+            + " GROUP BY 1, 2, 3, 4 ORDER BY 1, 2, 3, 4",
+            row -> sink.row(row.getInt(1), name("ASSET", row.getInt(2)), row.getString(3),
+                name("INSTRUMENT", row.getInt(4)), amount(row.getInt(2), row.getLong(5))),
+            sequenceAt("postings", fromNs), sequenceAt("postings", untilNs));
+    }
+
+    /** Finds the sequence that divides a table's rows at a time, by binary search: time never decreases. */
+    private long sequenceAt(final String table, final long timeNs) throws SQLException {
+        long low = 0;
+        long high = Long.MAX_VALUE;
+        try (PreparedStatement probe =
+            prepare("SELECT time_ns FROM " + table + " WHERE sequence >= ? ORDER BY sequence LIMIT 1")) {
+            while (low < high) {
+                final long middle = (low + high) >>> 1;
+                probe.setLong(1, middle);
+                try (ResultSet row = probe.executeQuery()) {
+                    if (row.next() && row.getLong(1) < timeNs) {
+                        low = middle + 1;
+                    } else {
+                        high = middle;
+                    }
+                }
+            }
+        }
+        return low;
+    }
+
+    private Object name(final String kind, final int id) {
+        return id == 0 ? null : Objects.<Object>requireNonNullElse(names.get(kind + id), id);
+    }
+
+    private BigDecimal amount(final int asset, final long units) {
+        return BigDecimal.valueOf(units, decimals.getOrDefault(asset, 0));
+    }
+
+    private OffsetDateTime time(final long timeNs) {
+        return OffsetDateTime.ofInstant(Instant.EPOCH.plusNanos(timeNs), zone);
+    }
+
+    private void each(final String sql, final RowHandler handler, final long... values) throws SQLException {
+        try (PreparedStatement statement = prepare(sql, values); ResultSet rows = statement.executeQuery()) {
+            while (rows.next()) {
+                handler.accept(rows);
+            }
+        }
+    }
+
+    private PreparedStatement prepare(final String sql, final long... values) throws SQLException {
+        final PreparedStatement statement = connection.prepareStatement(sql);
+        statement.setFetchSize(FETCH_SIZE);
+        for (int i = 0; i < values.length; i++) {
+            statement.setLong(i + 1, values[i]);
+        }
+        return statement;
+    }
+}

@@ -1,0 +1,4 @@
+/**
+ * Reads the history database for gateways and for end-of-day files. Internal.
+ */
+package io.everbook.history.query;

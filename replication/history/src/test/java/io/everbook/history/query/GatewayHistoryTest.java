@@ -1,0 +1,285 @@
+package io.everbook.history.query;
+
+import io.everbook.api.BustTrade;
+import io.everbook.api.ExchangeListener;
+import io.everbook.api.NewOrder;
+import io.everbook.api.SetFees;
+import io.everbook.api.SetOrderLimits;
+import io.everbook.api.TradingSession;
+import io.everbook.embedded.EmbeddedConfig;
+import io.everbook.embedded.EmbeddedExchange;
+import io.everbook.embedded.Retention;
+import io.everbook.embedded.Submitter;
+import io.everbook.gateway.GatewayConfig;
+import io.everbook.gateway.HistorySettings;
+import io.everbook.gateway.sandbox.GatewayFixture;
+import io.everbook.gateway.sandbox.SandboxMarket;
+import io.everbook.gateway.sandbox.Signer;
+import io.everbook.gateway.state.Candles;
+import io.everbook.gateway.state.ClientIds;
+import io.everbook.history.HistoryConfig;
+import io.everbook.history.HistoryDatabase;
+import io.everbook.history.HistoryWriter;
+import io.everbook.protocol.Side;
+import io.everbook.site.access.NewKey;
+import org.agrona.CloseHelper;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+import java.net.http.HttpRequest;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongFunction;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Queries through a real gateway, writer and SQLite. A gateway that has everything in memory is the reference. */
+class GatewayHistoryTest extends GatewayFixture {
+    private static final String BTC = "symbol=BTCUSDT&";
+    private static final String OCO = BTC + "side=SELL&quantity=1&aboveType=LIMIT_MAKER&abovePrice=110"
+        + "&belowType=STOP_LOSS&belowStopPrice=90&listClientOrderId=";
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
+
+    String url;
+    private HistoryWriter writer;
+    private long clockMs;
+
+    String newDatabase() {
+        return "jdbc:sqlite:" + directory.resolve("history.db");
+    }
+
+    @BeforeEach
+    void chooseDatabase() {
+        url = newDatabase();
+    }
+
+    @AfterEach
+    void stopWriter() {
+        CloseHelper.close(writer);
+    }
+
+    @Override
+    protected GatewayConfig gatewayConfig() {
+        return super.gatewayConfig().jsonLimits(0, 0);
+    }
+
+    @Override
+    protected HttpRequest.Builder request(final String path) {
+        return super.request(path).timeout(TIMEOUT);
+    }
+
+    @Test
+    void shouldRespondLikeMemoryFromIndexRanges() throws SQLException {
+        served.administer(new SetFees().rates(100, 200));
+        served.administer(new SetOrderLimits().instrument(1).feeInReceivedAsset(true));
+        place(ANN, "side=SELL&type=LIMIT_MAKER&price=100&quantity=9&strategyId=7");
+        Stream.of(BOB, ANN, BOB, BOB).forEach(id -> place(id, "side=BUY&type=MARKET&quoteOrderQty=100"));
+        place(ANN, "side=BUY&type=TAKE_PROFIT_LIMIT&price=80&stopPrice=81&quantity=1");
+        place(ANN, "side=SELL&type=STOP_LOSS&trailingDelta=100&quantity=1");
+        place(ANN, "side=BUY&type=LIMIT&price=70&quantity=2&icebergQty=1&selfTradePreventionMode=EXPIRE_MAKER");
+        Stream.of("a", "b").forEach(name -> ok(signed(ANN, "POST", "orderList/oco?" + OCO + name)));
+        ok(signed(ANN, "DELETE", "orderList?" + BTC + "listClientOrderId=a"));
+        served.administer(new BustTrade().instrument(1).bust(3));
+        served.administer(new BustTrade().instrument(1).correct(4, 10_001));
+        final String trade = own(ANN, "myTrades?" + BTC + "fromId=2");
+        final List<String> paths = new ArrayList<>(List.of("allOrders?" + BTC + "orderId=1", "allOrderList?fromId=0",
+            "myTrades?" + BTC + "fromId=0&limit=2", "myTrades?" + BTC + "orderId=" + numbers(trade, "orderId").get(0)));
+        for (final String route : List.of("myTrades?" + BTC, "allOrders?" + BTC, "allOrderList?")) {
+            final long timeMs = numbers(trade, "time").get(0);
+            Stream.of("limit=99", "limit=2", "startTime=" + timeMs, "endTime=" + timeMs, "startTime=0&limit=1")
+                .forEach(page -> paths.add(route + page));
+        }
+        final Supplier<List<String>> responses =
+            () -> Stream.of(ANN, BOB).flatMap(id -> paths.stream().map(path -> ok(own(id, path)))).toList();
+        final List<String> expected = responses.get();
+
+        useDatabase();
+
+        assertThat(responses.get()).containsExactlyElementsOf(expected);
+        QueryPlans.requireIndexRanges(HistoryDatabase.of(url));
+    }
+
+    @Test
+    void shouldPageBeyondMemoryAndSeeTheLatestRecord() {
+        useDatabase();
+        final long first = numbers(place(ANN, "side=BUY&type=LIMIT&price=1&quantity=1&newClientOrderId=first"),
+            "orderId").get(0);
+        ok(signed(ANN, "POST", "orderList/oco?" + OCO + "old"));
+        ok(signed(ANN, "DELETE", "openOrders?symbol=BTCUSDT"));
+        final String status = ok(own(ANN, "order?" + BTC + "orderId=" + first));
+        final Submitter ann = served.exchange().submitter(ANN);
+        IntStream.range(0, 2_020).mapToObj(id -> ann.submit(crossing(id, 100))).toList()
+            .forEach(CompletableFuture::join);
+        place(BOB, "side=BUY&type=LIMIT&price=1&quantity=1");
+
+        assertThat(all(id -> own(ANN, "myTrades?" + BTC + "limit=333&fromId=" + id), "id"))
+            .isEqualTo(LongStream.range(2, 2_022).map(id -> id / 2).boxed().toList());
+        assertThat(all(id -> get("aggTrades?" + BTC + "fromId=" + id), "a"))
+            .isEqualTo(LongStream.rangeClosed(1, 1_010).boxed().toList());
+        assertThat(all(id -> own(ANN, "allOrders?" + BTC + "orderId=" + id), "orderId")).hasSize(2_023);
+        assertThat(own(ANN, "allOrderList?fromId=0")).contains("'old'", "ALL_DONE");
+        assertThat(own(ANN, "order?" + BTC + "origClientOrderId=first")).isEqualTo(status);
+        assertThat(own(BOB, "order?" + BTC + "orderId=" + first)).contains("-2013");
+    }
+
+    @Test
+    void shouldTradeButRefuseHistoryWhileTheDatabaseIsAbsentOrBehind() {
+        restart(gatewayConfig().history(new HistorySettings(url).timeoutMs(200)));
+        assertThat(own(ANN, "allOrders?symbol=BTCUSDT")).startsWith("503").contains("-1001", "History is unavailable");
+
+        startWriter(served.exchange());
+        writer.close();
+        place(ANN, "side=BUY&type=LIMIT&price=1&quantity=1");
+
+        assertThat(own(ANN, "allOrders?symbol=BTCUSDT")).startsWith("503").contains("-1001", "History is unavailable");
+        assertThat(get("trades?symbol=BTCUSDT")).isEqualTo("200 []");
+    }
+
+    @Test
+    void shouldKeepCandlesAndTickersAfterRetention() {
+        tradeInThePast();
+        final List<String> paths = new ArrayList<>(List.of("ticker/price?symbol=BTCUSDT", "trades?symbol=BTCUSDT"));
+        for (final String interval : List.of("1s", "15m", "2h&timeZone=5:45", "1d&timeZone=-8", "1w&timeZone=5:45")) {
+            final long middleMs = clockMs - 3 * Candles.HOUR;
+            Stream.of("", "&limit=1", "&limit=2&startTime=" + middleMs, "&limit=3&endTime=" + middleMs)
+                .forEach(page -> paths.add("uiKlines?" + BTC + "interval=" + interval + page));
+        }
+        final List<String> expected = paths.stream().map(path -> ok(get(path))).toList();
+        startWriter(served.exchange());
+        deleteOldRecords();
+        useDatabase();
+
+        assertThat(paths.stream().map(this::get)).containsExactlyElementsOf(expected);
+        final long startNs = System.nanoTime();
+        while (!get("ticker?" + BTC + "windowSize=7d").contains("'count':200")) {
+            assertThat(Duration.ofNanos(System.nanoTime() - startNs)).isLessThan(TIMEOUT);
+        }
+        assertThat(own(ANN, "order?" + BTC + "origClientOrderId=n0")).contains("'FILLED'");
+        assertThat(own(ANN, "order?" + BTC + "origClientOrderId=never")).contains("-2013");
+    }
+
+    @Test
+    void shouldRefusePagesThatReachIntoAGap() {
+        tradeInThePast();
+        deleteOldRecords();
+        restart(gatewayConfig().directory(directory.resolve("no-database")));
+        Stream.of("BUY", "SELL").forEach(side -> place(ANN, "type=LIMIT&price=100&quantity=1&side=" + side));
+        signers.put(4, served.addTrader(4));
+        assertThat(own(4, "myTrades?symbol=BTCUSDT")).isEqualTo("200 []");
+        final Supplier<List<String>> responses = () -> List.of(own(ANN, "myTrades?symbol=BTCUSDT"),
+            own(ANN, "allOrders?" + BTC + "orderId=0"), get("aggTrades?" + BTC + "fromId=200"),
+            get("klines?" + BTC + "interval=1m"));
+        assertThat(responses.get()).allMatch(response -> response.contains("-2026"));
+
+        useDatabase();
+        assertThat(responses.get()).allMatch(response -> response.contains("-2026"));
+        assertThat(numbers(own(ANN, "myTrades?" + BTC + "fromId=201"), "id")).containsExactly(201L, 201L);
+        final long sinceMs = numbers(responses.get().get(0), "completeSince").get(0);
+        assertThat(numbers(own(ANN, "myTrades?" + BTC + "startTime=" + sinceMs), "id")).containsExactly(201L, 201L);
+
+        useDatabase(new HistorySettings(url).since(Instant.ofEpochMilli(sinceMs)));
+        responses.get().forEach(GatewayHistoryTest::ok);
+        assertThat(own(ANN, "myTrades?" + BTC + "startTime=0")).contains("-2026");
+    }
+
+    /** Replaces the exchange with one that had 200 trades around a midnight three days ago. */
+    private void tradeInThePast() {
+        served.close();
+        directory = directory.resolve("old");
+        clockMs = (System.currentTimeMillis() / Candles.DAY - 3) * Candles.DAY - 9 * Candles.HOUR;
+        final Random random = new Random(1);
+        try (EmbeddedExchange exchange = EmbeddedExchange.open(EmbeddedConfig.builder().directory(directory)
+            .engine(SandboxMarket.engine()).clock(() -> TimeUnit.MILLISECONDS.toNanos(clockMs)).conclude())) {
+            Stream.of(SandboxMarket.market(), SandboxMarket.trader(ANN), SandboxMarket.trader(BOB))
+                .flatMap(List::stream)
+                .forEach(exchange.logon(SandboxMarket.OPERATOR, new ExchangeListener() { })::submit);
+            final TradingSession ann = exchange.logon(ANN, new ExchangeListener() { });
+            for (int id = 0; id < 400; id += 2) {
+                clockMs += random.nextInt(700_000);
+                final long price = 10_000 + random.nextInt(1_000);
+                ann.submit(crossing(id, price));
+                ann.submit(crossing(id + 1, price));
+            }
+        }
+        restart(gatewayConfig());
+        for (final int id : List.of(ANN, BOB)) {
+            final NewKey key = NewKey.pair();
+            served.administer(SandboxMarket.key(id, SandboxMarket.KEY, key));
+            signers.put(id, new Signer(key));
+        }
+    }
+
+    private void deleteOldRecords() {
+        stopWriter();
+        served.close();
+        try (EmbeddedExchange exchange = EmbeddedExchange.open(EmbeddedConfig.builder().directory(directory)
+            .engine(SandboxMarket.engine()).retention(new Retention(TimeUnit.HOURS.toNanos(1), 1, true)).conclude())) {
+            exchange.snapshot().join();
+        }
+    }
+
+    final void useDatabase() {
+        useDatabase(new HistorySettings(url));
+    }
+
+    /** The first such gateway has no checkpoint. */
+    private void useDatabase(final HistorySettings settings) {
+        stopWriter();
+        restart(gatewayConfig().directory(directory.resolve("second")).history(settings.timeoutMs(60_000)));
+        startWriter(served.exchange());
+    }
+
+    private void startWriter(final EmbeddedExchange exchange) {
+        writer = HistoryWriter.launch(new HistoryConfig().database(HistoryDatabase.of(url)).acceptGap(true)
+            .directory(directory.resolve("writer")), exchange);
+        assertThat(writer.awaitReady()).isTrue();
+    }
+
+    private static NewOrder crossing(final int id, final long price) {
+        return new NewOrder().instrument(1).clientOrderId(ClientIds.of("n" + id))
+            .side(id % 2 == 0 ? Side.BUY : Side.SELL).limit(price).quantity(SandboxMarket.LOT);
+    }
+
+    private String place(final int trader, final String terms) {
+        return ok(signed(trader, "POST", "order?" + BTC + terms));
+    }
+
+    final String own(final int trader, final String path) {
+        return signed(trader, "GET", path);
+    }
+
+    private String signed(final int trader, final String method, final String path) {
+        return call(trader, method, path.split("\\?")[0], path.split("\\?")[1] + "&recvWindow=60000");
+    }
+
+    private static String ok(final String response) {
+        assertThat(response).startsWith("200");
+        return response;
+    }
+
+    private static List<Long> all(final LongFunction<String> pageFrom, final String field) {
+        final List<Long> ids = new ArrayList<>();
+        long next = 0;
+        while (ids.addAll(numbers(ok(pageFrom.apply(next)), field))) {
+            next = ids.get(ids.size() - 1) + 1;
+        }
+        return ids;
+    }
+
+    private static List<Long> numbers(final String response, final String field) {
+        return Pattern.compile("'" + field + "':'?(\\d+)").matcher(response).results()
+            .map(found -> Long.valueOf(found.group(1))).toList();
+    }
+}

@@ -1,0 +1,70 @@
+package io.everbook.history.query;
+
+import io.everbook.gateway.history.HistoryReader;
+import io.everbook.gateway.history.Page;
+import io.everbook.gateway.state.Decimals;
+import io.everbook.gateway.state.Interval;
+import io.everbook.gateway.state.Symbol;
+import io.everbook.history.HistoryDatabase;
+
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Asks the database how it runs each statement of the reader. */
+final class QueryPlans {
+    private static final Symbol SYMBOL =
+        new Symbol(1, "BTC/USDT", "BTC", "USDT", new Decimals(2), new Decimals(8), new Decimals(8), new Decimals(6));
+
+    private QueryPlans() {
+    }
+
+    /** Session 2 must have an order list. */
+    static void requireIndexRanges(final HistoryDatabase database) throws SQLException {
+        final StringBuilder plans = new StringBuilder();
+        try (Connection connection = database.connect(); Statement sql = connection.createStatement()) {
+            if (!database.isSqlite()) {
+                sql.execute(ReadConnection.POSTGRES_SETTINGS);
+            }
+            for (final String statement : statements(database)) {
+                plans.append(statement).append('\n');
+                try (ResultSet plan = sql.executeQuery(database.isSqlite() ? "EXPLAIN QUERY PLAN " + statement
+                    : "EXPLAIN " + statement.replace("AND ?", "AND '9'").replace("?", "'2'"))) {
+                    while (plan.next()) {
+                        plans.append("    ").append(plan.getString(database.isSqlite() ? 4 : 1)).append('\n');
+                    }
+                }
+            }
+        }
+        assertThat(plans).doesNotContainPattern("SCAN (?!gaps)|TEMP B-TREE|Seq Scan|Sort").contains("orders_by_id",
+            "orders_by_time", "orders_by_name", "lists_by_id", "lists_by_time", "lists_by_name", "fills_by_session",
+            "fills_by_order", "trades_by_id", "trades_by_time");
+    }
+
+    private static Set<String> statements(final HistoryDatabase database) {
+        try (JdbcReader reader = new JdbcReader(database)) {
+            reader.begin(1, 0, System.nanoTime() + TimeUnit.MINUTES.toNanos(1));
+            for (final Page page : List.of(Page.latest(9), new Page(0, 1, Long.MAX_VALUE, 9, 0),
+                new Page(Page.NONE, 1, Long.MAX_VALUE, 9, 0))) {
+                final HistoryReader.ListRow list = reader.lists(2, page).get(0);
+                assertThat(reader.list(2, list.id(), null)).isEqualTo(reader.list(2, 0, list.name())).isEqualTo(list);
+                assertThat(reader.order(2, SYMBOL, list.id(), null)).isNotNull()
+                    .isEqualTo(reader.order(2, SYMBOL, 0, list.legs().get(0).name()));
+                assertThat(reader.order(3, SYMBOL, list.id(), null)).isNull();
+                reader.orders(2, SYMBOL, page);
+                reader.fills(2, SYMBOL, 0, page);
+                reader.fills(2, SYMBOL, list.id(), page);
+                reader.trades(SYMBOL, page);
+                reader.candles(SYMBOL, Interval.of("1m", 0), page);
+            }
+            return new TreeSet<>(reader.statements());
+        }
+    }
+}
