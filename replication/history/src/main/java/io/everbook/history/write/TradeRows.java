@@ -41,13 +41,20 @@ final class TradeRows {
             fill.liquidity().name(), fill.commission(symbol), names.assetOf(symbol.id(), fill.isFeeInBase()));
         if (firstSide == null) {
             firstSide = execution;
-            return;
+        } else {
+            onTrade(firstSide.order(), fill, order.id());
+            firstSide = null;
         }
-        final boolean isBuyerMaker = order.terms().side() == Side.BUY;
-        final long other = firstSide.order().id();
-        firstSide = null;
-        batch.addNumbered(Table.TRADES, symbol.id(), fill.tradeId(), price, quantity, notional, TRADED, price,
-            isBuyerMaker, isBuyerMaker ? order.id() : other, isBuyerMaker ? other : order.id());
+    }
+
+    /** A resting order keeps the decimals that it was entered with, so the trade has the taker's, as in gateways. */
+    private void onTrade(final Order taker, final Fill fill, final long maker) {
+        final Symbol symbol = taker.symbol();
+        final BigDecimal price = symbol.price().of(fill.price());
+        final BigDecimal quantity = symbol.quantity().of(fill.quantity());
+        final boolean isBuyerMaker = taker.terms().side() == Side.SELL;
+        batch.addNumbered(Table.TRADES, symbol.id(), fill.tradeId(), price, quantity, price.multiply(quantity), TRADED,
+            price, isBuyerMaker, isBuyerMaker ? maker : taker.id(), isBuyerMaker ? taker.id() : maker);
         candles.add(symbol.id(), batch.timeNs(), CandleColumns.of(fill.tradeId(), price, quantity, isBuyerMaker));
     }
 

@@ -9,9 +9,13 @@ import io.everbook.embedded.EngineFile;
 import io.everbook.engine.EngineConfig;
 import io.everbook.gateway.Gateway;
 import io.everbook.gateway.GatewayConfig;
+import io.everbook.gateway.HistorySettings;
 import io.everbook.gateway.sandbox.SandboxExchange;
 import io.everbook.gateway.sandbox.SandboxMarket;
+import io.everbook.history.HistoryConfig;
+import io.everbook.history.HistoryWriter;
 import io.everbook.site.access.NewKey;
+import org.agrona.CloseHelper;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -24,6 +28,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -40,6 +45,7 @@ import java.util.stream.Collectors;
 public final class ServeCommand implements Callable<Integer> {
     private static final int TRADERS = 2;
     private static final int MAKER = SandboxMarket.FIRST_TRADER + TRADERS;
+    private static final Duration HISTORY_TIMEOUT = Duration.ofSeconds(20);
 
     @Spec
     private CommandSpec spec;
@@ -96,8 +102,11 @@ public final class ServeCommand implements Callable<Integer> {
         final SandboxSecrets secrets = new SandboxSecrets(directory);
         final GatewayConfig config =
             secrets.addTo(SandboxMarket.gatewayConfig(directory.resolve("gateway"), fixPort, jsonPort));
-        try (SandboxExchange served = new SandboxExchange(directory, engine, config, ServeCommand::warn)) {
-            Runtime.getRuntime().addShutdownHook(new Thread(served::close, "serve-close"));
+        final HistoryConfig history = addHistory(config);
+        SandboxMarket.SYMBOLS.forEach(history::symbol);
+        try (SandboxExchange served = new SandboxExchange(directory, engine, config, ServeCommand::warn);
+            HistoryWriter writer = HistoryWriter.launch(history, served.exchange())) {
+            onStarted(served, writer);
             if (Files.notExists(keys())) {
                 addTraders(served);
             }
@@ -122,9 +131,11 @@ public final class ServeCommand implements Callable<Integer> {
         final GatewayConfig config = new GatewayConfig().directory(directory.resolve("gateway"))
             .fix(new InetSocketAddress(loopback, fixPort)).json(new InetSocketAddress(loopback, jsonPort));
         new SandboxSecrets(directory).addTo(config);
+        final HistoryConfig history = addHistory(config);
         try (SandboxExchange served =
-            new SandboxExchange(directory, engine(), config, ServeCommand::warn, market::setUp)) {
-            Runtime.getRuntime().addShutdownHook(new Thread(served::close, "serve-close"));
+            new SandboxExchange(directory, engine(), config, ServeCommand::warn, market::setUp);
+            HistoryWriter writer = HistoryWriter.launch(history, served.exchange())) {
+            onStarted(served, writer);
             final Gateway gateway = served.gateway();
             report.line("%s: FIX 4.4 at 127.0.0.1:%d, JSON at http://127.0.0.1:%d", venue, gateway.fixPort(),
                 gateway.jsonPort());
@@ -133,6 +144,19 @@ public final class ServeCommand implements Callable<Integer> {
             gateway.awaitEnd();
             return ExitCode.DONE;
         }
+    }
+
+    private HistoryConfig addHistory(final GatewayConfig gateway) {
+        final HistoryConfig history =
+            new HistoryConfig().directory(directory.resolve("history")).messages(ServeCommand::warn);
+        gateway.history(new HistorySettings(history.database().url()));
+        return history;
+    }
+
+    /** Waits for the tables, so that a history request can follow READY at once. */
+    private static void onStarted(final SandboxExchange served, final HistoryWriter writer) {
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> CloseHelper.closeAll(served, writer), "serve-close"));
+        writer.awaitSequence(1, HISTORY_TIMEOUT);
     }
 
     private EngineConfig engine() {
