@@ -232,6 +232,7 @@
       <choice name="system">3</choice>
       <choice name="custody" description="Since logic version 7.">4</choice>
       <choice name="withdraw" description="Since logic version 7.">5</choice>
+      <choice name="enrol" description="Since logic version 7.">6</choice>
     </set>
     <set name="EventFlags" encodingType="uint8" description="The flags of an event.">
       <choice name="terminal" description="The event is the single terminal response of a decided command.">0</choice>
@@ -808,7 +809,7 @@
     <field name="pad2" id="5" type="pad16"/>
     <field name="pad3" id="6" type="pad32"/>
   </sbe:message>
-  <sbe:message name="DefineKey" id="48" semanticType="SYSTEM" sinceVersion="2" description="Adds a key to a participant, or replaces its key of the same name. Since logic version 3.">
+  <sbe:message name="DefineKey" id="48" semanticType="SYSTEM ENROL" sinceVersion="2" description="Adds a key to a participant, or replaces its key of the same name. Since logic version 3.">
     <field name="header" id="1" type="commandHeader"/>
     <field name="name" id="2" type="keyName"/>
     <field name="proof" id="3" type="keyText" description="ed25519:PUBLIC, or pbkdf2:ITERATIONS:SALT:HASH; bytes in hexadecimal."/>
@@ -820,7 +821,7 @@
     <field name="pad1" id="9" type="pad8" description="Further rights since logic version 7: bit 0 is CUSTODY, and bit 1 is WITHDRAW. The field was padding in an earlier release and keeps that name."/>
     <field name="pad2" id="10" type="pad16"/>
   </sbe:message>
-  <sbe:message name="RevokeKey" id="49" semanticType="SYSTEM" sinceVersion="2" description="Revokes a key and closes its connections. Since logic version 3.">
+  <sbe:message name="RevokeKey" id="49" semanticType="SYSTEM ENROL" sinceVersion="2" description="Revokes a key and closes its connections. Since logic version 3.">
     <field name="header" id="1" type="commandHeader"/>
     <field name="name" id="2" type="keyName" description="The key's name. The name 'auth' selects the participant's credentials in the sites' configuration."/>
     <field name="participant" id="3" type="id32"/>

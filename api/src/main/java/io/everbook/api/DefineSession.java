@@ -22,6 +22,7 @@ public final class DefineSession extends Command<DefineSession> {
     private boolean system;
     private boolean custody;
     private boolean withdraw;
+    private boolean enrol;
 
     /**
      * Creates the command with every field at its default.
@@ -129,6 +130,17 @@ public final class DefineSession extends Command<DefineSession> {
         return this;
     }
 
+    /**
+     * Sets whether the session has the ENROL role, which excludes all others and requires logic version 7.
+     *
+     * @param enrol true if the session may create retail customers and manage their keys (rule ENR-1).
+     * @return this.
+     */
+    public DefineSession enrol(final boolean enrol) {
+        this.enrol = enrol;
+        return this;
+    }
+
     @Override
     public int templateId() {
         return DefineSessionEncoder.TEMPLATE_ID;
@@ -146,7 +158,7 @@ public final class DefineSession extends Command<DefineSession> {
             .participant(participant)
             .window(window);
         encoder.roles().trader(trader).risk(risk).marketOps(marketOps).system(system).custody(custody)
-            .withdraw(withdraw);
+            .withdraw(withdraw).enrol(enrol);
         return encoder.header();
     }
 

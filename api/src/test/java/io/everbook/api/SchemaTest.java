@@ -21,7 +21,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class SchemaTest {
     private static final Set<String> ROLES =
-        Set.of("TRADER", "RISK", "MARKET_OPS", "SYSTEM", "CUSTODY", "WITHDRAW", "LOG", "SITE", "GATEWAY", "ANY");
+        Set.of("TRADER", "RISK", "MARKET_OPS", "SYSTEM", "CUSTODY", "WITHDRAW", "ENROL",
+            "LOG", "SITE", "GATEWAY", "ANY");
     private static final Path CODECS = Path.of("target", "generated-sources", "sbe", "io", "everbook", "protocol");
 
     private final List<Element> messages = messages();

@@ -7,7 +7,7 @@ import java.util.List;
 
 /**
  * The authentication and authorisation data that the log had defined at one sequence. It is immutable, so any thread
- * may keep and read it.
+ * may keep and read it. It omits retail customers (ENR-1), whom only gateways authenticate.
  *
  * @param firms all participants.
  * @param seats all sessions.

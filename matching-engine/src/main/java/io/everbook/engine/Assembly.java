@@ -9,11 +9,13 @@ import io.everbook.engine.admin.LimitCommands;
 import io.everbook.engine.admin.PolicyCommands;
 import io.everbook.engine.admin.SiteCommands;
 import io.everbook.engine.event.BalancePublisher;
+import io.everbook.engine.event.EnrolmentPublisher;
 import io.everbook.engine.gate.AbsentSessions;
 import io.everbook.engine.gate.Authority;
 import io.everbook.engine.gate.BusyCheck;
 import io.everbook.engine.gate.CommandGate;
 import io.everbook.engine.gate.DualControlCheck;
+import io.everbook.engine.gate.Enrolment;
 import io.everbook.engine.gate.KeyCommands;
 import io.everbook.engine.gate.Logons;
 import io.everbook.engine.money.MoneyCommands;
@@ -62,7 +64,8 @@ final class Assembly extends TradingAssembly {
         absentSessions = new AbsentSessions(state, sweeps, accountEvents);
         logons = new Logons(state, gate, orderEvents, absentSessions);
         oversight = new DualControlCheck(state, accessEvents);
-        keys = new KeyCommands(state, absentSessions, accessEvents);
+        keys =
+            new KeyCommands(state, absentSessions, new Enrolment(state, new EnrolmentPublisher(frame)), accessEvents);
 
         // admin: what operators define and change.
         definitions = new Definitions(state, definitionEvents);

@@ -144,6 +144,9 @@ public final class DefinitionPage {
 
     /** Returns false if the index has more rows for the next page. */
     private boolean write(final Section section, final int index) {
+        if (state.access().isCustomer(owner(section, index))) {
+            return true;
+        }
         switch (section) {
             case KEYS -> state.access().keys().of(state.participants().at(index)).forEach(this::key);
             case REVOKED_KEYS -> {
@@ -164,6 +167,16 @@ public final class DefinitionPage {
             default -> exchange(state.limits());
         }
         return true;
+    }
+
+    /** Returns the participant that an index belongs to, or 0. A venue file does not cover retail customers. */
+    private int owner(final Section section, final int index) {
+        return switch (section) {
+            case KEYS, FIRMS -> state.participants().at(index);
+            case SESSIONS -> state.sessions().at(index).participant();
+            case FEES, ACCOUNTS -> state.accounts().idOf(index) == 0 ? 0 : state.accounts().participant(index);
+            default -> 0;
+        };
     }
 
     private void key(final ParticipantKey key) {

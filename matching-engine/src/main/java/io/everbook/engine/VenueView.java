@@ -238,6 +238,16 @@ public final class VenueView {
             found.lastTradeId());
     }
 
+    /**
+     * {@return the retail customers}
+     *
+     * @hidden
+     */
+    @Internal
+    public CustomerView customers() {
+        return new CustomerView(state);
+    }
+
     private long term(final int slot, final int word, final long otherwise) {
         final long value = state.slab().isAnyOf(slot, OrderSlab.SPECIAL)
             ? state.orders().specials().get(slot, word) : SpecialTerms.NONE;

@@ -79,7 +79,8 @@ final class Commands {
         return new DefineSession().participant(session.firm()).window(session.window())
             .trader((roles & Role.TRADER) != 0).risk((roles & Role.RISK) != 0)
             .marketOps((roles & Role.MARKET_OPS) != 0).system((roles & Role.SYSTEM) != 0)
-            .custody((roles & Role.CUSTODY) != 0).withdraw((roles & Role.WITHDRAW) != 0);
+            .custody((roles & Role.CUSTODY) != 0).withdraw((roles & Role.WITHDRAW) != 0)
+            .enrol((roles & Role.ENROL) != 0);
     }
 
     static ChangeSession settings(final SessionSettings settings) {

@@ -102,6 +102,8 @@ final class FirmReader {
         fields.at("roles").require(roles != 0, "a session needs at least one role");
         fields.at("roles").require(roles == Role.CUSTODY || (roles & Role.CUSTODY) == 0,
             "the role custody excludes all other roles");
+        fields.at("roles").require(roles == Role.ENROL || (roles & Role.ENROL) == 0,
+            "the role enrol excludes all other roles");
         final int window = fields.get("window", Value::count, live.window());
         fields.at("window").expect(DecidedWindow.isSize(window), "a power of two from 1 to 4096");
         if (target.live.sessions.containsKey(id)) {

@@ -108,7 +108,7 @@ final class KeyReader {
         value.checked(() -> Commands.key(key));
         final Subject holder = holders.computeIfAbsent(key.proof(), free -> subject);
         value.require(holder.equals(subject), "the same public key is already " + target.wanted.title(holder));
-        value.require(!KeyCommandParser.isHmac(key) || (key.rights() & ~KeyCommandParser.CUSTOMER_RIGHTS) == 0,
+        value.require(!KeyCommandParser.isHmac(key) || KeyCommandParser.hasCustomerRights(key),
             "an HMAC key can have only the rights to trade and to read the drop copy");
         value.require(!key.has(KeyRight.JOURNAL) || key.proof().startsWith("ed25519:"),
             "the right journal needs an Ed25519 key, not a shared secret");

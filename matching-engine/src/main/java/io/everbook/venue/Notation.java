@@ -14,7 +14,8 @@ import java.util.stream.Stream;
 /** Defines how the file spells values. */
 final class Notation {
     /** The words of each bit set, from the lowest bit. */
-    static final List<String> ROLES = List.of("trader", "risk", "market-ops", "system", "custody", "withdraw");
+    static final List<String> ROLES =
+        List.of("trader", "risk", "market-ops", "system", "custody", "withdraw", "enrol");
     static final List<String> RIGHTS = words(KeyRight.values());
     static final List<String> ORDER_LIMITS =
         List.of("minimums-on-market", "min-notional-on-amend", "close-below-minimums", "fee-within-amount",

@@ -7,6 +7,8 @@ import io.everbook.api.ChangeSession;
 import io.everbook.api.Command;
 import io.everbook.api.DefineAccount;
 import io.everbook.api.DefineKey;
+import io.everbook.api.DefineParticipant;
+import io.everbook.api.DefineSession;
 import io.everbook.api.Explain;
 import io.everbook.api.KeyRight;
 import io.everbook.api.LogOutParticipant;
@@ -19,6 +21,7 @@ import io.everbook.api.RequireApproval;
 import io.everbook.api.RevokeKey;
 import io.everbook.api.SetQuota;
 import io.everbook.api.Transfer;
+import io.everbook.engine.rules.Rule;
 import io.everbook.protocol.Side;
 import io.everbook.protocol.TimeInForce;
 import org.junit.jupiter.api.Test;
@@ -43,6 +46,8 @@ class KeysTest {
         EngineConfig.builder().logicVersion(3).maxOrders(64).conclude().amongSites();
     private static final int ALICE = 2;
     private static final int BOB = 3;
+    private static final int ENROLLER = 9;
+    private static final int CUSTOMER = 1_000_000;
     private static final long HOUR_NS = TimeUnit.HOURS.toNanos(1);
 
     private final EngineRig rig = new EngineRig(CONFIG).readyToTrade();
@@ -309,6 +314,61 @@ class KeysTest {
             assertThat(List.of(rig.raw(connection, length), original.fullHash())).as("step %d, seed %d", i, seed)
                 .isEqualTo(ofCopy);
         }
+    }
+
+    @Test
+    void shouldAcceptHmacKeysSinceLogicVersion7AndOnlyWithCustomersRights() {
+        final DefineKey key = key(10, "bot").proof("hmac:01234567:" + "a".repeat(32));
+        assertThat(send(key)).isEqualTo("INVALID_FIELD");
+        upgradeToVersion7();
+        assertThat(send(key)).isEqualTo("DONE");
+        assertThat(send(key.rights(KeyRight.SYSTEM))).isEqualTo("INVALID_FIELD");
+    }
+
+    @Test
+    @Rule("ENR-1")
+    void shouldEnrolACustomerInOneCommandUnderDualControlAndHideItFromSites() {
+        addEnroller();
+        requireTwoForDeposits();
+        final AccessView before = rig.engine().access();
+        final byte[] definitions = rig.engine().venue().definitions(0).bytes();
+        rig.send(ENROLLER, key(CUSTOMER, "api").memo(new byte[3]));
+        assertThat(rig.engine().access()).isSameAs(before);
+
+        assertThat(outcome(ENROLLER, key(CUSTOMER, "API"))).isEqualTo("ALREADY_DEFINED");
+        assertThat(outcome(ENROLLER, key(CUSTOMER, "second"))).isEqualTo("DONE");
+        assertThat(outcome(ENROLLER, revoke(CUSTOMER, "api"))).isEqualTo("DONE");
+        assertThat(rig.engine().venue().session(CUSTOMER))
+            .isEqualTo(new VenueView.SessionTerms(CUSTOMER, EngineRig.TRADER, CUSTOMER, false, -1, false));
+        assertThat(rig.engine().access()).isEqualTo(before);
+        assertThat(rig.engine().venue().definitions(0).bytes()).isEqualTo(definitions);
+        rig.open(++connection, CUSTOMER, rig.engine().venue().key(CUSTOMER, "second").id());
+        assertThat(rig.engine().isOpen(connection)).isFalse();
+    }
+
+    @Test
+    @Rule("ENR-1")
+    void shouldConfineAnEnrolSessionToRetailCustomers() {
+        addEnroller();
+        send(new DefineParticipant().participant(CUSTOMER + 1));
+        send(key(CUSTOMER + 1, "desk"));
+        send(new DefineAccount().account(CUSTOMER + 2).participant(10));
+        send(new DefineSession().newSession(CUSTOMER + 3).participant(10));
+
+        for (final Command<?> command : List.of(key(1, "api"), key(CUSTOMER - 1, "api"), key(CUSTOMER + 1, "api"),
+            key(CUSTOMER + 2, "api"), key(CUSTOMER + 3, "api"), revoke(CUSTOMER + 1, "desk"), revoke(10, "auth"),
+            key(CUSTOMER, "api").sessions(101), key(CUSTOMER, "api").rights(KeyRight.TRADER, KeyRight.GATEWAY),
+            key(CUSTOMER, "api").rights(KeyRight.SYSTEM), key(CUSTOMER, "api").rights(KeyRight.WITHDRAW))) {
+            assertThat(outcome(ENROLLER, command)).isEqualTo("NOT_AUTHORISED");
+        }
+        assertThat(rig.engine().venue().session(CUSTOMER)).isNull();
+        assertThat(send(new DefineSession().newSession(8).participant(1).enrol(true))).isEqualTo("INVALID_COMBINATION");
+        assertThat(send(key(10, "memo").memo(new byte[3]))).isEqualTo("MESSAGE_TOO_LONG");
+    }
+
+    private void addEnroller() {
+        upgradeToVersion7();
+        rig.session(ENROLLER, 1, EngineRig.ENROL, 4);
     }
 
     private void upgradeToVersion7() {

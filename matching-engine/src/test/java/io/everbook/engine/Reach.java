@@ -14,6 +14,7 @@ import io.everbook.api.CommitWithdrawal;
 import io.everbook.api.DefineAccount;
 import io.everbook.api.DefineAsset;
 import io.everbook.api.DefineChannel;
+import io.everbook.api.DefineKey;
 import io.everbook.api.Deposit;
 import io.everbook.api.Explain;
 import io.everbook.api.QueryChannel;
@@ -23,6 +24,7 @@ import io.everbook.api.Reopen;
 import io.everbook.api.RequestWithdrawal;
 import io.everbook.api.ResumeChannel;
 import io.everbook.api.ReverseDeposit;
+import io.everbook.api.RevokeKey;
 import io.everbook.api.SetBustWindow;
 import io.everbook.api.SetHolidays;
 import io.everbook.api.SetName;
@@ -96,7 +98,7 @@ final class Reach {
             return passes(SentCommands.MARKET.get(command)) ? ALL : NOBODY;
         }
         if (SentCommands.OF_SITES.containsKey(command)) {
-            return passes(SentCommands.OF_SITES.get(command)) ? ALL : NOBODY;
+            return passes(SentCommands.OF_SITES.get(command)) ? ALL : reachesCustomers() ? "retail" : NOBODY;
         }
         return switch (command) {
             case "ChangeInstrumentTerms" ->
@@ -128,6 +130,14 @@ final class Reach {
             case "TestRequest" -> isTaken(exchange().testRequest(SENDER, SENDER)) ? OWN : NOBODY;
             default -> ofMoney();
         };
+    }
+
+    private boolean reachesCustomers() {
+        final EngineRig exchange = exchange();
+        final boolean enrols = isTaken(exchange.send(SENDER,
+            new DefineKey().participant(1_000_000).name("api").proof("ed25519:" + "1".repeat(64))));
+        return enrols && ("DefineKey".equals(command) || "RevokeKey".equals(command)
+            && isTaken(exchange.send(SENDER, new RevokeKey().participant(1_000_000).name("api"))));
     }
 
     private String ofMoney() {

@@ -22,8 +22,9 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class RightsTest {
     private static final Path ROOT = Path.of(System.getProperty("everbook.root"));
-    private static final List<String> ROLES = List.of("TRADER", "RISK", "MARKET_OPS", "SYSTEM", "CUSTODY", "WITHDRAW");
-    private static final List<String> SINCE_VERSION_7 = List.of("CUSTODY", "WITHDRAW");
+    private static final List<String> ROLES =
+        List.of("TRADER", "RISK", "MARKET_OPS", "SYSTEM", "CUSTODY", "WITHDRAW", "ENROL");
+    private static final List<String> SINCE_VERSION_7 = List.of("CUSTODY", "WITHDRAW", "ENROL");
     private static final String TITLE = row("command", ROLES);
     /** A batch has no row, because its commands are checked individually. */
     private static final String BATCH = "CommandBatch";

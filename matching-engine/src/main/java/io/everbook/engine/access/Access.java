@@ -19,7 +19,10 @@ import java.util.function.LongSupplier;
  * omitted from the hash and the snapshot, which keeps both compatible with older builds.
  */
 public final class Access {
-    private final Keys keys = new Keys();
+    /** Stored in place of the flag for revoked credentials, which a customer never has. */
+    private static final int CUSTOMER = 2;
+
+    private final Keys keys = new Keys(this::isCustomer);
     private final Approvals approvals = new Approvals();
     private final RecoveryApprovals recovery = new RecoveryApprovals();
     private final RevokedKeys revoked = new RevokedKeys();
@@ -30,7 +33,7 @@ public final class Access {
     private long changes;
     private long dismissals;
 
-    private record Terms(int participant, boolean isConfiguredRevoked, Quota quota) {
+    private record Terms(int participant, boolean isConfiguredRevoked, boolean isCustomer, Quota quota) {
     }
 
     /** {@return the keys that the log has defined} */
@@ -84,7 +87,7 @@ public final class Access {
             return !isConfiguredRevoked(participant);
         }
         final ParticipantKey key = keys.find(id);
-        return key != null && key.participant() == participant && !key.isExpired(timeNs);
+        return key != null && key.participant() == participant && !key.isExpired(timeNs) && !isCustomer(participant);
     }
 
     /** Whether a session may be logged on from a connection. */
@@ -102,7 +105,18 @@ public final class Access {
 
     /** Permanently revokes a participant's configured credentials. */
     public void revokeConfigured(final int participant) {
-        put(new Terms(participant, true, quota(participant)));
+        put(new Terms(participant, true, false, quota(participant)));
+    }
+
+    /** Whether an ENROL session created the participant (ENR-1). */
+    public boolean isCustomer(final int participant) {
+        final int place = index.find(participant);
+        return place != IdIndex.MISSING && terms.get(place).isCustomer();
+    }
+
+    /** Marks a new participant as a retail customer. */
+    public void addCustomer(final int participant) {
+        put(new Terms(participant, true, true, Quota.NONE));
     }
 
     /** {@return a participant's quota} */
@@ -113,7 +127,7 @@ public final class Access {
 
     /** Sets a participant's quota. */
     public void quota(final int participant, final Quota quota) {
-        put(new Terms(participant, isConfiguredRevoked(participant), quota));
+        put(new Terms(participant, isConfiguredRevoked(participant), isCustomer(participant), quota));
     }
 
     private void put(final Terms next) {
@@ -124,7 +138,9 @@ public final class Access {
         } else {
             terms.set(place, next);
         }
-        changedTerms.set(next.participant(), 0);
+        if (!next.isCustomer()) {
+            changedTerms.set(next.participant(), 0);
+        }
     }
 
     /** Visits the participants whose quota or configured key has changed since the last call. */
@@ -151,7 +167,7 @@ public final class Access {
 
     private static void write(final Terms set, final LongConsumer out) {
         out.accept(set.participant());
-        out.accept(set.isConfiguredRevoked() ? 1 : 0);
+        out.accept(set.isCustomer() ? CUSTOMER : set.isConfiguredRevoked() ? 1 : 0);
         out.accept(set.quota().connections());
         out.accept(set.quota().messages());
         out.accept(set.quota().questions());
@@ -163,8 +179,12 @@ public final class Access {
         keys.read(in);
         approvals.read(in);
         for (long left = in.getAsLong(); left > 0; left--) {
-            put(new Terms(Words.within("a quota's participant", in, 1, Integer.MAX_VALUE),
-                Words.within("whether a key is revoked", in, 0, 1) == 1, new Quota(limit(in), limit(in), limit(in))));
+            final int participant = Words.within("a quota's participant", in, 1, Integer.MAX_VALUE);
+            final int kind = Words.within("whether a key is revoked", in, 0, CUSTOMER);
+            if (kind == CUSTOMER && !isCustomer(participant)) {
+                keys.onCustomerRead(participant);
+            }
+            put(new Terms(participant, kind != 0, kind == CUSTOMER, new Quota(limit(in), limit(in), limit(in))));
         }
         for (int place = 0; place < connections.count(); place++) {
             connections.keyAt(place, Words.within("a connection's key", in, 0, keys.nextId() - 1));

@@ -47,7 +47,12 @@ public final class KeyCommandParser {
     /** Whether all fields are valid. */
     public static boolean isRight(final ParticipantKey key) {
         return isName(key.name()) && isProof(key.proof()) && areNetworks(key.networks())
-            && key.rights() > 0 && key.rights() <= RIGHTS && (!isHmac(key) || (key.rights() & ~CUSTOMER_RIGHTS) == 0);
+            && key.rights() > 0 && key.rights() <= RIGHTS && (!isHmac(key) || hasCustomerRights(key));
+    }
+
+    /** Whether it has no right beyond those that a customer can use at a gateway. */
+    public static boolean hasCustomerRights(final ParticipantKey key) {
+        return (key.rights() & ~CUSTOMER_RIGHTS) == 0;
     }
 
     /** Whether it is an HMAC key. */

@@ -9,6 +9,7 @@ import io.everbook.protocol.DefineKeyDecoder;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.IntPredicate;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -24,7 +25,13 @@ public final class Keys {
     private final Groups byProof = new Groups();
     /** Ranked by id. */
     private IndexedList<ParticipantKey> keys = IndexedList.from(List.of(), Keys::indexKey);
+    private final IntPredicate isCustomer;
+    private IndexedList<ParticipantKey> ofFirms = keys;
     private int lastId;
+
+    Keys(final IntPredicate isCustomer) {
+        this.isCustomer = isCustomer;
+    }
 
     /** {@return the value under which an {@link IndexedList} finds a key: its participant, then its id} */
     public static long indexKey(final ParticipantKey key) {
@@ -40,6 +47,11 @@ public final class Keys {
     /** {@return all, the oldest first; immutable} */
     public List<ParticipantKey> all() {
         return keys;
+    }
+
+    /** {@return all except those of retail customers, the oldest first; immutable} */
+    public List<ParticipantKey> ofFirms() {
+        return ofFirms;
     }
 
     /** {@return a participant's keys, the oldest first} */
@@ -97,6 +109,9 @@ public final class Keys {
     public void add(final ParticipantKey key) {
         Invariant.atLeast("a key's id", lastId + 1L, key.id());
         keys = keys.with(key.id(), key);
+        if (!isCustomer.test(key.participant())) {
+            ofFirms = ofFirms.with(key.id(), key);
+        }
         byProof.add(hash(key.proof()), key.id());
         lastId = key.id();
     }
@@ -104,7 +119,15 @@ public final class Keys {
     /** Removes one permanently. */
     public void remove(final ParticipantKey key) {
         keys = keys.without(key.id());
+        if (!isCustomer.test(key.participant())) {
+            ofFirms = ofFirms.without(key.id());
+        }
         byProof.remove(hash(key.proof()), key.id());
+    }
+
+    /** A snapshot says which participants are customers only after their keys. */
+    void onCustomerRead(final int participant) {
+        of(participant).forEach(key -> ofFirms = ofFirms.without(key.id()));
     }
 
     void write(final LongConsumer out) {

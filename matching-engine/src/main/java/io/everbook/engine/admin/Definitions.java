@@ -81,7 +81,8 @@ public final class Definitions {
             || !DecidedWindow.isSize(session.window()) || session.roles().getRaw() == 0) {
             return Reason.INVALID_FIELD;
         }
-        if (session.roles().custody() && session.roles().getRaw() != Role.CUSTODY) {
+        if (session.roles().custody() && session.roles().getRaw() != Role.CUSTODY
+            || session.roles().enrol() && session.roles().getRaw() != Role.ENROL) {
             return Reason.INVALID_COMBINATION;
         }
         if (state.sessions().find(session.newSession()) != null) {

@@ -57,7 +57,8 @@ public final class DefinitionPublisher {
             .marketOps(defined.hasAnyOf(Role.MARKET_OPS))
             .system(defined.hasAnyOf(Role.SYSTEM))
             .custody(defined.hasAnyOf(Role.CUSTODY))
-            .withdraw(defined.hasAnyOf(Role.WITHDRAW));
+            .withdraw(defined.hasAnyOf(Role.WITHDRAW))
+            .enrol(defined.hasAnyOf(Role.ENROL));
         frame.response(sessionDefined.header(), command.session());
     }
 

@@ -176,8 +176,13 @@ public class CommandGate {
             : lengthFault(command, Math.min(length, command.blockLength()) < block);
     }
 
+    private static boolean isEnrolment(final IncomingCommand command) {
+        return command.session() != null && Templates.administers(command.templateId())
+            && command.session().hasAnyOf(Role.ENROL & Templates.roles(command.templateId()));
+    }
+
     private boolean hasMemo(final IncomingCommand command, final int block, final int behind) {
-        return state.hasGatewayRules() && Templates.takesMemo(command.templateId())
+        return state.hasGatewayRules() && (Templates.takesMemo(command.templateId()) || isEnrolment(command))
             && command.length() <= IncomingCommand.MAX_LENGTH
             && Memos.isMemo(command.buffer(), command.bodyOffset() + block, behind);
     }

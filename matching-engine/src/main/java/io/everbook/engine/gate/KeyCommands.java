@@ -14,6 +14,7 @@ import io.everbook.engine.partition.EngineState;
 import io.everbook.engine.partition.Timer;
 import io.everbook.engine.session.Connections;
 import io.everbook.engine.session.Operator;
+import io.everbook.engine.session.Role;
 import io.everbook.engine.session.Session;
 import io.everbook.engine.state.DueTimes;
 import io.everbook.protocol.DefineKeyDecoder;
@@ -41,6 +42,7 @@ public final class KeyCommands {
     private final Connections connections;
     private final MasterKeys masters;
     private final AbsentSessions absent;
+    private final Enrolment enrolment;
     private final AccessPublisher publisher;
     private final DefineKeyDecoder define = new DefineKeyDecoder();
     private final RecoverKeyDecoder recover = new RecoverKeyDecoder();
@@ -50,13 +52,16 @@ public final class KeyCommands {
     private final RequireApprovalDecoder approval = new RequireApprovalDecoder();
 
     /** Creates the handler. */
-    public KeyCommands(final EngineState state, final AbsentSessions absent, final AccessPublisher publisher) {
+    public KeyCommands(
+        final EngineState state, final AbsentSessions absent, final Enrolment enrolment,
+        final AccessPublisher publisher) {
         this.state = state;
         this.access = state.access();
         this.keys = access.keys();
         this.connections = state.connections();
         this.masters = new MasterKeys(access, state.sessions());
         this.absent = absent;
+        this.enrolment = enrolment;
         this.publisher = publisher;
     }
 
@@ -64,6 +69,9 @@ public final class KeyCommands {
     public Reason define(final IncomingCommand command) {
         define.wrap(command.buffer(), command.bodyOffset(), DefineKeyDecoder.BLOCK_LENGTH, command.version());
         final ParticipantKey key = KeyCommandParser.read(keys.nextId(), define, state.isBounded());
+        if (command.session().hasAnyOf(Role.ENROL)) {
+            return enrol(command, key);
+        }
         final ParticipantKey old = keys.find(key.participant(), key.name());
         final Reason reason = keyFault(key, old);
         if (reason != Reason.NONE) {
@@ -75,6 +83,21 @@ public final class KeyCommands {
             }
             end(old, key);
         }
+        return add(command, key);
+    }
+
+    private Reason enrol(final IncomingCommand command, final ParticipantKey key) {
+        final Reason reason = isValid(key) ? enrolment.fault(key) : Reason.INVALID_FIELD;
+        if (reason != Reason.NONE) {
+            return reason;
+        }
+        if (!access.isCustomer(key.participant())) {
+            enrolment.create(command, key.participant());
+        }
+        return add(command, key);
+    }
+
+    private Reason add(final IncomingCommand command, final ParticipantKey key) {
         keys.add(key);
         state.timers().set(Timer.KEY.of(key.id()), key.expireTimeNs() == 0 ? DueTimes.NEVER : key.expireTimeNs());
         return changed(command);
@@ -116,14 +139,21 @@ public final class KeyCommands {
             id, Operator.PARTICIPANT, recover.name(), recover.proof(), OPERATOR_RIGHTS, List.of(), "", 0);
     }
 
+    private boolean isValid(final ParticipantKey key) {
+        return KeyCommandParser.isRight(key) && !key.isExpired(state.timeNs())
+            && (!key.has(KeyRight.JOURNAL) || state.hasGatewayRules())
+            && (!KeyCommandParser.isHmac(key) || state.isBounded());
+    }
+
     private Reason keyFault(final ParticipantKey key, final ParticipantKey old) {
-        if (!KeyCommandParser.isRight(key) || key.isExpired(state.timeNs())
-            || key.has(KeyRight.JOURNAL) && !state.hasGatewayRules()
-            || KeyCommandParser.isHmac(key) && !state.isBounded()) {
+        if (!isValid(key)) {
             return Reason.INVALID_FIELD;
         }
         if (!state.participants().contains(key.participant())) {
             return Reason.UNKNOWN_PARTICIPANT;
+        }
+        if (access.isCustomer(key.participant()) && !KeyCommandParser.hasCustomerRights(key)) {
+            return Reason.INVALID_COMBINATION;
         }
         final ParticipantKey sameProof = keys.withProof(key.proof());
         if (sameProof != null && sameProof != old) {
@@ -151,6 +181,9 @@ public final class KeyCommands {
         revoke.wrap(command.buffer(), command.bodyOffset(), RevokeKeyDecoder.BLOCK_LENGTH, command.version());
         if (!state.participants().contains(revoke.participant())) {
             return Reason.UNKNOWN_PARTICIPANT;
+        }
+        if (command.session().hasAnyOf(Role.ENROL) && !access.isCustomer(revoke.participant())) {
+            return Reason.NOT_AUTHORISED;
         }
         final ParticipantKey key = find(revoke.participant(), revoke.name());
         if (key == null) {
@@ -184,7 +217,8 @@ public final class KeyCommands {
         } else {
             absent.keyEnded(key.id());
             keys.remove(key);
-            if (state.isBounded() && (successor == null || !successor.proof().equals(key.proof()))) {
+            if (state.isBounded() && !access.isCustomer(key.participant())
+                && (successor == null || !successor.proof().equals(key.proof()))) {
                 access.revoked().add(key.proof());
             }
         }

@@ -20,8 +20,10 @@ public final class Role {
     public static final int CUSTODY = 1 << 4;
     /** Requests withdrawals and transfers. */
     public static final int WITHDRAW = 1 << 5;
+    /** Creates retail customers and manages their keys. It excludes all other roles. */
+    public static final int ENROL = 1 << 6;
     /** Every bit that a set of roles may have. */
-    public static final int ALL = TRADER | RISK | MARKET_OPS | SYSTEM | CUSTODY | WITHDRAW;
+    public static final int ALL = TRADER | RISK | MARKET_OPS | SYSTEM | CUSTODY | WITHDRAW | ENROL;
 
     private Role() {
     }
@@ -42,6 +44,7 @@ public final class Role {
                 case "SYSTEM" -> SYSTEM;
                 case "CUSTODY" -> CUSTODY;
                 case "WITHDRAW" -> WITHDRAW;
+                case "ENROL" -> ENROL;
                 case "ANY" -> ALL;
                 case "LOG", "SITE", "GATEWAY" -> 0;
                 default -> throw new IllegalStateException("the schema names an unknown role: " + name);

@@ -184,7 +184,8 @@ public final class SnapshotWriter {
             .marketOps(session.hasAnyOf(Role.MARKET_OPS))
             .system(session.hasAnyOf(Role.SYSTEM))
             .custody(session.hasAnyOf(Role.CUSTODY))
-            .withdraw(session.hasAnyOf(Role.WITHDRAW));
+            .withdraw(session.hasAnyOf(Role.WITHDRAW))
+            .enrol(session.hasAnyOf(Role.ENROL));
         hand(SessionStateEncoder.BLOCK_LENGTH);
         for (long number = session.firstDecided(); number <= session.lastCommandNumber(); number++) {
             writeDecided(session.window(), number);

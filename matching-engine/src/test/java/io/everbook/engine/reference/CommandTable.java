@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 import static io.everbook.engine.reference.ReferenceSession.CUSTODY;
+import static io.everbook.engine.reference.ReferenceSession.ENROL;
 import static io.everbook.engine.reference.ReferenceSession.MARKET_OPS;
 import static io.everbook.engine.reference.ReferenceSession.RISK;
 import static io.everbook.engine.reference.ReferenceSession.SYSTEM;
@@ -64,7 +65,8 @@ enum CommandTable {
     MARK_SAFE(CommandBytes.MARK_SAFE, "MarkSafe", 64, 0),
     DISK_REPORT(CommandBytes.DISK_REPORT, "DiskReport", 64, 0),
     RECOVER_KEY(CommandBytes.RECOVER_KEY, "RecoverKey", 472, 0),
-    AWAIT_SAFE(CommandBytes.AWAIT_SAFE, "AwaitSafe", 48, TRADER | RISK | MARKET_OPS | SYSTEM | CUSTODY | WITHDRAW),
+    AWAIT_SAFE(CommandBytes.AWAIT_SAFE, "AwaitSafe", 48,
+        TRADER | RISK | MARKET_OPS | SYSTEM | CUSTODY | WITHDRAW | ENROL),
     DEFINE_CHANNEL(CommandBytes.DEFINE_CHANNEL, "DefineChannel", 64, SYSTEM),
     QUERY_CHANNEL(CommandBytes.QUERY_CHANNEL, "QueryChannel", 64, CUSTODY | SYSTEM),
     RESUME_CHANNEL(CommandBytes.RESUME_CHANNEL, "ResumeChannel", 64, CUSTODY),

@@ -46,7 +46,8 @@ final class ReferenceDefinitions {
             || session.roles == 0) {
             return Reason.INVALID_FIELD;
         }
-        if (session.hasAny(ReferenceSession.CUSTODY) && session.hasAny(~ReferenceSession.CUSTODY)) {
+        if (session.hasAny(ReferenceSession.CUSTODY) && session.hasAny(~ReferenceSession.CUSTODY)
+            || session.hasAny(ReferenceSession.ENROL) && session.hasAny(~ReferenceSession.ENROL)) {
             return Reason.INVALID_COMBINATION;
         }
         if (state.sessions.containsKey(session.id)) {

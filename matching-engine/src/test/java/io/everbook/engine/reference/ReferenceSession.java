@@ -22,6 +22,7 @@ final class ReferenceSession {
     static final int SYSTEM = 8;
     static final int CUSTODY = 16;
     static final int WITHDRAW = 32;
+    static final int ENROL = 64;
 
     final int id;
     final int participant;

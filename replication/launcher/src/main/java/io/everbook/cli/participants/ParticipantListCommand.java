@@ -11,6 +11,7 @@ import io.everbook.cli.support.Table;
 import io.everbook.cli.support.Table.Tone;
 import io.everbook.client.Credentials;
 import io.everbook.engine.AccessView;
+import io.everbook.gateway.keys.MasterKey;
 import io.everbook.site.SiteConfig;
 import io.everbook.site.access.KeyFile;
 import picocli.CommandLine.Command;
@@ -98,6 +99,7 @@ final class ParticipantListCommand implements Callable<Integer> {
         final Map<String, Object> fields = new TreeMap<>(Map.of("name", key.name(), "rights", rights(key.rights()),
             "sessions", key.sessions(), "networks", key.networks(), "expired", isExpired));
         fields.put("expires", expires);
+        fields.put("masterKey", MasterKey.idOf(key));
         fields.put("publicKey", key.proof().startsWith(Credentials.KEY) ? key.proof() : null);
         return fields;
     }

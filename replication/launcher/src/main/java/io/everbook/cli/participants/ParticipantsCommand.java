@@ -34,7 +34,7 @@ public final class ParticipantsCommand {
     }
 
     /** The roles that a session can have. */
-    enum SessionRole { TRADER, RISK, MARKET_OPS, SYSTEM, CUSTODY, WITHDRAW }
+    enum SessionRole { TRADER, RISK, MARKET_OPS, SYSTEM, CUSTODY, WITHDRAW, ENROL }
 
     @Command(description = "Add a participant.")
     int add(
@@ -55,23 +55,27 @@ public final class ParticipantsCommand {
             description = "Maximum number of commands in flight, a power of two (default:"
                 + " ${DEFAULT-VALUE}).") final int window,
         @Mixin final AdminCommandRunner runner) {
-        if (roles.contains(SessionRole.CUSTODY) && roles.size() > 1) {
-            throw new EverbookException("--roles is " + roles + ", but CUSTODY must be a session's only role");
+        for (final SessionRole sole : List.of(SessionRole.CUSTODY, SessionRole.ENROL)) {
+            if (roles.contains(sole) && roles.size() > 1) {
+                throw new EverbookException("--roles is " + roles + ", but " + sole + " must be a session's only role");
+            }
         }
-        if (roles.contains(SessionRole.CUSTODY) || roles.contains(SessionRole.WITHDRAW)) {
+        if (roles.contains(SessionRole.CUSTODY) || roles.contains(SessionRole.WITHDRAW)
+            || roles.contains(SessionRole.ENROL)) {
             requireMoneyRules(runner);
         }
         sessions.forEach(session -> runner.step("session " + session, new DefineSession()
             .newSession(session).participant(participant).window(window)
             .trader(roles.contains(SessionRole.TRADER)).risk(roles.contains(SessionRole.RISK))
             .marketOps(roles.contains(SessionRole.MARKET_OPS)).system(roles.contains(SessionRole.SYSTEM))
-            .custody(roles.contains(SessionRole.CUSTODY)).withdraw(roles.contains(SessionRole.WITHDRAW))));
+            .custody(roles.contains(SessionRole.CUSTODY)).withdraw(roles.contains(SessionRole.WITHDRAW))
+            .enrol(roles.contains(SessionRole.ENROL))));
         return runner.run();
     }
 
     /**
-     * Adds a harmless first step that earlier logic versions reject. They would define a key without CUSTODY and
-     * WITHDRAW, because those rights occupy what is padding to them.
+     * Adds a harmless first step that earlier logic versions reject. They would define a key without CUSTODY,
+     * WITHDRAW and ENROL, because those rights occupy what is padding to them.
      */
     static void requireMoneyRules(final AdminCommandRunner runner) {
         runner.step("check for logic version 7", new AwaitSafe());

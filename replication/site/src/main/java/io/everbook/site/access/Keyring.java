@@ -38,7 +38,7 @@ public final class Keyring {
 
     /** {@return the keyring for a later view} */
     public Keyring next(final AccessView next) {
-        return next == AccessView.NONE ? NONE
+        return next == AccessView.NONE ? NONE : next == view ? this
             : new Keyring(next, view == AccessView.NONE ? new ConcurrentHashMap<>() : proofs);
     }
 
