@@ -258,6 +258,17 @@ tests:
           - {labels: '{alertname="EverbookDiskShort"}', value: 1}
           - {labels: '{alertname="EverbookOrdersRefused"}', value: 1}
 
+  - name: sign-ups approach a limit
+    interval: 1m
+    input_series:
+      - {series: 'everbook_leader_present', values: '1x40'}
+      - {series: 'everbook_gateway_limit_used_ratio{limit="engine.maxSessions"}', values: '0.8x40'}
+      - {series: 'everbook_gateway_limit_used_ratio{limit="engine.maxOrders"}', values: '0.79x40'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 30m
+        exp_samples: [{labels: '{alertname="EverbookLimitNear"}', value: 1}]
+
   - name: no console
     interval: 1m
     input_series:

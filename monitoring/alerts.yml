@@ -168,6 +168,18 @@ groups:
             Read the log of 'everbook backup --follow', and repair the target or start the command again.
           runbook: docs/operate/backup.md#when-something-fails
 
+      - alert: EverbookLimitNear
+        expr: max by (limit) (everbook_gateway_limit_used_ratio) >= 0.8
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            At least 80% of {{ $labels.limit }} is in use.
+          action: >-
+            Raise an engine limit with 'everbook limits'. For gateway.maxConnections, raise it or add a gateway.
+          runbook: docs/integrate/customers.md#limits
+
       - alert: EverbookLogicOutdated
         expr: max(everbook_logic_version) < min(everbook_logic_version_supported)
         for: 1h

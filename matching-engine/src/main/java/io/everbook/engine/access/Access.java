@@ -19,7 +19,7 @@ import java.util.function.LongSupplier;
  * omitted from the hash and the snapshot, which keeps both compatible with older builds.
  */
 public final class Access {
-    /** Stored in place of the flag for revoked credentials, which a customer never has. */
+    private static final int REVOKED = 1;
     private static final int CUSTOMER = 2;
 
     private final Keys keys = new Keys(this::isCustomer);
@@ -105,7 +105,7 @@ public final class Access {
 
     /** Permanently revokes a participant's configured credentials. */
     public void revokeConfigured(final int participant) {
-        put(new Terms(participant, true, false, quota(participant)));
+        put(new Terms(participant, true, isCustomer(participant), quota(participant)));
     }
 
     /** Whether an ENROL session created the participant (ENR-1). */
@@ -116,7 +116,7 @@ public final class Access {
 
     /** Marks a new participant as a retail customer. */
     public void addCustomer(final int participant) {
-        put(new Terms(participant, true, true, Quota.NONE));
+        put(new Terms(participant, false, true, Quota.NONE));
     }
 
     /** {@return a participant's quota} */
@@ -167,7 +167,7 @@ public final class Access {
 
     private static void write(final Terms set, final LongConsumer out) {
         out.accept(set.participant());
-        out.accept(set.isCustomer() ? CUSTOMER : set.isConfiguredRevoked() ? 1 : 0);
+        out.accept((set.isCustomer() ? CUSTOMER : 0) | (set.isConfiguredRevoked() ? REVOKED : 0));
         out.accept(set.quota().connections());
         out.accept(set.quota().messages());
         out.accept(set.quota().questions());
@@ -180,11 +180,12 @@ public final class Access {
         approvals.read(in);
         for (long left = in.getAsLong(); left > 0; left--) {
             final int participant = Words.within("a quota's participant", in, 1, Integer.MAX_VALUE);
-            final int kind = Words.within("whether a key is revoked", in, 0, CUSTOMER);
-            if (kind == CUSTOMER && !isCustomer(participant)) {
+            final int flags = Words.within("a participant's flags", in, 0, CUSTOMER | REVOKED);
+            if ((flags & CUSTOMER) != 0 && !isCustomer(participant)) {
                 keys.onCustomerRead(participant);
             }
-            put(new Terms(participant, kind != 0, kind == CUSTOMER, new Quota(limit(in), limit(in), limit(in))));
+            put(new Terms(participant, (flags & REVOKED) != 0, (flags & CUSTOMER) != 0,
+                new Quota(limit(in), limit(in), limit(in))));
         }
         for (int place = 0; place < connections.count(); place++) {
             connections.keyAt(place, Words.within("a connection's key", in, 0, keys.nextId() - 1));

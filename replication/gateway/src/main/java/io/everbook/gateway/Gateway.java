@@ -11,6 +11,7 @@ import io.everbook.gateway.upstream.ExchangeLink;
 import io.everbook.logging.FatalErrors;
 import io.everbook.logging.Log;
 
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicReference;
@@ -91,7 +92,8 @@ public final class Gateway implements AutoCloseable {
     private void serve(
         final GatewayConfig config, final int partition, final Function<ExchangeView, ExchangeLink> link) {
         try (GatewayAgent next = new GatewayAgent(config, partition, ready)) {
-            next.start(link, agent == null ? 0 : fixPort(), agent == null ? 0 : jsonPort());
+            next.start(link, agent == null ? 0 : fixPort(), agent == null ? 0 : jsonPort(),
+                agent == null ? 0 : adminPort());
             agent = next;
             started.complete(null);
             while (!isClosing && !isDraining) {
@@ -122,6 +124,16 @@ public final class Gateway implements AutoCloseable {
     /** {@return the port of the HTTP and WebSocket endpoint, or 0 if JSON is not enabled} */
     public int jsonPort() {
         return agent.jsonPort();
+    }
+
+    /** {@return the port of the administration endpoint, or 0 if it is not enabled} */
+    public int adminPort() {
+        return agent.adminPort();
+    }
+
+    /** {@return the used share of each capacity limit, by the name of its setting; empty until the gateway is ready} */
+    public Map<String, Double> limitsUsed() {
+        return agent.limitsUsed();
     }
 
     /** {@return the gateway's latest status} */

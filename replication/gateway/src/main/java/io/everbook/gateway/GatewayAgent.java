@@ -2,6 +2,8 @@ package io.everbook.gateway;
 
 import io.everbook.api.EverbookException;
 import io.everbook.files.PrivateDirectories;
+import io.everbook.gateway.admin.AdminServer;
+import io.everbook.gateway.admin.CapacityWatch;
 import io.everbook.gateway.checkpoint.CheckpointWriter;
 import io.everbook.gateway.checkpoint.Recovery;
 import io.everbook.gateway.fix.FixAcceptor;
@@ -20,6 +22,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ManualIoEventLoop;
 import io.netty.channel.nio.NioIoHandler;
+import io.netty.handler.ssl.SslContext;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
@@ -29,6 +32,7 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -51,6 +55,7 @@ final class GatewayAgent implements AutoCloseable {
     private final List<ProtocolServer> servers = new ArrayList<>();
     private final GatewayConfig config;
     private final ExchangeView exchange;
+    private final CapacityWatch capacity;
     private OsLock lock;
     private ExchangeLink link;
     private CheckpointWriter checkpoints;
@@ -58,6 +63,7 @@ final class GatewayAgent implements AutoCloseable {
     private HistoryQueries queries;
     private MarketSeeder seeder;
     private Listeners ports;
+    private Listeners adminPorts;
     private FixAcceptor fix;
     /**
      * Closed while the gateway is not ready, because FIX engines try their next address only if they cannot connect.
@@ -65,6 +71,7 @@ final class GatewayAgent implements AutoCloseable {
     private Channel fixServer;
     private int fixPort;
     private int jsonPort;
+    private int adminPort;
     private String notReady = "the gateway is starting";
     private boolean isDraining;
     private long servedNs;
@@ -75,15 +82,18 @@ final class GatewayAgent implements AutoCloseable {
         this.config = config;
         this.ready = ready;
         exchange = new ExchangeView(config.symbols, partition);
+        capacity = new CapacityWatch(text -> config.messages.accept(text));
     }
 
     /** An agent that replaces a previous one keeps its ports, which the system may have chosen. */
     void start(
-        final Function<ExchangeView, ExchangeLink> links, final int previousFixPort, final int previousJsonPort) {
+        final Function<ExchangeView, ExchangeLink> links, final int previousFixPort, final int previousJsonPort,
+        final int previousAdminPort) {
         lockDirectory();
+        final SslContext tls = config.certificate == null ? null : Listeners.tls(config.certificate, config.privateKey);
+        adminPorts = new Listeners(loop, tls, AdminServer.CONNECTIONS_MAX, AdminServer.CONNECTIONS_MAX);
         ports = new Listeners(
-            loop, config.certificate == null ? null : Listeners.tls(config.certificate, config.privateKey),
-            config.maxConnections, config.maxConnectionsOfAddress, config.balancer.proxies,
+            loop, tls, config.maxConnections, config.maxConnectionsOfAddress, config.balancer.proxies,
             text -> config.messages.accept(text));
         link = links.apply(exchange);
         correlator = new RequestCorrelator(exchange, link);
@@ -103,6 +113,14 @@ final class GatewayAgent implements AutoCloseable {
         if (config.json != null) {
             jsonPort =
                 open(config.json, previousJsonPort, new JsonServer(gateway, config.jsonSettings(), queries));
+        }
+        if (config.admin != null) {
+            adminPort =
+                open(config.admin.address(), previousAdminPort, new AdminServer(gateway, config.admin, config.secrets));
+            if (tls == null && !config.admin.address().getAddress().isLoopbackAddress()) {
+                config.messages.accept("admin.listen has no TLS, so tokens and secrets cross the network in clear"
+                    + " text; set tls.certificate and tls.key");
+            }
         }
         exchange.add(correlator);
         final Recovery recovery = new Recovery(exchange, config.directory, config.messages);
@@ -127,7 +145,7 @@ final class GatewayAgent implements AutoCloseable {
     }
 
     private int listen(final InetSocketAddress address, final ProtocolServer server) {
-        final ChannelFuture bound = ports.open(address, server,
+        final ChannelFuture bound = (server instanceof AdminServer ? adminPorts : ports).open(address, server,
             server == fix ? config.balancer.hasFixHeader
                 : server instanceof JsonServer && config.balancer.hasJsonHeader);
         while (!bound.isDone()) {
@@ -182,6 +200,7 @@ final class GatewayAgent implements AutoCloseable {
         servers.forEach(server -> server.tick(nowNs));
         publishStatus();
         if (notReady == null) {
+            capacity.update(exchange.engine(), ports.connections(), config.maxConnections);
             ready.complete(null);
             checkpoints.poll(nowNs);
             seeder.tick(nowNs);
@@ -250,6 +269,14 @@ final class GatewayAgent implements AutoCloseable {
         return jsonPort;
     }
 
+    int adminPort() {
+        return adminPort;
+    }
+
+    Map<String, Double> limitsUsed() {
+        return capacity.shares();
+    }
+
     GatewayStatus status() {
         return status;
     }
@@ -262,7 +289,7 @@ final class GatewayAgent implements AutoCloseable {
             correlator.abandon(notReady);
         }
         servers.forEach(server -> server.disconnect(notReady));
-        CloseHelper.closeAll(ports, queries);
+        CloseHelper.closeAll(ports, adminPorts, queries);
         loop.shutdownGracefully(0, 0, TimeUnit.SECONDS);
         while (!loop.isTerminated()) {
             loop.runNow();

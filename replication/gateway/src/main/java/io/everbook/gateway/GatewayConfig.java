@@ -6,6 +6,8 @@ import io.everbook.api.ParticipantKey;
 import io.everbook.client.ClientConfig;
 import io.everbook.engine.EngineConfig;
 import io.everbook.engine.access.KeyCommandParser;
+import io.everbook.gateway.admin.AdminSettings;
+import io.everbook.gateway.admin.AdminTokens;
 import io.everbook.gateway.fix.FixSettings;
 import io.everbook.gateway.json.JsonSettings;
 import io.everbook.gateway.keys.HmacSecrets;
@@ -39,6 +41,7 @@ public final class GatewayConfig {
     final Map<String, Integer> sessionNames = new TreeMap<>();
     final Map<String, Integer> dropCopyNames = new TreeMap<>();
     HmacSecrets secrets = HmacSecrets.NONE;
+    AdminSettings admin;
     Path directory;
     InetSocketAddress fix;
     InetSocketAddress json;
@@ -155,6 +158,20 @@ public final class GatewayConfig {
      */
     public GatewayConfig hmacMasterKeys(final List<String> masterKeys) {
         secrets = new HmacSecrets(masterKeys);
+        return this;
+    }
+
+    /**
+     * Enables the administration endpoint, which creates retail customers and their keys. It uses TLS if that is set.
+     *
+     * @param address the address to listen on; port 0 selects a free port.
+     * @param session a session with the role ENROL. On a cluster, the gateway's key needs that right.
+     * @param tokens the bearer tokens, of at least 32 random characters each, by their names in the audit trail.
+     * @return this.
+     */
+    public GatewayConfig admin(final InetSocketAddress address, final int session, final Map<String, String> tokens) {
+        require(session > 0, "admin.session must be above 0, but is " + session);
+        admin = new AdminSettings(Objects.requireNonNull(address), session, new AdminTokens(tokens));
         return this;
     }
 
@@ -398,7 +415,8 @@ public final class GatewayConfig {
     void check() {
         balancer.check();
         require(directory != null, "gateway.dir is required");
-        require(fix != null || json != null, "at least one of fix.listen and json.listen is required");
+        require(fix != null || json != null || admin != null,
+            "at least one of fix.listen, json.listen and admin.listen is required");
     }
 
     static void require(final boolean holds, final String otherwise) {

@@ -66,6 +66,9 @@ final class GatewayProperties {
         if (unread.keySet().stream().anyMatch(key -> key.startsWith("history."))) {
             config.history(history());
         }
+        if (unread.keySet().stream().anyMatch(key -> key.startsWith("admin."))) {
+            admin();
+        }
         all("symbol.").forEach((id, name) -> config.symbol(parse("symbol." + id, id), name));
         GatewayConfig.require(unread.isEmpty(), "the configuration has unknown keys: " + unread.keySet());
         return config;
@@ -113,6 +116,13 @@ final class GatewayProperties {
             }
         });
         return history;
+    }
+
+    private void admin() {
+        final Map<String, String> tokens = all("admin.tokenFile.");
+        tokens.replaceAll((name, file) -> SavedText.secret("admin.tokenFile." + name, Path.of(file)));
+        config.admin(endpoint("admin.listen", required("admin.listen")),
+            parse("admin.session", required("admin.session")), tokens);
     }
 
     private EngineConfig engine() {

@@ -2,6 +2,7 @@ package io.everbook.gateway.upstream;
 
 import io.everbook.api.Command;
 import io.everbook.api.SetClientIdWindow;
+import io.everbook.engine.session.Role;
 import io.everbook.gateway.state.CommandResult;
 import io.everbook.gateway.state.Decision;
 import io.everbook.gateway.state.ExchangeView;
@@ -65,7 +66,8 @@ public final class RequestCorrelator implements ExchangeViewListener {
     public long submit(
         final int session, final Command<?> command, final Memo memo, final BooleanSupplier isWanted,
         final RequestCallback callback) {
-        if (equipped.add(session) && !exchange.view().session(session).keepsClientIds()) {
+        if (equipped.add(session) && !exchange.view().session(session).keepsClientIds()
+            && exchange.view().session(session).roles() != Role.ENROL) {
             submit(session, new SetClientIdWindow().orders(SessionOrderCache.KEPT));
         }
         final long ticket = nextTicket++;

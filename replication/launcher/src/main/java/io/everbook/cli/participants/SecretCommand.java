@@ -3,6 +3,7 @@ package io.everbook.cli.participants;
 import io.everbook.api.EverbookException;
 import io.everbook.cli.support.ExitCode;
 import io.everbook.cli.support.Report;
+import io.everbook.gateway.admin.AdminTokens;
 import io.everbook.gateway.keys.MasterKey;
 import io.everbook.site.access.NewKey;
 import picocli.CommandLine.Command;
@@ -29,6 +30,16 @@ public final class SecretCommand {
         KeyCommand.write(file, master.text() + "\n");
         report.line("master key %s: %s", master.id(), file);
         report.field("masterKey", master.id()).field("file", file.toString()).end();
+        return ExitCode.DONE;
+    }
+
+    @Command(description = "Generate a bearer token for a gateway's admin.tokenFile.NAME.")
+    int token(
+        @Option(names = "--to", paramLabel = "FILE", required = true, description = NEW_FILE) final Path file,
+        @Mixin final Report report) {
+        KeyCommand.write(file, AdminTokens.generate() + "\n");
+        report.line("token: %s", file);
+        report.field("file", file.toString()).end();
         return ExitCode.DONE;
     }
 

@@ -37,7 +37,8 @@ public final class GatewayCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         try (Gateway gateway = Gateway.launch(GatewayConfig.load(config));
-            MetricsServer server = metrics == null ? null : GatewayMetrics.serve(metrics, gateway::status)) {
+            MetricsServer server = metrics == null ? null
+                : GatewayMetrics.serve(metrics, gateway::status, gateway::limitsUsed)) {
             Runtime.getRuntime().addShutdownHook(new Thread(gateway::drain, "gateway-drain"));
             if (server != null) {
                 report.line("METRICS port=%d", server.port());

@@ -7,6 +7,7 @@ import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
 import java.net.InetSocketAddress;
+import java.util.Map;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 
@@ -21,7 +22,9 @@ final class GatewayMetrics {
         this.status = status;
     }
 
-    static MetricsServer serve(final InetSocketAddress address, final Supplier<GatewayStatus> status) {
+    static MetricsServer serve(
+        final InetSocketAddress address, final Supplier<GatewayStatus> status,
+        final Supplier<Map<String, Double>> limits) {
         final GatewayMetrics metrics = new GatewayMetrics(status);
         metrics.gauge("ready", "1 if the gateway is ready to serve clients.", now -> now.isReady() ? 1 : 0);
         metrics.gauge("connections", "Open client connections.", GatewayStatus::connections);
@@ -32,6 +35,9 @@ final class GatewayMetrics {
             GatewayStatus::sequence);
         metrics.counter("connections_refused_total", "Connections refused because of a limit.",
             GatewayStatus::connectionsRefused);
+        GaugeWithCallback.builder().name("everbook_gateway_limit_used_ratio").labelNames("limit")
+            .help("Share of a capacity limit that is in use.")
+            .callback(to -> limits.get().forEach((limit, share) -> to.call(share, limit))).register(metrics.registry);
         return new MetricsServer(address, metrics.registry, () -> status.get().notReady());
     }
 

@@ -65,6 +65,11 @@ public final class ServeCommand implements Callable<Integer> {
         description = "HTTP and WebSocket port, or 0 for any free port (default: ${DEFAULT-VALUE}).")
     private int jsonPort;
 
+    @Option(names = "--admin-port", paramLabel = "PORT",
+        description = "Port of the administration endpoint, which creates customers, or 0 for any free port (default:"
+            + " disabled).")
+    private Integer adminPort;
+
     @Option(names = "--replay", paramLabel = "FILE",
         description = "Replay recorded orders into BTC/USDT in a loop. The CSV file has the columns msg_index, time,"
             + " action, order_id, side, price and qty.")
@@ -99,7 +104,7 @@ public final class ServeCommand implements Callable<Integer> {
         }
         final List<OrderRow> rows = recorded == null ? List.of() : OrderRow.read(recorded);
         final EngineConfig engine = engine();
-        final SandboxSecrets secrets = new SandboxSecrets(directory);
+        final SandboxSecrets secrets = new SandboxSecrets(directory, adminPort);
         final GatewayConfig config =
             secrets.addTo(SandboxMarket.gatewayConfig(directory.resolve("gateway"), fixPort, jsonPort));
         final HistoryConfig history = addHistory(config);
@@ -130,8 +135,9 @@ public final class ServeCommand implements Callable<Integer> {
         final InetAddress loopback = InetAddress.getLoopbackAddress();
         final GatewayConfig config = new GatewayConfig().directory(directory.resolve("gateway"))
             .fix(new InetSocketAddress(loopback, fixPort)).json(new InetSocketAddress(loopback, jsonPort));
-        new SandboxSecrets(directory).addTo(config);
         final HistoryConfig history = addHistory(config);
+        final SandboxSecrets secrets = new SandboxSecrets(directory, adminPort);
+        secrets.addTo(config);
         try (SandboxExchange served =
             new SandboxExchange(directory, engine(), config, ServeCommand::warn, market::setUp);
             HistoryWriter writer = HistoryWriter.launch(history, served.exchange())) {
@@ -139,6 +145,7 @@ public final class ServeCommand implements Callable<Integer> {
             final Gateway gateway = served.gateway();
             report.line("%s: FIX 4.4 at 127.0.0.1:%d, JSON at http://127.0.0.1:%d", venue, gateway.fixPort(),
                 gateway.jsonPort());
+            secrets.startAdmin(served, report);
             report.line("%ncurl http://127.0.0.1:%d/api/v3/exchangeInfo%n%nREADY", gateway.jsonPort());
             report.field("fixPort", gateway.fixPort()).field("jsonPort", gateway.jsonPort()).end();
             gateway.awaitEnd();
@@ -205,6 +212,7 @@ public final class ServeCommand implements Callable<Integer> {
             report.line("          FIX   SenderCompID=%d TargetCompID=EVERBOOK LogonTag=553=%s LogonTag1=554=%s", id,
                 SandboxMarket.PASSWORD, Files.readString(keys().resolve(id + ".password")));
         }
+        secrets.startAdmin(served, report);
         report.line("%ncurl '%s/api/v3/depth?symbol=BTCUSDT&limit=5'", url);
         report.line("%npython3 -c \"import ccxt, re, sys; x = ccxt.binance({'apiKey': '%d.%s', 'secret':"
             + " sys.stdin.read()}); x.urls['api'] = {k: re.sub('https://[^/]+', '%s', v) for k, v in"

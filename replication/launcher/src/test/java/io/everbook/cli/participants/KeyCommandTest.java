@@ -1,6 +1,11 @@
 package io.everbook.cli.participants;
 
+import io.everbook.api.ParticipantKey;
 import io.everbook.cli.Commands;
+import io.everbook.engine.AccessView;
+import io.everbook.gateway.keys.HmacSecrets;
+import io.everbook.site.access.Claim;
+import io.everbook.site.access.Keyring;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -13,7 +18,9 @@ import java.security.spec.PKCS8EncodedKeySpec;
 import java.security.spec.X509EncodedKeySpec;
 import java.util.Base64;
 import java.util.HexFormat;
+import java.util.List;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
 class KeyCommandTest {
@@ -39,6 +46,22 @@ class KeyCommandTest {
 
         assertThat(Commands.run("key 7 --pem --to " + directory.resolve("a.key"))).contains("a.pub already exists");
         assertThat(directory.toFile().list()).containsExactly("a.pub");
+    }
+
+    @Test
+    void shouldWriteTheHmacSecretThatGatewaysDeriveAndSitesRefuse() throws IOException {
+        final Path master = directory.resolve("master");
+        final Path file = directory.resolve("secret");
+        Commands.run("secret master --to " + master);
+        final String output = Commands.run("secret hmac 7 bot --master " + master + " --to " + file);
+        final ParticipantKey key = new ParticipantKey(1, 7, "bot", output.lines().toList().get(2), 1, List.of(), "", 0);
+        final String secret = new HmacSecrets(List.of(Files.readString(master))).secret(key);
+
+        assertThat(file).hasContent(secret);
+        assertThat(output).doesNotContain(secret);
+        assertThat(Keyring.NONE.next(new AccessView(List.of(), List.of(), List.of(key), List.of()))
+            .find(Claim.of(("7:" + secret).getBytes(US_ASCII)))).isNull();
+        assertThat(Commands.run("secret master --to " + master)).contains("already exists");
     }
 
     private byte[] der(final String file) throws IOException {

@@ -12,6 +12,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.util.Map;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -21,13 +22,15 @@ class GatewayMetricsTest {
 
     @Test
     void shouldServeWhatTheGatewaySaysNow() throws IOException, InterruptedException {
-        try (MetricsServer server = GatewayMetrics.serve(new ListenAddress().convert("0"), () -> status)) {
+        try (MetricsServer server = GatewayMetrics.serve(new ListenAddress().convert("0"), () -> status,
+            () -> Map.of("engine.maxSessions", 0.5))) {
             assertThat(ask(server, "GET", "/health/ready")).isEqualTo("503 reading the journal\n");
             status = new GatewayStatus("", 9, 2, 0, 0, 4);
 
             assertThat(ask(server, "GET", "/health/ready")).isEqualTo("200 ready\n");
             assertThat(ask(server, "GET", "/metrics"))
-                .contains("everbook_gateway_connections 2.0", "everbook_gateway_commands_total 4.0");
+                .contains("everbook_gateway_connections 2.0", "everbook_gateway_commands_total 4.0",
+                    "everbook_gateway_limit_used_ratio{limit=\"engine.maxSessions\"} 0.5");
             assertThat(ask(server, "POST", "/health/ready")).startsWith("405 ");
         }
     }

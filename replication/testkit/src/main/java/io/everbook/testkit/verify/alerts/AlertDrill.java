@@ -39,7 +39,8 @@ public final class AlertDrill {
     private static final List<String> SITES = List.of("aws-tokyo", "azure-singapore", "onprem-equinix", "standby-a");
     /** The drill does not cause these alerts, so only the promtool tests cover them. */
     private static final Set<String> NOT_CAUSED =
-        Set.of("EverbookBackupOld", "EverbookWithdrawalsWaiting", "EverbookChannelClosed", "EverbookDiskShort",
+        Set.of("EverbookLimitNear",
+            "EverbookBackupOld", "EverbookWithdrawalsWaiting", "EverbookChannelClosed", "EverbookDiskShort",
             "EverbookOrdersRefused", "EverbookLogicOutdated", "EverbookHistoryLagging");
     private static final long PATIENCE_MS = 45_000;
     private static final long AFTER_MS = 3_000;

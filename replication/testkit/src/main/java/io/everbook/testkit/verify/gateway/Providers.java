@@ -107,7 +107,7 @@ public final class Providers implements AutoCloseable {
         final NewKey own = NewKey.pair();
         final List<Command<?>> commands = new ArrayList<>(SandboxMarket.market());
         commands.add(new DefineKey().participant(SandboxMarket.OPERATOR).name("gateways").proof(own.known())
-            .rights(KeyRight.TRADER, KeyRight.GATEWAY, KeyRight.JOURNAL));
+            .rights(KeyRight.TRADER, KeyRight.GATEWAY, KeyRight.JOURNAL, KeyRight.ENROL));
         for (int id = SandboxMarket.OPERATOR; id < SandboxMarket.FIRST_TRADER + traders; id++) {
             final NewKey key = NewKey.pair();
             signers.put(id, new Signer(key));
