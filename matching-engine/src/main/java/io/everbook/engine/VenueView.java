@@ -15,6 +15,7 @@ import io.everbook.engine.book.SpecialTerms;
 import io.everbook.engine.directory.Calendar;
 import io.everbook.engine.directory.Names;
 import io.everbook.engine.partition.EngineState;
+import io.everbook.engine.policy.OrderRates;
 import io.everbook.engine.risk.FeeRates;
 import io.everbook.engine.session.Session;
 import io.everbook.engine.trade.OrderLists;
@@ -195,13 +196,14 @@ public final class VenueView {
      * @param isEnabled whether the session's account may trade.
      * @param makerRate the maker's fee in millionths (FEE-1).
      * @param takerRate the taker's fee in millionths.
-     * @param maxOpenOrders the account's limit of open orders in the instrument, or 0 for none.
+     * @param buyerPaysInBase whether a buy order pays its fee in the base asset (FEE-2).
      * @param selfTradePrevention the mode of orders that name none.
      * @hidden
      */
     @Internal
     public record TradingTerms(
-        boolean isEnabled, int makerRate, int takerRate, int maxOpenOrders, SelfTradePrevention selfTradePrevention) {
+        boolean isEnabled, int makerRate, int takerRate, boolean buyerPaysInBase,
+        SelfTradePrevention selfTradePrevention) {
     }
 
     /**
@@ -219,7 +221,8 @@ public final class VenueView {
         final int account = state.accounts().idOf(found.account());
         final long rates = state.ledger().rates().of(account, instrument);
         return new TradingTerms(account == 0 || state.accounts().isEnabled(found.account()), FeeRates.maker(rates),
-            FeeRates.taker(rates), listed == null ? 0 : listed.rules().maxOpenOrders(),
+            FeeRates.taker(rates), listed != null && OrderRates.isInBase(
+                OrderRates.of(state.ledger(), state.orderLimits(), account, listed, Side.BUY.value())),
             SelfTradePrevention.get((short) found.selfTradePrevention()));
     }
 

@@ -6,7 +6,9 @@ import io.everbook.gateway.state.Interval;
 import io.everbook.gateway.state.Market;
 import io.everbook.gateway.state.Order;
 import io.everbook.gateway.state.Symbol;
+import io.everbook.protocol.SelfTradePrevention;
 
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -29,6 +31,17 @@ public interface HistoryReader extends AutoCloseable {
     record ListRow(
         long id, int instrument, String pair, String name, boolean isOco, long enteredNs, long changedNs,
         List<Leg> legs) {
+    }
+
+    /** An amend of an order's quantity. */
+    record Amendment(
+        long executionId, long timeNs, String oldName, String newName, BigDecimal oldQuantity, BigDecimal newQuantity) {
+    }
+
+    /** A prevented self-trade, with the quantity that each order lost. */
+    record PreventedMatch(
+        long id, long timeNs, SelfTradePrevention mode, BigDecimal price, long takerOrderId, BigDecimal takerQuantity,
+        long makerOrderId, BigDecimal makerQuantity) {
     }
 
     /** An order of a list. */
@@ -61,6 +74,12 @@ public interface HistoryReader extends AutoCloseable {
 
     /** Returns a session's fills at their current prices, without busted ones. Order id 0 selects all orders. */
     List<Execution> fills(int session, Symbol symbol, long orderId, Page page);
+
+    /** Returns the first amends of an order from the page's execution id on. */
+    List<Amendment> amendments(int session, Symbol symbol, long orderId, Page page);
+
+    /** Returns an order's first prevented matches from the page's id on. Order id 0 selects exactly that match. */
+    List<PreventedMatch> preventedMatches(int session, Symbol symbol, long orderId, Page page);
 
     /** Returns trades as they were published. */
     List<Market.Trade> trades(Symbol symbol, Page page);

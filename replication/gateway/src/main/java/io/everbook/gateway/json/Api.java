@@ -56,13 +56,12 @@ final class Api {
         open("time", "GET" + V3 + "time", 1, params -> Json.object("serverTime", Json.now()));
         open("depth", "GET" + V3 + "depth", 25, markets::depth);
         // Libraries ask for every kind of market before they trade. There are no futures or margin markets.
-        for (final String path : List.of("fapi/v1/exchangeInfo", "dapi/v1/exchangeInfo",
-            "sapi/v1/equity/market/exchangeInfo")) {
-            methods.put("GET /" + path,
-                new Method(1, false, 0, call -> call.reply(Json.object("symbols", Json.array()))));
+        for (final String route : List.of("GET /fapi/v1/exchangeInfo", "GET /dapi/v1/exchangeInfo",
+            "GET /sapi/v1/equity/market/exchangeInfo")) {
+            methods.put(route, new Method(1, false, 0, call -> call.reply(Json.object("symbols", Json.array()))));
         }
-        for (final String path : List.of("margin/allPairs", "margin/isolated/allPairs")) {
-            methods.put("GET /sapi/v1/" + path, new Method(1, false, 0, call -> call.reply(Json.array())));
+        for (final String route : List.of("GET /sapi/v1/margin/allPairs", "GET /sapi/v1/margin/isolated/allPairs")) {
+            methods.put(route, new Method(1, false, 0, call -> call.reply(Json.array())));
         }
     }
 
@@ -136,6 +135,8 @@ final class Api {
     void addHistory(final HistoryApi own, final MarketHistoryApi markets) {
         signed("allOrders", "GET" + V3 + "allOrders", 20, 0, own::orders);
         signed("allOrderLists", "GET" + V3 + "allOrderList", 20, 0, own::lists);
+        signed("order.amendments", "GET" + V3 + "order/amendments", 4, 0, own::amendments);
+        signed("myPreventedMatches", "GET" + V3 + "myPreventedMatches", 20, 0, own::preventedMatches);
         signed("myTrades", "GET" + V3 + "myTrades", 20, 0, own::trades);
         unsigned("trades.recent", "GET" + V3 + "trades", 25, markets::recentTrades);
         unsigned("trades.historical", "GET" + V3 + "historicalTrades", 25, markets::historicalTrades);
@@ -193,13 +194,6 @@ final class Api {
         if (route != null) {
             methods.put(route, method);
         }
-    }
-
-    /** Each name and route, with its weight. */
-    Map<String, Integer> weights() {
-        final Map<String, Integer> all = new LinkedHashMap<>();
-        methods.forEach((name, method) -> all.put(name, method.weight()));
-        return all;
     }
 
     RequestWeights weightLimit() {

@@ -73,6 +73,10 @@ final class ExchangeInfoApi {
             "filters", filters(symbol, rules));
     }
 
+    static JsonArray filters(final ExchangeView exchange, final Symbol symbol) {
+        return filters(symbol, rules(exchange.view(), symbol.id()));
+    }
+
     private static JsonArray filters(final Symbol symbol, final Rules rules) {
         final VenueView.Listing listing = rules.listing();
         final Decimals price = symbol.price();

@@ -75,6 +75,48 @@ final class HistoryApi {
         }
     }
 
+    void amendments(final ApiRequest call) {
+        final int session = call.session();
+        final Symbol symbol = call.params.symbol(exchange);
+        final long orderId = call.params.whole("orderId");
+        final Page page = replies.page(call.params, "fromExecutionId", false);
+        requireDatabase();
+        replies.fromDatabase(call, reader -> Json.array(reader.amendments(session, symbol, orderId, page).stream()
+            .map(row -> Json.object("symbol", symbol.pair(), "orderId", orderId, "executionId", row.executionId(),
+                "origClientOrderId", row.oldName(), "newClientOrderId", row.newName(), "origQty", row.oldQuantity(),
+                "newQty", row.newQuantity(), "time", Json.time(row.timeNs())))));
+    }
+
+    void preventedMatches(final ApiRequest call) {
+        final int session = call.session();
+        final Symbol symbol = call.params.symbol(exchange);
+        final long orderId = call.params.whole("orderId", 0);
+        ApiError.MISSING.unless(orderId != 0 || call.params.has("preventedMatchId"),
+            "Either 'orderId' or 'preventedMatchId' must be sent.");
+        final Page page = replies.page(call.params, orderId == 0 ? "preventedMatchId" : "fromPreventedMatchId", false);
+        requireDatabase();
+        replies.fromDatabase(call, reader -> Json.array(
+            reader.preventedMatches(session, symbol, orderId, page).stream().map(row -> prevented(row, symbol))));
+    }
+
+    private static JsonObject prevented(final HistoryReader.PreventedMatch row, final Symbol symbol) {
+        final JsonObject match = Json.object("symbol", symbol.pair(), "preventedMatchId", row.id(),
+            "takerOrderId", row.takerOrderId(), "makerSymbol", symbol.pair(), "makerOrderId", row.makerOrderId(),
+            "selfTradePreventionMode", OrderRequestParser.prevention(row.mode()), "price", row.price(),
+            "transactTime", Json.time(row.timeNs()));
+        if (row.takerQuantity().signum() > 0) {
+            Json.with(match, "takerPreventedQuantity", row.takerQuantity());
+        }
+        if (row.makerQuantity().signum() > 0) {
+            Json.with(match, "makerPreventedQuantity", row.makerQuantity());
+        }
+        return match;
+    }
+
+    private void requireDatabase() {
+        ApiError.UNSUPPORTED.unless(replies.hasDatabase(), "This method needs a gateway with a history database.");
+    }
+
     /** Looks up an order that memory lacks. If the database cannot decide, the error from memory still holds. */
     void oldOrder(final ApiRequest call, final Symbol symbol, final Target target, final ApiException ofMemory) {
         final int session = call.session();

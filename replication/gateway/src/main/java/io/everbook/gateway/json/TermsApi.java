@@ -55,12 +55,7 @@ final class TermsApi {
     }
 
     JsonElement filters(final ApiRequest call) {
-        final Symbol symbol = call.params.symbol(exchange);
-        final JsonArray filters = new JsonArray();
-        final int maxOrders = terms(call, symbol).maxOpenOrders();
-        if (maxOrders > 0) {
-            filters.add(Json.object("filterType", "MAX_NUM_ORDERS", "maxNumOrders", maxOrders));
-        }
+        final JsonArray filters = ExchangeInfoApi.filters(exchange, call.params.symbol(exchange));
         return Json.object("exchangeFilters", Json.array(), "symbolFilters", filters, "assetFilters", Json.array());
     }
 
@@ -98,7 +93,7 @@ final class TermsApi {
             "enabledForAccount", false, "enabledForSymbol", false, "discountAsset", null, "discount", rate(0));
     }
 
-    private static BigDecimal rate(final int millionths) {
+    static BigDecimal rate(final int millionths) {
         return BigDecimal.valueOf(millionths, RATE_PLACES).setScale(SHOWN_PLACES);
     }
 

@@ -24,6 +24,7 @@ import io.everbook.protocol.CancelReplaceMode;
 import io.everbook.protocol.EndReason;
 import io.everbook.protocol.Reason;
 
+import java.math.BigDecimal;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -274,7 +275,8 @@ final class TradingApi {
         final VenueView.TradingTerms terms = exchange.view().tradingTerms(call.session(), symbol.id());
         // The engine gives the orders of a list their session's mode.
         call.params.word("selfTradePreventionMode", OrderRequestParser.prevention(terms.selfTradePrevention()));
-        final NewOrderList list = form.list(kind, bought -> bought);
+        final NewOrderList list =
+            form.list(kind, bought -> terms.buyerPaysInBase() ? net(bought, symbol, terms) : bought);
         submit(call, list.instrument(symbol.id()), memo, submission -> {
             if (isNamed) {
                 checks.requireNewList(submission, name);
@@ -285,6 +287,17 @@ final class TradingApi {
                 .map(leg -> latest(decision, leg.order().id())).toList();
             return listed(new OrderLists.OrderList(legs.get(0)), legs, leg -> encoder.result(leg, decision.timeNs()));
         });
+    }
+
+    /** Returns the quantity, in whole lots, that a buyer is sure to keep after a fee in the base asset. */
+    private long net(final long bought, final Symbol symbol, final VenueView.TradingTerms terms) {
+        final long lotSize = exchange.view().instrument(symbol.id()).lotSize();
+        final BigDecimal lot = symbol.quantity().of(lotSize);
+        final BigDecimal share = BigDecimal.ONE.subtract(TermsApi.rate(Math.max(terms.makerRate(), terms.takerRate())));
+        // The fees of maker fills and of taker fills are rounded up separately.
+        final boolean isExact = lot.multiply(share).remainder(symbol.baseUnits().of(1)).signum() == 0;
+        return symbol.quantity().of(bought).multiply(share).subtract(symbol.baseUnits().of(isExact ? 0 : 1))
+            .divideToIntegralValue(lot).longValue() * lotSize;
     }
 
     private JsonObject listed(

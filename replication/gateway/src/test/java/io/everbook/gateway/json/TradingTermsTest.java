@@ -2,8 +2,11 @@ package io.everbook.gateway.json;
 
 import io.everbook.api.AdjustBalance;
 import io.everbook.api.SetFees;
+import io.everbook.api.SetOrderLimits;
 import io.everbook.gateway.sandbox.JsonClient;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -57,8 +60,12 @@ class TradingTermsTest extends JsonRig {
             + "9".repeat(18) + "&cancelOrigClientOrderId=" + "a".repeat(36))).contains("'newOrderResult':'SUCCESS'");
     }
 
-    @Test
-    void shouldSellWhatTheWorkingOrderHasBought() {
+    @ParameterizedTest
+    @CsvSource({"false, 1000, 2.00000000", "true, 1000, 1.99800000", "true, 750, 1.99849000"})
+    void shouldSellWhatTheWorkingOrderHasBought(final boolean paysInBase, final int rate, final String sold) {
+        served.administer(new SetFees().rates(rate, rate));
+        served.administer(new SetOrderLimits().instrument(1).feeInReceivedAsset(paysInBase));
+        order(BOB, "side=SELL&type=LIMIT&price=100&quantity=0.00001");
         final JsonClient ann = loggedOn(ANN);
         assertThat(ask(ann, "order.place " + BTC + "side=SELL&type=LIMIT&price=500&quantity=1")).contains("'NEW'");
         served.administer(new AdjustBalance().account(ANN).asset(1).withdraw(999_999 * 100_000_000L));
@@ -66,7 +73,7 @@ class TradingTermsTest extends JsonRig {
         assertThat(ask(ann, OPO + "SELL")).contains("'PENDING_NEW'");
         order(BOB, "side=SELL&type=MARKET&quantity=2");
         assertThat(ask(ann, "order.status " + BTC + "origClientOrderId=p"))
-            .contains("'status':'NEW'", "'origQty':'2.00000000'");
+            .contains("'status':'NEW'", "'origQty':'" + sold);
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.everbook.history.query;
 
+import io.everbook.cli.csv.OrderRow;
 import io.everbook.gateway.history.HistoryException;
 import io.everbook.gateway.history.HistoryReader;
 import io.everbook.gateway.history.Page;
@@ -7,6 +8,7 @@ import io.everbook.gateway.state.Candles;
 import io.everbook.gateway.state.Execution;
 import io.everbook.gateway.state.Interval;
 import io.everbook.gateway.state.Market;
+import io.everbook.gateway.state.Order;
 import io.everbook.gateway.state.Symbol;
 import io.everbook.history.HistoryDatabase;
 
@@ -120,6 +122,41 @@ final class JdbcReader implements HistoryReader {
         requireTrades(symbol, page, Math.max(enteredNs, page.reachNs(rows, row -> row.order().changedNs())),
             endNs(page, rows, row -> row.order().changedNs()));
         return rows;
+    }
+
+    @Override
+    public List<Amendment> amendments(final int session, final Symbol symbol, final long orderId, final Page page) {
+        return !hasWholeOrder(session, symbol, orderId) ? List.of() : sql.page("SELECT * FROM (SELECT e.*, (SELECT"
+            + " quantity FROM executions p WHERE p.order_id = e.order_id AND (p.sequence, p.ordinal) < (e.sequence,"
+            + " e.ordinal) ORDER BY p.sequence DESC, p.ordinal DESC LIMIT 1) AS old_quantity FROM executions e"
+            + " WHERE order_id = ? AND kind = 'AMENDED' AND execution_id >= ?) a WHERE old_quantity <> quantity",
+            "sequence, ordinal", true, RowMappers::amendment, orderId, page.fromId(), page.limit());
+    }
+
+    @Override
+    public List<PreventedMatch> preventedMatches(
+        final int session, final Symbol symbol, final long orderId, final Page page) {
+        final String select = "SELECT m.*, (SELECT quantity FROM prevented_matches o WHERE o.instrument = m.instrument"
+            + " AND o.match_id = m.match_id AND o.liquidity <> m.liquidity) AS other_quantity"
+            + " FROM prevented_matches m WHERE ";
+        if (orderId == 0) {
+            final PreventedMatch match = certain(sql.first(select + "instrument = ? AND match_id = ? AND session = ?",
+                RowMappers::preventedMatch, symbol.id(), page.fromId(), session));
+            return match == null ? List.of() : List.of(match);
+        }
+        return !hasWholeOrder(session, symbol, orderId) ? List.of() : sql.page(
+            select + "order_id = ? AND match_id >= ?", "match_id", true, RowMappers::preventedMatch, orderId,
+            page.fromId(), page.limit());
+    }
+
+    /** Returns whether the order is the session's, and throws if records of its lifetime are missing. */
+    private boolean hasWholeOrder(final int session, final Symbol symbol, final long orderId) {
+        final OrderRow row = order(session, symbol, orderId, null);
+        if (row != null) {
+            final Order order = row.order();
+            require(order.enteredNs(), order.isLive() ? Long.MAX_VALUE : order.changedNs(), gap -> true);
+        }
+        return row != null;
     }
 
     @Override

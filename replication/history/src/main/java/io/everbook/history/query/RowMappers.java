@@ -99,6 +99,22 @@ final class RowMappers {
         return new Execution(0, Execution.Kind.TRADED, order, "", fill, false);
     }
 
+    static HistoryReader.Amendment amendment(final ResultSet row) throws SQLException {
+        final String name = row.getString("client_order_id");
+        return new HistoryReader.Amendment(row.getLong("execution_id"), row.getLong("time_ns"),
+            Objects.requireNonNullElse(row.getString("previous_client_order_id"), name), name,
+            decimal(row, "old_quantity"), decimal(row, "quantity"));
+    }
+
+    static HistoryReader.PreventedMatch preventedMatch(final ResultSet row) throws SQLException {
+        final boolean isTaker = "TAKER".equals(row.getString("liquidity"));
+        final String taker = isTaker ? "" : "other_";
+        final String maker = isTaker ? "other_" : "";
+        return new HistoryReader.PreventedMatch(row.getLong("match_id"), row.getLong("time_ns"),
+            word(row, "mode", SelfTradePrevention.NULL_VAL), decimal(row, "price"), row.getLong(taker + "order_id"),
+            decimal(row, taker + "quantity"), row.getLong(maker + "order_id"), decimal(row, maker + "quantity"));
+    }
+
     static Market.Trade trade(final ResultSet row, final Symbol symbol) throws SQLException {
         return new Market.Trade(row.getLong("trade_id"), row.getLong("time_ns"),
             units(row, "original_price", symbol.price()), units(row, "quantity", symbol.quantity()),

@@ -15,6 +15,8 @@ public enum Table {
     FILLS("sequence, ordinal, time_ns, instrument, trade_id, price, quantity, quote_quantity, status, order_id,"
         + " list_id, participant, session, account, side, liquidity, fee, fee_asset"),
     TRADE_CORRECTIONS("sequence, time_ns, instrument, trade_id, status, price"),
+    PREVENTED_MATCHES("sequence, ordinal, time_ns, instrument, match_id, session, order_id, other_order_id, liquidity,"
+        + " mode, price, quantity"),
     POSTINGS("sequence, ordinal, time_ns, book, account, asset, amount_units, balance_units, kind, instrument, number,"
         + " counterparty, request_id, external_reference"),
     CANDLES("instrument, length_ms, open_ms", "instrument, length_ms, open_ms", "open, high, low, close, volume,"

@@ -11,12 +11,15 @@ import io.everbook.gateway.json.OrderDescriptions;
 import io.everbook.gateway.state.Decision;
 import io.everbook.gateway.state.ExchangeView;
 import io.everbook.gateway.state.Execution;
+import io.everbook.gateway.state.Symbol;
 import io.everbook.history.sql.Sql;
 import io.everbook.history.sql.Table;
 import io.everbook.protocol.DefineAssetDecoder;
 import io.everbook.protocol.InstrumentDefinedDecoder;
 import io.everbook.protocol.InstrumentRulesChangedDecoder;
 import io.everbook.protocol.InstrumentTermsChangedDecoder;
+import io.everbook.protocol.Liquidity;
+import io.everbook.protocol.MatchPreventedDecoder;
 import io.everbook.protocol.NameChangedDecoder;
 import io.everbook.protocol.NameKind;
 import io.everbook.protocol.TradeBustedDecoder;
@@ -97,6 +100,21 @@ final class RecordRows implements EventListener {
             RowBatch.unlessZero(reference.instrument()), RowBatch.unlessZero(reference.number()),
             RowBatch.unlessZero(reference.counterparty()), Objects.toString(reference.requestId(), null),
             reference.external().equals(Bytes32.ZERO) ? null : reference.external().toString());
+    }
+
+    @Override
+    public void onMatchPrevented(final MatchPreventedDecoder event) {
+        final Symbol symbol = exchange.symbols().of(event.instrument());
+        final boolean isTaker = event.liquidity() == Liquidity.TAKER;
+        final long lost = switch (event.mode()) {
+            case CANCEL_NEWEST -> isTaker ? event.leavesQuantity() : 0;
+            case CANCEL_OLDEST -> isTaker ? 0 : event.leavesQuantity();
+            case CANCEL_BOTH -> event.leavesQuantity();
+            default -> event.quantity();
+        };
+        batch.addNumbered(Table.PREVENTED_MATCHES, symbol.id(), event.preventedMatchId(), event.header().session(),
+            event.orderId(), event.otherOrderId(), event.liquidity().name(), event.mode().name(),
+            symbol.price().of(event.price()), symbol.quantity().of(lost));
     }
 
     @Override

@@ -143,6 +143,24 @@ CREATE TABLE trade_corrections (
 );
 CREATE INDEX corrections_by_trade ON trade_corrections (instrument, trade_id, sequence);
 
+CREATE TABLE prevented_matches (
+    sequence BIGINT NOT NULL,
+    ordinal INTEGER NOT NULL,
+    time_ns BIGINT NOT NULL,
+    instrument INTEGER NOT NULL,
+    match_id BIGINT NOT NULL,
+    session INTEGER NOT NULL,
+    order_id BIGINT NOT NULL,
+    other_order_id BIGINT NOT NULL,
+    liquidity TEXT NOT NULL,
+    mode TEXT NOT NULL,
+    price NUMERIC NOT NULL,
+    quantity NUMERIC NOT NULL,
+    PRIMARY KEY (sequence, ordinal)
+);
+CREATE INDEX prevented_by_id ON prevented_matches (instrument, match_id);
+CREATE INDEX prevented_by_order ON prevented_matches (order_id, match_id);
+
 CREATE TABLE postings (
     sequence BIGINT NOT NULL,
     ordinal INTEGER NOT NULL,
@@ -211,5 +229,6 @@ CREATE TABLE void_executions AS SELECT loss, t.* FROM losses, executions t;
 CREATE TABLE void_trades AS SELECT loss, t.* FROM losses, trades t;
 CREATE TABLE void_fills AS SELECT loss, t.* FROM losses, fills t;
 CREATE TABLE void_trade_corrections AS SELECT loss, t.* FROM losses, trade_corrections t;
+CREATE TABLE void_prevented_matches AS SELECT loss, t.* FROM losses, prevented_matches t;
 CREATE TABLE void_postings AS SELECT loss, t.* FROM losses, postings t;
 CREATE TABLE void_name_changes AS SELECT loss, t.* FROM losses, name_changes t;

@@ -112,6 +112,32 @@ class GatewayHistoryTest extends GatewayFixture {
     }
 
     @Test
+    void shouldShowAmendsAndPreventedMatchesOnlyToTheirSession() {
+        final String order = BTC + "orderId="
+            + numbers(place(ANN, "side=BUY&type=LIMIT&price=100&quantity=9&newClientOrderId=a"), "orderId").get(0);
+        final String sell = "side=SELL&type=LIMIT&price=100&quantity=2&selfTradePreventionMode=";
+        ok(signed(ANN, "PUT", "order/amend/keepPriority?" + order + "&newQty=8&newClientOrderId=b"));
+        place(ANN, sell + "DECREMENT");
+        final long second =
+            numbers(signed(ANN, "PUT", "order/amend/keepPriority?" + order + "&newQty=5"), "executionId").get(0);
+        place(ANN, sell + "EXPIRE_MAKER");
+        assertThat(own(ANN, "order/amendments?" + order)).contains("-1020", "history database");
+        useDatabase();
+
+        assertThat(own(ANN, "order/amendments?" + order + "&limit=1")).containsOnlyOnce("origQty")
+            .contains("'a','newClientOrderId':'b','origQty':'9.00000000','newQty':'8.00000000'");
+        assertThat(own(ANN, "order/amendments?" + order + "&fromExecutionId=" + second)).containsOnlyOnce("origQty")
+            .contains("'b','newClientOrderId':'b','origQty':'6.00000000','newQty':'5.00000000'");
+        assertThat(own(ANN, "myPreventedMatches?" + order + "&limit=1"))
+            .endsWith("'takerPreventedQuantity':'2.00000000','makerPreventedQuantity':'2.00000000'}]");
+        final String byId = "myPreventedMatches?" + BTC + "preventedMatchId=2";
+        assertThat(own(ANN, "myPreventedMatches?" + order + "&fromPreventedMatchId=2")).isEqualTo(own(ANN, byId))
+            .contains("EXPIRE_MAKER", "'makerPreventedQuantity':'5.00000000'").doesNotContain("takerPrevented");
+        assertThat(Stream.of(byId, "myPreventedMatches?" + order, "order/amendments?" + order,
+            "order/amendments?" + BTC + "orderId=0").map(path -> own(BOB, path))).containsOnly("200 []");
+    }
+
+    @Test
     void shouldPageBeyondMemoryAndSeeTheLatestRecord() {
         useDatabase();
         final long first = numbers(place(ANN, "side=BUY&type=LIMIT&price=1&quantity=1&newClientOrderId=first"),

@@ -61,6 +61,9 @@ final class QueryPlans {
                 reader.orders(2, SYMBOL, page);
                 reader.fills(2, SYMBOL, 0, page);
                 reader.fills(2, SYMBOL, list.id(), page);
+                reader.amendments(2, SYMBOL, list.id(), page);
+                reader.preventedMatches(2, SYMBOL, list.id(), page);
+                reader.preventedMatches(2, SYMBOL, 0, page);
                 reader.trades(SYMBOL, page);
                 reader.candles(SYMBOL, Interval.of("1m", 0), page);
             }
