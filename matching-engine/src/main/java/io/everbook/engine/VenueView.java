@@ -327,11 +327,21 @@ public final class VenueView {
      * @return their ids, in ascending order.
      */
     public List<Integer> named(final NameKind kind) {
-        final Names names = state.directory().names(kind);
-        final Integer[] ids = new Integer[names.count()];
-        Arrays.setAll(ids, names::idAt);
-        Arrays.sort(ids);
+        final List<Names.Entry> names = names(kind);
+        final Integer[] ids = new Integer[names.size()];
+        Arrays.setAll(ids, i -> names.get(i).id());
         return List.of(ids);
+    }
+
+    /**
+     * {@return the names by ascending id, in constant time; immutable}
+     *
+     * @param kind the kind of object.
+     * @hidden
+     */
+    @Internal
+    public List<Names.Entry> names(final NameKind kind) {
+        return state.directory().names(kind).all();
     }
 
     /** {@return a count that grows whenever a name changes in this engine object, for invalidating caches} */

@@ -115,7 +115,7 @@ class EngineArchitectureTest {
             .whereLayer("phase").mayOnlyBeAccessedByLayers("engine")
             .whereLayer("money").mayOnlyBeAccessedByLayers("engine", "phase")
             .whereLayer("custody").mayOnlyAccessLayers("state")
-            .whereLayer("directory").mayOnlyAccessLayers("book", "state")
+            .whereLayer("directory").mayOnlyAccessLayers("book", "access", "state")
             .whereLayer("gate").mayOnlyBeAccessedByLayers("engine", "phase")
             .whereLayer("order").mayOnlyBeAccessedByLayers("engine", "phase", "gate")
             .whereLayer("trade").mayOnlyBeAccessedByLayers("engine", "admin", "phase", "gate", "order", "money")

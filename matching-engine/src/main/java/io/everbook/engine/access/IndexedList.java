@@ -43,7 +43,8 @@ public final class IndexedList<T> extends AbstractList<T> {
             keyOf, Tree.put(byRank, rank, element), Tree.put(byKey, keyOf.applyAsLong(element), element));
     }
 
-    IndexedList<T> without(final int rank) {
+    /** {@return a list without the element of a rank, which must be present} */
+    public IndexedList<T> without(final int rank) {
         return new IndexedList<>(keyOf, Tree.remove(byRank, rank), Tree.remove(byKey, keyOf.applyAsLong(ofRank(rank))));
     }
 

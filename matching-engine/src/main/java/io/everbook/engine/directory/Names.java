@@ -1,6 +1,7 @@
 package io.everbook.engine.directory;
 
 import io.everbook.api.NameSyntax;
+import io.everbook.engine.access.IndexedList;
 import io.everbook.engine.state.Groups;
 import io.everbook.engine.state.Hasher;
 import io.everbook.engine.state.LongIndex;
@@ -9,19 +10,22 @@ import io.everbook.engine.state.Words;
 import io.everbook.protocol.NameKind;
 import io.everbook.protocol.SetNameDecoder;
 
+import java.util.List;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
-/** The names of one kind of object (NAM-1, NAM-2). Both look-ups and each change take constant time. */
+/** The names of one kind of object (NAM-1, NAM-2). Both look-ups take constant time. */
 public final class Names {
     private final NameKind kind;
     private final ObjectTable<Entry> rows = new ObjectTable<>();
     private final LongIndex byId = new LongIndex();
     private final Groups byHash = new Groups();
+    private IndexedList<Entry> all = IndexedList.from(List.of(), Entry::id);
     private int count;
     private long changes;
 
-    private record Entry(int id, String name, long hash) {
+    /** An object and its name. */
+    public record Entry(int id, String name, long hash) {
     }
 
     Names(final NameKind kind) {
@@ -33,9 +37,13 @@ public final class Names {
         return count;
     }
 
-    /** {@return the id in a row below the count; removing a name moves the last row} */
-    public int idAt(final int row) {
+    private int idAt(final int row) {
         return rows.get(row).id;
+    }
+
+    /** {@return all names by ascending id; immutable, and not copied} */
+    public List<Entry> all() {
+        return all;
     }
 
     /** {@return the name of an object, or null} */
@@ -60,6 +68,7 @@ public final class Names {
         remove(id);
         if (!name.isEmpty()) {
             put(count++, new Entry(id, name, hash(NameSyntax.key(kind, name))));
+            all = all.with(id, rows.get(count - 1));
             changes++;
         }
     }
@@ -71,6 +80,7 @@ public final class Names {
             return false;
         }
         take(row);
+        all = all.without(id);
         if (row != --count) {
             put(row, take(count));
         }

@@ -5,7 +5,10 @@ import io.everbook.api.Quota;
 import io.everbook.engine.AccessView;
 import io.everbook.files.AtomicFiles;
 
+import java.io.BufferedWriter;
 import java.io.IOException;
+import java.io.OutputStreamWriter;
+import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -19,6 +22,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
+import java.util.zip.CheckedOutputStream;
 
 import static java.lang.Integer.parseInt;
 
@@ -60,8 +64,17 @@ public final class KeyFile {
         if (keyring == Keyring.NONE) {
             Files.deleteIfExists(file);
         } else {
-            final String text = keyring == Keyring.UNKNOWN ? "" : sealed(render(keyring.view(), names));
-            AtomicFiles.rename(Files.writeString(file.resolveSibling("keys.tmp"), text), file);
+            final Path unfinished = file.resolveSibling("keys.tmp");
+            final CRC32C checksum = new CRC32C();
+            try (Writer out = new BufferedWriter(new OutputStreamWriter(
+                new CheckedOutputStream(Files.newOutputStream(unfinished), checksum), StandardCharsets.US_ASCII))) {
+                if (keyring != Keyring.UNKNOWN) {
+                    render(keyring.view(), names, out);
+                    out.flush();
+                    out.write(endLine(checksum));
+                }
+            }
+            AtomicFiles.rename(unfinished, file);
         }
     }
 
@@ -108,27 +121,36 @@ public final class KeyFile {
     private static String sealed(final String lines) {
         final CRC32C checksum = new CRC32C();
         checksum.update(lines.getBytes(StandardCharsets.US_ASCII));
-        return lines + line("end", checksum.getValue());
+        return lines + endLine(checksum);
     }
 
-    private static String render(final AccessView view, final Map<Integer, String> names) {
-        final StringBuilder text = new StringBuilder();
-        view.firms().forEach(firm -> text.append(line("firm", firm.participant(), firm.isConfiguredRevoked(),
-            firm.quota().connections(), firm.quota().messages(), firm.quota().questions())));
-        view.seats().forEach(seat -> text.append(line("seat", seat.session(), seat.participant(), seat.roles())));
-        view.keys().forEach(key -> text.append(line("key", key.id(), key.participant(), key.name(), key.proof(),
-            key.rights(), join(key.sessions(), ","), key.networks(), key.expireTimeNs())));
-        text.append(line("approvals", join(view.approvals(), ",")));
-        names.forEach((participant, name) -> text.append(line("name", participant, name)));
-        return text.toString();
+    private static String endLine(final CRC32C checksum) {
+        return "end " + checksum.getValue() + '\n';
     }
 
-    private static String line(final Object... words) {
-        return join(List.of(words), " ") + '\n';
+    /** The text of many keys would not fit the young generation, and cause full collections, so it is streamed. */
+    private static void render(final AccessView view, final Map<Integer, String> names, final Writer out)
+        throws IOException {
+        for (final AccessView.Firm firm : view.firms()) {
+            out.write("firm " + firm.participant() + ' ' + firm.isConfiguredRevoked() + ' ' + firm.quota().connections()
+                + ' ' + firm.quota().messages() + ' ' + firm.quota().questions() + '\n');
+        }
+        for (final AccessView.Seat seat : view.seats()) {
+            out.write("seat " + seat.session() + ' ' + seat.participant() + ' ' + seat.roles() + '\n');
+        }
+        for (final ParticipantKey key : view.keys()) {
+            out.write("key " + key.id() + ' ' + key.participant() + ' ' + key.name() + ' ' + key.proof() + ' '
+                + key.rights() + ' ' + join(key.sessions(), ",") + ' ' + key.networks() + ' ' + key.expireTimeNs()
+                + '\n');
+        }
+        out.write("approvals " + join(view.approvals(), ",") + '\n');
+        for (final Map.Entry<Integer, String> name : names.entrySet()) {
+            out.write("name " + name.getKey() + ' ' + name.getValue() + '\n');
+        }
     }
 
     private static String join(final List<?> values, final String between) {
-        return values.stream().map(String::valueOf).collect(Collectors.joining(between));
+        return values.isEmpty() ? "" : values.stream().map(String::valueOf).collect(Collectors.joining(between));
     }
 
     private static AccessView parse(final String lines) {

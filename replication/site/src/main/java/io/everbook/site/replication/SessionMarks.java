@@ -25,12 +25,17 @@ final class SessionMarks implements AutoCloseable {
     private static final int RECORDS_A_TURN = 4_096;
     /** The number of sessions that fit into one beacon packet. */
     static final int TOLD_AT_ONCE = 20;
+    /** With more recent sessions than this, a scan of all sessions soon finds enough of them. */
+    private static final int RECENT_MAX = 1_024;
     private static final int LENGTH = 2 * Long.BYTES;
     private static final int COMMAND_NUMBER_OFFSET =
         MessageHeaderDecoder.ENCODED_LENGTH + CommandRejectedDecoder.commandNumberEncodingOffset();
 
     private final Int2ObjectHashMap<Mark> bySession = new Int2ObjectHashMap<>();
     private final List<Mark> marks = new ArrayList<>();
+    private final List<Mark> recent = new ArrayList<>();
+    /** The head of a ring of the marks, in the order of their last commands. */
+    private final Mark head = new Mark();
     private final UnsafeBuffer told = new UnsafeBuffer(new byte[TOLD_AT_ONCE * LENGTH]);
     private final RecordView record = new RecordView();
     private final EventCursor events = new EventCursor();
@@ -41,6 +46,17 @@ final class SessionMarks implements AutoCloseable {
         private int session;
         private long command;
         private long sequence;
+        private Mark older = this;
+        private Mark newer = this;
+
+        private void moveBefore(final Mark next) {
+            older.newer = newer;
+            newer.older = older;
+            older = next.older;
+            newer = next;
+            older.newer = this;
+            next.older = this;
+        }
     }
 
     SessionMarks(final Path journal) {
@@ -76,15 +92,17 @@ final class SessionMarks implements AutoCloseable {
         mark.session = session;
         mark.command = record.buffer().getLong(events.offset() + COMMAND_NUMBER_OFFSET, ByteOrder.LITTLE_ENDIAN);
         mark.sequence = record.sequence();
+        mark.moveBefore(head);
     }
 
     /**
      * Encodes the sessions with commands after a sequence. If there are too many, each round sends a different part.
      */
     void encode(final SiteBeaconEncoder to, final long above, final long round) {
+        final List<Mark> candidates = candidates(above);
         int length = 0;
-        for (int i = 0; i < marks.size() && length < told.capacity(); i++) {
-            final Mark mark = marks.get(Math.floorMod(round * TOLD_AT_ONCE + i, marks.size()));
+        for (int i = 0; i < candidates.size() && length < told.capacity(); i++) {
+            final Mark mark = candidates.get(Math.floorMod(round * TOLD_AT_ONCE + i, candidates.size()));
             if (mark.sequence > above) {
                 told.putLong(length, mark.session, ByteOrder.LITTLE_ENDIAN);
                 told.putLong(length + Long.BYTES, mark.command, ByteOrder.LITTLE_ENDIAN);
@@ -92,6 +110,18 @@ final class SessionMarks implements AutoCloseable {
             }
         }
         to.putSessions(told, 0, length);
+    }
+
+    /** A standby usually lacks few commands, so idle sessions are not visited. */
+    private List<Mark> candidates(final long above) {
+        recent.clear();
+        for (Mark mark = head.older; mark != head && mark.sequence > above; mark = mark.older) {
+            if (recent.size() == RECENT_MAX) {
+                return marks;
+            }
+            recent.add(mark);
+        }
+        return recent;
     }
 
     static void decode(final SiteBeaconDecoder from, final Map<Integer, Long> into) {

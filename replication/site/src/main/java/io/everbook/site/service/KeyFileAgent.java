@@ -21,6 +21,8 @@ import java.util.concurrent.TimeUnit;
  */
 public final class KeyFileAgent implements Agent {
     private static final long INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(20);
+    /** Each write covers all keys, so a steady flow of new customers would otherwise occupy the thread. */
+    private static final long INTERVAL_PER_KEY_NS = TimeUnit.MICROSECONDS.toNanos(20);
 
     private final Refusals failures;
     private final KeyFile file;
@@ -59,7 +61,7 @@ public final class KeyFileAgent implements Agent {
             return 0;
         }
         write(state.keyring());
-        nextNs = System.nanoTime() + INTERVAL_NS;
+        nextNs = System.nanoTime() + INTERVAL_NS + INTERVAL_PER_KEY_NS * state.keyring().view().keys().size();
         return 1;
     }
 

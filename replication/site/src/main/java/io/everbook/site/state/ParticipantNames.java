@@ -5,11 +5,10 @@ import io.everbook.engine.VenueView;
 import io.everbook.protocol.NameKind;
 
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Publishes the participants' names for the key file. It copies them at most once per second of engine time, so that
+ * Publishes the participants' names for the key file. It does so at most once per second of engine time, so that
  * naming thousands of objects does not slow the engine. It runs on the engine's thread.
  */
 public final class ParticipantNames {
@@ -30,8 +29,7 @@ public final class ParticipantNames {
         if (venue.nameChanges() != seen && engine.timeNs() >= nextNs) {
             seen = venue.nameChanges();
             nextNs = engine.timeNs() + INTERVAL_NS;
-            final Map<Integer, String> names = new TreeMap<>();
-            venue.named(NameKind.PARTICIPANT).forEach(id -> names.put(id, venue.name(NameKind.PARTICIPANT, id)));
+            final Map<Integer, String> names = new NameMap(venue.names(NameKind.PARTICIPANT));
             if (!names.equals(state.participantNames())) {
                 state.participantNames(names);
             }
