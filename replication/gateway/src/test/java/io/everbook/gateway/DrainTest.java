@@ -1,8 +1,11 @@
 package io.everbook.gateway;
 
+import io.everbook.embedded.EmbeddedExchange;
 import io.everbook.gateway.sandbox.FixClient;
 import io.everbook.gateway.sandbox.JsonClient;
 import io.everbook.gateway.sandbox.SocketClient;
+import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.time.Duration;
@@ -78,6 +81,24 @@ class DrainTest extends ProxyRig {
         responses.removeIf(response -> response.contains("'code':-1001"));
         assertThat(responses).allMatch(response -> response.contains("'status':'NEW'"));
         assertThat(get("depth?symbol=BTCUSDT")).contains("[['1.00','" + responses.size() + ".00000000']]");
+    }
+
+    @Test
+    @Tag(Suite.SLOW)
+    void shouldWaitForAFixSessionWhoseReportsOutlastTheLogoutTimeout() {
+        final int orders = 25_000;
+        final FixClient behind = trader(ANN);
+        final long before = served.exchange().call(EmbeddedExchange::sequence).join();
+        IntStream.range(0, orders).forEach(id -> behind.send("D", FixClient.order("%036d".formatted(id), 1, "1")));
+        await(() -> served.gateway().status().sequence() >= before + orders);
+        final FixClient unconfirming = trader(BOB);
+        final CompletableFuture<Void> drained = drain();
+        expectEnd(unconfirming, "shutting down");
+
+        assertThat(Stream.generate(behind::receive).dropWhile(message -> !message.contains("|35=5|")).findFirst())
+            .get().asString().contains("shutting down");
+        behind.close();
+        drained.join();
     }
 
     @Test

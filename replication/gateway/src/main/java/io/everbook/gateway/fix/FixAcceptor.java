@@ -121,7 +121,7 @@ public final class FixAcceptor implements ProtocolServer, AutoCloseable {
 
     @Override
     public boolean drain() {
-        List.copyOf(connections).forEach(connection -> connection.logOut(DRAINING));
+        List.copyOf(connections).forEach(FixConnection::drain);
         return connections.isEmpty();
     }
 

@@ -3,6 +3,7 @@ package io.everbook.gateway.fix;
 import io.everbook.api.ParticipantKey;
 import io.everbook.gateway.state.Memo;
 import io.everbook.gateway.transport.GatewayContext;
+import io.everbook.gateway.transport.Listeners;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
@@ -40,6 +41,7 @@ final class FixConnection extends SimpleChannelInboundHandler<FixFrameDecoder.Fr
     private boolean explainsRefusal;
     private boolean serviceReads = true;
     private boolean isAwake;
+    private boolean isDraining;
 
     /** A connection only moves down this list. */
     private enum State {
@@ -193,6 +195,16 @@ final class FixConnection extends SimpleChannelInboundHandler<FixFrameDecoder.Fr
         }
     }
 
+    /** Logs out after all pending responses. The drain has its own timeout for them. */
+    void drain() {
+        isDraining = true;
+        logOut(FixAcceptor.DRAINING);
+    }
+
+    private boolean hasUnsentOutput() {
+        return layer != null && (service.hasUnsentAdmin() || channel.bytesBeforeUnwritable() < Listeners.UNSENT_MAX);
+    }
+
     /** Sends a Logout because of a protocol error, and closes without waiting for a confirmation. */
     void abort(final String reason) {
         logOut(reason);
@@ -263,7 +275,9 @@ final class FixConnection extends SimpleChannelInboundHandler<FixFrameDecoder.Fr
     }
 
     void tick(final long nowNs) {
-        if (nowNs - sinceNs > TimeUnit.SECONDS.toNanos(state.timeoutS)) {
+        if (isDraining && hasUnsentOutput()) {
+            sinceNs = nowNs;
+        } else if (nowNs - sinceNs > TimeUnit.SECONDS.toNanos(state.timeoutS)) {
             refuse("not logged on within " + state.timeoutS + " s");
         } else if (service() != null) {
             service.tick(nowNs);
