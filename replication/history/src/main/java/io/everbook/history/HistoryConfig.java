@@ -69,7 +69,8 @@ public final class HistoryConfig {
     /**
      * Sets how the writer connects to the sites of a replicated exchange.
      *
-     * @param client the members, the local address, the participant, and an Ed25519 key with the right JOURNAL.
+     * @param client the members, the local address, the participant, and an Ed25519 key with the rights TRADER and
+     *               JOURNAL.
      * @return this.
      */
     public HistoryConfig sites(final ClientConfig client) {
