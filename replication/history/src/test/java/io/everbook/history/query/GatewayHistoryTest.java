@@ -28,10 +28,14 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 import java.net.http.HttpRequest;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
@@ -90,9 +94,9 @@ class GatewayHistoryTest extends GatewayFixture {
         place(ANN, "side=SELL&type=STOP_LOSS&trailingDelta=100&quantity=1");
         place(ANN, "side=BUY&type=LIMIT&price=70&quantity=2&icebergQty=1&selfTradePreventionMode=EXPIRE_MAKER");
         Stream.of("a", "b").forEach(name -> ok(signed(ANN, "POST", "orderList/oco?" + OCO + name)));
-        ok(signed(ANN, "DELETE", "orderList?" + BTC + "listClientOrderId=a"));
         served.administer(new BustTrade().instrument(1).bust(3));
         served.administer(new BustTrade().instrument(1).correct(4, 10_001));
+        ok(signed(ANN, "DELETE", "orderList?" + BTC + "listClientOrderId=a"));
         final String trade = own(ANN, "myTrades?" + BTC + "fromId=2");
         final List<String> paths = new ArrayList<>(List.of("allOrders?" + BTC + "orderId=1", "allOrderList?fromId=0",
             "myTrades?" + BTC + "fromId=0&limit=2", "myTrades?" + BTC + "orderId=" + numbers(trade, "orderId").get(0)));
@@ -174,7 +178,7 @@ class GatewayHistoryTest extends GatewayFixture {
     }
 
     @Test
-    void shouldKeepCandlesAndTickersAfterRetention() {
+    void shouldKeepCandlesAndTickersAfterRetention() throws SQLException {
         tradeInThePast();
         final List<String> paths = new ArrayList<>(List.of("ticker/price?symbol=BTCUSDT", "trades?symbol=BTCUSDT"));
         for (final String interval : List.of("1s", "15m", "2h&timeZone=5:45", "1d&timeZone=-8", "1w&timeZone=5:45")) {
@@ -194,6 +198,20 @@ class GatewayHistoryTest extends GatewayFixture {
         }
         assertThat(own(ANN, "order?" + BTC + "origClientOrderId=n0")).contains("'FILLED'");
         assertThat(own(ANN, "order?" + BTC + "origClientOrderId=never")).contains("-2013");
+        assertThat(reportedSides(clockMs - Candles.DAY) + reportedSides(clockMs)).isEqualTo(400);
+    }
+
+    private long reportedSides(final long dayMs) throws SQLException {
+        final List<String> rows = new ArrayList<>();
+        try (Connection connection = HistoryDatabase.of(url).connect()) {
+            final DayReport day = new DayReport(connection, LocalDate.ofEpochDay(dayMs / Candles.DAY), ZoneOffset.UTC);
+            final DayReport.Sink sink = cells -> rows.add(Arrays.toString(cells));
+            day.trades(sink);
+            day.balances(sink);
+            day.fees(sink);
+        }
+        assertThat(rows).anyMatch(row -> row.startsWith("[3, 2, ") && row.endsWith(" 1000000.00000000]"));
+        return rows.stream().filter(row -> row.contains("TRADED")).count();
     }
 
     @Test

@@ -16,7 +16,7 @@ import java.sql.Statement;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Runs the same queries against a real PostgreSQL. */
-@Tag(Suite.SYSTEM)
+@Tag(Suite.SLOW)
 class PostgresHistoryTest extends GatewayHistoryTest {
     private static Postgres postgres;
 
