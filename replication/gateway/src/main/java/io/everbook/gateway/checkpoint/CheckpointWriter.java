@@ -17,6 +17,8 @@ import java.util.function.Consumer;
  */
 public final class CheckpointWriter implements AutoCloseable {
     private static final long INTERVAL_RECORDS = 100_000;
+    /** A larger engine is copied after more records, so that the cost per record does not grow with the state. */
+    private static final int BYTES_PER_RECORD = 64;
     private static final long INTERVAL_NS = TimeUnit.MINUTES.toNanos(5);
     /** The pause after a checkpoint, as a multiple of the time that it took. */
     private static final int PAUSE_FACTOR = 10;
@@ -29,6 +31,7 @@ public final class CheckpointWriter implements AutoCloseable {
     private CompletableFuture<Long> notBeforeNs = CompletableFuture.completedFuture(System.nanoTime());
     private long takenNs = System.nanoTime() - INTERVAL_NS;
     private long takenSequence;
+    private long intervalRecords = INTERVAL_RECORDS;
 
     /** The sync action makes durable the files to which a checkpoint refers. It runs on the writing thread. */
     public CheckpointWriter(
@@ -44,7 +47,7 @@ public final class CheckpointWriter implements AutoCloseable {
     /** Takes a checkpoint if one is due. The first is due at once. */
     public void poll(final long nowNs) {
         if (notBeforeNs.isDone() && nowNs - notBeforeNs.join() >= 0
-            && (newRecords() >= INTERVAL_RECORDS || nowNs - takenNs >= INTERVAL_NS)) {
+            && (newRecords() >= intervalRecords || nowNs - takenNs >= INTERVAL_NS)) {
             take();
         }
     }
@@ -65,6 +68,7 @@ public final class CheckpointWriter implements AutoCloseable {
         final Map<String, Object> parts = new LinkedHashMap<>();
         exchange.parts().forEach(part -> parts.put(part.name(), part.save().get()));
         final EngineImage engine = new EngineImage(exchange.engine());
+        intervalRecords = Math.max(INTERVAL_RECORDS, engine.length() / BYTES_PER_RECORD);
         final List<Path> outdated = recovery.takeRejected();
         notBeforeNs = CompletableFuture.supplyAsync(() -> {
             try {

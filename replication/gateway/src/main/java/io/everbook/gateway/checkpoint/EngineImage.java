@@ -36,6 +36,11 @@ final class EngineImage {
         buffer.getBytes(offset, chunks.getLast().putInt(length), length);
     }
 
+    /** Returns the length in bytes. */
+    long length() {
+        return chunks.stream().mapToLong(ByteBuffer::position).sum();
+    }
+
     void write(final OutputStream out) throws IOException {
         for (final ByteBuffer chunk : chunks) {
             out.write(chunk.array(), 0, chunk.position());
