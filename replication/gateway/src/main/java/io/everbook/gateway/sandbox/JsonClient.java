@@ -3,6 +3,7 @@ package io.everbook.gateway.sandbox;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -22,7 +23,12 @@ public final class JsonClient extends SocketClient {
 
     /** Connects to the port on loopback and upgrades to WebSocket. */
     public JsonClient(final int port, final String path) {
-        super(connect(port));
+        this(connect(port), path);
+    }
+
+    /** Upgrades a connected socket to WebSocket. */
+    public JsonClient(final Socket socket, final String path) {
+        super(socket);
         write(("GET " + path + " HTTP/1.1\r\nHost: gateway\r\nUpgrade: websocket\r\nConnection: Upgrade\r\n"
             + "Sec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==\r\nSec-WebSocket-Version: 13\r\n\r\n").getBytes(UTF_8),
                 true);

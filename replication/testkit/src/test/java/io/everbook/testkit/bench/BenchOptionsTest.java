@@ -26,7 +26,8 @@ class BenchOptionsTest {
         "failover, --steady, -1", "failover, --calm, -0.5",
         "replication, --rounds, 0", "replication, --seconds, 0", "replication, --seconds, NaN",
         "replication, --mtu, 8193", "replication, --against, pom.xml", "replication, --latency-seconds, -1",
-        "replication, --window, 0", "replication, --rate, 0", "replication, --warm-up, -1", "replication, --kills, -1"})
+        "replication, --window, 0", "replication, --rate, 0", "replication, --warm-up, -1", "replication, --kills, -1",
+        "gateway, --customers, 99", "gateway, --trades, 51"})
     void shouldRefuseWhatCannotBeMeasuredAndNameIt(final String bench, final String option, final String value) {
         assertThat(Everbook.commandLine().setErr(new PrintWriter(err)).execute("bench", bench, option, value))
             .isEqualTo(ExitCode.NOT_ABLE);

@@ -25,9 +25,10 @@ import java.util.concurrent.Callable;
         "Compare FIX and WebSocket round-trip times with those of the Java client on three sites. Then measure one"
         + " gateway on an embedded exchange: its throughput, and its memory with 1,000 connections and during a long"
         + " resend. With '--only start', measure its start time with a short and a long journal. With '--only logons',"
-        + " measure 1,000 simultaneous FIX logons.")
+        + " measure 1,000 simultaneous FIX logons. With '--only retail', compare its throughput with and without many"
+        + " customers, idle user streams and market data subscribers.")
 public final class GatewayBenchCommand implements Callable<Integer> {
-    private enum Part { SITES, EMBEDDED, START, LOGONS }
+    private enum Part { SITES, EMBEDDED, START, LOGONS, RETAIL }
 
     @Spec
     private CommandSpec spec;
@@ -40,7 +41,7 @@ public final class GatewayBenchCommand implements Callable<Integer> {
     private Part only;
 
     @Option(names = "--rounds", paramLabel = "N", defaultValue = "5",
-        description = "Number of round-trip measurements or restarts (default: ${DEFAULT-VALUE}).")
+        description = "Number of measurements or restarts (default: ${DEFAULT-VALUE}).")
     private int rounds;
 
     @Option(names = "--orders", paramLabel = "N", defaultValue = "500000",
@@ -52,6 +53,15 @@ public final class GatewayBenchCommand implements Callable<Integer> {
             + " (default: ${DEFAULT-VALUE}).")
     private int records;
 
+    @Option(names = "--customers", paramLabel = "N", defaultValue = "100000",
+        description = "With '--only retail': customers. There are a tenth as many user streams, and a hundredth as"
+            + " many subscribers (default: ${DEFAULT-VALUE}).")
+    private int customers;
+
+    @Option(names = "--trades", paramLabel = "N", defaultValue = "2",
+        description = "With '--only retail': trades per 100 requests, up to 50 (default: ${DEFAULT-VALUE}).")
+    private int trades;
+
     /**
      * For picocli.
      */
@@ -61,6 +71,8 @@ public final class GatewayBenchCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         OptionRange.positive(spec, "--rounds", "--orders", "--records");
+        OptionRange.within(spec, 100, 1_000_000, "--customers");
+        OptionRange.within(spec, 0, RetailGateway.BURST / 2, "--trades");
         boolean passes = true;
         final Workspace workspace = new Workspace("bench-gateway", null);
         try (Cleanup cleanup = new Cleanup(workspace); StallReport stalls = new StallReport()) {
@@ -78,6 +90,9 @@ public final class GatewayBenchCommand implements Callable<Integer> {
             }
             if (only == Part.LOGONS) {
                 LogonBenchmark.measure(workspace.disk(), report);
+            }
+            if (only == Part.RETAIL) {
+                passes = new RetailBenchmark(report, customers, rounds, orders, trades).measure(workspace);
             }
             stalls.addTo(report);
         }

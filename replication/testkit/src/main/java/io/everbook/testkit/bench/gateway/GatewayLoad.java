@@ -140,12 +140,16 @@ final class GatewayLoad {
             CONNECTIONS, CONNECTIONS * BURST, heaps);
     }
 
-    /** Returns the memory used on the heap and in direct buffers. */
     private static long heapMb() {
+        return memoryBytes() >> 20;
+    }
+
+    /** Returns the memory used on the heap and in direct buffers. */
+    static long memoryBytes() {
         System.gc();
         return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed()
             + ManagementFactory.getPlatformMXBeans(BufferPoolMXBean.class).stream()
-            .filter(pool -> "direct".equals(pool.getName())).mapToLong(BufferPoolMXBean::getMemoryUsed).sum() >> 20;
+            .filter(pool -> "direct".equals(pool.getName())).mapToLong(BufferPoolMXBean::getMemoryUsed).sum();
     }
 
     static void require(final boolean holds, final String otherwise) {
