@@ -75,7 +75,7 @@ install_tools() {
     command -v openssl >/dev/null || packages+=(openssl)
     command -v chromium >/dev/null || packages+=(chromium)
     command -v promtool >/dev/null || packages+=(prometheus)
-    command -v nginx >/dev/null || [[ -x /usr/sbin/nginx ]] || packages+=(nginx-light)
+    [[ -x /usr/sbin/nginx && -e /usr/lib/nginx/modules/ngx_stream_module.so ]] || packages+=(nginx-light libnginx-mod-stream)
     compgen -G "/usr/lib/postgresql/*/bin/initdb" >/dev/null || packages+=(postgresql)
     command -v jq >/dev/null || packages+=(jq)
     command -v npm >/dev/null || packages+=(npm)
