@@ -31,6 +31,9 @@ final class DiskTrust {
         if (disk.hasLostUnsyncedLog()) {
             lower(Trust.POWER_CUT);
         }
+        if (hasLostLogAndJournal()) {
+            lower(Trust.LOST);
+        }
         disk.claim();
         isNew = view.history().number() == 0 && !disk.hasLog()
             && (view.isMember(view.self) || disk.read(History.FILE).isEmpty());
@@ -101,6 +104,12 @@ final class DiskTrust {
 
     Beacon.Recovery describe(final long proposal, final long promise) {
         return new Beacon.Recovery(trust, isNew, view.settings.acceptsLostTail(), spent, proposal, promise);
+    }
+
+    /** A member of a later generation has at least the records from before it. */
+    private boolean hasLostLogAndJournal() {
+        return view.history().generation().sequence() > 0 && view.isMember(view.self) && !disk.hasLog()
+            && view.end.sequence() == 0;
     }
 
     private boolean hasHistory(final Peers.Received heard) {

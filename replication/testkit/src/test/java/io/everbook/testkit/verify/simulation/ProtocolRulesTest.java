@@ -74,6 +74,22 @@ class ProtocolRulesTest {
     }
 
     @Test
+    void shouldDistrustAMemberOfALaterGenerationThatHasLostLogAndJournal() {
+        world.operator.ask(site(STANDBY), StandbyAction.MOVE, 0b1011, false);
+        world.run(60);
+        final SimulatedMachine member = world.machines.get(0);
+        final String history = member.disk.read("history");
+        member.wipe(0);
+        member.disk.put("history", history);
+        world.machines.get(1).kill(1_000);
+        world.run(100);
+
+        assertThat(site(0).shared.history().number()).isPositive();
+        assertThat(site(0).waitingFor).contains("site0 may have lost acknowledged commands");
+        assertThat(world.leader()).isNull();
+    }
+
+    @Test
     void shouldSyncTheJournalOfAStandbyButNotOfAMember() {
         final int written = site(STANDBY).disk.journal.length;
         world.run(20);
