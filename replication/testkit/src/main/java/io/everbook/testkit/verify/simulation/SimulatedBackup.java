@@ -90,7 +90,9 @@ final class SimulatedBackup {
 
     private void replace(final SimulatedMachine machine, final int downTicks) {
         machine.wipe(0);
-        machine.isDestroyed = false;
+        // A site that was added later is not rebuilt, although a survivor may still list it.
+        machine.isDestroyed =
+            machine.id >= configured() && (machine.isDestroyed || machine.startAt != SimulatedMachine.NEVER);
         machine.acceptsLostTail = false;
         machine.startAt = machine.id < configured() ? world.tick + downTicks : SimulatedMachine.NEVER;
     }
