@@ -40,6 +40,8 @@ public final class SiteBeginning {
                 JournalWriter.open(JournalConfig.builder().directory(exchange.resolve("journal")).conclude());
                 SiteDirectory site = SiteDirectory.open(config.directory())) {
                 copy(exchange.resolve("journal"), site.journal(), ".cq4");
+                // Without it, the records that retention has deleted would count as lost.
+                copy(exchange.resolve("journal"), site.journal(), "begin.position");
                 copy(exchange.resolve("snapshots"), site.snapshots(), ".everbook");
                 Generation.planned(Epoch.generationAfter(0, 0), Roster.bits(config.members()), journal.lastSequence(),
                     journal.chain()).write(config.directory());
