@@ -2,6 +2,7 @@ package io.everbook;
 
 import io.everbook.testkit.verify.alerts.AlertDrill;
 import io.everbook.testkit.verify.gateway.GatewayFailover;
+import io.everbook.testkit.verify.money.HistoryScenario;
 import io.everbook.testkit.verify.money.RestoreScenario;
 import io.everbook.testkit.verify.money.WithdrawalScenario;
 import org.junit.jupiter.api.Test;
@@ -42,7 +43,7 @@ class CiCoverageTest {
     void shouldPlayEveryScenarioAndPlantedBugEachNight() throws IOException {
         assertThat(nightly()).contains("verify --scenario all --seed", "verify --planted all",
             "for name in " + String.join(" ", GatewayFailover.NAMES) + " " + AlertDrill.NAME + " "
-                + WithdrawalScenario.NAME + " " + RestoreScenario.NAME + "; do");
+                + WithdrawalScenario.NAME + " " + RestoreScenario.NAME + " " + HistoryScenario.NAME + "; do");
     }
 
     @Test

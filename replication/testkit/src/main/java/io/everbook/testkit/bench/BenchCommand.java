@@ -6,6 +6,7 @@ import io.everbook.testkit.bench.cluster.ReplicationCommand;
 import io.everbook.testkit.bench.engine.EngineBenchCommand;
 import io.everbook.testkit.bench.engine.PipelineBenchCommand;
 import io.everbook.testkit.bench.gateway.GatewayBenchCommand;
+import io.everbook.testkit.bench.history.HistoryBenchCommand;
 import io.everbook.testkit.bench.journal.JournalBenchCommand;
 import io.everbook.testkit.bench.journal.OpeningBenchCommand;
 import io.everbook.testkit.bench.scale.ReconcileBenchCommand;
@@ -23,11 +24,9 @@ import picocli.CommandLine.Spec;
     name = "bench",
     description = "Run benchmarks against their baselines.",
     subcommands = {
-        ClusterCommand.class,
-        EngineBenchCommand.class, FailoverCommand.class, GatewayBenchCommand.class, JournalBenchCommand.class,
-        OpeningBenchCommand.class, PipelineBenchCommand.class, ReplicationCommand.class,
-        ReconcileBenchCommand.class, ScaleCommand.class,
-        SnapshotCommand.class})
+        ClusterCommand.class, EngineBenchCommand.class, FailoverCommand.class, GatewayBenchCommand.class,
+        HistoryBenchCommand.class, JournalBenchCommand.class, OpeningBenchCommand.class, PipelineBenchCommand.class,
+        ReplicationCommand.class, ReconcileBenchCommand.class, ScaleCommand.class, SnapshotCommand.class})
 public final class BenchCommand implements Runnable {
     @Spec
     private CommandSpec spec;

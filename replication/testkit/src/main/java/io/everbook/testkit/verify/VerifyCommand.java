@@ -12,6 +12,7 @@ import io.everbook.testkit.verify.alerts.AlertDrill;
 import io.everbook.testkit.verify.fault.FaultKind;
 import io.everbook.testkit.verify.gateway.GatewayFailover;
 import io.everbook.testkit.verify.journal.CrashVerification;
+import io.everbook.testkit.verify.money.HistoryScenario;
 import io.everbook.testkit.verify.money.RestoreScenario;
 import io.everbook.testkit.verify.money.WithdrawalScenario;
 import io.everbook.testkit.verify.run.RunScript;
@@ -168,6 +169,9 @@ public final class VerifyCommand implements Callable<Integer> {
         if (RestoreScenario.NAME.equals(scenario)) {
             return new RestoreScenario(chosenSeed(), directory, spec.commandLine().getErr()).run(keep, report);
         }
+        if (HistoryScenario.NAME.equals(scenario)) {
+            return new HistoryScenario(chosenSeed(), directory, spec.commandLine().getErr()).run(keep, report);
+        }
         if (GatewayFailover.NAMES.contains(String.valueOf(scenario))) {
             return GatewayFailover.run(
                 scenario, isGiven("--kills") ? kills : GatewayFailover.KILLS, directory, keep, report);
@@ -246,7 +250,8 @@ public final class VerifyCommand implements Callable<Integer> {
         } catch (final IllegalArgumentException e) {
             throw new ParameterException(spec.commandLine(), "--scenario is '" + scenario + "'; expected all, or one"
                 + " of " + Stream.of(Scenario.values()).map(Scenario::label).toList() + ", " + GatewayFailover.NAMES
-                + ", " + WithdrawalScenario.NAME + ", " + RestoreScenario.NAME + " and " + AlertDrill.NAME);
+                + ", " + WithdrawalScenario.NAME + ", " + RestoreScenario.NAME + ", " + HistoryScenario.NAME
+                + " and " + AlertDrill.NAME);
         }
     }
 

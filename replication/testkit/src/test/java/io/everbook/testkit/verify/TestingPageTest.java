@@ -4,6 +4,7 @@ import io.everbook.testkit.verify.alerts.AlertDrill;
 import io.everbook.testkit.verify.check.Invariant;
 import io.everbook.testkit.verify.fault.FaultKind;
 import io.everbook.testkit.verify.gateway.GatewayFailover;
+import io.everbook.testkit.verify.money.HistoryScenario;
 import io.everbook.testkit.verify.money.RestoreScenario;
 import io.everbook.testkit.verify.money.WithdrawalScenario;
 import io.everbook.testkit.verify.scenario.Scenario;
@@ -36,6 +37,7 @@ class TestingPageTest {
     void shouldListEveryScenario() throws IOException {
         final List<String> names = new ArrayList<>(GatewayFailover.NAMES);
         names.add(RestoreScenario.NAME);
+        names.add(HistoryScenario.NAME);
         names.add(WithdrawalScenario.NAME);
         names.add(AlertDrill.NAME);
         Stream.of(Scenario.values()).map(Scenario::label).forEach(names::add);

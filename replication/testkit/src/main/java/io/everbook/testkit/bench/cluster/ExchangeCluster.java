@@ -22,6 +22,8 @@ import io.everbook.testkit.process.SiteGroup;
 import io.everbook.testkit.process.Waiting;
 import io.everbook.testkit.process.Workspace;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -34,6 +36,7 @@ import java.util.stream.Stream;
 final class ExchangeCluster extends MeasuredCluster {
     private static final long TIMEOUT_MS = 20_000;
     private static final int MAX_SNAPSHOTS = 8;
+    private final List<Command<?>> definitions = new ArrayList<>(Script.definitions());
     private final int clientMtu;
     private int logicVersion;
 
@@ -46,6 +49,11 @@ final class ExchangeCluster extends MeasuredCluster {
         clientMtu = mtu;
     }
 
+    ExchangeCluster alsoDefine(final Command<?> command) {
+        definitions.add(command);
+        return this;
+    }
+
     @Override
     void prepare(final SiteGroup sites, final Workspace workspace) {
         final SiteConfig config = SiteConfig.load(workspace.configuration(sites.sites().get(0).name()));
@@ -56,7 +64,7 @@ final class ExchangeCluster extends MeasuredCluster {
             for (logicVersion = status.logicVersion(); logicVersion < status.maxLogicVersion(); logicVersion++) {
                 execute(operator, new ChangeLogicVersion().logicVersion(logicVersion + 1));
             }
-            Script.definitions().forEach(command -> execute(operator, command));
+            definitions.forEach(command -> execute(operator, command));
         }
         // Sites that have only just started may not yet have agreed on the one that writes the snapshots.
         int snapshots = 0;

@@ -1,6 +1,8 @@
 package io.everbook.testkit.verify.money;
 
+import io.everbook.api.AmendOrder;
 import io.everbook.api.Bytes32;
+import io.everbook.api.CancelOrder;
 import io.everbook.api.EventListener;
 import io.everbook.api.EverbookException;
 import io.everbook.api.NewOrder;
@@ -26,6 +28,7 @@ final class Customer implements EventListener, AutoCloseable {
     private static final long INTERVAL_NS = 25_000_000;
     private static final long FIRST_DEPOSIT = 1_000_000_000;
     private static final int REPEATED_REQUESTS = 100;
+    private static final int QUOTES_PER_INTERVAL = 4;
 
     private final List<Withdrawal> requests = new ArrayList<>();
     private final List<Notice> notices = new CopyOnWriteArrayList<>();
@@ -40,6 +43,7 @@ final class Customer implements EventListener, AutoCloseable {
     private long lastCommand;
     private long lastEvent;
     private volatile long acknowledgedSequence;
+    private volatile boolean isQuoting;
 
     /** A reported loss, with the last acknowledged command and the last event that the customer had received. */
     record Notice(Loss loss, long lastCommand, long lastEvent) {
@@ -89,6 +93,11 @@ final class Customer implements EventListener, AutoCloseable {
         return work;
     }
 
+    /** Adds more orders, with amends and cancels. Any thread may call this. */
+    void startQuoting() {
+        isQuoting = true;
+    }
+
     boolean isIdle() {
         return nextRequest == requests.size() && client.unanswered() == 0;
     }
@@ -105,10 +114,23 @@ final class Customer implements EventListener, AutoCloseable {
             case 0 -> deposit(asset, amount);
             case 1 -> requests.add(new Withdrawal(new UUID(account, requests.size() + 1), account, asset, amount,
                 random.nextInt(10), MoneyMarket.CHANNEL, destination()));
-            default -> client.submit(new NewOrder().instrument(MoneyMarket.INSTRUMENT).clientOrderId(account, ++orders)
-                .side(random.nextBoolean() ? Side.BUY : Side.SELL).limit(random.nextLong(99, 102))
-                .quantity(random.nextLong(1, 50)));
+            default -> client.submit(newOrder());
         }
+        for (int i = 0; isQuoting && i < QUOTES_PER_INTERVAL; i++) {
+            final long recent = orders - random.nextInt(QUOTES_PER_INTERVAL);
+            client.submit(switch (random.nextInt(4)) {
+                case 0 -> new CancelOrder().instrument(MoneyMarket.INSTRUMENT).clientOrderId(account, recent);
+                case 1 -> new AmendOrder().instrument(MoneyMarket.INSTRUMENT).clientOrderId(account, recent)
+                    .price(random.nextLong(99, 102)).quantity(50);
+                default -> newOrder();
+            });
+        }
+    }
+
+    private NewOrder newOrder() {
+        return new NewOrder().instrument(MoneyMarket.INSTRUMENT).clientOrderId(account, ++orders)
+            .side(random.nextBoolean() ? Side.BUY : Side.SELL).limit(random.nextLong(99, 102))
+            .quantity(random.nextLong(1, 50));
     }
 
     private void deposit(final int asset, final long amount) {

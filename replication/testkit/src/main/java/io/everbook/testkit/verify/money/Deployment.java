@@ -14,6 +14,7 @@ import io.everbook.gateway.sandbox.SandboxMarket;
 import io.everbook.journal.JournalReader;
 import io.everbook.protocol.Reason;
 import io.everbook.site.SiteConfig;
+import io.everbook.site.access.NewKey;
 import io.everbook.testkit.process.ChildProcess;
 import io.everbook.testkit.process.Hosts;
 import io.everbook.testkit.process.RunComponents;
@@ -45,11 +46,11 @@ final class Deployment implements AutoCloseable {
     static final List<String> MEMBERS = List.of("aws", "gcp", "onprem");
     static final String STANDBY = "standby-oslo";
     static final List<String> SITES = Stream.concat(MEMBERS.stream(), Stream.of(STANDBY)).toList();
+    static final long TIMEOUT_MS = 90_000;
 
     private static final String WALLET = "wallet";
     private static final int MAX_ATTEMPTS = 5;
     private static final long RETRY_MS = 2_000;
-    private static final long TIMEOUT_MS = 90_000;
     /** The runs measure no times, so their timeouts suit a busy machine. */
     private static final Map<String, String> SETTINGS =
         Map.of("engine.risk", "SPOT", "site.idleUs", "1000", "timers.profile", "WAN", "gray.commitMs", "0");
@@ -85,6 +86,12 @@ final class Deployment implements AutoCloseable {
         await("the clients' media driver", isReady::get);
         send(MoneyMarket.OPERATOR, market.definitions());
         startWallet();
+    }
+
+    /** Defines a customer who only trades, as gateways require, and returns its key. */
+    NewKey addCustomer(final int id) {
+        send(MoneyMarket.OPERATOR, market.customer(id, false));
+        return market.keyOf(id);
     }
 
     ModelBank bank() {
@@ -128,7 +135,11 @@ final class Deployment implements AutoCloseable {
 
     /** Replays the journal of the member that has the most records. */
     ExchangeBooks membersBooks() {
-        return books(MEMBERS.stream().max(Comparator.comparingLong(this::lastSequence)).orElseThrow());
+        return books(furthestMember());
+    }
+
+    String furthestMember() {
+        return MEMBERS.stream().max(Comparator.comparingLong(this::lastSequence)).orElseThrow();
     }
 
     ExchangeBooks books(final String site) {
@@ -203,6 +214,20 @@ final class Deployment implements AutoCloseable {
         }
     }
 
+    void seedOldMembers() {
+        final List<SiteProcess> members = members();
+        await("the old members to follow as standbys", () -> {
+            members.stream().filter(site -> !site.isAlive()).forEach(site -> site.startFrom(STANDBY));
+            return members.stream().allMatch(site -> site.state().caughtUp());
+        });
+    }
+
+    void failBack() {
+        promote(MEMBERS.get(0),
+            () -> members().stream().anyMatch(site -> site.state().isLeader()),
+            "--planned", "--members", String.join(",", MEMBERS));
+    }
+
     /** Waits for a condition, and throws if it times out or the wallet service exits by itself. */
     void await(final String what, final BooleanSupplier condition) {
         Waiting.until(() -> {
@@ -224,7 +249,7 @@ final class Deployment implements AutoCloseable {
         return workspace.shm().resolve(ClientHost.NAME).toString();
     }
 
-    private ChildProcess launch(
+    ChildProcess launch(
         final String name, final String host, final Consumer<String> onLine, final Class<?> main,
         final String... arguments) {
         return ChildProcess.start(

@@ -92,6 +92,13 @@ final class MoneyChecks {
         });
     }
 
+    void check(final String name, final boolean holds) {
+        figures.merge(name, holds, (before, unused) -> (boolean) before && holds);
+        if (!holds) {
+            fail(name + " is false; expected true");
+        }
+    }
+
     void fail(final String failure) {
         if (failures.size() < MAX_FAILURES) {
             failures.add(failure);

@@ -52,16 +52,22 @@ final class MoneyMarket {
         commands.add(new DefineInstrument().instrument(INSTRUMENT).tickSize(1).lotSize(1).priceRange(1, 1_000)
             .quantityRange(1, 1_000));
         commands.add(new ChangeInstrumentRules().instrument(INSTRUMENT).assets(BASE, QUOTE));
-        for (final int id : CUSTOMERS) {
-            commands.addAll(List.of(new DefineParticipant().participant(id),
-                new DefineSession().newSession(id).participant(id).withdraw(true),
-                new DefineAccount().account(id).participant(id), new ChangeSession().targetSession(id).account(id),
-                key(id).rights(KeyRight.TRADER, KeyRight.WITHDRAW)));
-        }
+        CUSTOMERS.forEach(id -> commands.addAll(customer(id, true)));
         commands.addAll(List.of(new DefineParticipant().participant(CUSTODIAN),
             new DefineSession().newSession(CUSTODIAN).participant(CUSTODIAN).trader(false).custody(true),
             key(CUSTODIAN).rights(KeyRight.CUSTODY), new DefineChannel().channel(CHANNEL).custodySession(CUSTODIAN)));
         return commands;
+    }
+
+    List<Command<?>> customer(final int id, final boolean withdraws) {
+        return List.of(new DefineParticipant().participant(id),
+            new DefineSession().newSession(id).participant(id).withdraw(withdraws),
+            new DefineAccount().account(id).participant(id), new ChangeSession().targetSession(id).account(id),
+            key(id).rights(KeyRight.TRADER, KeyRight.WITHDRAW));
+    }
+
+    NewKey keyOf(final int participant) {
+        return keys.get(participant);
     }
 
     private DefineKey key(final int participant) {

@@ -65,9 +65,10 @@ final class PromotionRound {
         killWallet(KillPoint.values()[(number - 1) % half]);
         cutAndPromote();
         deployment.send(MoneyMarket.OPERATOR, List.of(new Reopen().step(InstrumentState.CONTINUOUS, 0)));
-        seedOldMembers();
+        deployment.seedOldMembers();
         awaitPayments();
-        failBack();
+        progress.accept("payments have resumed; failing back");
+        deployment.failBack();
         awaitPayments();
         checks.checkExercised(number, counts);
         progress.accept(counts.toString());
@@ -154,21 +155,6 @@ final class PromotionRound {
             counts.put("depositsLost", lost.stream().filter(Receipt.class::isInstance).count());
             counts.put("settlementsLost", lost.stream().filter(WalletEntry.Settlement.class::isInstance).count());
         }
-    }
-
-    private void seedOldMembers() {
-        final List<SiteProcess> members = deployment.members();
-        deployment.await("the old members to follow as standbys", () -> {
-            members.stream().filter(site -> !site.isAlive()).forEach(site -> site.startFrom(Deployment.STANDBY));
-            return members.stream().allMatch(site -> site.state().caughtUp());
-        });
-    }
-
-    private void failBack() {
-        progress.accept("payments have resumed; failing back");
-        deployment.promote(Deployment.MEMBERS.get(0),
-            () -> deployment.members().stream().anyMatch(site -> site.state().isLeader()),
-            "--planned", "--members", String.join(",", Deployment.MEMBERS));
     }
 
     /** Waits in two steps, because a restarted wallet service commits its backlog all at once. */

@@ -83,7 +83,7 @@ public final class RestoreScenario {
         awaitBusiness(customers);
         figures.put("losses",
             customers.stream().flatMap(each -> each.notices().stream()).map(Customer.Notice::loss).toList());
-        check("lossesExact", customers.stream().allMatch(each -> each.notices().size() == 1
+        run.checks.check("lossesExact", customers.stream().allMatch(each -> each.notices().size() == 1
             && each.notices().stream().allMatch(notice -> notice.loss().commands() > 0
                 && notice.loss().equals(expected.lossOf(each.account(), notice.lastCommand(), notice.lastEvent())))));
     }
@@ -142,9 +142,9 @@ public final class RestoreScenario {
         figures.put("generation", generation());
         figures.put("lastSequence", restored.sequence());
         figures.put("orders", restored.orders().size());
-        check("booksEqual", restored.orders().equals(expected.orders()));
-        check("balancesEqual", restored.balances().equals(expected.balances()));
-        check("stateEqual", restored.equals(expected)
+        run.checks.check("booksEqual", restored.orders().equals(expected.orders()));
+        run.checks.check("balancesEqual", restored.balances().equals(expected.balances()));
+        run.checks.check("stateEqual", restored.equals(expected)
             && report.get("stateHash").getAsString().equals(Long.toHexString(expected.fullHash())));
         run.progress("restored " + RESTORED + "; starting it, and the other sites on empty disks");
         final SiteProcess first = deployment.site(RESTORED);
@@ -156,8 +156,8 @@ public final class RestoreScenario {
         sites.stream().filter(site -> site != first).forEach(SiteProcess::start);
         deployment.await("all sites to catch up", () -> sites.stream().allMatch(site -> site.state().ready()));
         final MarketState started = MarketState.of(workspace, Deployment.STANDBY, expected.sequence() + 1);
-        check("instrumentsHalted", started.isHalted());
-        check("channelsClosed", started.channel() == ChannelState.CLOSED);
+        run.checks.check("instrumentsHalted", started.isHalted());
+        run.checks.check("channelsClosed", started.channel() == ChannelState.CLOSED);
     }
 
     /** Waits for new trades and payments, and for a new acknowledgement to each of those customers. */
@@ -168,13 +168,6 @@ public final class RestoreScenario {
             deployment.await("trades and payments", () -> books.update().tradesAfter(start) > 0
                 && deployment.bank().payoutCount() >= payments
                 && customers.stream().allMatch(each -> each.acknowledgedSequence() > start));
-        }
-    }
-
-    private void check(final String name, final boolean holds) {
-        figures.put(name, holds);
-        if (!holds) {
-            run.checks.fail(name + " is false; expected true");
         }
     }
 }

@@ -1,0 +1,79 @@
+package io.everbook.testkit.bench.history;
+
+import io.everbook.api.EverbookException;
+import io.everbook.cli.support.ExitCode;
+import io.everbook.cli.support.OptionRange;
+import io.everbook.cli.support.Report;
+import io.everbook.testing.Postgres;
+import io.everbook.testkit.bench.cluster.HistoryRate;
+import io.everbook.testkit.bench.support.FreshMemory;
+import io.everbook.testkit.bench.support.Machine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+import java.io.IOException;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+
+/** Implements {@code everbook bench history}. {@code docs/internals/benchmarks.md} describes the method. */
+@Command(name = "history", description = "Measure the history writer and history pages with a private PostgreSQL.")
+public final class HistoryBenchCommand implements Callable<Integer> {
+    private static final double MAX_RATIO = 1.5;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Mixin
+    private Report report;
+
+    @Option(names = "--only", paramLabel = "PART", description = "Run only one part: writer or pages.")
+    private String only;
+
+    @Option(names = "--seconds", paramLabel = "SECONDS", defaultValue = "15",
+        description = "Seconds of the sites' warm-up, and of the writer's live load (default: ${DEFAULT-VALUE}).")
+    private int seconds;
+
+    @Option(names = "--rows", paramLabel = "N", defaultValue = "10000000",
+        description = "Rows of the larger tables; the smaller ones have a tenth (default: ${DEFAULT-VALUE}).")
+    private int rows;
+
+    /** Creates the command. */
+    public HistoryBenchCommand() {
+    }
+
+    @Override
+    public Integer call() throws IOException, SQLException {
+        OptionRange.positive(spec, "--seconds");
+        OptionRange.within(spec, 20_000, Integer.MAX_VALUE, "--rows");
+        if (only != null && !only.matches("writer|pages")) {
+            throw new ParameterException(spec.commandLine(), "--only must be writer or pages, not " + only);
+        }
+        if (!Postgres.isInstalled()) {
+            throw new EverbookException("bench history needs PostgreSQL: install the package postgresql");
+        }
+        Machine.describe(report);
+        if (!"pages".equals(only)) {
+            FreshMemory.touch();
+            final Map<String, Object> figures = new HistoryRate(seconds, spec.commandLine().getErr()).measure();
+            figures.forEach((name, value) -> report.line("%-20s %s", name, value));
+            report.field("writer", figures);
+        }
+        final boolean passed = "writer".equals(only) || measurePages();
+        report.field("passed", passed).end();
+        return passed ? ExitCode.DONE : ExitCode.CHECK_FAILED;
+    }
+
+    private boolean measurePages() throws SQLException {
+        final List<PageTimes.Result> pages = new PageTimes(rows).measure(spec.commandLine().getErr());
+        report.field("smallRows", rows / PageTimes.GROWTH).field("largeRows", rows).field("pages", pages);
+        pages.forEach(each -> report.line("%-15s %6.2f ms with %,d rows, %6.2f ms with %,d rows, ratio %.2f",
+            each.page(), each.smallMs(), rows / PageTimes.GROWTH, each.largeMs(), rows, each.ratio()));
+        return pages.stream().allMatch(each -> each.ratio() <= MAX_RATIO);
+    }
+}

@@ -1,0 +1,2 @@
+/** Measures the history writer, and pages from small and large history tables. */
+package io.everbook.testkit.bench.history;

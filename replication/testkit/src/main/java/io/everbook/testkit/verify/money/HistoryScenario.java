@@ -1,0 +1,197 @@
+package io.everbook.testkit.verify.money;
+
+import com.google.gson.JsonObject;
+import io.everbook.api.EverbookException;
+import io.everbook.api.Reopen;
+import io.everbook.cli.support.Report;
+import io.everbook.protocol.InstrumentState;
+import io.everbook.testing.Postgres;
+import io.everbook.testkit.process.Cleanup;
+import io.everbook.testkit.process.HistoryProcess;
+import io.everbook.testkit.process.Hosts;
+import io.everbook.testkit.process.RunComponents;
+import io.everbook.testkit.process.SiteProcess;
+import io.everbook.testkit.process.Workspace;
+import org.agrona.CloseHelper;
+
+import java.io.PrintWriter;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
+
+/**
+ * Implements {@code everbook verify --scenario history}. While customers deposit, trade and withdraw, the history
+ * writer, PostgreSQL and the leader are killed in turn. A promotion then loses records that the database has stored.
+ * The tables must equal the journal after each fault.
+ */
+public final class HistoryScenario {
+    /** The scenario's name on the command line. */
+    public static final String NAME = "history";
+
+    private static final int TRADES_PER_STEP = 200;
+
+    private final MoneyRun run;
+    private final Workspace workspace;
+    private final Deployment deployment;
+    private HistoryProcess writer;
+    private HistoryGateway gateway;
+    private int losses;
+
+    /**
+     * Prepares a run.
+     *
+     * @param seed the seed of the customers' actions.
+     * @param directory the directory for the run's files, or null for a temporary one.
+     * @param live receives the progress.
+     */
+    public HistoryScenario(final long seed, final Path directory, final PrintWriter live) {
+        if (!Postgres.isInstalled()) {
+            throw new EverbookException("the scenario history needs PostgreSQL: install the package postgresql");
+        }
+        run = new MoneyRun(seed, directory, live);
+        workspace = run.workspace;
+        deployment = new Deployment(workspace, Hosts.LOOPBACK);
+    }
+
+    /**
+     * Runs the scenario once.
+     *
+     * @param keep whether to keep the files of a valid run.
+     * @param report receives the results.
+     * @return the exit code.
+     */
+    public int run(final boolean keep, final Report report) {
+        try (Cleanup cleanup = new Cleanup(workspace); deployment; Postgres postgres = Postgres.start()) {
+            cleanup.alsoClose(deployment);
+            run.execute(deployment, customers -> {
+                try {
+                    start(postgres, cleanup);
+                    customers.forEach(Customer::startQuoting);
+                    play(postgres);
+                } catch (final SQLException | UncheckedIOException ex) {
+                    throw new EverbookException(ex.toString(), ex);
+                } finally {
+                    CloseHelper.quietCloseAll(gateway, writer);
+                }
+            });
+        }
+        report.field("scenario", NAME).field("seed", run.seed).line("%s with seed %d", NAME, run.seed);
+        return run.conclude(report, keep);
+    }
+
+    private void start(final Postgres postgres, final Cleanup cleanup) {
+        writer = new HistoryProcess(workspace, deployment.sites(), postgres.url(), HistoryTable.SYMBOL);
+        cleanup.alsoClose(writer);
+        deployment.send(MoneyMarket.OPERATOR, List.of(writer.key()));
+        writer.start(RunComponents.siteJava());
+        gateway = new HistoryGateway(deployment, workspace, writer);
+        cleanup.alsoClose(gateway);
+        gateway.buy();
+    }
+
+    private void play(final Postgres postgres) throws SQLException {
+        compare("the start", true);
+
+        writer.kill();
+        awaitTrades();
+        writer.start(RunComponents.siteJava());
+        compare("the writer was killed", false);
+
+        killDatabase(postgres);
+        compare("the database was killed", false);
+
+        final SiteProcess leader = leader();
+        leader.kill();
+        awaitTrades();
+        leader.start();
+        compare("the leader was killed", false);
+
+        loseRecords();
+    }
+
+    private void killDatabase(final Postgres postgres) {
+        postgres.kill();
+        final long order = gateway.buy();
+        awaitTrades();
+        final JsonObject response = gateway.askForFills();
+        run.checks.figures().put("responseWithoutDatabase", String.valueOf(response.get("error")));
+        run.checks.check("tradedWithoutDatabase", order != 0);
+        run.checks.check("outageReported", String.valueOf(response.get("error")).contains("History is unavailable"));
+        postgres.restart();
+        run.checks.check("outageFillListed", gateway.filledOrders().contains(order));
+    }
+
+    private void loseRecords() throws SQLException {
+        final SiteProcess standby = deployment.site(Deployment.STANDBY);
+        awaitJournal(Deployment.STANDBY, awaitTrades());
+        standby.kill();
+        final long stored = awaitTrades();
+        awaitDatabase(stored);
+        deployment.sites().killAll();
+        final Path oldJournal = workspace.journal(deployment.furthestMember());
+        run.progress("killed the standby, and then all members; the database has sequence " + stored);
+
+        standby.start();
+        deployment.await("the standby to start", () -> "STANDBY".equals(standby.state().role()));
+        final long kept = deployment.promote(Deployment.STANDBY, () -> false).get("lastSequence").getAsLong();
+        run.progress("promoted the standby at sequence " + kept);
+        deployment.send(MoneyMarket.OPERATOR, List.of(new Reopen().step(InstrumentState.CONTINUOUS, 0)));
+        losses++;
+        awaitDatabase(kept);
+        try (TableChecks tables = new TableChecks(writer.connect(), run.checks)) {
+            run.checks.figures().put("rowsVoided", tables.compareVoid(losses, oldJournal, kept, stored));
+        }
+        compare("the promotion", false);
+        deployment.seedOldMembers();
+    }
+
+    private void compare(final String step, final boolean testsItself) throws SQLException {
+        awaitDatabase(awaitTrades());
+        try (TableChecks tables = new TableChecks(writer.connect(), run.checks)) {
+            final String site = leader().name();
+            awaitJournal(site, tables.sequence());
+            final JournalRows journal = new JournalRows(workspace.journal(site), 0, tables.sequence());
+            tables.compare(journal, losses);
+            run.checks.check("pagesEqual", gateway.trades(journal.trades().size()).equals(journal.trades()));
+            if (testsItself) {
+                tables.detectDamage(journal);
+            }
+            run.progress("compared the tables at sequence " + tables.sequence() + ", after " + step + "; failures: "
+                + run.checks.failures());
+        }
+    }
+
+    /** Returns the leader's sequence after some new trades. */
+    private long awaitTrades() {
+        try (ExchangeBooks books = deployment.books(leader().name())) {
+            final long start = books.sequence();
+            deployment.await("trades", () -> books.update().tradesAfter(start) >= TRADES_PER_STEP);
+            return books.sequence();
+        }
+    }
+
+    private void awaitJournal(final String site, final long sequence) {
+        deployment.await(site + " to reach sequence " + sequence, () -> deployment.lastSequence(site) >= sequence);
+    }
+
+    private void awaitDatabase(final long sequence) throws SQLException {
+        try (Connection database = writer.connect()) {
+            deployment.await("the database to have sequence " + sequence + " and " + losses + " losses", () ->
+                writer.sequence(database) >= sequence
+                    && HistoryProcess.number(database, "SELECT COUNT(*) FROM losses") >= losses);
+        }
+    }
+
+    private SiteProcess leader() {
+        final AtomicReference<SiteProcess> found = new AtomicReference<>();
+        deployment.await("a leader", () -> {
+            deployment.sites().askStates();
+            deployment.sites().leader().ifPresent(found::set);
+            return found.get() != null;
+        });
+        return found.get();
+    }
+}
