@@ -1,6 +1,5 @@
 package io.everbook.history.query;
 
-import io.everbook.cli.csv.OrderRow;
 import io.everbook.gateway.history.HistoryException;
 import io.everbook.gateway.history.HistoryReader;
 import io.everbook.gateway.history.Page;
