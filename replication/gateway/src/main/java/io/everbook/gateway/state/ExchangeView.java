@@ -28,6 +28,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.LongStream;
 
 /**
  * The gateway's view of the exchange's state. It applies each journal record and notifies its listeners of the effects.
@@ -65,9 +66,11 @@ public final class ExchangeView {
     private boolean isSettled;
     private boolean isApplying;
 
+    /** The unused sessions are pairs of an id and a last event number. Older checkpoints have null. */
     record State(
         long firstSequence, long firstExecutionId, long sequence, long chain, Set<Integer> paused,
-        Map<Integer, SessionOrderCache.State> sessions, List<Market.State> markets, long firstTimeNs) {
+        Map<Integer, SessionOrderCache.State> sessions, List<Market.State> markets, long firstTimeNs,
+        long[] unusedSessions) {
     }
 
     /** Creates a view that is empty until {@link #begin} is called. */
@@ -115,9 +118,16 @@ public final class ExchangeView {
 
     private State save() {
         final Map<Integer, SessionOrderCache.State> sessions = new HashMap<>();
-        orderCaches.forEach((session, orderCache) -> sessions.put(session, orderCache.save()));
+        final LongStream.Builder unused = LongStream.builder();
+        orderCaches.forEach((session, orderCache) -> {
+            if (orderCache.isUnused()) {
+                unused.add(session).add(orderCache.lastEvent());
+            } else {
+                sessions.put(session, orderCache.save());
+            }
+        });
         return new State(firstSequence, firstExecutionId, sequence, chain, Set.copyOf(paused), sessions, markets.save(),
-            firstTimeNs);
+            firstTimeNs, unused.build().toArray());
     }
 
     private void restore(final State state) {
@@ -129,6 +139,10 @@ public final class ExchangeView {
         chain = state.chain();
         paused.addAll(state.paused());
         state.sessions().forEach((session, saved) -> orderCache(session).restore(saved));
+        final long[] unused = state.unusedSessions();
+        for (int i = 0; unused != null && i < unused.length; i += 2) {
+            orderCache((int) unused[i]).restoreUnused(unused[i + 1]);
+        }
         // A symbol's setting may have been removed since the checkpoint.
         orderCaches.values().forEach(orderCache -> orderCache.rename(id -> {
             withOrders.add(id);

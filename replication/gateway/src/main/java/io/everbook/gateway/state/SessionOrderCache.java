@@ -128,6 +128,15 @@ public final class SessionOrderCache {
         return evictedTradeNs;
     }
 
+    /** Whether the number of the last event is the whole state. Names and trades come only with orders. */
+    boolean isUnused() {
+        return live.isEmpty() && ended.isEmpty() && !hasForgotten && massCancelled == 0;
+    }
+
+    void restoreUnused(final long lastEventNumber) {
+        lastEvent = lastEventNumber;
+    }
+
     State save() {
         return new State(participant, lastEvent, hasForgotten, List.copyOf(live.values()), List.copyOf(ended.values()),
             List.copyOf(names.values()), List.copyOf(earlierNames.values()), List.copyOf(requestNames.values()),

@@ -4,6 +4,7 @@ import io.everbook.api.ChangeSession;
 import io.everbook.api.LogOutParticipant;
 import io.everbook.api.RevokeKey;
 import io.everbook.engine.EngineConfig;
+import io.everbook.gateway.sandbox.FixClient;
 import io.everbook.gateway.sandbox.JsonClient;
 import io.everbook.gateway.sandbox.SandboxExchange;
 import io.everbook.gateway.sandbox.SandboxMarket;
@@ -36,6 +37,17 @@ class IdleCustomersTest extends JsonRig {
         assertThatThrownBy(bob::receive).hasMessageContaining("1008: the key is revoked");
         served.administer(new LogOutParticipant().participant(ANN));
         assertThatThrownBy(unsubscribed::receive).hasMessageContaining("1008: the operator has disconnected");
+    }
+
+    @Test
+    void shouldKnowAfterARestartThatAnUnusedSessionHasMissedNoEvent() {
+        final String request = "11=never|55=BTC/USDT|54=1";
+        final String before = FixClient.field(expect(trader(ANN).send("H", request), "35=8"), 58);
+
+        restart(gatewayConfig());
+        final FixClient ann = line(ANN, "EVERBOOK").logOn(signers.get(ANN), "|141=Y");
+        expect(ann, "35=A");
+        expect(ann.send("H", request), "35=8|58=" + before);
     }
 
     @Test
