@@ -68,6 +68,8 @@
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
     <postgresql.version>42.7.15</postgresql.version>
     <sqlite-jdbc.version>3.54.1.0</sqlite-jdbc.version>
+    <!-- Later releases bring version ranges, which Maven also looks up outside Maven Central. -->
+    <xchange.version>5.2.2</xchange.version>
     <picocli.version>4.7.7</picocli.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <aws-sdk.version>2.59.7</aws-sdk.version>
@@ -310,6 +312,26 @@
         <groupId>org.assertj</groupId>
         <artifactId>assertj-core</artifactId>
         <version>${assertj.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.knowm.xchange</groupId>
+        <artifactId>xchange-binance</artifactId>
+        <version>${xchange.version}</version>
+        <!-- A test library must not choose the versions that the product ships. -->
+        <exclusions>
+          <exclusion>
+            <groupId>commons-codec</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>com.google.errorprone</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>org.checkerframework</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>com.tngtech.archunit</groupId>

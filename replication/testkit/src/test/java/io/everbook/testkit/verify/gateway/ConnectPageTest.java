@@ -3,7 +3,6 @@ package io.everbook.testkit.verify.gateway;
 import io.everbook.api.Bytes32;
 import io.everbook.api.RequestWithdrawal;
 import io.everbook.api.Withdrawal;
-import io.everbook.cli.support.SystemCommand;
 import io.everbook.embedded.MoneyFlow;
 import io.everbook.gateway.sandbox.GatewayFixture;
 import io.everbook.gateway.sandbox.SandboxMarket;
@@ -47,9 +46,8 @@ class ConnectPageTest extends GatewayFixture {
     @Test
     void shouldServeCcxtAsItComes() throws IOException {
         Tools.assumeInstalled("node", "npm");
-        assertThat(
-            run(directory, List.of("node", example("js", ccxt().resolve("example.mjs")).toString()), line -> { }))
-            .contains("open", "canceled");
+        final Path script = example("js", NodeLibraries.install().resolve("example.mjs"));
+        assertThat(run(directory, List.of("node", script.toString()), line -> { })).contains("open", "canceled");
         assertThat(run(directory, check(served.gateway().jsonPort(), signers.get(ANN)), line -> { })).contains("DONE");
     }
 
@@ -92,20 +90,12 @@ class ConnectPageTest extends GatewayFixture {
     }
 
     private List<String> script(final String name, final int port, final Signer signer) throws IOException {
-        final Path script = ccxt().resolve(name);
+        final Path script = NodeLibraries.install().resolve(name);
         try (InputStream in = getClass().getResourceAsStream(name)) {
             Files.write(script, in.readAllBytes());
         }
         return List.of("node", script.toString(), Integer.toString(port),
             Files.writeString(directory.resolve("check.pem"), signer.pem()).toString());
-    }
-
-    private static Path ccxt() throws IOException {
-        final Path place = Files.createDirectories(Path.of("target", "ccxt").toAbsolutePath());
-        if (Files.notExists(place.resolve("node_modules/ccxt"))) {
-            SystemCommand.run("npm", "install", "--prefix", place.toString(), "--ignore-scripts", "ccxt@4.5.92");
-        }
-        return place;
     }
 
     /** The page's last block of a language, with this exchange's ports and key. */
