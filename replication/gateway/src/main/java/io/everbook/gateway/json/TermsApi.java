@@ -5,7 +5,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.everbook.api.KeyRight;
 import io.everbook.api.ParticipantKey;
-import io.everbook.engine.VenueView;
+import io.everbook.engine.TradingTerms;
 import io.everbook.gateway.state.ExchangeView;
 import io.everbook.gateway.state.Symbol;
 
@@ -25,7 +25,7 @@ final class TermsApi {
     }
 
     /** The fields of the account query that describe its terms. */
-    static JsonObject ofAccount(final VenueView.TradingTerms terms) {
+    static JsonObject ofAccount(final TradingTerms terms) {
         return Json.object("makerCommission", basisPoints(terms.makerRate()),
             "takerCommission", basisPoints(terms.takerRate()), "buyerCommission", 0, "sellerCommission", 0,
             "commissionRates", allRates(terms.makerRate(), terms.takerRate()), "canTrade", terms.isEnabled(),
@@ -33,14 +33,14 @@ final class TermsApi {
     }
 
     /** The response to a test order that asks for its rates. */
-    static JsonObject ofOrder(final VenueView.TradingTerms terms) {
+    static JsonObject ofOrder(final TradingTerms terms) {
         return Json.object("standardCommissionForOrder", rates(terms.makerRate(), terms.takerRate()),
             "specialCommissionForOrder", rates(0, 0), "taxCommissionForOrder", rates(0, 0), "discount", noDiscount());
     }
 
     JsonElement commission(final ApiRequest call) {
         final Symbol symbol = call.params.symbol(exchange);
-        final VenueView.TradingTerms terms = terms(call, symbol);
+        final TradingTerms terms = terms(call, symbol);
         return Json.object("symbol", symbol.pair(),
             "standardCommission", allRates(terms.makerRate(), terms.takerRate()), "specialCommission", allRates(0, 0),
             "taxCommission", allRates(0, 0), "discount", noDiscount());
@@ -76,7 +76,7 @@ final class TermsApi {
             "enableInternalTransfer", false, "enableMargin", false, "enableFutures", false);
     }
 
-    private VenueView.TradingTerms terms(final ApiRequest call, final Symbol symbol) {
+    private TradingTerms terms(final ApiRequest call, final Symbol symbol) {
         return exchange.view().tradingTerms(call.session(), symbol.id());
     }
 

@@ -9,7 +9,7 @@ import io.everbook.api.CancelReplace;
 import io.everbook.api.Command;
 import io.everbook.api.MassCancel;
 import io.everbook.api.NewOrderList;
-import io.everbook.engine.VenueView;
+import io.everbook.engine.TradingTerms;
 import io.everbook.gateway.state.ClientIds;
 import io.everbook.gateway.state.CommandResult;
 import io.everbook.gateway.state.Decision;
@@ -272,7 +272,7 @@ final class TradingApi {
         final Memo memo = new Memo().add(OrderRequestParser.LIST_NAME, name);
         final OrderRequestParser form = new OrderRequestParser(call.params, symbol, memo);
         detail(call);
-        final VenueView.TradingTerms terms = exchange.view().tradingTerms(call.session(), symbol.id());
+        final TradingTerms terms = exchange.view().tradingTerms(call.session(), symbol.id());
         // The engine gives the orders of a list their session's mode.
         call.params.word("selfTradePreventionMode", OrderRequestParser.prevention(terms.selfTradePrevention()));
         final NewOrderList list =
@@ -290,7 +290,7 @@ final class TradingApi {
     }
 
     /** Returns the quantity, in whole lots, that a buyer is sure to keep after a fee in the base asset. */
-    private long net(final long bought, final Symbol symbol, final VenueView.TradingTerms terms) {
+    private long net(final long bought, final Symbol symbol, final TradingTerms terms) {
         final long lotSize = exchange.view().instrument(symbol.id()).lotSize();
         final BigDecimal lot = symbol.quantity().of(lotSize);
         final BigDecimal share = BigDecimal.ONE.subtract(TermsApi.rate(Math.max(terms.makerRate(), terms.takerRate())));
