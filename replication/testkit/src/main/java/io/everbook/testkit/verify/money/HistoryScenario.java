@@ -138,12 +138,14 @@ public final class HistoryScenario {
         deployment.await("the standby to start", () -> "STANDBY".equals(standby.state().role()));
         final long kept = deployment.promote(Deployment.STANDBY, () -> false).get("lastSequence").getAsLong();
         run.progress("promoted the standby at sequence " + kept);
-        deployment.send(MoneyMarket.OPERATOR, List.of(new Reopen().step(InstrumentState.CONTINUOUS, 0)));
         losses++;
         awaitDatabase(kept);
         try (TableChecks tables = new TableChecks(writer.connect(), run.checks)) {
             run.checks.figures().put("rowsVoided", tables.compareVoid(losses, oldJournal, kept, stored));
+            // Once trading resumes, new fills would overwrite an order that was not restored.
+            tables.compare(new JournalRows(workspace.journal(Deployment.STANDBY), 0, tables.sequence()), losses);
         }
+        deployment.send(MoneyMarket.OPERATOR, List.of(new Reopen().step(InstrumentState.CONTINUOUS, 0)));
         compare("the promotion", false);
         deployment.seedOldMembers();
     }

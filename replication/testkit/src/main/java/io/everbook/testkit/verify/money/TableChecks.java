@@ -57,6 +57,8 @@ final class TableChecks implements AutoCloseable {
         for (final HistoryTable table : EnumSet.complementOf(EnumSet.of(HistoryTable.CANDLES))) {
             counts.put(table.toString(), compare(table, "void_" + table + where, lost));
         }
+        counts.put("ordersRestored", number("SELECT COUNT(*) FROM void_orders v JOIN orders o USING (order_id)" + where
+            + " AND o.updated_ns < v.updated_ns"));
         checks.checkExercised(loss, counts);
         return counts;
     }
