@@ -67,6 +67,8 @@ class LogicVersionTest {
     @Test
     void shouldOpenANewExchangeAtTheNewestVersionOnceEveryMemberHasJoined() {
         try (TestCluster sites = new TestCluster("initial").set("cluster.initialLogicVersion", "")) {
+            // The test client does not resend, so a pause must not cause an election.
+            sites.set("timers.profile", "WAN").set("gray.pauseMs", "0").set("gray.commitMs", "0");
             sites.start(0);
             sites.start(1);
             final SiteConfig config = SiteConfig.load(sites.writeConfig(0));

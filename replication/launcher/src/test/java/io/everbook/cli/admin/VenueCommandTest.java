@@ -51,8 +51,8 @@ class VenueCommandTest {
     @TempDir
     private Path directory;
 
-    private final TestCluster sites = new TestCluster("venue").set("timers.profile", "METRO")
-        .set("engine.maxInstruments", "16");
+    private final TestCluster sites = new TestCluster("venue").set("timers.profile", "WAN")
+        .set("gray.pauseMs", "0").set("gray.commitMs", "0").set("engine.maxInstruments", "16");
     private final AtomicBoolean trades = new AtomicBoolean(true);
     private final AtomicLong orders = new AtomicLong();
     private String options;

@@ -22,7 +22,8 @@ class RecoveryOnSitesTest {
     @TempDir
     private Path directory;
 
-    private final TestCluster sites = new TestCluster("recovery").set("timers.profile", "WAN");
+    private final TestCluster sites = new TestCluster("recovery").set("timers.profile", "WAN")
+        .set("gray.pauseMs", "0").set("gray.commitMs", "0");
 
     @AfterEach
     void close() {

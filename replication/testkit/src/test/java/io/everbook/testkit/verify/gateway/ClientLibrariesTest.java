@@ -5,6 +5,7 @@ import io.everbook.testing.Suite;
 import io.everbook.testing.Tools;
 import io.everbook.testkit.process.ChildProcess;
 import io.everbook.testkit.process.JavaCommand;
+import io.everbook.testkit.process.Waiting;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -50,6 +51,9 @@ class ClientLibrariesTest {
             line -> address.matcher(line).results().forEach(found -> ready.complete(found.group(1))));
         port = ready.get(TIMEOUT_MS, TimeUnit.MILLISECONDS);
         keys = directory.resolve("venue/keys").toString();
+        // The address is printed before the HMAC keys exist, and each request for them uses up request weight.
+        final Path lastKey = Path.of(keys, "3.hmac");
+        Waiting.until(() -> Files.exists(lastKey), TIMEOUT_MS, lastKey::toString);
         awaitLastKey();
     }
 
@@ -57,7 +61,7 @@ class ClientLibrariesTest {
     private void awaitLastKey() throws IOException, InterruptedException {
         final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
         final long endMs = System.currentTimeMillis() + TIMEOUT_MS;
-        for (String body = ""; !body.contains("-1022");) {
+        for (String body = ""; !body.contains("-1022"); Waiting.pause()) {
             assertThat(System.currentTimeMillis()).as(body).isLessThan(endMs);
             body = http.send(HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port
                 + "/sapi/v1/asset/tradeFee?signature=00&timestamp=" + System.currentTimeMillis()))
