@@ -55,7 +55,7 @@ class LostRecordsTest extends GatewayFixture {
         ann.send("4", "43=Y|122=" + FixClient.now() + "|123=Y|36=6");
         final String accepted = expect(ann.next(6).send("D", FixClient.order("new", 2, "200")), "150=0");
         assertThat(Long.parseLong(FixClient.field(accepted, 17))).isGreaterThan(100_000_000_000_000L);
-        assertThat(call(ANN, "GET", "voidedReports", "recvWindow=5000")).contains("'lost'").contains(voidFills);
+        assertThat(call(ANN, "GET", "voidedReports", "recvWindow=60000")).contains("'lost'").contains(voidFills);
     }
 
     @Test

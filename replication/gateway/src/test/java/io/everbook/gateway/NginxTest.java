@@ -105,7 +105,8 @@ class NginxTest extends ProxyRig {
         assumeTrue(Files.isExecutable(NGINX), NGINX + " is not installed");
         final Path credentials = Files.writeString(directory.resolve("gateway.key"), "1:" + NewKey.pair().own());
         final GatewayConfig config = GatewayConfig.load(Files.write(directory.resolve("gateway.properties"), List.of(
-            "gateway.dir=" + directory.resolve("gateway"), "gateway.host=127.0.0.1", "fix.listen=127.0.0.1:0",
+            "gateway.dir=" + directory.resolve("gateway"), "gateway.host=127.0.0.1",
+            "fix.listen=127.0.0.1:" + reserveFixPort(),
             "json.listen=127.0.0.1:0", "gateway.credentialsFile=" + credentials, "cluster.members=a=0@127.0.0.1:9000",
             manual("properties", "proxy.trusted"))));
         SandboxMarket.SYMBOLS.forEach(config::symbol);

@@ -26,7 +26,7 @@ class PersistentDropCopyTest extends GatewayFixture {
         buy(ANN, "missed");
         expect(logOn(3, "", 5).send("2", "7=4|16=4"), "34=4|43=Y|11=missed");
 
-        restart(SandboxMarket.gatewayConfig(directory.resolve("other"), 0, 0));
+        restart(SandboxMarket.gatewayConfig(directory.resolve("other"), reserveFixPort(), 0));
         final FixClient last = logOn(4, "", 6).send("2", "7=2|16=0");
         expect(last, "34=2|43=Y|11=seen");
         expect(last, "35=4|34=3|36=4");

@@ -7,6 +7,8 @@ import io.everbook.gateway.sandbox.JsonClient;
 import java.util.List;
 import java.util.stream.Stream;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 /**
  * Adds pipelined WebSocket requests to the rig. A request is written as its method, a space and its parameters.
  */
@@ -22,7 +24,11 @@ abstract class JsonRig extends GatewayFixture {
     }
 
     JsonClient loggedOn(final int session) {
-        return closedLater(JsonClient.loggedOn(served.gateway().jsonPort(), session, signers.get(session)));
+        final JsonClient line = socket("/ws-api/v3?returnRateLimits=false");
+        final String params = "apiKey=" + session + ".api&recvWindow=60000&timestamp=" + System.currentTimeMillis();
+        assertThat(ask(line, "session.logon " + params + "&signature=" + signers.get(session).sign(params)))
+            .contains("'status':200");
+        return line;
     }
 
     /** Sends the requests in one write, and returns as many messages. */

@@ -37,7 +37,7 @@ class JsonServerTest extends GatewayFixture {
 
         assertThat(call(ANN, "GET", "openOrders", "symbol=BTCUSDT")).contains("'status':'PARTIALLY_FILLED'");
         assertThat(call(ANN, "GET", "myTrades", "symbol=BTCUSDT")).contains("'isBuyer':false,'isMaker':true");
-        assertThat(call(ANN, "GET", "account", "recvWindow=1000")).contains(
+        assertThat(call(ANN, "GET", "account", "recvWindow=60000")).contains(
             "{'asset':'BTC','free':'999998.00000000','locked':'1.50000000'}", "'free':'100000000050.000000'");
         assertThat(get("depth?symbol=BTCUSDT")).contains("'bids':[],'asks':[['100.00','1.50000000']]");
         assertThat(get("trades?symbol=BTCUSDT")).contains("'id':1,'price':'100.00'", "'isBuyerMaker':false");

@@ -1,6 +1,7 @@
 package io.everbook.gateway.sandbox;
 
 import io.everbook.gateway.GatewayConfig;
+import io.everbook.testing.FreePorts;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,11 +21,14 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -43,6 +47,8 @@ public abstract class GatewayFixture {
     private static final List<String> WARNINGS = new CopyOnWriteArrayList<>();
     private static final HttpClient HTTP = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private static final DataDictionary FIX44 = dictionary();
+    private static final int PORTS_PER_RESERVATION = 10;
+    private static final Deque<Integer> FIX_PORTS = new ArrayDeque<>();
 
     protected final Map<Integer, Signer> signers = new HashMap<>();
     @TempDir
@@ -81,7 +87,17 @@ public abstract class GatewayFixture {
     }
 
     protected GatewayConfig gatewayConfig() {
-        return SandboxMarket.gatewayConfig(directory.resolve("gateway"), 0, 0);
+        return SandboxMarket.gatewayConfig(directory.resolve("gateway"), reserveFixPort(), 0);
+    }
+
+    /** The FIX port is closed until the gateway is ready, so another socket could take an ephemeral one meanwhile. */
+    protected static synchronized int reserveFixPort() {
+        if (FIX_PORTS.isEmpty()) {
+            // The first port of a reservation is taken for TCP.
+            final int first = FreePorts.reserve(PORTS_PER_RESERVATION);
+            IntStream.range(first + 1, first + PORTS_PER_RESERVATION).forEach(FIX_PORTS::add);
+        }
+        return FIX_PORTS.remove();
     }
 
     /** Another gateway, which knows nothing but the journal. */
@@ -124,9 +140,19 @@ public abstract class GatewayFixture {
             assertThat(FixClient.field(expect(line, "35=5"), 58)).contains(reason);
         } catch (final UncheckedIOException ex) {
             assertThat(ex.getCause()).isNotInstanceOf(SocketTimeoutException.class);
-            assertThat(WARNINGS).anyMatch(warning -> warning.contains(reason));
+            awaitWarning(reason);
         }
         expectClosed(line);
+    }
+
+    /** The gateway may close a connection before it logs the reason. */
+    private static void awaitWarning(final String text) {
+        final long startNs = System.nanoTime();
+        while (WARNINGS.stream().noneMatch(warning -> warning.contains(text))) {
+            assertThat(Duration.ofNanos(System.nanoTime() - startNs)).as("the wait for '%s' in %s", text, WARNINGS)
+                .isLessThan(Duration.ofMinutes(1));
+            LockSupport.parkNanos(1_000_000);
+        }
     }
 
     /** Expects the gateway to close the connection without another message. */
@@ -137,7 +163,9 @@ public abstract class GatewayFixture {
 
     /** The status, and the body with single quotes. */
     protected String call(final int trader, final String method, final String path, final String params) {
-        final String query = params + (params.contains("timestamp") ? "" : "&timestamp=" + System.currentTimeMillis());
+        final String window = params.contains("recvWindow") ? "" : "&recvWindow=60000";
+        final String query =
+            params.contains("timestamp") ? params : params + window + "&timestamp=" + System.currentTimeMillis();
         return text(send(request(path + '?' + query + "&signature="
             + URLEncoder.encode(signers.get(trader).sign(query), UTF_8))
             .header("X-MBX-APIKEY", trader + ".api").method(method, HttpRequest.BodyPublishers.noBody())));
