@@ -100,7 +100,7 @@ public final class JournalClient implements AutoCloseable {
         if (hasMoved || nowNs - receivedNs >= timeouts.testIntervalNs() + timeouts.silenceTimeoutNs()) {
             link.disconnect();
             fromLink.onLost(hasMoved ? "the exchange has moved to other sites"
-                : "the leader sends no records; check that the key has the JOURNAL right");
+                : "the leader sends no records; if this persists, check that the key has the JOURNAL right");
             return;
         }
         final boolean isQuiet = !records.hasReceived() || nowNs - receivedNs >= timeouts.testIntervalNs();
