@@ -49,6 +49,7 @@ public final class DefinitionPage {
     private int feesWritten;
 
     /** A section comes before those that it refers to, so that a reader also sees every object that is referred to. */
+    @Internal
     public enum Section {
         /** By the firm's place. */
         KEYS,
