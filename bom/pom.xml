@@ -58,6 +58,11 @@
       </dependency>
       <dependency>
         <groupId>io.everbook</groupId>
+        <artifactId>everbook-perpetuals</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.everbook</groupId>
         <artifactId>everbook-launcher</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -24,6 +24,10 @@
   <dependencies>
     <dependency>
       <groupId>io.everbook</groupId>
+      <artifactId>everbook-perpetuals</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.everbook</groupId>
       <artifactId>everbook-matching-engine</artifactId>
     </dependency>
     <dependency>

@@ -20,6 +20,10 @@
   <dependencies>
     <dependency>
       <groupId>io.everbook</groupId>
+      <artifactId>everbook-perpetuals</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.everbook</groupId>
       <artifactId>everbook-api</artifactId>
     </dependency>
     <dependency>

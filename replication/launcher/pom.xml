@@ -43,6 +43,10 @@
       <artifactId>everbook-history</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.everbook</groupId>
+      <artifactId>everbook-perpetuals</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.aeron</groupId>
       <artifactId>aeron-cluster</artifactId>
     </dependency>

@@ -49,6 +49,10 @@
     </dependency>
     <dependency>
       <groupId>io.everbook</groupId>
+      <artifactId>everbook-perpetuals</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.everbook</groupId>
       <artifactId>everbook-launcher</artifactId>
     </dependency>
     <!-- The history scenario and benchmark start PostgreSQL as the tests do. -->
@@ -240,6 +244,7 @@
                   <exclude>io.everbook:everbook-gateway</exclude>
                   <exclude>io.everbook:everbook-console</exclude>
                   <exclude>io.everbook:everbook-history</exclude>
+                  <exclude>io.everbook:everbook-perpetuals</exclude>
                   <exclude>org.postgresql:*</exclude>
                   <exclude>org.xerial:*</exclude>
                   <exclude>io.prometheus:*</exclude>

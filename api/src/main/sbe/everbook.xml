@@ -157,6 +157,7 @@
       <validValue name="MAKER" description="The order was resting in the book.">1</validValue>
       <validValue name="TAKER" description="The order was the aggressor.">2</validValue>
       <validValue name="AUCTION" sinceVersion="2" description="The order traded in an auction.">4</validValue>
+      <validValue name="OFF_BOOK" description="An extension booked the trade outside the order book (EXT-7). Since logic version 7.">5</validValue>
     </enum>
     <set name="ExecInst" encodingType="uint8" description="Execution instructions (FIX tag 18).">
       <choice name="postOnly" description="The order must not trade on entry (PST-1).">0</choice>
@@ -165,6 +166,8 @@
       <choice name="special" description="Marks a special order on events. OrderInstructions follows, and OrderDisplayed reports its displayed quantity.">3</choice>
       <choice name="reduceOnly" description="The order can reduce a position but never reverse it (RED-1). Since logic version 4.">4</choice>
       <choice name="follows" description="A pegged order is repriced as the market moves (PEG-2). Since logic version 4.">5</choice>
+      <choice name="onMark" description="The mark price triggers the stop (EXT-8). Since logic version 7.">6</choice>
+      <choice name="onIndex" description="The index price triggers the stop (EXT-8). Since logic version 7.">7</choice>
     </set>
     <enum name="SelfTradePrevention" encodingType="uint8" description="The action when both orders of a match have the same owner. The taker's mode applies (SMP-1).">
       <validValue name="NONE" description="The orders trade.">0</validValue>
@@ -233,6 +236,7 @@
       <choice name="custody" description="Since logic version 7.">4</choice>
       <choice name="withdraw" description="Since logic version 7.">5</choice>
       <choice name="enrol" description="Since logic version 7.">6</choice>
+      <choice name="prices" description="Since logic version 7.">7</choice>
     </set>
     <set name="EventFlags" encodingType="uint8" description="The flags of an event.">
       <choice name="terminal" description="The event is the single terminal response of a decided command.">0</choice>
@@ -266,6 +270,9 @@
       <validValue name="WOULD_NOT_REDUCE" sinceVersion="2" description="No position is left for the reduce-only order to reduce (RED-1).">25</validValue>
       <validValue name="NO_REFERENCE" sinceVersion="2" description="A repricing peg no longer has a valid price (PEG-2).">26</validValue>
       <validValue name="WORK_LIMIT" sinceVersion="2" description="The order could not start within the work limits of one record (WRK-3).">27</validValue>
+      <validValue name="LIQUIDATION" description="The account is being liquidated. Since logic version 7.">28</validValue>
+      <validValue name="POSITION_LIMIT" description="The trade would exceed a limit on positions or open interest. Since logic version 7.">29</validValue>
+      <validValue name="EXTENSION" description="The instrument's extension cancelled the order, or has failed. Since logic version 7.">30</validValue>
     </enum>
     <enum name="CloseReason" encodingType="uint8" description="Why a connection closed, as the consensus module reports it.">
       <validValue name="UNKNOWN">0</validValue>
@@ -349,6 +356,10 @@
       <validValue name="NAME_TAKEN" sinceVersion="2" description="Another object of the same kind has this name (NAM-2).">91</validValue>
       <validValue name="UNKNOWN_CALENDAR" sinceVersion="2" description="There is no such calendar.">92</validValue>
       <validValue name="NO_SPACE" sinceVersion="2" description="A majority of the members is short of disk space. Cancels are still accepted (DSK-1).">95</validValue>
+      <validValue name="POSITION_LIMIT" description="The order would exceed a position limit, or the size that its leverage allows. Since logic version 7.">96</validValue>
+      <validValue name="UNKNOWN_EXTENSION" description="No active extension has that id and command type (EXT-2). Since logic version 7.">97</validValue>
+      <validValue name="EXTENSION_FAILED" description="The extension has failed and has not been activated again (EXT-4). Since logic version 7.">98</validValue>
+      <validValue name="WITHDRAWALS_SUSPENDED" description="An extension currently lets no money in this asset leave (EXT-9). Since logic version 7.">99</validValue>
     </enum>
     <composite name="feedHeader" description="The first field of a market data message about an instrument.">
       <type name="instrumentSequence" primitiveType="int64" description="The message's number for this instrument and channel, from 1. In a snapshot, every message has the last number that the snapshot includes."/>
@@ -409,7 +420,17 @@
       <validValue name="RISK">1</validValue>
       <validValue name="FEES">2</validValue>
       <validValue name="ALLOCATION">3</validValue>
+      <validValue name="EXTENSION" description="Since logic version 7.">4</validValue>
     </enum>
+    <enum name="Audience" encodingType="uint8" description="Who receives an extension's event (EXT-2).">
+      <validValue name="ACCOUNT" description="The sessions of the account, and its participant's drop copy.">1</validValue>
+      <validValue name="PUBLIC" description="The operator session and market data.">2</validValue>
+      <validValue name="OPERATOR" description="The operator session.">3</validValue>
+    </enum>
+    <type name="extensionCode" primitiveType="uint16"/>
+    <type name="commandValues" primitiveType="int64" length="32"/>
+    <type name="adminValues" primitiveType="int64" length="56"/>
+    <type name="eventValues" primitiveType="int64" length="12"/>
     <composite name="ancestry" description="The newest generations of a history, oldest first. Each array has one element per generation.">
       <type name="exchangeId" primitiveType="int64" description="The checksum of the first record; 0: not known."/>
       <type name="links" primitiveType="int64" description="The number of array elements in use."/>
@@ -1126,6 +1147,20 @@
     <field name="members" id="5" type="count32" description="How many sites vote."/>
     <field name="text" id="6" type="explanation"/>
   </sbe:message>
+  <sbe:message name="ExtensionCommand" id="93" semanticType="TRADER RISK WITHDRAW PRICES" sinceVersion="2" description="Carries a command that an extension defines (EXT-2). The response is CommandAccepted. Since logic version 7.">
+    <field name="header" id="1" type="commandHeader"/>
+    <field name="extension" id="2" type="extensionCode" description="The id of the extension."/>
+    <field name="commandType" id="3" type="extensionCode" description="Defined by the extension."/>
+    <field name="account" id="4" type="id32" description="An account of the sender's participant; 0 for the session's default account."/>
+    <field name="values" id="5" type="commandValues" description="Defined by the extension; unused values are 0."/>
+  </sbe:message>
+  <sbe:message name="ExtensionAdminCommand" id="94" semanticType="MARKET_OPS SYSTEM" sinceVersion="2" description="Carries an administrative command that an extension defines (EXT-2). The response is CommandAccepted. Since logic version 7.">
+    <field name="header" id="1" type="commandHeader"/>
+    <field name="extension" id="2" type="extensionCode" description="The id of the extension."/>
+    <field name="commandType" id="3" type="extensionCode" description="Defined by the extension."/>
+    <field name="account" id="4" type="id32" description="Any account, or 0."/>
+    <field name="values" id="5" type="adminValues" description="Defined by the extension; unused values are 0."/>
+  </sbe:message>
   <sbe:message name="CommandBatch" id="46" semanticType="ANY" sinceVersion="2" description="Carries several commands in one message, in the layout of CommandBatchWriter. A site unpacks it; the engine itself does not accept it.">
     <field name="header" id="1" type="commandHeader" description="Only the partition is set. All other fields are 0."/>
   </sbe:message>
@@ -1663,6 +1698,19 @@
     <field name="pad1" id="4" type="pad8"/>
     <field name="pad2" id="5" type="pad16"/>
     <field name="name" id="6" type="nameText" description="The name; empty for none."/>
+  </sbe:message>
+  <sbe:message name="ExtensionEvent" id="169" sinceVersion="2" description="Carries an event that an extension defines (EXT-2). Since logic version 7.">
+    <field name="header" id="1" type="eventHeader"/>
+    <field name="extension" id="2" type="extensionCode" description="The id of the extension."/>
+    <field name="eventType" id="3" type="extensionCode" description="Defined by the extension."/>
+    <field name="instrument" id="4" type="id32" description="0 if the event concerns no instrument."/>
+    <field name="account" id="5" type="id32" description="0 unless the audience is ACCOUNT."/>
+    <field name="participant" id="6" type="id32" description="The holder of the account."/>
+    <field name="audience" id="7" type="Audience"/>
+    <field name="duplicate" id="8" type="pad8" description="1 if the preceding event is the same one for another session of the account."/>
+    <field name="pad1" id="9" type="pad16"/>
+    <field name="pad2" id="10" type="pad32"/>
+    <field name="values" id="11" type="eventValues" description="Defined by the extension; unused values are 0."/>
   </sbe:message>
 
   <!--

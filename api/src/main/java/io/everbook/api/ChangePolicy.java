@@ -59,6 +59,17 @@ public final class ChangePolicy extends Command<ChangePolicy> {
         return to(PolicyKind.ALLOCATION, newName);
     }
 
+    /**
+     * Activates an extension, replaces its version, or restarts it after a failure (rule EXT-1). This requires logic
+     * version 7.
+     *
+     * @param newName the name under which the extension is registered.
+     * @return this.
+     */
+    public ChangePolicy extension(final String newName) {
+        return to(PolicyKind.EXTENSION, newName);
+    }
+
     /** {@return the kind of policy that this command changes} */
     public PolicyKind policy() {
         return policy;

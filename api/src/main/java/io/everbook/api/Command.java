@@ -30,7 +30,7 @@ public abstract sealed class Command<C extends Command<C>> permits
     SetBustWindow, CloseAccount,
     SetSafety, AwaitSafe, DefineChannel, QueryChannel, ResumeChannel, Deposit, ReverseDeposit, RequestWithdrawal,
     CancelWithdrawal, CommitWithdrawal, ClaimWithdrawal, SettleWithdrawal, SetWithdrawalLimit, Transfer,
-    SetName, DefineCalendar, SetHolidays, AssignCalendar {
+    SetName, DefineCalendar, SetHolidays, AssignCalendar, ExtensionCommand {
     /** The maximum length of a command in this schema version, in bytes, including the message header. */
     public static final int MAX_ENCODED_LENGTH = 512;
 

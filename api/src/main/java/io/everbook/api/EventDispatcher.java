@@ -14,6 +14,7 @@ import io.everbook.protocol.CommandRejectedDecoder;
 import io.everbook.protocol.DeadMansSwitchSetDecoder;
 import io.everbook.protocol.EntryAppliedDecoder;
 import io.everbook.protocol.EventHeaderDecoder;
+import io.everbook.protocol.ExtensionEventDecoder;
 import io.everbook.protocol.FeesSetDecoder;
 import io.everbook.protocol.FillSettledDecoder;
 import io.everbook.protocol.IndicativePriceDecoder;
@@ -125,6 +126,7 @@ public final class EventDispatcher {
     private final SafeReachedDecoder safeReached = new SafeReachedDecoder();
     private final TransferBookedDecoder transferBooked = new TransferBookedDecoder();
     private final NameChangedDecoder nameChanged = new NameChangedDecoder();
+    private final ExtensionEventDecoder extensionEvent = new ExtensionEventDecoder();
 
     /**
      * Creates a dispatcher.
@@ -308,6 +310,8 @@ public final class EventDispatcher {
                 listener.onSafeReached(safeReached.wrapAndApplyHeader(buffer, offset, header));
             case TransferBookedDecoder.TEMPLATE_ID ->
                 listener.onTransferBooked(transferBooked.wrapAndApplyHeader(buffer, offset, header));
+            case ExtensionEventDecoder.TEMPLATE_ID ->
+                listener.onExtensionEvent(extensionEvent.wrapAndApplyHeader(buffer, offset, header));
             case NameChangedDecoder.TEMPLATE_ID ->
                 listener.onNameChanged(nameChanged.wrapAndApplyHeader(buffer, offset, header));
             default -> {

@@ -13,6 +13,7 @@ import io.everbook.protocol.CommandRefusedDecoder;
 import io.everbook.protocol.CommandRejectedDecoder;
 import io.everbook.protocol.DeadMansSwitchSetDecoder;
 import io.everbook.protocol.EntryAppliedDecoder;
+import io.everbook.protocol.ExtensionEventDecoder;
 import io.everbook.protocol.FeesSetDecoder;
 import io.everbook.protocol.FillSettledDecoder;
 import io.everbook.protocol.IndicativePriceDecoder;
@@ -448,6 +449,13 @@ public interface EventListener {
      * @param event the event.
      */
     default void onNameChanged(final NameChangedDecoder event) {
+    }
+
+    /**
+     * Called for an event that an extension defines.
+     * @param event the event.
+     */
+    default void onExtensionEvent(final ExtensionEventDecoder event) {
     }
 
     /**

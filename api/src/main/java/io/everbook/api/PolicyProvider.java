@@ -1,5 +1,7 @@
 package io.everbook.api;
 
+import io.everbook.api.extension.ExtensionFactory;
+
 import java.util.function.Function;
 
 /**
@@ -29,6 +31,11 @@ public interface PolicyProvider {
 
     /** {@return the allocation policy, or null if there is none} */
     default AllocationPolicy allocation() {
+        return null;
+    }
+
+    /** {@return the extension, or null if there is none} */
+    default ExtensionFactory extension() {
         return null;
     }
 }

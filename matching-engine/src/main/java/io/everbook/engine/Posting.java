@@ -54,7 +54,17 @@ public record Posting(
         /** An operator's AdjustBalance. */
         CORRECTION,
         /** A change that a custom policy made outside the settlement of a trade. */
-        POLICY
+        POLICY,
+        /** A profit or loss that an extension has realised. */
+        PROFIT,
+        /** An extension's funding or interest payment. */
+        FUNDING,
+        /** A payment into or out of an extension's insurance fund. */
+        INSURANCE,
+        /** Collateral that an extension sets aside or returns. */
+        MARGIN,
+        /** Any other posting of an extension. */
+        EXTENSION
     }
 
     /**

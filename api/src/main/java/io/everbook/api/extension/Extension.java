@@ -1,0 +1,169 @@
+package io.everbook.api.extension;
+
+import io.everbook.protocol.Reason;
+
+/**
+ * Logic that runs inside the engine, on its thread (rules EXT-1 to EXT-9).
+ *
+ * <p>An extension keeps all its state in {@link Table}s, and none in fields. It must not read a clock, a random source
+ * or a file, and each call must do a bounded amount of work.
+ *
+ * <p>Each call is a transaction. Its table writes, postings, timers, events and requests take effect together when it
+ * returns, and not at all if it rejects or throws. Calls that are marked read-only cannot make changes. An exception
+ * disables the extension and halts its instruments until an operator activates it again. Arguments are valid only
+ * during the call.
+ *
+ * <p>The calls about orders and trades are made for the instruments that the extension {@linkplain ExtensionHost#own
+ * clears}.
+ */
+public interface Extension {
+    /**
+     * Names the role that may send a command. Read-only.
+     *
+     * @param commandType the type in the command.
+     * @return the role, or null if there is no such command.
+     */
+    Role roleFor(int commandType);
+
+    /**
+     * Decides a command. The engine has checked its number, role, account and instrument.
+     *
+     * @param command the command.
+     * @return NONE to accept it, or a reject reason from NOT_AUTHORISED on.
+     */
+    Reason onCommand(CommandView command);
+
+    /**
+     * Does work that has become due. The timer is no longer set. It may be late if earlier work has used the budget.
+     *
+     * @param key the key that was given to {@link ExtensionHost#schedule}.
+     */
+    default void onTimer(final long key) {
+    }
+
+    /** Is called when an operator activates this version. After a failure, it has missed all calls in between. */
+    default void onActivation() {
+    }
+
+    /**
+     * Checks a customer's order when it is entered, amended, repriced or triggered. Changes are kept only if the order
+     * is accepted and is not parked. The same order may be checked twice.
+     *
+     * @param order the order.
+     * @return NONE to admit it, or a reject reason.
+     */
+    default Reason checkOrder(final OrderView order) {
+        return Reason.NONE;
+    }
+
+    /**
+     * Checks both sides before a taker trades with a maker. Fees have not been charged yet. Read-only.
+     *
+     * @param trade the proposed trade.
+     * @return whether they trade, or which of them is cancelled.
+     */
+    default Verdict checkTrade(final TradeView trade) {
+        return Verdict.TRADE;
+    }
+
+    /**
+     * Settles a trade. The engine has charged the fees to both accounts, and moves no other money. The trade happens
+     * only if this call returns. For a fill-or-kill or minimum quantity, the engine first tries all matches and rolls
+     * them back.
+     *
+     * @param trade the trade.
+     */
+    default void onTrade(final TradeView trade) {
+    }
+
+    /**
+     * Checks a bust or a price correction, once for each {@link #onTrade} call that it causes. Read-only.
+     *
+     * @param trade the reversal, or the trade at its new price.
+     * @return NONE, or the reason to reject the command.
+     */
+    default Reason checkCorrection(final TradeView trade) {
+        return Reason.NONE;
+    }
+
+    /**
+     * Is called when an account has no order left in an instrument: at the end of the record, or later if its budget is
+     * spent. It may be called more than once.
+     *
+     * @param account the account id.
+     * @param instrument the instrument id.
+     */
+    default void onOrdersEnded(final int account, final int instrument) {
+    }
+
+    /**
+     * Decides whether an auction may end, and whether a reopening may start matching. Read-only.
+     *
+     * @param instrument the instrument id.
+     * @return false to have the engine try again later.
+     */
+    default boolean mayOpen(final int instrument) {
+        return true;
+    }
+
+    /**
+     * Checks an account before the price of an uncross is computed. Single auction trades are not checked. Read-only.
+     *
+     * @param account the account id.
+     * @param instrument the instrument id.
+     * @return false to cancel its orders in the instrument, except the reduce-only ones.
+     */
+    default boolean mayJoinUncross(final int account, final int instrument) {
+        return true;
+    }
+
+    /**
+     * Is called after one of the extension's instruments has entered a trading state.
+     *
+     * @param instrument the instrument id.
+     */
+    default void onStateChange(final int instrument) {
+    }
+
+    /**
+     * Is called for each of the extension's instruments when an outage begins (rule REO-1).
+     *
+     * @param instrument the instrument id.
+     */
+    default void onOutage(final int instrument) {
+    }
+
+    /**
+     * Checks a change of the tick size or the ranges, which {@link Listing} already shows. Read-only.
+     *
+     * @param instrument the instrument id.
+     * @return NONE, or the reason to reject the change.
+     */
+    default Reason checkInstrument(final int instrument) {
+        return Reason.NONE;
+    }
+
+    /**
+     * Checks a use of available money in an asset of the extension's instruments. Read-only.
+     *
+     * @param debit what the money is needed for.
+     * @param account the account id, which may be an internal account.
+     * @param asset the asset id.
+     * @param amount the amount, above 0.
+     * @return NONE, or the reason to refuse it.
+     */
+    default Reason checkDebit(final Debit debit, final int account, final int asset, final long amount) {
+        return Reason.NONE;
+    }
+
+    /**
+     * Removes the rows of an account that has no balance, position or order, because its id can be used again. This
+     * call may change only tables and timers.
+     *
+     * @param account the account id.
+     * @return NONE, or the reason to keep the account open.
+     */
+    default Reason onAccountClose(final int account) {
+        return Reason.NONE;
+    }
+}
