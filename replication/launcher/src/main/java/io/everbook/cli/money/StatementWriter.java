@@ -68,7 +68,7 @@ final class StatementWriter {
     private String reference(final Posting posting) {
         final Posting.Reference cause = posting.reference();
         return switch (posting.kind()) {
-            case TRADE, FEE, BUST ->
+            case PROFIT, FUNDING, INSURANCE, MARGIN, EXTENSION, TRADE, FEE, BUST ->
                 "instrument " + label(NameKind.INSTRUMENT, cause.instrument()) + " trade " + cause.number();
             case DEPOSIT, REVERSAL -> "channel " + cause.counterparty() + " deposit " + cause.number();
             case WITHDRAWAL, WITHDRAWAL_FEE -> "channel " + cause.counterparty() + " request " + cause.requestId();
