@@ -23,6 +23,7 @@ public final class DefineSession extends Command<DefineSession> {
     private boolean custody;
     private boolean withdraw;
     private boolean enrol;
+    private boolean prices;
 
     /**
      * Creates the command with every field at its default.
@@ -141,6 +142,17 @@ public final class DefineSession extends Command<DefineSession> {
         return this;
     }
 
+    /**
+     * Sets whether the session has the PRICES role, which requires logic version 7.
+     *
+     * @param prices true for a price feed. It can have no other role, so also call {@code trader(false)}.
+     * @return this.
+     */
+    public DefineSession prices(final boolean prices) {
+        this.prices = prices;
+        return this;
+    }
+
     @Override
     public int templateId() {
         return DefineSessionEncoder.TEMPLATE_ID;
@@ -158,7 +170,7 @@ public final class DefineSession extends Command<DefineSession> {
             .participant(participant)
             .window(window);
         encoder.roles().trader(trader).risk(risk).marketOps(marketOps).system(system).custody(custody)
-            .withdraw(withdraw).enrol(enrol);
+            .withdraw(withdraw).enrol(enrol).prices(prices);
         return encoder.header();
     }
 

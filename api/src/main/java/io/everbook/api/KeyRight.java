@@ -1,8 +1,8 @@
 package io.everbook.api;
 
 /**
- * The rights that a key can have. TRADER, RISK, MARKET_OPS, SYSTEM, CUSTODY, WITHDRAW and ENROL correspond to session
- * roles: a key is authorised for a session only if it has the right for each of the session's roles.
+ * The rights that a key can have. TRADER, RISK, MARKET_OPS, SYSTEM, CUSTODY, WITHDRAW, ENROL and PRICES correspond to
+ * session roles: a key is authorised for a session only if it has the right for each of the session's roles.
  */
 public enum KeyRight {
     /** Authorises sessions that trade. */
@@ -32,7 +32,9 @@ public enum KeyRight {
     /** Authorises sessions that request withdrawals and transfers. This right requires logic version 7. */
     WITHDRAW,
     /** Authorises sessions that create retail customers and manage their keys. This right requires logic version 7. */
-    ENROL;
+    ENROL,
+    /** Authorises the sessions of price feeds. This right requires logic version 7. */
+    PRICES;
 
     private static final int FIRST_ROLES = 0xF;
     private static final int LATER_ROLES_SHIFT = 4;

@@ -46,7 +46,7 @@ public record ParticipantKey(
     /** {@return true if the key has any session role, and false if it is read-only} */
     public boolean hasRole() {
         return has(KeyRight.TRADER) || has(KeyRight.RISK) || has(KeyRight.MARKET_OPS) || has(KeyRight.SYSTEM)
-            || has(KeyRight.CUSTODY) || has(KeyRight.WITHDRAW) || has(KeyRight.ENROL);
+            || has(KeyRight.CUSTODY) || has(KeyRight.WITHDRAW) || has(KeyRight.ENROL) || has(KeyRight.PRICES);
     }
 
     /**

@@ -113,7 +113,7 @@ public final class EngineFile {
     }
 
     private static String laterPolicies(final EngineConfig engine) {
-        return Stream.of(PolicyKind.RISK, PolicyKind.FEES, PolicyKind.ALLOCATION)
+        return Stream.of(PolicyKind.RISK, PolicyKind.FEES, PolicyKind.ALLOCATION, PolicyKind.EXTENSION)
             .filter(kind -> !engine.laterPolicies(kind).isEmpty())
             .map(kind -> PolicyRegister.laterKey(kind) + '=' + String.join(",", engine.laterPolicies(kind)) + '\n')
             .collect(Collectors.joining());
@@ -138,7 +138,7 @@ public final class EngineFile {
         try {
             final String text = Files.readString(file);
             final boolean isComplete =
-                Files.notExists(later) || text.lines().anyMatch(line -> line.startsWith("later"));
+                Files.notExists(later) || text.lines().anyMatch(PolicyRegister::isLaterKey);
             return EngineConfig.ofCanonical(isComplete ? text : text + '\n' + Files.readString(later));
         } catch (final IOException e) {
             throw new EverbookException("cannot read " + file + ": " + e, e);

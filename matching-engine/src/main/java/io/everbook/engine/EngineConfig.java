@@ -5,6 +5,7 @@ import io.everbook.api.Balances;
 import io.everbook.api.EverbookException;
 import io.everbook.api.FeePolicy;
 import io.everbook.api.RiskPolicy;
+import io.everbook.api.extension.ExtensionFactory;
 import io.everbook.api.internal.Internal;
 import io.everbook.engine.partition.Bounds;
 import io.everbook.engine.partition.Limits;
@@ -46,7 +47,7 @@ public final class EngineConfig {
             builder.logicVersion == 0 ? FIRST_LOGIC
                 : within("logicVersion", builder.logicVersion, MatchingEngine.LOGIC_VERSION),
             builder.amongSites,
-            new PolicyRegister(builder.risk, builder.fees, builder.allocation));
+            new PolicyRegister(builder.risk, builder.fees, builder.allocation, builder.extensions));
     }
 
     /** {@return a builder with default settings} */
@@ -146,6 +147,7 @@ public final class EngineConfig {
         builder.risk = builder.risk.withCodeOf(other.bounds.policies().risk());
         builder.fees = builder.fees.withCodeOf(other.bounds.policies().fees());
         builder.allocation = builder.allocation.withCodeOf(other.bounds.policies().allocation());
+        builder.extensions = builder.extensions.withAllOf(other.bounds.policies().extensions());
         return builder.conclude();
     }
 
@@ -161,6 +163,7 @@ public final class EngineConfig {
         builder.risk = bounds.policies().risk();
         builder.fees = bounds.policies().fees();
         builder.allocation = bounds.policies().allocation();
+        builder.extensions = bounds.policies().extensions();
         builder.amongSites = bounds.amongSites();
         return builder;
     }
@@ -259,6 +262,7 @@ public final class EngineConfig {
         private RegisteredPolicies<Function<Balances, RiskPolicy>> risk = RegisteredPolicies.ofEngine(null);
         private RegisteredPolicies<FeePolicy> fees = RegisteredPolicies.ofEngine(new ProportionalFees());
         private RegisteredPolicies<AllocationPolicy> allocation = RegisteredPolicies.ofEngine(null);
+        private RegisteredPolicies<ExtensionFactory> extensions = RegisteredPolicies.ofEngine(null);
 
         private Builder() {
         }
@@ -447,11 +451,24 @@ public final class EngineConfig {
         }
 
         /**
+         * Registers an extension, which has no effect until {@link io.everbook.api.ChangePolicy} activates it. Keep
+         * it registered from then on.
+         *
+         * @param name a name that is unique among the extensions; use a new name whenever the behaviour changes.
+         * @param factory creates the extension for one engine.
+         * @return this.
+         */
+        public Builder extension(final String name, final ExtensionFactory factory) {
+            extensions = extensions.andLater(name, factory);
+            return this;
+        }
+
+        /**
          * Sets policies by the names of their {@link io.everbook.api.PolicyProvider}s, as a site's file does. A policy
          * that is not installed is reported by {@link EngineConfig#requirePolicies()}.
          *
-         * @param key   risk, fees, allocation, laterRisk, laterFees or laterAllocation.
-         * @param value a name; for later policies, names separated by commas.
+         * @param key   risk, fees, allocation, laterRisk, laterFees, laterAllocation or extensions.
+         * @param value a name; for later policies and extensions, names separated by commas.
          * @return this.
          * @throws EverbookException if the key is unknown or a name is malformed.
          */

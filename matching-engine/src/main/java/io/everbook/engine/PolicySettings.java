@@ -2,6 +2,7 @@ package io.everbook.engine;
 
 import io.everbook.api.EverbookException;
 import io.everbook.engine.policy.NamedPolicies;
+import io.everbook.engine.policy.PolicyRegister;
 
 import java.util.function.Consumer;
 
@@ -20,7 +21,7 @@ final class PolicySettings {
             throw new EverbookException("engine.risk is empty: set NONE, SPOT, POSITION or the name of a policy");
         }
         try {
-            for (final String name : key.startsWith("later") ? value.split("[,;]") : new String[] {value}) {
+            for (final String name : PolicyRegister.isLaterKey(key) ? value.split("[,;]") : new String[] {value}) {
                 if (!name.isBlank() && !(key.equals("risk") && name.strip().equals("NONE"))) {
                     setter.accept(name.strip());
                 }
@@ -39,6 +40,7 @@ final class PolicySettings {
             case "laterRisk" -> name -> builder.laterRisk(name, NamedPolicies.risk(name));
             case "laterFees" -> name -> builder.laterFees(name, NamedPolicies.fees(name));
             case "laterAllocation" -> name -> builder.laterAllocation(name, NamedPolicies.allocation(name));
+            case "extensions" -> name -> builder.extension(name, NamedPolicies.extension(name));
             default -> null;
         };
     }

@@ -80,7 +80,7 @@ final class Commands {
             .trader((roles & Role.TRADER) != 0).risk((roles & Role.RISK) != 0)
             .marketOps((roles & Role.MARKET_OPS) != 0).system((roles & Role.SYSTEM) != 0)
             .custody((roles & Role.CUSTODY) != 0).withdraw((roles & Role.WITHDRAW) != 0)
-            .enrol((roles & Role.ENROL) != 0);
+            .enrol((roles & Role.ENROL) != 0).prices((roles & Role.PRICES) != 0);
     }
 
     static ChangeSession settings(final SessionSettings settings) {

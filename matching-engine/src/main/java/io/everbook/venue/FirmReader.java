@@ -104,6 +104,8 @@ final class FirmReader {
             "the role custody excludes all other roles");
         fields.at("roles").require(roles == Role.ENROL || (roles & Role.ENROL) == 0,
             "the role enrol excludes all other roles");
+        fields.at("roles").require(roles == Role.PRICES || (roles & Role.PRICES) == 0,
+            "the role prices excludes all other roles");
         final int window = fields.get("window", Value::count, live.window());
         fields.at("window").expect(DecidedWindow.isSize(window), "a power of two from 1 to 4096");
         if (target.live.sessions.containsKey(id)) {

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 final class Notation {
     /** The words of each bit set, from the lowest bit. */
     static final List<String> ROLES =
-        List.of("trader", "risk", "market-ops", "system", "custody", "withdraw", "enrol");
+        List.of("trader", "risk", "market-ops", "system", "custody", "withdraw", "enrol", "prices");
     static final List<String> RIGHTS = words(KeyRight.values());
     static final List<String> ORDER_LIMITS =
         List.of("minimums-on-market", "min-notional-on-amend", "close-below-minimums", "fee-within-amount",

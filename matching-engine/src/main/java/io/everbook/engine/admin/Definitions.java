@@ -82,7 +82,8 @@ public final class Definitions {
             return Reason.INVALID_FIELD;
         }
         if (session.roles().custody() && session.roles().getRaw() != Role.CUSTODY
-            || session.roles().enrol() && session.roles().getRaw() != Role.ENROL) {
+            || session.roles().enrol() && session.roles().getRaw() != Role.ENROL
+            || session.roles().prices() && session.roles().getRaw() != Role.PRICES) {
             return Reason.INVALID_COMBINATION;
         }
         if (state.sessions().find(session.newSession()) != null) {

@@ -58,7 +58,8 @@ public final class DefinitionPublisher {
             .system(defined.hasAnyOf(Role.SYSTEM))
             .custody(defined.hasAnyOf(Role.CUSTODY))
             .withdraw(defined.hasAnyOf(Role.WITHDRAW))
-            .enrol(defined.hasAnyOf(Role.ENROL));
+            .enrol(defined.hasAnyOf(Role.ENROL))
+            .prices(defined.hasAnyOf(Role.PRICES));
         frame.response(sessionDefined.header(), command.session());
     }
 

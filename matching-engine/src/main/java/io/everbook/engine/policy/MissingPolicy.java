@@ -5,6 +5,9 @@ import io.everbook.api.Balances;
 import io.everbook.api.FeePolicy;
 import io.everbook.api.MissingPolicyException;
 import io.everbook.api.RiskPolicy;
+import io.everbook.api.extension.Extension;
+import io.everbook.api.extension.ExtensionFactory;
+import io.everbook.api.extension.ExtensionHost;
 
 import java.util.function.Function;
 
@@ -13,7 +16,17 @@ import java.util.function.Function;
  * {@code promote} work with that configuration; an engine cannot be created from it. Immutable.
  */
 record MissingPolicy(MissingPolicyException reason)
-    implements Function<Balances, RiskPolicy>, FeePolicy, AllocationPolicy {
+    implements Function<Balances, RiskPolicy>, FeePolicy, AllocationPolicy, ExtensionFactory {
+    @Override
+    public int id() {
+        throw reason;
+    }
+
+    @Override
+    public Extension create(final ExtensionHost host) {
+        throw reason;
+    }
+
     @Override
     public RiskPolicy apply(final Balances balances) {
         throw reason;

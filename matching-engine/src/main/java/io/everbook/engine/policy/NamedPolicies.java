@@ -7,6 +7,7 @@ import io.everbook.api.MissingPolicyException;
 import io.everbook.api.PolicyProvider;
 import io.everbook.api.PolicyProviders;
 import io.everbook.api.RiskPolicy;
+import io.everbook.api.extension.ExtensionFactory;
 import io.everbook.engine.risk.PositionRisk;
 import io.everbook.engine.risk.SpotRisk;
 import io.everbook.protocol.PolicyKind;
@@ -36,6 +37,11 @@ public final class NamedPolicies {
     /** {@return the provided allocation policy of that name} */
     public static AllocationPolicy allocation(final String name) {
         return find(PolicyKind.ALLOCATION, name, PolicyProvider::allocation, MissingPolicy::new);
+    }
+
+    /** {@return the provided extension of that name} */
+    public static ExtensionFactory extension(final String name) {
+        return find(PolicyKind.EXTENSION, name, PolicyProvider::extension, MissingPolicy::new);
     }
 
     private static <T> T find(

@@ -62,10 +62,10 @@ public final class Policies {
         return faults;
     }
 
-    /** Whether later policies are registered and the logic version allows a change. */
+    /** Whether later policies or extensions are registered and the logic version allows a change. */
     public boolean canChange() {
         return faults.areHandled() && !(registered.risk().later().isEmpty() && registered.fees().later().isEmpty()
-            && registered.allocation().later().isEmpty());
+            && registered.allocation().later().isEmpty() && registered.extensions().later().isEmpty());
     }
 
     /** {@return the name of the one in force; empty: the engine's own} */

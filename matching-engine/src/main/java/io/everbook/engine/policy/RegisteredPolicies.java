@@ -52,10 +52,15 @@ public record RegisteredPolicies<T>(String name, T first, List<String> names, Li
 
     /** Returns these policies with the other's code wherever it has the name, and with its later policies added. */
     public RegisteredPolicies<T> withCodeOf(final RegisteredPolicies<T> other) {
+        return first == null ? this : withAllOf(other);
+    }
+
+    /** Does the same for a kind that needs no initial policy. */
+    public RegisteredPolicies<T> withAllOf(final RegisteredPolicies<T> other) {
         final Function<String, T> code = wanted -> (other.has(wanted) ? other : this).find(wanted);
         final List<String> all = new ArrayList<>(names);
         for (final String added : other.names) {
-            if (first != null && !all.contains(added)) {
+            if (!all.contains(added)) {
                 all.add(added);
             }
         }
@@ -103,7 +108,7 @@ public record RegisteredPolicies<T>(String name, T first, List<String> names, Li
     }
 
     boolean has(final String wanted) {
-        return names.contains(wanted) || areIntegrators() && wanted.equals(name);
+        return names.contains(wanted) || first != null && areIntegrators() && wanted.equals(name);
     }
 
     T find(final String wanted) {

@@ -22,8 +22,10 @@ public final class Role {
     public static final int WITHDRAW = 1 << 5;
     /** Creates retail customers and manages their keys. It excludes all other roles. */
     public static final int ENROL = 1 << 6;
+    /** Sends outside prices to extensions. It excludes all other roles. */
+    public static final int PRICES = 1 << 7;
     /** Every bit that a set of roles may have. */
-    public static final int ALL = TRADER | RISK | MARKET_OPS | SYSTEM | CUSTODY | WITHDRAW | ENROL;
+    public static final int ALL = TRADER | RISK | MARKET_OPS | SYSTEM | CUSTODY | WITHDRAW | ENROL | PRICES;
 
     private Role() {
     }
@@ -45,6 +47,7 @@ public final class Role {
                 case "CUSTODY" -> CUSTODY;
                 case "WITHDRAW" -> WITHDRAW;
                 case "ENROL" -> ENROL;
+                case "PRICES" -> PRICES;
                 case "ANY" -> ALL;
                 case "LOG", "SITE", "GATEWAY" -> 0;
                 default -> throw new IllegalStateException("the schema names an unknown role: " + name);

@@ -185,7 +185,8 @@ public final class SnapshotWriter {
             .system(session.hasAnyOf(Role.SYSTEM))
             .custody(session.hasAnyOf(Role.CUSTODY))
             .withdraw(session.hasAnyOf(Role.WITHDRAW))
-            .enrol(session.hasAnyOf(Role.ENROL));
+            .enrol(session.hasAnyOf(Role.ENROL))
+            .prices(session.hasAnyOf(Role.PRICES));
         hand(SessionStateEncoder.BLOCK_LENGTH);
         for (long number = session.firstDecided(); number <= session.lastCommandNumber(); number++) {
             writeDecided(session.window(), number);

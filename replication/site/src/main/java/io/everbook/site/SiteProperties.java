@@ -29,7 +29,7 @@ public final class SiteProperties {
     private static final String SECRET_ALSO = "cluster.secretAlso";
     private static final String SECRET_ALSO_FILE = "cluster.secretAlsoFile";
     private static final Set<String> POLICY_KEYS = Set.of("engine.risk", "engine.fees", "engine.allocation",
-        "engine.laterRisk", "engine.laterFees", "engine.laterAllocation");
+        "engine.laterRisk", "engine.laterFees", "engine.laterAllocation", "engine.extensions");
 
     private final SiteConfig config = new SiteConfig();
     private final EngineConfig.Builder engine = EngineConfig.builder();

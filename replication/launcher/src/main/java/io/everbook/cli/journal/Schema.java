@@ -91,7 +91,7 @@ final class Schema {
 
     /** Moves the rights that DefineKey carries in its former padding to the others. */
     private static void nameFurtherRights(final Map<String, Object> fields) {
-        for (final KeyRight right : List.of(KeyRight.CUSTODY, KeyRight.WITHDRAW, KeyRight.ENROL)) {
+        for (final KeyRight right : List.of(KeyRight.CUSTODY, KeyRight.WITHDRAW, KeyRight.ENROL, KeyRight.PRICES)) {
             final long bit = right.bit() >>> Byte.SIZE;
             if (fields.get("pad1") instanceof Long further && (further & bit) != 0
                 && fields.get("rights") instanceof List<?> names) {

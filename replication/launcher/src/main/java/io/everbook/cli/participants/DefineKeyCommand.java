@@ -67,8 +67,7 @@ final class DefineKeyCommand implements Callable<Integer> {
         final boolean isHmac = known.startsWith(KeyCommandParser.HMAC);
         require(!isHmac || (KeyRight.bits(rights) & ~KeyCommandParser.CUSTOMER_RIGHTS) == 0,
             "--rights is " + List.of(rights) + ", but an HMAC key can have only TRADER and DROP_COPY");
-        if (isHmac
-            || (KeyRight.bits(rights) & KeyRight.bits(KeyRight.CUSTODY, KeyRight.WITHDRAW, KeyRight.ENROL)) != 0) {
+        if (isHmac || KeyRight.bits(rights) >= KeyRight.CUSTODY.bit()) {
             ParticipantsCommand.requireMoneyRules(runner);
         }
         return runner.step("key " + name, new DefineKey().participant(participant).name(name).proof(known)

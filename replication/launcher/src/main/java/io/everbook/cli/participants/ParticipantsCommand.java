@@ -34,7 +34,7 @@ public final class ParticipantsCommand {
     }
 
     /** The roles that a session can have. */
-    enum SessionRole { TRADER, RISK, MARKET_OPS, SYSTEM, CUSTODY, WITHDRAW, ENROL }
+    enum SessionRole { TRADER, RISK, MARKET_OPS, SYSTEM, CUSTODY, WITHDRAW, ENROL, PRICES }
 
     @Command(description = "Add a participant.")
     int add(
@@ -55,13 +55,13 @@ public final class ParticipantsCommand {
             description = "Maximum number of commands in flight, a power of two (default:"
                 + " ${DEFAULT-VALUE}).") final int window,
         @Mixin final AdminCommandRunner runner) {
-        for (final SessionRole sole : List.of(SessionRole.CUSTODY, SessionRole.ENROL)) {
+        for (final SessionRole sole : List.of(SessionRole.CUSTODY, SessionRole.ENROL, SessionRole.PRICES)) {
             if (roles.contains(sole) && roles.size() > 1) {
                 throw new EverbookException("--roles is " + roles + ", but " + sole + " must be a session's only role");
             }
         }
         if (roles.contains(SessionRole.CUSTODY) || roles.contains(SessionRole.WITHDRAW)
-            || roles.contains(SessionRole.ENROL)) {
+            || roles.contains(SessionRole.ENROL) || roles.contains(SessionRole.PRICES)) {
             requireMoneyRules(runner);
         }
         sessions.forEach(session -> runner.step("session " + session, new DefineSession()
@@ -69,13 +69,13 @@ public final class ParticipantsCommand {
             .trader(roles.contains(SessionRole.TRADER)).risk(roles.contains(SessionRole.RISK))
             .marketOps(roles.contains(SessionRole.MARKET_OPS)).system(roles.contains(SessionRole.SYSTEM))
             .custody(roles.contains(SessionRole.CUSTODY)).withdraw(roles.contains(SessionRole.WITHDRAW))
-            .enrol(roles.contains(SessionRole.ENROL))));
+            .enrol(roles.contains(SessionRole.ENROL)).prices(roles.contains(SessionRole.PRICES))));
         return runner.run();
     }
 
     /**
      * Adds a harmless first step that earlier logic versions reject. They would define a key without CUSTODY,
-     * WITHDRAW and ENROL, because those rights occupy what is padding to them.
+     * WITHDRAW, ENROL and PRICES, because those rights occupy what is padding to them.
      */
     static void requireMoneyRules(final AdminCommandRunner runner) {
         runner.step("check for logic version 7", new AwaitSafe());
