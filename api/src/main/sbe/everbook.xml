@@ -1244,7 +1244,7 @@
     <field name="timeInForce" id="10" type="TimeInForce"/>
     <field name="execInst" id="11" type="ExecInst"/>
     <field name="account" id="12" type="id32" sinceVersion="2" description="The order's account; 0 for none."/>
-    <field name="pad1" id="13" type="pad32" sinceVersion="2"/>
+    <field name="pad1" id="13" type="pad32" sinceVersion="2" description="The participant that holds the account, if an extension requested the order; otherwise 0. The field was padding in an earlier release and keeps that name."/>
   </sbe:message>
   <sbe:message name="OrderExecuted" id="112" description="Reports a fill. Each side of a trade receives one: the taker first, or in an auction the buyer.">
     <field name="header" id="1" type="eventHeader"/>
@@ -2187,12 +2187,12 @@
     <field name="tradeId" id="2" type="id64" description="The trade's number within the instrument, from 1."/>
     <field name="price" id="3" type="price"/>
     <field name="quantity" id="4" type="quantity"/>
-    <field name="aggressorSide" id="5" type="Side" presence="optional" description="The taker's side; null for an auction trade."/>
-    <field name="pad1" id="6" type="pad8"/>
+    <field name="aggressorSide" id="5" type="Side" presence="optional" description="The taker's side; null for an auction or off-book trade."/>
+    <field name="pad1" id="6" type="pad8" description="The sum of 1 for a trade outside the book, and 2 if an extension requested the trade or the taker's order. The field was padding in an earlier release and keeps that name."/>
     <field name="pad2" id="7" type="pad16"/>
     <field name="pad3" id="8" type="pad32"/>
   </sbe:message>
-  <sbe:message name="FeedStatistics" id="413" description="The statistics of one UTC day by engine time, without busted trades. Prices are null before the day's first trade.">
+  <sbe:message name="FeedStatistics" id="413" description="The statistics of one UTC day by engine time, without busted and off-book trades. Prices are null before the day's first trade.">
     <field name="header" id="1" type="feedHeader"/>
     <field name="dayStartNs" id="2" type="timeNs"/>
     <field name="openPrice" id="3" type="optionalPrice"/>
@@ -2230,9 +2230,9 @@
     <field name="quantity" id="5" type="quantity"/>
     <field name="correctedPrice" id="6" type="optionalPrice" description="The new price of a corrected trade; otherwise null."/>
     <field name="instrument" id="7" type="id32"/>
-    <field name="aggressorSide" id="8" type="Side" presence="optional" description="The taker's side; null for an auction trade or a bust."/>
+    <field name="aggressorSide" id="8" type="Side" presence="optional" description="The taker's side; null for an auction or off-book trade, or a bust."/>
     <field name="busted" id="9" type="pad8" description="1 if this busts or corrects a trade that was published earlier."/>
-    <field name="pad1" id="10" type="pad16"/>
+    <field name="pad1" id="10" type="pad16" description="The same as in FeedTrade; 0 for a bust."/>
   </sbe:message>
   <sbe:message name="FeedInstrumentTerms" id="418" sinceVersion="2" description="Follows each FeedInstrument once the instrument has terms. It has no instrument sequence, so older receivers can skip it.">
     <field name="terms" id="1" type="instrumentTerms"/>
@@ -2248,6 +2248,13 @@
     <field name="asset" id="1" type="id32"/>
     <field name="decimals" id="2" type="count32" description="The decimals of the asset's unit; -1 if DefineAsset has not set them."/>
     <field name="name" id="3" type="nameText" description="The name; empty for none."/>
+  </sbe:message>
+  <sbe:message name="FeedExtensionEvent" id="426" sinceVersion="2" description="A public event of an extension (EXT-2). A snapshot holds the latest one for each extension, type and instrument. It has no instrument sequence, so older receivers can skip it.">
+    <field name="timeNs" id="1" type="timeNs" description="Engine time of the event."/>
+    <field name="extension" id="2" type="extensionCode" description="The id of the extension."/>
+    <field name="eventType" id="3" type="extensionCode" description="Defined by the extension."/>
+    <field name="instrument" id="4" type="id32" description="0 if the event concerns no instrument."/>
+    <field name="values" id="5" type="eventValues" description="Defined by the extension; unused values are 0."/>
   </sbe:message>
   <sbe:message name="FeedTop" id="420" description="L1: the best bid and offer. A side without orders has a null price.">
     <field name="header" id="1" type="feedHeader"/>
@@ -2336,7 +2343,7 @@
   <sbe:message name="FeedSavedTrade" id="433" sinceVersion="2" description="A trade of the bust window in a publisher's saved state.">
     <field name="tradeId" id="1" type="id64"/>
     <field name="price" id="2" type="price"/>
-    <field name="quantity" id="3" type="quantity" description="0: it was busted."/>
+    <field name="quantity" id="3" type="quantity" description="0: it was busted, or booked outside the book."/>
     <field name="timeNs" id="4" type="timeNs" description="Engine time of its record."/>
     <field name="instrument" id="5" type="id32"/>
     <field name="pad1" id="6" type="pad32"/>
@@ -2365,7 +2372,7 @@
     <field name="lastQuantity" id="15" type="quantity" description="The quantity that this event traded, cancelled, expired, prevented or busted; otherwise 0."/>
     <field name="instrument" id="16" type="id32"/>
     <field name="session" id="17" type="id32" description="The session that owns the order."/>
-    <field name="participant" id="18" type="id32" description="The participant of that session."/>
+    <field name="participant" id="18" type="id32" description="The participant of that session, or of the account if an extension requested the order."/>
     <field name="initiator" id="19" type="id32" description="The session whose command caused the event, if it is the owner or an operator. It is 0 for a timer and for another trader's command, as on TRADE."/>
     <field name="execType" id="20" type="ExecType"/>
     <field name="side" id="21" type="Side" presence="optional" description="Null on REJECTED."/>
@@ -2378,7 +2385,7 @@
     <field name="asset" id="28" type="id32" sinceVersion="2" description="The asset of the fee on SETTLED; otherwise 0."/>
     <field name="account" id="29" type="optionalId32" sinceVersion="2" description="The order's account; 0 for none. It is null if the order precedes the journal's first record or closed long ago."/>
   </sbe:message>
-  <sbe:message name="DropCopyHeartbeat" id="451" description="Is sent on an idle subscription, so that the receiver can detect the loss of the last reports. One also precedes each BalanceChanged in the same message, and links it to the previous report.">
+  <sbe:message name="DropCopyHeartbeat" id="451" description="Is sent on an idle subscription, so that the receiver can detect the loss of the last reports. One also precedes each BalanceChanged or ExtensionEvent in the same message, and links it to the previous report.">
     <field name="lastExecutionId" id="1" type="id64" description="The execution id of the last report, or the id to which the first report would link."/>
     <field name="throughExecutionId" id="2" type="id64" description="The subscription is complete up to this value."/>
     <field name="sequence" id="3" type="id64" description="The subscription is complete up to this value."/>
@@ -2390,7 +2397,7 @@
     <field name="participant" id="2" type="id32" description="The firm; 0: every firm."/>
     <field name="session" id="3" type="id32" description="0: every session of the firm."/>
     <field name="account" id="4" type="id32" sinceVersion="2" description="The account; 0 or absent for all orders, including those without an account. Reports with an unknown account pass every account filter."/>
-    <field name="pad1" id="5" type="pad32" sinceVersion="2" description="1 to receive balance changes too, otherwise 0. The field was padding in an earlier release and keeps that name."/>
+    <field name="pad1" id="5" type="pad32" sinceVersion="2" description="The sum of 1 to receive balance changes, 2 to receive the events of extensions, and 4 if the receiver decodes the enumerated values that extensions use. The field was padding in an earlier release and keeps that name."/>
   </sbe:message>
   <sbe:message name="DropCopyRefused" id="453" description="Reports that a subscription was refused or has ended.">
     <field name="fromExecutionId" id="1" type="id64" description="The value from the request."/>
@@ -2500,7 +2507,7 @@
     <field name="aggressorSession" id="10" type="id32"/>
     <field name="makerSession" id="11" type="id32"/>
     <field name="instrument" id="12" type="id32"/>
-    <field name="aggressorSide" id="13" type="Side" presence="optional" description="The taker's side; null for an auction trade."/>
+    <field name="aggressorSide" id="13" type="Side" presence="optional" description="The taker's side; null for an auction or off-book trade."/>
     <field name="result" id="14" type="QueryResult"/>
     <field name="busted" id="15" type="pad8" description="1 if the trade was busted. A correction changes the price instead."/>
     <field name="pad1" id="17" type="pad8"/>

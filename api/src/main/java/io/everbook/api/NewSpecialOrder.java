@@ -45,15 +45,14 @@ public final class NewSpecialOrder extends Command<NewSpecialOrder> {
     private TimeInForce timeInForce;
     private SelfTradePrevention selfTradePrevention;
     private PegPrice pegPrice;
+    private StopTrigger source;
     private boolean postOnly;
     private boolean slide;
     private boolean restAtProtection;
     private boolean reduceOnly;
     private boolean follows;
 
-    /**
-     * Creates the command with every field at its default: a plain limit order to buy, good till cancelled.
-     */
+    /** Creates the command with every field at its default: a plain limit order to buy, good till cancelled. */
     public NewSpecialOrder() {
         reset();
     }
@@ -65,14 +64,11 @@ public final class NewSpecialOrder extends Command<NewSpecialOrder> {
      * @return this.
      */
     public NewSpecialOrder reset() {
-        clientOrderId(0, 0).side(Side.BUY).limit(0).quantity(0).displayed().minQuantity(0);
-        this.timeInForce = TimeInForce.GTC;
-        this.expireTimeNs = 0;
+        clientOrderId(0, 0).side(Side.BUY).limit(0).quantity(0).displayed().minQuantity(0).triggerOn(StopTrigger.LAST);
+        timeInForce(TimeInForce.GTC).account(0).selfTradePrevention(SelfTradePrevention.NULL_VAL);
         this.protection = NewSpecialOrderEncoder.protectionNullValue();
         this.restAtProtection = false;
-        this.account = 0;
         this.reduceOnly = false;
-        this.selfTradePrevention = SelfTradePrevention.NULL_VAL;
         this.postOnly = false;
         this.slide = false;
         return this;
@@ -221,6 +217,17 @@ public final class NewSpecialOrder extends Command<NewSpecialOrder> {
      */
     public NewSpecialOrder limitIfTouched(final long trigger, final long price) {
         return type(OrderType.LIMIT_IF_TOUCHED, price, trigger);
+    }
+
+    /**
+     * Selects the price that triggers a stop or take-profit order (EXT-8).
+     *
+     * @param source the price to watch; LAST is the default.
+     * @return this.
+     */
+    public NewSpecialOrder triggerOn(final StopTrigger source) {
+        this.source = source;
+        return this;
     }
 
     /**
@@ -461,8 +468,8 @@ public final class NewSpecialOrder extends Command<NewSpecialOrder> {
             .timeInForce(timeInForce)
             .selfTradePrevention(selfTradePrevention)
             .pegPrice(pegPrice);
-        encoder.execInst().postOnly(postOnly).slide(slide).restAtProtection(restAtProtection)
-            .reduceOnly(reduceOnly).follows(follows);
+        encoder.execInst().postOnly(postOnly).slide(slide).restAtProtection(restAtProtection).reduceOnly(reduceOnly)
+            .follows(follows).onMark(source == StopTrigger.MARK).onIndex(source == StopTrigger.INDEX);
         encoder.clientOrderId().high(clientOrderIdHigh).low(clientOrderIdLow);
         return encoder.header();
     }

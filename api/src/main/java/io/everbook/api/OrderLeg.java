@@ -21,6 +21,7 @@ public final class OrderLeg {
     private long stopPrice = OrderLegEncoder.stopPriceNullValue();
     private long quantity;
     private TimeInForce timeInForce = TimeInForce.GTC;
+    private StopTrigger source = StopTrigger.LAST;
     private boolean postOnly;
     private boolean reduceOnly;
 
@@ -151,6 +152,17 @@ public final class OrderLeg {
     }
 
     /**
+     * Selects the price that triggers a stop or take-profit order (EXT-8).
+     *
+     * @param source the price to watch; LAST is the default.
+     * @return this.
+     */
+    public OrderLeg triggerOn(final StopTrigger source) {
+        this.source = source;
+        return this;
+    }
+
+    /**
      * Sets the time in force; GTC is the default.
      *
      * @param timeInForce GTC or DAY.
@@ -194,7 +206,8 @@ public final class OrderLeg {
             .side(side)
             .orderType(orderType)
             .timeInForce(timeInForce)
-            .execInst().postOnly(postOnly).reduceOnly(reduceOnly);
+            .execInst().postOnly(postOnly).reduceOnly(reduceOnly)
+            .onMark(source == StopTrigger.MARK).onIndex(source == StopTrigger.INDEX);
     }
 
     private OrderLeg type(final OrderType type, final long price, final long stopPrice) {

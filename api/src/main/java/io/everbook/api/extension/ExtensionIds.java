@@ -7,6 +7,7 @@ public final class ExtensionIds {
     /** The number of the fund: the only internal account that a Transfer can name. It is never below zero. */
     public static final int FUND = 0;
 
+    private static final int OPERATOR_SESSION = 1;
     private static final long ORDER_MARKER = 0xFFFFL << 48;
 
     private ExtensionIds() {
@@ -42,6 +43,17 @@ public final class ExtensionIds {
      */
     public static long clientIdHigh(final int extension, final int tag) {
         return ORDER_MARKER | (long) extension << Integer.SIZE | tag;
+    }
+
+    /**
+     * Checks whether an extension requested an order.
+     *
+     * @param session the session that owns the order.
+     * @param clientIdHigh the upper half of the client order id.
+     * @return true for a requested order, including a side of an off-book trade.
+     */
+    public static boolean isRequested(final int session, final long clientIdHigh) {
+        return session == OPERATOR_SESSION && (clientIdHigh & ORDER_MARKER) == ORDER_MARKER;
     }
 
     /**
