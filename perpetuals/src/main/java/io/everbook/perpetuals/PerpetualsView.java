@@ -1,0 +1,82 @@
+package io.everbook.perpetuals;
+
+import java.util.List;
+
+/**
+ * Reads the state of perpetuals. Use it only on the engine's thread, between commands. The results are immutable
+ * copies. Get it from {@link Perpetuals#view} for each use, because a restore replaces the extension's instance.
+ */
+public interface PerpetualsView {
+    /** {@return the perpetuals that have not been removed, by instrument id} */
+    List<MarketStatus> markets();
+
+    /** {@return whether a sweep, a liquidation or final settlement is under way in any instrument} */
+    boolean isSweepPending();
+
+    /**
+     * Checks an instrument, without allocating.
+     *
+     * @param instrument the instrument id.
+     * @return whether it has been defined as a perpetual.
+     */
+    boolean isPerpetual(int instrument);
+
+    /**
+     * Reads a perpetual, which may have been removed.
+     *
+     * @param instrument the instrument id.
+     * @return its state, or null if it is not a perpetual.
+     */
+    MarketStatus market(int instrument);
+
+    /**
+     * Reads an account's position and margin settings.
+     *
+     * @param account the account id.
+     * @param instrument the instrument id.
+     * @return the state, with size 0 if there is no position, or null if the instrument is not a perpetual.
+     */
+    PositionStatus position(int account, int instrument);
+
+    /**
+     * Lists an account's open positions.
+     *
+     * @param account the account id.
+     * @return the positions, by instrument id.
+     */
+    List<PositionStatus> positions(int account);
+
+    /**
+     * Reads an account's cross unit.
+     *
+     * @param account the account id.
+     * @param asset the id of the settlement asset.
+     * @return the unit, which may be empty.
+     */
+    UnitStatus crossUnit(int account, int asset);
+
+    /**
+     * Reads the cross or isolated unit that backs an account's trading in an instrument.
+     *
+     * @param account the account id.
+     * @param instrument the instrument id.
+     * @return the unit, or null if the instrument is not a perpetual.
+     */
+    UnitStatus unit(int account, int instrument);
+
+    /**
+     * Lists an account's units.
+     *
+     * @param account the account id.
+     * @return its cross unit in each settlement asset, then its isolated units that are in use.
+     */
+    List<UnitStatus> units(int account);
+
+    /**
+     * Lists the accounts with a position. The time taken grows with their number.
+     *
+     * @param instrument the instrument id.
+     * @return the account ids, in the order of a sweep.
+     */
+    int[] holders(int instrument);
+}
