@@ -24,10 +24,12 @@ public interface PerpetualEvent {
      * @param fee the trading fee.
      * @param mode the margin mode.
      * @param entryPrice the average entry price, rounded down, or 0.
+     * @param mark the mark price.
      */
     record PositionChanged(
         int account, int instrument, long size, long cost, long realised, long wallet, PositionCause cause,
-        long tradeId, long price, long quantity, long fee, MarginMode mode, long entryPrice) implements PerpetualEvent {
+        long tradeId, long price, long quantity, long fee, MarginMode mode, long entryPrice,
+        long mark) implements PerpetualEvent {
     }
 
     /**
@@ -39,9 +41,11 @@ public interface PerpetualEvent {
      * @param size the position, which is negative if short.
      * @param wallet the unit's wallet afterwards.
      * @param rate the funding rate of the last interval.
+     * @param mark the mark price.
      */
     record FundingSettled(
-        int account, int instrument, long amount, long size, long wallet, long rate) implements PerpetualEvent {
+        int account, int instrument, long amount, long size, long wallet, long rate,
+        long mark) implements PerpetualEvent {
     }
 
     /**
@@ -64,8 +68,10 @@ public interface PerpetualEvent {
      * @param instrument the instrument id.
      * @param toFund the amount that the fund has received, which is negative if it has paid.
      * @param wallet the unit's wallet afterwards.
+     * @param tradeId the id of the trade that caused it, or 0.
      */
-    record InsuranceSettled(int account, int instrument, long toFund, long wallet) implements PerpetualEvent {
+    record InsuranceSettled(
+        int account, int instrument, long toFund, long wallet, long tradeId) implements PerpetualEvent {
     }
 
     /**
@@ -123,10 +129,11 @@ public interface PerpetualEvent {
      * @param mark the mark price.
      * @param intervalMs the length of the interval.
      * @param ratePeriodMs the time for which the rate is stated.
+     * @param index the index price.
      */
     record FundingRateFixed(
-        int instrument, long timeMs, long rate, long step, long mark, long intervalMs,
-        long ratePeriodMs) implements PerpetualEvent {
+        int instrument, long timeMs, long rate, long step, long mark, long intervalMs, long ratePeriodMs,
+        long index) implements PerpetualEvent {
     }
 
     /**

@@ -42,12 +42,13 @@ public final class PerpetualEvents {
         return switch (type) {
             case EventType.POSITION_CHANGED -> new PerpetualEvent.PositionChanged(
                 account, instrument, v[0], v[1], v[2], v[3], PositionCause.values()[(int) v[4]], v[5], v[6], v[7], v[8],
-                MarginMode.values()[(int) v[9]], v[10]);
+                MarginMode.values()[(int) v[9]], v[10], v[11]);
             case EventType.FUNDING_SETTLED -> new PerpetualEvent.FundingSettled(
-                account, instrument, v[0], v[1], v[2], v[3]);
+                account, instrument, v[0], v[1], v[2], v[3], v[4]);
             case EventType.LIQUIDATION_STARTED -> new PerpetualEvent.LiquidationStarted(
                 account, instrument, v[0], v[1], v[2]);
-            case EventType.INSURANCE_SETTLED -> new PerpetualEvent.InsuranceSettled(account, instrument, v[0], v[1]);
+            case EventType.INSURANCE_SETTLED -> new PerpetualEvent.InsuranceSettled(
+                account, instrument, v[0], v[1], v[2]);
             case EventType.DELEVERAGED -> new PerpetualEvent.Deleveraged(
                 account, instrument, v[0], v[1], v[2], v[3] != 0);
             case EventType.MARGIN_SETTINGS_CHANGED -> new PerpetualEvent.MarginSettingsChanged(
@@ -55,7 +56,7 @@ public final class PerpetualEvents {
             case EventType.MARKET_UPDATED -> new PerpetualEvent.MarketUpdated(
                 instrument, v[0], v[1], v[2] != 0, v[3] != 0, v[4], v[5], v[6], v[7], v[8]);
             case EventType.FUNDING_RATE_FIXED -> new PerpetualEvent.FundingRateFixed(
-                instrument, v[0], v[1], v[2], v[3], v[4], v[5]);
+                instrument, v[0], v[1], v[2], v[3], v[4], v[5], v[6]);
             case EventType.LIQUIDATION_TRADED -> new PerpetualEvent.LiquidationTraded(
                 instrument, v[0], v[1], v[2], v[3] != 0);
             case EventType.FINALLY_SETTLED -> new PerpetualEvent.FinallySettled(instrument, v[0]);
