@@ -1,5 +1,6 @@
 package io.everbook.site;
 
+import io.aeron.cluster.client.ClusterException;
 import io.aeron.cluster.service.ClientSession;
 import io.aeron.cluster.service.Cluster;
 import io.everbook.api.Command;
@@ -47,6 +48,7 @@ public final class LoneLeader implements AutoCloseable {
     private final SiteDirectory files;
     private final SiteService service;
     private final ClientSession client;
+    private boolean isModuleClosed;
     private long terms;
     private long time;
     private long position;
@@ -119,6 +121,18 @@ public final class LoneLeader implements AutoCloseable {
         service.onSessionMessage(site, ++time, report.buffer(), 0, report.limit(), null);
     }
 
+    /** The consensus module closes before the service has read all of the log. */
+    public void closeConsensusModule() {
+        isModuleClosed = true;
+    }
+
+    private boolean reachModule() {
+        if (isModuleClosed) {
+            throw new ClusterException("publication is not connected");
+        }
+        return true;
+    }
+
     private ClientSession client(final long connection, final int participant) {
         final byte[] principal =
             ByteBuffer.allocate(Integer.BYTES).order(ByteOrder.LITTLE_ENDIAN).putInt(participant).array();
@@ -142,8 +156,8 @@ public final class LoneLeader implements AutoCloseable {
             case "logPosition" -> position;
             case "time" -> time;
             case "clientSessions" -> List.of();
-            case "scheduleTimer" -> timerIds.add((long) args[0]) && timers.add((long) args[1]);
-            case "cancelTimer" -> true;
+            case "scheduleTimer" -> reachModule() && timerIds.add((long) args[0]) && timers.add((long) args[1]);
+            case "cancelTimer" -> reachModule();
             default -> null;
         });
     }

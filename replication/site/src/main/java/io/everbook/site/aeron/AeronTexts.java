@@ -21,6 +21,9 @@ public final class AeronTexts {
     public static final String LOG_GAP = "Cluster log must be contiguous";
     /** The error of an archive that has less than 128 MiB free when a recording starts. */
     public static final String LOW_STORAGE = "low storage threshold";
+
+    /** The error of a service's request to a consensus module that has closed. */
+    public static final String MODULE_CLOSED = "publication is not connected";
     /** The alias of a leader's log channel. */
     public static final String LOG_ALIAS = "log";
     /** The segment in the error of a replay. Groups: recording id, base position. */

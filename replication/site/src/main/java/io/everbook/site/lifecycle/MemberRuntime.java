@@ -155,6 +155,10 @@ public final class MemberRuntime implements AutoCloseable {
 
     /** The process is about to end, and its driver with it. */
     void leave() {
+        // A failed service must still be unwound by its error handler.
+        if (!resources.halt.hasFailed()) {
+            contexts.ending();
+        }
         CloseHelper.quietClose(consensusModule);
         if (consensusModule != null && roster.members().size() > 1) {
             LockSupport.parkNanos(config.timers().leaveNs());

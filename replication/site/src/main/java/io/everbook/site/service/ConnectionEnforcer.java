@@ -1,5 +1,6 @@
 package io.everbook.site.service;
 
+import io.aeron.cluster.client.ClusterException;
 import io.aeron.cluster.service.ClientSession;
 import io.aeron.cluster.service.Cluster;
 import io.everbook.logging.Log;
@@ -139,7 +140,11 @@ public final class ConnectionEnforcer {
         final boolean closes = cluster.role() == Cluster.Role.LEADER && !session.isClosing();
         if (closes) {
             silence.accept(session.id());
-            session.close();
+            try {
+                session.close();
+            } catch (final ClusterException ex) {
+                ClosedModule.tolerate(ex);
+            }
         }
         return closes;
     }

@@ -1,5 +1,6 @@
 package io.everbook.site.service;
 
+import io.aeron.cluster.client.ClusterException;
 import io.aeron.cluster.service.Cluster;
 
 /**
@@ -25,7 +26,11 @@ public final class DueTimer {
      */
     public void beginTerm(final Cluster cluster, final long timeNs) {
         if (setToNs != NONE) {
-            cluster.cancelTimer(id);
+            try {
+                cluster.cancelTimer(id);
+            } catch (final ClusterException ex) {
+                ClosedModule.tolerate(ex);
+            }
         }
         id = timeNs;
         forget();
@@ -38,8 +43,12 @@ public final class DueTimer {
      * @param dueNs when there is something to do, of the log's time; Long.MAX_VALUE: never.
      */
     public void setTo(final Cluster cluster, final long dueNs) {
-        if (dueNs < setToNs && cluster.scheduleTimer(id, dueNs)) {
-            setToNs = dueNs;
+        try {
+            if (dueNs < setToNs && cluster.scheduleTimer(id, dueNs)) {
+                setToNs = dueNs;
+            }
+        } catch (final ClusterException ex) {
+            ClosedModule.tolerate(ex);
         }
     }
 

@@ -30,7 +30,8 @@ public record LogExtent(long start, long end) {
                 }
             });
         if (newest.value != Aeron.NULL_VALUE && end.value == AeronArchive.NULL_POSITION) {
-            end.value = archive.getRecordingPosition(newest.value);
+            // The recording may have stopped since it was listed.
+            end.value = archive.getMaxRecordedPosition(newest.value);
         }
         return new LogExtent(start.value, end.value);
     }

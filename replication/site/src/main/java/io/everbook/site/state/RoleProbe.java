@@ -52,7 +52,7 @@ public final class RoleProbe {
         if (!find()) {
             return STARTING;
         }
-        final boolean settled = isSettled();
+        final boolean settled = isElectionClosed();
         settledOnce |= settled;
         final long role = counters.getCounterValue(roleCounter);
         if (settled && role == Cluster.Role.LEADER.code()) {
@@ -68,7 +68,7 @@ public final class RoleProbe {
      * Whether the leader is known, no election being on.
      */
     public boolean isSettled() {
-        return find() && counters.getCounterValue(electionCounter) == ElectionState.CLOSED.code();
+        return find() && isElectionClosed();
     }
 
     /** As {@link #role()}, of a site that may have no vote. */
@@ -81,6 +81,11 @@ public final class RoleProbe {
         };
     }
 
+    private boolean isElectionClosed() {
+        return counters.getCounterValue(electionCounter) == ElectionState.CLOSED.code();
+    }
+
+    /** Call it once for each reading: the counters can be freed at any time, and a second call would lose their ids. */
     private boolean find() {
         electionCounter = find(electionCounter, ConsensusModule.Configuration.ELECTION_STATE_TYPE_ID);
         roleCounter = find(roleCounter, ConsensusModule.Configuration.CLUSTER_NODE_ROLE_TYPE_ID);

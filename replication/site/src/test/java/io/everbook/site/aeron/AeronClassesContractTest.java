@@ -67,6 +67,7 @@ class AeronClassesContractTest {
         AeronTexts.LOG_RECORDING.forEach(name -> assertThat(classFile(name)).contains("onBlock"));
         assertThat(classFile("io.aeron.cluster.service.ClusteredServiceAgent")).contains(AeronTexts.LOG_GAP);
         assertThat(classFile("io.aeron.archive.ArchiveConductor")).contains(AeronTexts.LOW_STORAGE);
+        assertThat(classFile("io.aeron.cluster.service.ConsensusModuleProxy")).contains(AeronTexts.MODULE_CLOSED);
     }
 
     private static String classFile(final String name) {

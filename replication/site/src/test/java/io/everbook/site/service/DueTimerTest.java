@@ -74,6 +74,16 @@ class DueTimerTest {
         assertThat(site.timerIds).doesNotHaveDuplicates();
     }
 
+    @Test
+    void shouldNotFailASiteThatStopsWhileWorkIsDue() {
+        schedule(1, 5_000);
+        site.closeConsensusModule();
+        schedule(2, 3_000);
+        site.beginTerm();
+
+        assertThat(site.halts).isEmpty();
+    }
+
     private void schedule(final int instrument, final long atNs) {
         send(new ScheduleInstrumentState().instrument(instrument).state(InstrumentState.HALTED).atNs(atNs));
     }
