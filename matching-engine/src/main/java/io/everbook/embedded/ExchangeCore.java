@@ -102,15 +102,21 @@ final class ExchangeCore implements AutoCloseable {
     }
 
     /**
-     * The logic version changes only after all sites have reported support for it. Here this exchange is the only site.
+     * A logic version or a policy needs the reports of all sites. Here this exchange is the only site.
      */
     private void prepare(final int template) {
         if (template == ChangeLogicVersionDecoder.TEMPLATE_ID && engine.logicVersion() < engine.maxLogicVersion()) {
-            final long connection = engine.sequence() + 1;
-            decide(logCommands.opened(connection, Connections.SITES));
-            decide(connection, logCommands.onlySite(engine.maxLogicVersion()));
-            decide(logCommands.closed(connection, CloseReason.CLIENT_ACTION));
+            report(0);
+        } else if (template == ChangePolicyDecoder.TEMPLATE_ID && config.engine().isAmongSites()) {
+            config.engine().policyHashes().forEach(this::report);
         }
+    }
+
+    private void report(final int policy) {
+        final long connection = engine.sequence() + 1;
+        decide(logCommands.opened(connection, Connections.SITES));
+        decide(connection, logCommands.onlySite(engine.maxLogicVersion(), policy));
+        decide(logCommands.closed(connection, CloseReason.CLIENT_ACTION));
     }
 
     private long decide(final EmbeddedSession session, final long number, final long timeNs, final int length) {

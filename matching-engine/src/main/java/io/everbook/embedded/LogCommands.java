@@ -126,10 +126,11 @@ public final class LogCommands {
         return complete(mark.header(), MarkSafeEncoder.BLOCK_LENGTH);
     }
 
-    /** Encodes the version report of an exchange that has a single site. */
-    int onlySite(final int maxLogicVersion) {
+    /** Encodes the report of an exchange that has a single site, with the hash of one policy or 0. */
+    int onlySite(final int maxLogicVersion, final int policy) {
         clear(SiteReportEncoder.BLOCK_LENGTH);
         final SiteReportEncoder report = new SiteReportEncoder().wrapAndApplyHeader(buffer, 0, messageHeader);
+        report.pad1(policy);
         return complete(report.members(1).maxLogicVersion(maxLogicVersion).header(), SiteReportEncoder.BLOCK_LENGTH);
     }
 

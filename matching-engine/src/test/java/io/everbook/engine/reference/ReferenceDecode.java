@@ -12,7 +12,7 @@ import static io.everbook.engine.reference.CommandBytes.NULL_ENUM;
 final class ReferenceDecode {
     private static final int MAX_LENGTH = 1024;
     private static final int FIRST_ROLES = 15;
-    private static final int ALL_ROLES = 127;
+    private static final int ALL_ROLES = 255;
     private static final int SPECIAL_FLAGS = 7;
     private static final int VENUE_FLAGS = ReferenceOrder.REDUCE_ONLY | ReferenceOrder.FOLLOWS;
     private static final int MID = 2;

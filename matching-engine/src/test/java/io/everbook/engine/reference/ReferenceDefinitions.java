@@ -47,7 +47,8 @@ final class ReferenceDefinitions {
             return Reason.INVALID_FIELD;
         }
         if (session.hasAny(ReferenceSession.CUSTODY) && session.hasAny(~ReferenceSession.CUSTODY)
-            || session.hasAny(ReferenceSession.ENROL) && session.hasAny(~ReferenceSession.ENROL)) {
+            || session.hasAny(ReferenceSession.ENROL) && session.hasAny(~ReferenceSession.ENROL)
+            || session.hasAny(ReferenceSession.PRICES) && session.hasAny(~ReferenceSession.PRICES)) {
             return Reason.INVALID_COMBINATION;
         }
         if (state.sessions.containsKey(session.id)) {

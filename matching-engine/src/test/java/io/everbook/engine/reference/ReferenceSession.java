@@ -23,6 +23,7 @@ final class ReferenceSession {
     static final int CUSTODY = 16;
     static final int WITHDRAW = 32;
     static final int ENROL = 64;
+    static final int PRICES = 128;
 
     final int id;
     final int participant;
