@@ -51,12 +51,13 @@ class CommandTest {
             new CloseAccount(), new SetSafety(), new AwaitSafe(), new DefineChannel(), new QueryChannel(),
             new ResumeChannel(), new Deposit(), new ReverseDeposit(), new RequestWithdrawal(), new CancelWithdrawal(),
             new CommitWithdrawal(), new ClaimWithdrawal(), new SettleWithdrawal(), new SetWithdrawalLimit(),
-            new Transfer(), new SetName(), new DefineCalendar(), new SetHolidays(), new AssignCalendar());
+            new Transfer(), new SetName(), new DefineCalendar(), new SetHolidays(), new AssignCalendar(),
+            ExtensionCommand.of(100, 1).value(31, -1), ExtensionCommand.administrative(100, 1).value(55, -1));
     }
 
     @Test
     void shouldTestEveryCommand() {
-        assertThat(everyCommand().map(Object::getClass))
+        assertThat(everyCommand().map(Object::getClass).distinct())
             .containsExactlyInAnyOrder(Command.class.getPermittedSubclasses());
     }
 

@@ -4,7 +4,6 @@ import org.junit.jupiter.api.Test;
 import org.w3c.dom.Element;
 import org.w3c.dom.NodeList;
 
-import javax.xml.parsers.DocumentBuilderFactory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +12,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import javax.xml.parsers.DocumentBuilderFactory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -21,7 +21,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class SchemaTest {
     private static final Set<String> ROLES =
-        Set.of("TRADER", "RISK", "MARKET_OPS", "SYSTEM", "CUSTODY", "WITHDRAW", "ENROL",
+        Set.of("TRADER", "RISK", "MARKET_OPS", "SYSTEM", "CUSTODY", "WITHDRAW", "ENROL", "PRICES",
             "LOG", "SITE", "GATEWAY", "ANY");
     private static final Path CODECS = Path.of("target", "generated-sources", "sbe", "io", "everbook", "protocol");
 

@@ -1,16 +1,19 @@
 package io.everbook.api;
 
 import io.everbook.protocol.AmendSpecialOrderDecoder;
+import io.everbook.protocol.CancelReplaceDecoder;
 import io.everbook.protocol.Contingency;
 import io.everbook.protocol.MassQuoteDecoder;
 import io.everbook.protocol.NewOrderListDecoder;
 import io.everbook.protocol.NewSpecialOrderDecoder;
 import io.everbook.protocol.OrderLegDecoder;
+import io.everbook.protocol.OrderLegEncoder;
 import io.everbook.protocol.OrderType;
 import io.everbook.protocol.PegPrice;
 import io.everbook.protocol.SelfTradePrevention;
 import io.everbook.protocol.Side;
 import io.everbook.protocol.TimeInForce;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -47,6 +50,20 @@ class SpecialOrderCommandTest {
         order.quantity(8);
         assertThat(decoded().quantity()).isEqualTo(8);
         assertThat(decoded().quoteAmount()).isEqualTo(NewSpecialOrderDecoder.quoteAmountNullValue());
+    }
+
+    @Test
+    void shouldEncodeOneTriggerInOrdersReplacementsAndLegs() {
+        order.triggerOn(StopTrigger.MARK).stop(90);
+        assertThat(decoded().execInst()).hasToString("{onMark}");
+        assertThat(CommandTest.decode(new CancelReplace().with(order.triggerOn(StopTrigger.INDEX)),
+            new CancelReplaceDecoder()::wrapAndApplyHeader).execInst()).hasToString("{onIndex}");
+        order.reset();
+        assertThat(decoded().execInst()).hasToString("{}");
+
+        final UnsafeBuffer leg = new UnsafeBuffer(new byte[OrderLegEncoder.ENCODED_LENGTH]);
+        new OrderLeg().stop(90).triggerOn(StopTrigger.MARK).encode(new OrderLegEncoder().wrap(leg, 0));
+        assertThat(new OrderLegDecoder().wrap(leg, 0).execInst()).hasToString("{onMark}");
     }
 
     @Test
