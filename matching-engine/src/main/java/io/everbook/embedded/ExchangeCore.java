@@ -146,6 +146,7 @@ final class ExchangeCore implements AutoCloseable {
         commits.commit();
         final long timeNs = decide(logCommands.opened(connection, participant));
         pipeline.process(timeNs, 0, connection, buffer, 0, logCommands.logon(session));
+        complaints.look(engine);
         complete();
         return pipeline.events();
     }

@@ -1,8 +1,11 @@
 package io.everbook.feed;
 
+import io.everbook.protocol.FeedExtensionEventEncoder;
+import io.everbook.protocol.Liquidity;
 import io.everbook.protocol.OrderExecutedDecoder;
 import io.everbook.protocol.Side;
 import io.everbook.protocol.TradeBustedDecoder;
+import org.agrona.DirectBuffer;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -61,6 +64,13 @@ final class BookChanges {
         }
     }
 
+    void extensionEvent(final DirectBuffer message) {
+        for (final Packer channel : channels) {
+            final int offset = channel.claim(FeedExtensionEventEncoder.BLOCK_LENGTH);
+            channel.buffer().putBytes(offset, message, 0, message.capacity());
+        }
+    }
+
     void state(final InstrumentFeed feed) {
         for (final Packer channel : channels) {
             messages.state(channel, feed);
@@ -75,11 +85,16 @@ final class BookChanges {
 
     void trade(
         final InstrumentFeed feed, final long timeNs, final OrderExecutedDecoder event, final Side aggressorSide) {
-        trades.add(feed, event.tradeId(), event.price(), event.quantity(), timeNs);
+        final boolean isOffBook = event.liquidity() == Liquidity.OFF_BOOK;
+        trades.add(feed, event.tradeId(), event.price(), isOffBook ? 0 : event.quantity(), timeNs);
         feed.traded();
         touch(feed);
         for (final Packer channel : channels) {
             messages.trade(channel, feed, event, aggressorSide);
+            if (isOffBook && channel != top) {
+                // An older receiver ignores the flag, and has just counted the trade.
+                messages.statistics(channel, feed);
+            }
         }
     }
 

@@ -2,8 +2,11 @@ package io.everbook.feed;
 
 import io.everbook.api.EventListener;
 import io.everbook.api.EverbookException;
+import io.everbook.api.extension.ExtensionIds;
 import io.everbook.protocol.AuctionStage;
+import io.everbook.protocol.Audience;
 import io.everbook.protocol.CommandAcceptedDecoder;
+import io.everbook.protocol.ExtensionEventDecoder;
 import io.everbook.protocol.IndicativePriceDecoder;
 import io.everbook.protocol.InstrumentDefinedDecoder;
 import io.everbook.protocol.InstrumentRemovedDecoder;
@@ -25,6 +28,7 @@ import io.everbook.protocol.Side;
 import io.everbook.protocol.StateReason;
 import io.everbook.protocol.TradeBustedDecoder;
 import io.everbook.protocol.UncrossedDecoder;
+import org.agrona.DirectBuffer;
 import org.agrona.collections.Int2ObjectHashMap;
 
 import java.util.ArrayList;
@@ -44,6 +48,7 @@ final class BookKeeper implements EventListener {
     private final List<InstrumentFeed> instruments = new ArrayList<>();
     private final Map<Integer, AssetFacts> assets = new TreeMap<>();
     private final IncomingOrder entrant = new IncomingOrder();
+    private final PublicEvents publicEvents = new PublicEvents();
     private final BookChanges changes;
     private long sequence;
     private long timeNs;
@@ -91,6 +96,21 @@ final class BookKeeper implements EventListener {
         } else if (event.kind() == NameKind.ASSET) {
             assets.put(id, new AssetFacts(id, event.name(), asset(id).decimals()));
             changes.asset(asset(id));
+        }
+    }
+
+    PublicEvents publicEvents() {
+        return publicEvents;
+    }
+
+    @Override
+    public void onExtensionEvent(final ExtensionEventDecoder event) {
+        if (event.audience() == Audience.PUBLIC) {
+            final DirectBuffer message = publicEvents.encode(event);
+            changes.extensionEvent(message);
+            if (event.instrument() == 0 || byId.containsKey(event.instrument())) {
+                publicEvents.keep(message, 0);
+            }
         }
     }
 
@@ -142,6 +162,8 @@ final class BookKeeper implements EventListener {
     @Override
     public void onInstrumentRemoved(final InstrumentRemovedDecoder event) {
         final InstrumentFeed feed = feed(event.instrument());
+        entrant.joinIfRequested(changes);
+        publicEvents.forget(event.instrument());
         byId.remove(event.instrument());
         instruments.remove(feed);
         changes.remove(feed);
@@ -185,6 +207,9 @@ final class BookKeeper implements EventListener {
         entrant.join(changes);
         entrant.enter(feed(event.instrument()), event.orderId(), event.header().executionId(), event.side(),
             event.price(), event.quantity());
+        if (ExtensionIds.isRequested(event.header().session(), event.clientOrderId().high())) {
+            entrant.requested(event.timeInForce());
+        }
     }
 
     @Override
@@ -226,6 +251,9 @@ final class BookKeeper implements EventListener {
     public void onOrderDisplayed(final OrderDisplayedDecoder event) {
         final InstrumentFeed feed = feed(event.instrument());
         requireNotShown(feed, event.orderId());
+        if (entrant.isOn(feed, event.side())) {
+            entrant.joinIfRequested(changes);
+        }
         changes.add(feed, event.orderId(), event.header().executionId(), event.side(), event.price(), event.quantity());
     }
 
@@ -234,11 +262,13 @@ final class BookKeeper implements EventListener {
         final InstrumentFeed feed = feed(event.instrument());
         switch (event.liquidity()) {
             case TAKER -> {
+                endRequestedRunUnless(event.orderId());
                 changes.trade(feed, timeNs, event, event.side());
                 take(feed, event.orderId(), event.leavesQuantity());
             }
             case MAKER -> showLess(feed, event.orderId(), event.quantity(), event.tradeId());
             default -> {
+                entrant.joinIfRequested(changes);
                 if (event.side() == Side.BUY) {
                     changes.trade(feed, timeNs, event, Side.NULL_VAL);
                 }
@@ -253,7 +283,12 @@ final class BookKeeper implements EventListener {
             final InstrumentFeed feed = feed(event.instrument());
             switch (event.liquidity()) {
                 case TAKER -> take(feed, event.orderId(), event.leavesQuantity());
-                default -> showLess(feed, event.orderId(), event.quantity(), 0);
+                default -> {
+                    if (entrant.is(event.orderId())) {
+                        entrant.joinIfRequested(changes);
+                    }
+                    showLess(feed, event.orderId(), event.quantity(), 0);
+                }
             }
         }
     }
@@ -281,6 +316,12 @@ final class BookKeeper implements EventListener {
         final int order = feed.orders().find(orderId);
         if (order != OrderBook.NONE) {
             changes.remove(feed, order, 0);
+        }
+    }
+
+    private void endRequestedRunUnless(final long takerId) {
+        if (!entrant.is(takerId)) {
+            entrant.joinIfRequested(changes);
         }
     }
 

@@ -35,8 +35,8 @@ public final class DayStatistics {
         lastTradeId = tradeId;
     }
 
-    /** Records the id of a busted trade, which contributes no price or volume. */
-    void onBustedTrade(final long tradeId) {
+    /** Records the id of a busted or off-book trade, which contributes no price or volume. */
+    void onUncountedTrade(final long tradeId) {
         lastTradeId = tradeId;
     }
 

@@ -5,6 +5,7 @@ import io.everbook.api.EventDispatcher;
 import io.everbook.api.EverbookException;
 import io.everbook.api.JournalReader;
 import io.everbook.api.JournalRecord;
+import io.everbook.protocol.Audience;
 import io.everbook.protocol.BalanceChangedDecoder;
 import io.everbook.protocol.CancelReplaceDecoder;
 import io.everbook.protocol.CommandHeaderDecoder;
@@ -14,6 +15,7 @@ import io.everbook.protocol.DropCopyHeartbeatEncoder;
 import io.everbook.protocol.DropCopyRefusedEncoder;
 import io.everbook.protocol.DropCopyRequestDecoder;
 import io.everbook.protocol.EventHeaderDecoder;
+import io.everbook.protocol.ExtensionEventDecoder;
 import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.protocol.MessageHeaderEncoder;
 import io.everbook.protocol.NewOrderDecoder;
@@ -32,20 +34,29 @@ import java.nio.file.Path;
  * event and reject of a participant, a session, an account or the whole exchange. A new request repositions it. Reports
  * come only from the journal, so they are always committed.
  *
- * <p>A request can also ask for balance changes. They are optional because a receiver that does not know them would
- * take each for a lost report. A change follows a heartbeat in the same message, which links it to the previous report.
+ * <p>A request can also ask for balance changes and the events of extensions. They are optional because a receiver that
+ * does not know them would take each for a lost report. Such an event follows a heartbeat in the same message, which
+ * links it to the previous report.
  *
- * <p>A participant receives only the reports of its own sessions. A request that cannot be served is refused with a
- * reason. If the start of the journal was deleted, session owners and order states are read from the exchange's
- * snapshots. The publisher is not thread-safe and does not allocate in steady state.
+ * <p>A participant receives only the reports of its own sessions, and of the orders that extensions request for its
+ * accounts. A request that cannot be served is refused with a reason. If the start of the journal was deleted, session
+ * owners and order states are read from the exchange's snapshots. The publisher is not thread-safe and does not
+ * allocate in steady state.
  */
 public final class DropCopyPublisher {
-    /** The value of a request's {@code pad1} that asks for balance changes. */
+    /** The bit of a request's {@code pad1} that asks for balance changes. */
     static final int WITH_BALANCES = 1;
+
+    /** The bit that asks for the events of extensions. */
+    static final int WITH_EXTENSIONS = 2;
+
+    /** The bit that shows that the receiver decodes the enumerated values of logic version 7. */
+    static final int WITH_NEWER_VALUES = 4;
 
     private static final int HEARTBEAT_LENGTH =
         MessageHeaderEncoder.ENCODED_LENGTH + DropCopyHeartbeatEncoder.BLOCK_LENGTH;
-    private static final int CHANGE_LENGTH = MessageHeaderEncoder.ENCODED_LENGTH + BalanceChangedDecoder.BLOCK_LENGTH;
+    private static final int MAX_EVENT_LENGTH = MessageHeaderEncoder.ENCODED_LENGTH
+        + Math.max(BalanceChangedDecoder.BLOCK_LENGTH, ExtensionEventDecoder.BLOCK_LENGTH);
     private static final int BEGINNING =
         MessageHeaderEncoder.ENCODED_LENGTH + DropCopyRefusedEncoder.BLOCK_LENGTH;
     private static final int REFUSED_LENGTH =
@@ -55,7 +66,7 @@ public final class DropCopyPublisher {
         MessageHeaderDecoder.ENCODED_LENGTH + CommandHeaderDecoder.ENCODED_LENGTH;
 
     private final UnsafeBuffer heartbeatBuffer =
-        new UnsafeBuffer(BufferUtil.allocateDirectAligned(HEARTBEAT_LENGTH + CHANGE_LENGTH, 64));
+        new UnsafeBuffer(BufferUtil.allocateDirectAligned(HEARTBEAT_LENGTH + MAX_EVENT_LENGTH, 64));
     private final MessageHeaderEncoder heartbeatHeader = new MessageHeaderEncoder();
     private final DropCopyHeartbeatEncoder heartbeat = new DropCopyHeartbeatEncoder();
     private final UnsafeBuffer refusedBuffer = new UnsafeBuffer(BufferUtil.allocateDirectAligned(REFUSED_LENGTH, 64));
@@ -64,6 +75,7 @@ public final class DropCopyPublisher {
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final DropCopyRequestDecoder request = new DropCopyRequestDecoder();
     private final BalanceChangedDecoder change = new BalanceChangedDecoder();
+    private final ExtensionEventDecoder extensionEvent = new ExtensionEventDecoder();
     private final CommandRejectedDecoder rejected = new CommandRejectedDecoder();
     private final EventCursor events = new EventCursor();
     private final CommandHeaderDecoder command = new CommandHeaderDecoder();
@@ -76,7 +88,7 @@ public final class DropCopyPublisher {
     private int participant;
     private int session;
     private int account;
-    private boolean withBalances;
+    private int options;
     private boolean begun;
     private boolean hasLearnt;
     private long fromExecutionId;
@@ -127,7 +139,7 @@ public final class DropCopyPublisher {
         }
         request.wrapAndApplyHeader(buffer, offset, header);
         ask(request.fromExecutionId(), request.participant(), request.session(), Math.max(0, request.account()));
-        withBalances = header.blockLength() >= DropCopyRequestDecoder.BLOCK_LENGTH && request.pad1() == WITH_BALANCES;
+        options = header.blockLength() >= DropCopyRequestDecoder.BLOCK_LENGTH ? request.pad1() : 0;
         return asker == 0 || asker > 0 && participant == asker ? beginOrRefuse() : refuse(QueryResult.NOT_AUTHORISED);
     }
 
@@ -174,7 +186,7 @@ public final class DropCopyPublisher {
     }
 
     /**
-     * Starts or repositions the subscription, without balance changes.
+     * Starts or repositions the subscription, without balance changes and the events of extensions.
      *
      * @param newFromExecutionId the first execution id to report, at least 1.
      * @param newParticipant the participant, or 0 for all.
@@ -185,7 +197,7 @@ public final class DropCopyPublisher {
     public void begin(
         final long newFromExecutionId, final int newParticipant, final int newSession, final int newAccount) {
         ask(newFromExecutionId, newParticipant, newSession, newAccount);
-        withBalances = false;
+        options = WITH_NEWER_VALUES;
         start();
     }
 
@@ -262,31 +274,50 @@ public final class DropCopyPublisher {
         final long executionId = event.executionId();
         throughExecutionId = Math.max(throughExecutionId, executionId);
         if (events.templateId() == BalanceChangedDecoder.TEMPLATE_ID) {
-            if (withBalances && executionId >= fromExecutionId) {
-                takeChange(buffer, offset, executionId);
+            change.wrapAndApplyHeader(buffer, offset, header);
+            if (has(WITH_BALANCES) && isWanted(event, change.participant(), change.account(), change.duplicate())) {
+                forward(buffer, offset, executionId, BalanceChangedDecoder.BLOCK_LENGTH);
             }
-        } else if (executionId >= fromExecutionId - 1 && executionId > 0 && isWanted(event.session())
-            && (withBalances || !hasNewerReason(buffer, offset))) {
-            reports.begin(lastExecutionId);
-            dispatcher.dispatch(buffer, offset, reports);
-            if (executionId >= fromExecutionId && reports.isPresent() && isWantedAccount(reports.account())) {
-                lastExecutionId = executionId;
-                sink.message(reports.buffer(), 0, ExecutionReports.LENGTH);
+        } else if (events.templateId() == ExtensionEventDecoder.TEMPLATE_ID) {
+            final ExtensionEventDecoder its = extensionEvent.wrapAndApplyHeader(buffer, offset, header);
+            if (has(WITH_EXTENSIONS) && its.audience() == Audience.ACCOUNT
+                && isWanted(event, its.participant(), its.account(), its.duplicate())) {
+                forward(buffer, offset, executionId, ExtensionEventDecoder.BLOCK_LENGTH);
             }
+        } else if (executionId >= fromExecutionId - 1 && executionId > 0) {
+            report(buffer, offset, executionId, event.session());
         }
     }
 
-    /** A change belongs to the account's owner, even if the engine addressed it to the operator's session. */
-    private void takeChange(final DirectBuffer buffer, final int offset, final long executionId) {
-        change.wrapAndApplyHeader(buffer, offset, header);
-        if ((participant == 0 || change.participant() == participant) && (account == 0 || change.account() == account)
-            && (session == 0 ? change.duplicate() == 0 : change.header().session() == session)) {
-            encodeHeartbeat(executionId - 1);
-            heartbeatBuffer.putBytes(HEARTBEAT_LENGTH, buffer, offset, CHANGE_LENGTH);
-            heartbeatHeader.wrap(heartbeatBuffer, HEARTBEAT_LENGTH).blockLength(BalanceChangedDecoder.BLOCK_LENGTH);
-            lastExecutionId = executionId;
-            sink.message(heartbeatBuffer, 0, HEARTBEAT_LENGTH + CHANGE_LENGTH);
+    private boolean has(final int option) {
+        return (options & option) != 0;
+    }
+
+    private void report(final DirectBuffer buffer, final int offset, final long executionId, final int ofSession) {
+        final boolean isOwn = isWanted(ofSession);
+        final boolean mayBeRequested = ofSession == OwnerDirectory.OPERATOR_SESSION && session == 0;
+        if (!isOwn && !mayBeRequested || !has(WITH_BALANCES) && hasNewerReason(buffer, offset)) {
+            return;
         }
+        reports.begin(lastExecutionId);
+        dispatcher.dispatch(buffer, offset, reports);
+        if (executionId >= fromExecutionId && reports.isPresent() && isWantedAccount(reports.account())
+            && (isOwn || reports.holder() == participant)) {
+            if (!has(WITH_NEWER_VALUES)) {
+                reports.useOlderValues();
+            }
+            lastExecutionId = executionId;
+            sink.message(reports.buffer(), 0, ExecutionReports.LENGTH);
+        }
+    }
+
+    private void forward(final DirectBuffer buffer, final int offset, final long executionId, final int blockLength) {
+        final int length = MessageHeaderEncoder.ENCODED_LENGTH + blockLength;
+        encodeHeartbeat(executionId - 1);
+        heartbeatBuffer.putBytes(HEARTBEAT_LENGTH, buffer, offset, length);
+        heartbeatHeader.wrap(heartbeatBuffer, HEARTBEAT_LENGTH).blockLength(blockLength);
+        lastExecutionId = executionId;
+        sink.message(heartbeatBuffer, 0, HEARTBEAT_LENGTH + length);
     }
 
     /** The decoder of an older subscriber throws on these reasons, which never concern an order. */
@@ -296,6 +327,13 @@ public final class DropCopyPublisher {
         }
         final int reason = rejected.wrapAndApplyHeader(buffer, offset, header).reasonRaw();
         return reason >= Reason.UNKNOWN_CHANNEL.value() && reason <= Reason.UNKNOWN_CALENDAR.value();
+    }
+
+    /** An account's event belongs to its holder, even if the engine addressed it to the operator's session. */
+    private boolean isWanted(
+        final EventHeaderDecoder event, final int holder, final int ofAccount, final int duplicate) {
+        return event.executionId() >= fromExecutionId && (participant == 0 || holder == participant)
+            && (account == 0 || ofAccount == account) && (session == 0 ? duplicate == 0 : event.session() == session);
     }
 
     private boolean isWanted(final int ofSession) {

@@ -6,6 +6,7 @@ import io.everbook.protocol.DropCopyHeartbeatDecoder;
 import io.everbook.protocol.DropCopyRefusedDecoder;
 import io.everbook.protocol.DropCopyRequestEncoder;
 import io.everbook.protocol.ExecutionReportDecoder;
+import io.everbook.protocol.ExtensionEventDecoder;
 import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.protocol.MessageHeaderEncoder;
 import io.everbook.protocol.ReportedOrderDecoder;
@@ -41,6 +42,7 @@ public final class DropCopyReceiver {
     private final DropCopyHeartbeatDecoder heartbeat = new DropCopyHeartbeatDecoder();
     private final DropCopyRefusedDecoder refusal = new DropCopyRefusedDecoder();
     private final BalanceChangedDecoder change = new BalanceChangedDecoder();
+    private final ExtensionEventDecoder extensionEvent = new ExtensionEventDecoder();
     private final int participant;
     private final int session;
     private final int account;
@@ -48,6 +50,7 @@ public final class DropCopyReceiver {
     private final SourceWatch source;
     private final DropCopyListener listener;
     private final DropCopyBalanceListener balances;
+    private final DropCopyExtensionListener extensions;
     private final MessageSink requests;
     private ReceiverState state = ReceiverState.JOINING;
     private boolean missing = true;
@@ -87,6 +90,7 @@ public final class DropCopyReceiver {
         source = new SourceWatch(silenceNs);
         this.listener = listener;
         balances = listener instanceof DropCopyBalanceListener both ? both : null;
+        extensions = listener instanceof DropCopyExtensionListener both ? both : null;
         this.requests = requests;
         lastExecutionId = fromExecutionId - 1;
         throughExecutionId = lastExecutionId;
@@ -115,10 +119,9 @@ public final class DropCopyReceiver {
         if (FeedInput.is(header, DropCopyHeartbeatDecoder.TEMPLATE_ID, DropCopyHeartbeatDecoder.BLOCK_LENGTH)) {
             hear(nowNs);
             heartbeat.wrapAndApplyHeader(buffer, offset, header);
-            if (balances == null || !wrapChangeBehind(buffer, offset, length)) {
+            final int end = MessageHeaderDecoder.ENCODED_LENGTH + header.blockLength();
+            if (!FeedInput.isMessage(behind, buffer, offset + end, length - end) || !onEvent(buffer, offset + end)) {
                 onHeartbeat(heartbeat);
-            } else if (advance(change.header().executionId(), heartbeat.lastExecutionId())) {
-                balances.onBalanceChanged(change);
             }
             settle();
             return true;
@@ -138,14 +141,25 @@ public final class DropCopyReceiver {
             ? order.wrapAndApplyHeader(buffer, offset + end, behind) : null;
     }
 
-    private boolean wrapChangeBehind(final DirectBuffer buffer, final int offset, final int length) {
-        final int end = MessageHeaderDecoder.ENCODED_LENGTH + header.blockLength();
-        final boolean isPresent = FeedInput.isMessage(behind, buffer, offset + end, length - end)
-            && FeedInput.is(behind, BalanceChangedDecoder.TEMPLATE_ID, BalanceChangedDecoder.BLOCK_LENGTH);
-        if (isPresent) {
-            change.wrapAndApplyHeader(buffer, offset + end, behind);
+    /** Handles the message behind a heartbeat. Returns false if it is not an event that the listener takes. */
+    private boolean onEvent(final DirectBuffer buffer, final int offset) {
+        if (balances != null
+            && FeedInput.is(behind, BalanceChangedDecoder.TEMPLATE_ID, BalanceChangedDecoder.BLOCK_LENGTH)) {
+            change.wrapAndApplyHeader(buffer, offset, behind);
+            if (advance(change.header().executionId(), heartbeat.lastExecutionId())) {
+                balances.onBalanceChanged(change);
+            }
+            return true;
         }
-        return isPresent;
+        if (extensions != null
+            && FeedInput.is(behind, ExtensionEventDecoder.TEMPLATE_ID, ExtensionEventDecoder.BLOCK_LENGTH)) {
+            extensionEvent.wrapAndApplyHeader(buffer, offset, behind);
+            if (advance(extensionEvent.header().executionId(), heartbeat.lastExecutionId())) {
+                extensions.onExtensionEvent(extensionEvent);
+            }
+            return true;
+        }
+        return false;
     }
 
     private long beginningBehind(final DirectBuffer buffer, final int offset, final int length) {
@@ -224,7 +238,8 @@ public final class DropCopyReceiver {
             .participant(participant)
             .session(session)
             .account(account)
-            .pad1(balances == null ? 0 : DropCopyPublisher.WITH_BALANCES);
+            .pad1(DropCopyPublisher.WITH_NEWER_VALUES | (balances == null ? 0 : DropCopyPublisher.WITH_BALANCES)
+                | (extensions == null ? 0 : DropCopyPublisher.WITH_EXTENSIONS));
         requests.message(requestBuffer, 0, REQUEST_LENGTH);
         return 1;
     }
@@ -243,7 +258,7 @@ public final class DropCopyReceiver {
         return source.heardNs();
     }
 
-    /** {@return the execution id of the last report or balance change; initially the requested first id minus 1} */
+    /** {@return the execution id of the last report or event; initially the requested first id minus 1} */
     public long lastExecutionId() {
         return lastExecutionId;
     }

@@ -11,6 +11,7 @@ import io.everbook.protocol.CommandRejectedDecoder;
 import io.everbook.protocol.EndReason;
 import io.everbook.protocol.EventHeaderDecoder;
 import io.everbook.protocol.ExecType;
+import io.everbook.protocol.ExecutionReportDecoder;
 import io.everbook.protocol.ExecutionReportEncoder;
 import io.everbook.protocol.FillSettledDecoder;
 import io.everbook.protocol.Liquidity;
@@ -52,6 +53,7 @@ final class ExecutionReports implements EventListener {
     private final UnsafeBuffer buffer = new UnsafeBuffer(BufferUtil.allocateDirectAligned(LENGTH, 64));
     private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();
     private final ExecutionReportEncoder report = new ExecutionReportEncoder();
+    private final ExecutionReportDecoder encoded = new ExecutionReportDecoder();
     private final ReportedOrderEncoder order = new ReportedOrderEncoder();
     private final OwnerDirectory owners;
     private long previousExecutionId;
@@ -59,6 +61,7 @@ final class ExecutionReports implements EventListener {
     private int commandTemplate;
     private Side commandSide;
     private int account;
+    private int holder;
     private int tradedInstrument;
     private boolean isPresent;
 
@@ -90,6 +93,25 @@ final class ExecutionReports implements EventListener {
      */
     int account() {
         return account;
+    }
+
+    /** The participant for which an extension requested the report's order, or 0. */
+    int holder() {
+        return holder;
+    }
+
+    /** Replaces the values on which the decoder of an older subscriber would throw. */
+    void useOlderValues() {
+        encoded.wrap(buffer, report.offset(), report.sbeBlockLength(), report.sbeSchemaVersion());
+        if (encoded.liquidity() == Liquidity.OFF_BOOK) {
+            report.liquidity(Liquidity.NULL_VAL);
+        }
+        if (encoded.endReasonRaw() >= EndReason.LIQUIDATION.value()) {
+            report.endReason(EndReason.NULL_VAL);
+        }
+        if (encoded.reasonRaw() >= Reason.NO_SPACE.value()) {
+            report.reason(Reason.NULL_VAL);
+        }
     }
 
     DirectBuffer buffer() {
@@ -225,10 +247,11 @@ final class ExecutionReports implements EventListener {
                 ? commandTemplate : ChangeInstrumentDecoder.TEMPLATE_ID;
             case INSTRUMENT_REMOVED -> RemoveInstrumentDecoder.TEMPLATE_ID;
             case DAY_END, AUCTION_REMAINDER -> ChangeInstrumentStateDecoder.TEMPLATE_ID;
-            case GOOD_TILL_DATE, DISCONNECTED, DEAD_MANS_SWITCH, WOULD_NOT_REDUCE, NO_REFERENCE -> NONE;
+            case GOOD_TILL_DATE, DISCONNECTED, DEAD_MANS_SWITCH, WOULD_NOT_REDUCE, NO_REFERENCE, LIQUIDATION,
+                EXTENSION -> NONE;
             default -> ANY;
         };
-        return endedBy == commandTemplate || endedBy == ANY && initiator == owner ? initiator : 0;
+        return endedBy == commandTemplate || endedBy == ANY && initiator == owner && holder == 0 ? initiator : 0;
     }
 
     private ExecutionReportEncoder start(
@@ -239,6 +262,7 @@ final class ExecutionReports implements EventListener {
         final long orderId) {
         isPresent = true;
         account = orderId == 0 ? 0 : owners.account(orderId);
+        holder = header.session() == OwnerDirectory.OPERATOR_SESSION ? owners.holder(orderId) : 0;
         buffer.setMemory(0, LENGTH, (byte) 0);
         report.wrapAndApplyHeader(buffer, 0, messageHeader)
             .executionId(header.executionId())
@@ -252,8 +276,8 @@ final class ExecutionReports implements EventListener {
             .lastPrice(NO_PRICE)
             .instrument(instrument)
             .session(header.session())
-            .participant(owners.participant(header.session()))
-            .initiator(initiator == header.session() ? initiator : 0)
+            .participant(holder != 0 ? holder : owners.participant(header.session()))
+            .initiator(initiator == header.session() && holder == 0 ? initiator : 0)
             .execType(type)
             .side(Side.NULL_VAL)
             .liquidity(Liquidity.NULL_VAL)

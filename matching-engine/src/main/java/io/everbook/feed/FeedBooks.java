@@ -3,6 +3,7 @@ package io.everbook.feed;
 import io.everbook.protocol.FeedAssetDecoder;
 import io.everbook.protocol.FeedAuctionDecoder;
 import io.everbook.protocol.FeedChannel;
+import io.everbook.protocol.FeedExtensionEventDecoder;
 import io.everbook.protocol.FeedHeaderDecoder;
 import io.everbook.protocol.FeedInstrumentDecoder;
 import io.everbook.protocol.FeedInstrumentRemovedDecoder;
@@ -35,6 +36,7 @@ final class FeedBooks {
     private final FeedInstrumentRemovedDecoder instrumentRemoved = new FeedInstrumentRemovedDecoder();
     private final FeedSymbolDecoder symbol = new FeedSymbolDecoder();
     private final FeedAssetDecoder asset = new FeedAssetDecoder();
+    private final FeedExtensionEventDecoder extensionEvent = new FeedExtensionEventDecoder();
     private final FeedStateDecoder state = new FeedStateDecoder();
     private final FeedAuctionDecoder auction = new FeedAuctionDecoder();
     private final FeedTradeDecoder trade = new FeedTradeDecoder();
@@ -144,6 +146,8 @@ final class FeedBooks {
                 && apply(tradeBusted.wrapAndApplyHeader(buffer, offset, header));
             case FeedInstrumentRemovedDecoder.TEMPLATE_ID -> isAtLeast(FeedInstrumentRemovedDecoder.BLOCK_LENGTH)
                 && apply(instrumentRemoved.wrapAndApplyHeader(buffer, offset, header));
+            case FeedExtensionEventDecoder.TEMPLATE_ID -> isAtLeast(FeedExtensionEventDecoder.BLOCK_LENGTH)
+                && apply(extensionEvent.wrapAndApplyHeader(buffer, offset, header));
             default -> applyToBook(buffer, offset);
         };
     }
@@ -210,6 +214,11 @@ final class FeedBooks {
         return true;
     }
 
+    private boolean apply(final FeedExtensionEventDecoder message) {
+        listener.onExtensionEvent(message);
+        return true;
+    }
+
     private boolean apply(final FeedStateDecoder message) {
         if (!follows(message.header())) {
             return false;
@@ -250,7 +259,11 @@ final class FeedBooks {
         if (!follows(message.header())) {
             return false;
         }
-        current.facts().statistics().onTrade(timeNs, message.tradeId(), message.price(), message.quantity());
+        if (TradeFlags.isOffBook(message)) {
+            current.facts().statistics().onUncountedTrade(message.tradeId());
+        } else {
+            current.facts().statistics().onTrade(timeNs, message.tradeId(), message.price(), message.quantity());
+        }
         trades++;
         listener.onTrade(current, message);
         return true;

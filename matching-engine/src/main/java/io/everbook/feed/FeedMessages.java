@@ -110,7 +110,7 @@ final class FeedMessages {
             .price(event.price())
             .quantity(event.quantity())
             .aggressorSide(aggressorSide)
-            .pad1((short) 0)
+            .pad1(TradeFlags.of(event))
             .pad2(0)
             .pad3(0);
         header(trade.header(), out, feed);

@@ -2,6 +2,7 @@ package io.everbook.feed;
 
 import io.everbook.protocol.OrderAcceptedDecoder;
 import io.everbook.protocol.Side;
+import io.everbook.protocol.TimeInForce;
 
 /**
  * The plain order that is matching in the current record and has not joined the book yet.
@@ -15,6 +16,7 @@ final class IncomingOrder {
     private Side side;
     private long price;
     private long leaves;
+    private boolean isRequested;
 
     void enter(
         final InstrumentFeed newFeed,
@@ -35,12 +37,32 @@ final class IncomingOrder {
         return feed != null && orderId == id;
     }
 
+    boolean isOn(final InstrumentFeed instrument, final Side bookSide) {
+        return feed == instrument && side == bookSide;
+    }
+
+    /** Marks an extension's order. One that cannot rest is dropped, since it may be a side of an off-book trade. */
+    void requested(final TimeInForce timeInForce) {
+        isRequested = true;
+        if (timeInForce == TimeInForce.IOC) {
+            clear();
+        }
+    }
+
+    /** Any work can follow an extension's order in the same record, such as an uncross or a resumed taker. */
+    void joinIfRequested(final BookChanges changes) {
+        if (isRequested) {
+            join(changes);
+        }
+    }
+
     void leaves(final long quantity) {
         leaves = quantity;
     }
 
     void clear() {
         feed = null;
+        isRequested = false;
         leaves = 0;
     }
 

@@ -26,12 +26,15 @@ final class KnownOrders {
     /** Word: the first record after which the two quantities are true. */
     static final int SINCE = 4;
 
+    /** Word: the participant of the account if an extension requested the order, otherwise 0. */
+    static final int HOLDER = 5;
+
     static final int NO_ACCOUNT = ExecutionReportEncoder.accountNullValue();
     static final long NO_QUANTITY = ReportedOrderEncoder.leavesQuantityNullValue();
     static final int NO_SIDE = Side.NULL_VAL.value();
 
-    private static final int PLACE = 5;
-    private static final int WORDS = 6;
+    private static final int PLACE = 6;
+    private static final int WORDS = 7;
     private static final int ENDED_KEPT = 1 << 17;
     private static final int CHANGES_KEPT = 1 << 15;
     private static final int CHANGE_WORDS = WORDS + 3;
@@ -84,6 +87,7 @@ final class KnownOrders {
         set(row, LEAVES, NO_QUANTITY);
         set(row, EXECUTED, NO_QUANTITY);
         set(row, SINCE, 0);
+        set(row, HOLDER, 0);
         set(row, PLACE, 0);
         return row;
     }

@@ -1,6 +1,7 @@
 package io.everbook.feed;
 
 import io.everbook.protocol.FeedAuctionDecoder;
+import io.everbook.protocol.FeedExtensionEventDecoder;
 import io.everbook.protocol.FeedInstrumentDecoder;
 import io.everbook.protocol.FeedInstrumentRemovedDecoder;
 import io.everbook.protocol.FeedInstrumentTermsDecoder;
@@ -140,7 +141,7 @@ public interface MarketDataListener {
     }
 
     /**
-     * Called for each trade.
+     * Called for each trade, including those that {@link TradeFlags} marks as off-book.
      *
      * @param instrument the affected instrument.
      * @param message the received message.
@@ -200,5 +201,14 @@ public interface MarketDataListener {
      * @param message the received message.
      */
     default void onOrderRemoved(final FollowedInstrument instrument, final FeedOrderRemovedDecoder message) {
+    }
+
+    /**
+     * Called for each public event of an extension. A snapshot repeats the latest event of each extension, type and
+     * instrument, after all instruments.
+     *
+     * @param message the event.
+     */
+    default void onExtensionEvent(final FeedExtensionEventDecoder message) {
     }
 }

@@ -1,6 +1,7 @@
 package io.everbook.feed;
 
 import io.everbook.api.EventListener;
+import io.everbook.api.extension.ExtensionIds;
 import io.everbook.protocol.EventHeaderDecoder;
 import io.everbook.protocol.LogonAcceptedDecoder;
 import io.everbook.protocol.MatchPreventedDecoder;
@@ -29,6 +30,9 @@ final class OwnerDirectory implements EventListener {
     /** The value for a session that no record has defined so far. */
     static final int UNKNOWN = 0;
 
+    /** The session that owns the orders of extensions. */
+    static final int OPERATOR_SESSION = 1;
+
     private final Int2IntHashMap participants = new Int2IntHashMap(UNKNOWN);
     private final KnownOrders orders = new KnownOrders();
 
@@ -39,6 +43,16 @@ final class OwnerDirectory implements EventListener {
     int account(final long orderId) {
         final int row = orders.find(orderId);
         return row == NONE ? KnownOrders.NO_ACCOUNT : (int) orders.get(row, ACCOUNT);
+    }
+
+    /** Returns the participant for which an extension requested an order, or 0. */
+    int holder(final long orderId) {
+        final int row = orders.find(orderId);
+        return row == NONE ? 0 : (int) orders.get(row, KnownOrders.HOLDER);
+    }
+
+    void holder(final long orderId, final int participant) {
+        orders.set(orders.find(orderId), KnownOrders.HOLDER, participant);
     }
 
     Side side(final long orderId) {
@@ -106,6 +120,9 @@ final class OwnerDirectory implements EventListener {
     public void onOrderAccepted(final OrderAcceptedDecoder event) {
         final int row = change(event.header(), event.orderId());
         orders.set(row, ACCOUNT, Math.max(0, event.account()));
+        if (ExtensionIds.isRequested(event.header().session(), event.clientOrderId().high())) {
+            orders.set(row, KnownOrders.HOLDER, event.pad1());
+        }
         set(row, event.sideRaw(), event.quantity(), 0);
     }
 

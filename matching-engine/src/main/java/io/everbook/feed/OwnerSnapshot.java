@@ -3,6 +3,7 @@ package io.everbook.feed;
 import io.everbook.api.EverbookException;
 import io.everbook.api.JournalReader;
 import io.everbook.api.JournalRecord;
+import io.everbook.api.extension.ExtensionIds;
 import io.everbook.files.SnapshotInput;
 import io.everbook.logging.Log;
 import io.everbook.protocol.MessageHeaderDecoder;
@@ -31,6 +32,7 @@ final class OwnerSnapshot {
     private final WordsStateDecoder part = new WordsStateDecoder();
     private final OrderStateDecoder order = new OrderStateDecoder();
     private final IntArrayList accounts = new IntArrayList();
+    private final IntArrayList holders = new IntArrayList();
     private final Path file;
     private final SnapshotInput.Summary summary;
     private long wordsRead;
@@ -103,19 +105,24 @@ final class OwnerSnapshot {
                 order.wrapAndApplyHeader(content, offset, header);
                 owners.order(order.orderId(), account(order.account()), order.traits() & SIDE_MASK,
                     order.leavesQuantity(), order.quantity() - order.leavesQuantity(), summary.sequence());
+                if (ExtensionIds.isRequested(order.session(), order.clientOrderId().high()) && order.account() > 0) {
+                    owners.holder(order.orderId(), holders.getInt(order.account() - 1));
+                }
             }
             default -> {
             }
         }
     }
 
-    /** The first words are a sequence, the count of accounts, and four words of each, of which the first is its id. */
+    /** The first words are a sequence, the count of accounts, and four words of each, led by its id and holder. */
     private void readAccounts(final WordsStateDecoder from) {
         for (int i = 0; i < from.count() && wordsRead < accountWordsEnd; i++, wordsRead++) {
             if (wordsRead == ACCOUNTS - 1) {
                 accountWordsEnd += from.words(i) * ACCOUNT_WORDS;
             } else if (wordsRead % ACCOUNT_WORDS == ACCOUNTS) {
                 accounts.addInt((int) from.words(i));
+            } else if (wordsRead % ACCOUNT_WORDS == ACCOUNTS + 1) {
+                holders.addInt((int) from.words(i));
             }
         }
     }

@@ -129,7 +129,7 @@ final class RecentTrades {
             if (quantities[at] > 0) {
                 statistics.onTrade(timesNs[at], tradeIds[at], prices[at], quantities[at]);
             } else {
-                statistics.onBustedTrade(tradeIds[at]);
+                statistics.onUncountedTrade(tradeIds[at]);
             }
         }
     }

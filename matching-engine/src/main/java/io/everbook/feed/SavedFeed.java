@@ -6,6 +6,7 @@ import io.everbook.files.AtomicFiles;
 import io.everbook.protocol.FeedAssetDecoder;
 import io.everbook.protocol.FeedAuctionDecoder;
 import io.everbook.protocol.FeedChannel;
+import io.everbook.protocol.FeedExtensionEventDecoder;
 import io.everbook.protocol.FeedInstrumentDecoder;
 import io.everbook.protocol.FeedInstrumentTermsDecoder;
 import io.everbook.protocol.FeedSavedBustWindowDecoder;
@@ -143,6 +144,7 @@ final class SavedFeed {
             case FeedAuctionDecoder.TEMPLATE_ID -> read(auction.wrapAndApplyHeader(buffer, offset, header));
             case FeedSavedInstrumentDecoder.TEMPLATE_ID -> read(sequences.wrapAndApplyHeader(buffer, offset, header));
             case FeedSavedOrderDecoder.TEMPLATE_ID -> read(order.wrapAndApplyHeader(buffer, offset, header));
+            case FeedExtensionEventDecoder.TEMPLATE_ID -> builder.books().publicEvents().keep(buffer, offset);
             case FeedSavedBustWindowDecoder.TEMPLATE_ID -> builder.books().trades().window(
                 new FeedSavedBustWindowDecoder().wrapAndApplyHeader(buffer, offset, header).trades());
             case FeedSavedTradeDecoder.TEMPLATE_ID -> read(trade.wrapAndApplyHeader(buffer, offset, header));

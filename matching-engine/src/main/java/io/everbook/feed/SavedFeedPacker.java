@@ -48,6 +48,7 @@ final class SavedFeedPacker extends Packer {
     void pack() throws IOException {
         builder.books().assets().values().forEach(asset -> messages.asset(this, asset));
         builder.instruments().forEach(this::add);
+        builder.books().publicEvents().packAll(this);
         final RecentTrades trades = builder.books().trades();
         if (trades.window() != SetBustWindow.DEFAULT_TRADES) {
             final int offset = claim(FeedSavedBustWindowEncoder.BLOCK_LENGTH);

@@ -20,6 +20,7 @@ final class SnapshotPacker extends Packer {
     private final RecordPacker state;
     private final List<InstrumentFeed> instruments;
     private final Map<Integer, AssetFacts> assets;
+    private final PublicEvents publicEvents;
     private final BiConsumer<Integer, AssetFacts> addAsset = (id, asset) -> add(asset);
     private FrozenSnapshot to;
 
@@ -28,6 +29,7 @@ final class SnapshotPacker extends Packer {
         this.state = state;
         instruments = books.instruments();
         assets = books.assets();
+        publicEvents = books.publicEvents();
     }
 
     void take(final FrozenSnapshot snapshot) {
@@ -37,6 +39,7 @@ final class SnapshotPacker extends Packer {
         for (int i = 0; i < instruments.size(); i++) {
             add(instruments.get(i));
         }
+        publicEvents.packAll(this);
         flush(true);
         to.conclude(state.packetNumber());
     }

@@ -87,15 +87,16 @@ final class TradesPacker extends Packer implements EventListener {
         }
     }
 
-    /** Reports a trade as {@link BookKeeper} does live: from the taker's event, or the buyer's in an auction. */
+    /** Reports a trade as {@link BookKeeper} does live: from the taker's event, or else the buyer's. */
     @Override
     public void onOrderExecuted(final OrderExecutedDecoder event) {
         final boolean aggressor = event.liquidity() == Liquidity.TAKER;
-        if ((aggressor || event.liquidity() == Liquidity.AUCTION && event.side() == Side.BUY) && isNext()) {
+        if ((aggressor || event.liquidity() != Liquidity.MAKER && event.side() == Side.BUY) && isNext()) {
             add(event.instrument(), event.tradeId(), event.price(), event.quantity())
                 .correctedPrice(NO_PRICE)
                 .aggressorSide(aggressor ? event.side() : Side.NULL_VAL)
-                .busted((short) 0);
+                .busted((short) 0)
+                .pad1(TradeFlags.of(event));
         }
     }
 

@@ -50,7 +50,7 @@ final class ClosedOrders implements AutoCloseable {
         buffer.putLong(offset + TIME_OFFSET, order.lastTimeNs());
         buffer.putLong(offset + HIGH_OFFSET, order.clientIdHigh());
         buffer.putLong(offset + LOW_OFFSET, order.clientIdLow());
-        buffer.putLong(offset + SESSION_OFFSET, order.session());
+        buffer.putLong(offset + SESSION_OFFSET, StoredOwner.session(order.session()));
         state.endedTail(state.endedTail() + 1);
     }
 

@@ -53,6 +53,11 @@ abstract class Lookup {
         return participant == ANYONE || known == participant;
     }
 
+    /** Takes a {@link StoredOwner}. */
+    final boolean isVisible(final int owner, final int participant) {
+        return StoredOwner.isRequestedFor(owner, participant) || isOf(StoredOwner.session(owner), participant);
+    }
+
     private int participantOf(final int session) {
         key.setValue(session);
         return view.maps().sessions().get(key, owner) ? owner.participant() : ANYONE;

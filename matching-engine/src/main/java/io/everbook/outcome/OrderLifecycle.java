@@ -26,6 +26,7 @@ final class OrderLifecycle {
 
     static void accepted(final OrderValue order, final OrderAcceptedDecoder event) {
         begin(order, event.header(), event.instrument(), event.sideRaw(), event.clientOrderId());
+        order.session(StoredOwner.of(event));
         order.price(event.price());
         order.quantity(event.quantity());
         order.leaves(event.quantity());

@@ -15,11 +15,6 @@ import net.openhft.chronicle.values.Values;
  * Looks up the status of an order, by its exchange order id or by its session and client order id.
  */
 final class OrderLookup extends Lookup {
-    private static final int POST_ONLY = 1;
-    private static final int SLIDE = 1 << 1;
-    private static final int REST_AT_PROTECTION = 1 << 2;
-    private static final int SPECIAL = 1 << 3;
-
     private final OrderAnswerEncoder encoder = new OrderAnswerEncoder();
     private final OrderAnswerDecoder decoder = new OrderAnswerDecoder();
     private final OrderValue order = Values.newHeapInstance(OrderValue.class);
@@ -63,7 +58,7 @@ final class OrderLookup extends Lookup {
         if (!view.maps().orders().get(key, order)) {
             return QueryResult.UNKNOWN;
         }
-        return isOf(order.session(), participant) ? QueryResult.ANSWERED : refusal();
+        return isVisible(order.session(), participant) ? QueryResult.ANSWERED : refusal();
     }
 
     private void begin(final long correlationId, final QueryResult result) {
@@ -89,7 +84,7 @@ final class OrderLookup extends Lookup {
             .acceptedSequence(order.acceptedSequence())
             .lastSequence(order.lastSequence())
             .lastTimeNs(order.lastTimeNs())
-            .session(order.session())
+            .session(StoredOwner.session(order.session()))
             .instrument(order.instrument());
         encoder.clientOrderId().high(order.clientIdHigh()).low(order.clientIdLow());
         encodeTraits();
@@ -102,15 +97,7 @@ final class OrderLookup extends Lookup {
             .side(Side.get(unsigned(order.side())))
             .orderType(OrderType.get(unsigned(order.type())))
             .timeInForce(TimeInForce.get(unsigned(order.timeInForce())));
-        encoder.execInst()
-            .postOnly(has(POST_ONLY))
-            .slide(has(SLIDE))
-            .restAtProtection(has(REST_AT_PROTECTION))
-            .special(has(SPECIAL));
-    }
-
-    private boolean has(final int choice) {
-        return (order.execInst() & choice) != 0;
+        buffer.putByte(encoder.execInst().offset(), order.execInst());
     }
 
     private void encodeAverage() {

@@ -47,6 +47,6 @@ final class OrderNames {
     private void name(final OrderValue order) {
         key.high(order.clientIdHigh());
         key.low(order.clientIdLow());
-        key.session(order.session());
+        key.session(StoredOwner.session(order.session()));
     }
 }

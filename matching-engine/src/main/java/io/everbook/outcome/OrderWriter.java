@@ -64,11 +64,13 @@ final class OrderWriter {
         OrderLifecycle.amended(active, event);
     }
 
-    void executed(final OrderExecutedDecoder event) {
+    /** Returns the order's {@link StoredOwner}. */
+    int executed(final OrderExecutedDecoder event) {
         final OrderValue order = find(
             event.orderId(), event.header(), event.instrument(), event.sideRaw(), event.clientOrderId());
         OrderLifecycle.executed(order, event);
         save(event.orderId(), order);
+        return order.session();
     }
 
     void triggered(final OrderTriggeredDecoder event) {

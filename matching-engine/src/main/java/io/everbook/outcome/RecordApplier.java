@@ -89,8 +89,7 @@ final class RecordApplier {
 
         @Override
         public void onOrderExecuted(final OrderExecutedDecoder event) {
-            orders.executed(event);
-            trades.executed(event);
+            trades.executed(event, orders.executed(event));
         }
 
         @Override

@@ -48,8 +48,8 @@ final class TradeLookup extends Lookup {
         if (trade.tradeId() > tradeId) {
             return QueryResult.FORGOTTEN;
         }
-        aggressorSeen = isOf(trade.aggressorSession(), participant);
-        makerSeen = isOf(trade.makerSession(), participant);
+        aggressorSeen = isVisible(trade.aggressorSession(), participant);
+        makerSeen = isVisible(trade.makerSession(), participant);
         return aggressorSeen || makerSeen ? QueryResult.ANSWERED : refusal();
     }
 
@@ -63,10 +63,11 @@ final class TradeLookup extends Lookup {
             .busted(trade.busted())
             .aggressorSide(Side.get((short) (trade.aggressorSide() & 0xFF)));
         if (aggressorSeen) {
-            encoder.aggressorOrderId(trade.aggressorOrder()).aggressorSession(trade.aggressorSession());
+            encoder.aggressorOrderId(trade.aggressorOrder())
+                .aggressorSession(StoredOwner.session(trade.aggressorSession()));
         }
         if (makerSeen) {
-            encoder.makerOrderId(trade.makerOrder()).makerSession(trade.makerSession());
+            encoder.makerOrderId(trade.makerOrder()).makerSession(StoredOwner.session(trade.makerSession()));
         }
     }
 }

@@ -8,7 +8,7 @@ import net.openhft.chronicle.core.values.LongValue;
 import net.openhft.chronicle.values.Values;
 
 /**
- * Stores trades, each assembled from the events of its two sides. The aggressor's event comes first, or in an auction
+ * Stores trades, each assembled from the events of its two sides. The aggressor's event comes first, or without one
  * the buyer's. It is used on the store's thread.
  */
 final class TradeWriter {
@@ -22,15 +22,15 @@ final class TradeWriter {
         this.kept = kept;
     }
 
-    void executed(final OrderExecutedDecoder event) {
-        final boolean auction = event.liquidity() == Liquidity.AUCTION;
-        if (event.liquidity() == Liquidity.TAKER || auction && event.side() == Side.BUY) {
+    void executed(final OrderExecutedDecoder event, final int owner) {
+        final boolean isTaker = event.liquidity() == Liquidity.TAKER;
+        if (isTaker || event.liquidity() != Liquidity.MAKER && event.side() == Side.BUY) {
             value.aggressorOrder(event.orderId());
-            value.aggressorSession(event.header().session());
-            value.aggressorSide((byte) (auction ? Side.NULL_VAL.value() : event.sideRaw()));
+            value.aggressorSession(owner);
+            value.aggressorSide((byte) (isTaker ? event.sideRaw() : Side.NULL_VAL.value()));
         } else {
             value.makerOrder(event.orderId());
-            value.makerSession(event.header().session());
+            value.makerSession(owner);
             traded(event);
         }
     }

@@ -146,7 +146,7 @@ class EngineArchitectureTest {
     void feedShouldReachTheApiAndTheProtocolAlone() {
         classes().that().resideInAPackage("io.everbook.feed..")
             .should().onlyDependOnClassesThat().resideInAnyPackage(
-                "io.everbook.feed..", "io.everbook.files", "io.everbook.logging",
+                "io.everbook.feed..", "io.everbook.files", "io.everbook.logging", "io.everbook.api.extension",
                 "io.everbook.api", "io.everbook.protocol", "org.agrona..", "java..")
             .check(CLASSES);
     }

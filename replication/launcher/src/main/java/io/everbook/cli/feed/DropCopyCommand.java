@@ -8,10 +8,14 @@ import io.everbook.cli.support.OwnCredentials;
 import io.everbook.cli.support.Report;
 import io.everbook.engine.Genesis;
 import io.everbook.feed.DropCopyBalanceListener;
+import io.everbook.feed.DropCopyExtensionListener;
 import io.everbook.feed.ReceiverState;
+import io.everbook.perpetuals.PerpetualEvent;
+import io.everbook.perpetuals.PerpetualEvents;
 import io.everbook.protocol.BalanceChangedDecoder;
 import io.everbook.protocol.DropCopyRefusedDecoder;
 import io.everbook.protocol.ExecutionReportDecoder;
+import io.everbook.protocol.ExtensionEventDecoder;
 import io.everbook.protocol.ReportedOrderDecoder;
 import io.everbook.publish.DropCopySubscriber;
 import io.everbook.publish.SubscriberConfig;
@@ -21,6 +25,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 import java.util.concurrent.Callable;
+import java.util.stream.IntStream;
 
 /**
  * {@code everbook drop-copy} is a sample subscriber that prints a firm's execution reports and balance changes.
@@ -29,7 +34,7 @@ import java.util.concurrent.Callable;
     name = "drop-copy",
     description = "Subscribe to a firm's execution reports and balance changes, and print them. Exits with 1 if the"
         + " subscription is refused.")
-public final class DropCopyCommand implements Callable<Integer>, DropCopyBalanceListener {
+public final class DropCopyCommand implements Callable<Integer>, DropCopyBalanceListener, DropCopyExtensionListener {
     @Mixin
     private SubscriberOptions options;
 
@@ -63,6 +68,7 @@ public final class DropCopyCommand implements Callable<Integer>, DropCopyBalance
     private PublicNames names;
     private long reports;
     private long balanceChanges;
+    private long extensionEvents;
 
     /**
      * Creates the command.
@@ -110,6 +116,7 @@ public final class DropCopyCommand implements Callable<Integer>, DropCopyBalance
     private int end(final DropCopySubscriber subscriber) {
         report.field("reports", reports)
             .field("balanceChanges", balanceChanges)
+            .field("extensionEvents", extensionEvents)
             .field("lastExecutionId", subscriber.receiver().lastExecutionId())
             .field("throughExecutionId", subscriber.receiver().throughExecutionId())
             .field("refused", subscriber.receiver().isRefused())
@@ -153,6 +160,19 @@ public final class DropCopyCommand implements Callable<Integer>, DropCopyBalance
             event.header().executionId(), event.change(), event.account(), asset.label(),
             asset.quantity(event.amount()), asset.quantity(event.available()), asset.quantity(event.reserved()),
             asset.quantity(event.held()), Bytes32.ZERO.equals(reference) ? "-" : reference);
+    }
+
+    @Override
+    public void onExtensionEvent(final ExtensionEventDecoder event) {
+        final PerpetualEvent perpetual = PerpetualEvents.decode(event);
+        extensionEvents++;
+        if (perpetual != null) {
+            report.line("%d %s", event.header().executionId(), perpetual);
+        } else {
+            report.line("%d extension %d event %d account %d instrument %d values %s", event.header().executionId(),
+                event.extension(), event.eventType(), event.account(), event.instrument(),
+                IntStream.range(0, ExtensionEventDecoder.valuesLength()).mapToObj(event::values).toList());
+        }
     }
 
     @Override

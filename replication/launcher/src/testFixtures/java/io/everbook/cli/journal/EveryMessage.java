@@ -156,6 +156,7 @@ final class EveryMessage implements AutoCloseable {
             new MoneyMessages(day, day.buffer).append();
             DirectoryMessages.append(day, day.buffer);
             MemberMessages.append(day);
+            ExtensionMessages.append(day, day.buffer);
         }
         return directory.resolve("journal");
     }
