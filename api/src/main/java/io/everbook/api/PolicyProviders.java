@@ -50,7 +50,8 @@ public final class PolicyProviders {
      * @throws MissingPolicyException unless exactly one provider offers it.
      */
     public static <T> T find(final PolicyKind kind, final String name, final Function<PolicyProvider, T> getter) {
-        final String policy = "the " + kind + " policy '" + name + "'";
+        final String policy = "the " + (kind == PolicyKind.EXTENSION ? "extension" : kind + " policy") + " '" + name
+            + "'";
         final Map<String, T> byProvider = new TreeMap<>();
         final Set<String> available = new TreeSet<>();
         try {

@@ -4,6 +4,7 @@ import io.everbook.api.PolicyProvider;
 import io.everbook.api.extension.Extension;
 import io.everbook.api.extension.ExtensionFactory;
 import io.everbook.api.extension.ExtensionHost;
+import io.everbook.api.extension.InstrumentSection;
 import io.everbook.perpetuals.wire.Ids;
 
 /**
@@ -52,6 +53,11 @@ public final class Perpetuals implements PolicyProvider, ExtensionFactory {
     @Override
     public ExtensionFactory extension() {
         return this;
+    }
+
+    @Override
+    public InstrumentSection section() {
+        return new PerpetualSection();
     }
 
     @Override

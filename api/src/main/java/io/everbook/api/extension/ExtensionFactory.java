@@ -16,4 +16,9 @@ public interface ExtensionFactory {
      * @return a new instance.
      */
     Extension create(ExtensionHost host);
+
+    /** {@return the extension's section in venue files, or null if it has none} */
+    default InstrumentSection section() {
+        return null;
+    }
 }

@@ -41,6 +41,16 @@ public enum Setting {
         this.max = max;
     }
 
+    /** Returns the lowest valid value. */
+    public long min() {
+        return min;
+    }
+
+    /** Returns the highest valid value. */
+    public long max() {
+        return max;
+    }
+
     /** Returns the index of a tier's floor. */
     public static int floorIndex(final int tier) {
         return FIRST_TIER + 2 * tier;

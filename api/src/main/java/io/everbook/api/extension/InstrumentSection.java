@@ -1,0 +1,67 @@
+package io.everbook.api.extension;
+
+import io.everbook.api.ExtensionCommand;
+
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Gives an extension a section under each instrument of a venue file. Everbook parses, compares and exports the
+ * values, which are passed in the order of {@link #settings()}. An implementation must be stateless. The methods
+ * that receive the extension run on the engine's thread between commands, and can only read.
+ */
+public interface InstrumentSection {
+    /** The maximum number of values of one instrument. */
+    int MAX_VALUES = 1_024;
+
+    /** {@return the key of the section, such as {@code perpetual}} */
+    String name();
+
+    /** {@return the settings in the section} */
+    List<Setting> settings();
+
+    /** {@return whether the extension {@linkplain ExtensionHost#own clears} its instruments} */
+    boolean clears();
+
+    /**
+     * Reads the values in force. After a {@link #command}, they must equal that command's values.
+     *
+     * @param extension the running instance.
+     * @param instrument an instrument that it owns.
+     * @return the values, or null if there are none.
+     */
+    long[] values(Extension extension, int instrument);
+
+    /**
+     * Creates the administrative command that puts values in force. The caller sets its instrument.
+     *
+     * @param values the values, each within its range.
+     * @param isNew whether the extension has yet to own the instrument.
+     * @return a new command.
+     */
+    ExtensionCommand command(long[] values, boolean isNew);
+
+    /**
+     * Checks that values fit together, so that a plan fails before an apply has changed anything.
+     *
+     * @param values the values, each within its range.
+     * @param lotSize the instrument's {@link Listing#lotSize()}.
+     * @param lotValue its {@link Listing#lotValue()}.
+     * @param maxPrice its {@link Listing#maxPrice()}.
+     * @throws io.everbook.api.EverbookException with a message for the author of the file.
+     */
+    default void check(final long[] values, final long lotSize, final long lotValue, final long maxPrice) {
+    }
+
+    /**
+     * Reports the current state to an operator.
+     *
+     * @param extension the running instance.
+     * @param instrument an instrument that it owns.
+     * @param account an existing account whose state in that instrument is wanted, or 0 for the instrument's own.
+     * @return numbers by name.
+     */
+    default Map<String, Long> status(final Extension extension, final int instrument, final int account) {
+        return Map.of();
+    }
+}
