@@ -10,6 +10,9 @@ import io.everbook.engine.admin.PolicyCommands;
 import io.everbook.engine.admin.SiteCommands;
 import io.everbook.engine.event.BalancePublisher;
 import io.everbook.engine.event.EnrolmentPublisher;
+import io.everbook.engine.extension.ExtensionCommands;
+import io.everbook.engine.extension.ExtensionWork;
+import io.everbook.engine.extension.RequestRunner;
 import io.everbook.engine.gate.AbsentSessions;
 import io.everbook.engine.gate.Authority;
 import io.everbook.engine.gate.BusyCheck;
@@ -53,6 +56,8 @@ final class Assembly extends TradingAssembly {
     final SiteCommands siteCommands;
     final LimitCommands limits;
     final MoneyCommands money;
+    final ExtensionCommands extensionCommands;
+    final ExtensionWork extensionWork;
 
     Assembly(final EngineState state, final CommandGate.Factory gates) {
         super(state);
@@ -70,26 +75,34 @@ final class Assembly extends TradingAssembly {
         // admin: what operators define and change.
         definitions = new Definitions(state, definitionEvents);
         directory = new DirectoryCommands(state, accessEvents, definitionEvents);
-        instruments =
-            new InstrumentCommands(state, calls, sweeps, directory, definitionEvents, marketEvents, accessEvents);
-        accounts = new AccountCommands(state, sweeps, directory, accountEvents);
-        ledger = new LedgerCommands(state, reductions, ledgerEvents, new BalancePublisher(state, frame));
-        policies = new PolicyCommands(state, scheduler, calls, reserves, marketEvents);
+        instruments = new InstrumentCommands(
+            state, calls, sweeps, directory, definitionEvents, marketEvents, accessEvents, extensions);
+        accounts = new AccountCommands(state, sweeps, directory, accountEvents, extensions);
+        ledger = new LedgerCommands(
+            state, reductions, ledgerEvents, new BalancePublisher(state, frame), extensions, extensionClearing);
+        policies = new PolicyCommands(state, scheduler, calls, reserves, marketEvents, extensions);
         siteCommands = new SiteCommands(state, definitionEvents);
         limits = new LimitCommands(state, accessEvents);
 
         // money: deposits, withdrawals and the safe mark.
-        money = new MoneyCommands(state, frame, sweeps, instruments::isKnownAsset);
+        money = new MoneyCommands(state, frame, sweeps, instruments::isKnownAsset, extensions);
 
         // phase: trading states, auctions and timers.
         final Auctions auctions =
-            new Auctions(state, scheduler, desk, ending, activations, sweeps, clearing, marketEvents);
+            new Auctions(state, scheduler, desk, ending, activations, sweeps, clearing, marketEvents, extensions);
         phases = new Phases(state, calls, auctions, scheduler, sweeps, marketEvents, accessEvents);
-        final ReopeningSteps steps = new ReopeningSteps(state, calls, auctions, scheduler, sweeps, marketEvents);
+        final ReopeningSteps steps =
+            new ReopeningSteps(state, calls, auctions, scheduler, sweeps, marketEvents, extensions);
         reopening = new ReopeningCommands(
             state, new InstrumentSteering(state, scheduler, steps), absentSessions, pegs, accessEvents);
         generations = new Generations(state, reopening, money, frame);
         final CalendarSteps calendars = new CalendarSteps(state, phases, calls, sweeps);
         dueWork = new DueWork(state, scheduler, sweeps, phases, steps, calendars, absentSessions, pegs, money);
+
+        // extension: the commands, timers and requests of extensions.
+        final RequestRunner requests =
+            new RequestRunner(state, extensions.requests(), requestedOrders, sweeps, activations, scheduler);
+        extensionCommands = new ExtensionCommands(state, extensions, requests, accessEvents);
+        extensionWork = new ExtensionWork(state, extensions, requests, pegs, marketEvents, policies::halt);
     }
 }

@@ -10,6 +10,7 @@ import io.everbook.engine.admin.PolicyCommands;
 import io.everbook.engine.admin.SiteCommands;
 import io.everbook.engine.command.IncomingCommand;
 import io.everbook.engine.command.Templates;
+import io.everbook.engine.extension.ExtensionCommands;
 import io.everbook.engine.gate.AbsentSessions;
 import io.everbook.engine.gate.Authority;
 import io.everbook.engine.gate.BusyCheck;
@@ -53,6 +54,8 @@ import io.everbook.protocol.DefineKeyDecoder;
 import io.everbook.protocol.DefineParticipantDecoder;
 import io.everbook.protocol.DefineSessionDecoder;
 import io.everbook.protocol.ExplainDecoder;
+import io.everbook.protocol.ExtensionAdminCommandDecoder;
+import io.everbook.protocol.ExtensionCommandDecoder;
 import io.everbook.protocol.LogOutParticipantDecoder;
 import io.everbook.protocol.LostCommandDecoder;
 import io.everbook.protocol.MassCancelDecoder;
@@ -110,6 +113,7 @@ final class CommandRouter {
     private final PolicyCommands policies;
     private final SiteCommands siteCommands;
     private final LimitCommands limits;
+    private final ExtensionCommands extensions;
     private final MoneyCommands money;
 
     CommandRouter(final EngineState state, final Assembly parts) {
@@ -139,6 +143,7 @@ final class CommandRouter {
         policies = parts.policies;
         siteCommands = parts.siteCommands;
         limits = parts.limits;
+        extensions = parts.extensionCommands;
         money = parts.money;
     }
 
@@ -238,6 +243,8 @@ final class CommandRouter {
             case RequireApprovalDecoder.TEMPLATE_ID -> keys.requireApproval(command);
             case ExplainDecoder.TEMPLATE_ID, MoveLeaderDecoder.TEMPLATE_ID, RemarkDecoder.TEMPLATE_ID ->
                 keys.note(command);
+            case ExtensionCommandDecoder.TEMPLATE_ID, ExtensionAdminCommandDecoder.TEMPLATE_ID ->
+                extensions.decide(command);
             default -> money.decide(command);
         };
     }

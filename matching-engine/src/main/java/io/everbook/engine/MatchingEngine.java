@@ -9,6 +9,7 @@ import io.everbook.engine.book.Instrument;
 import io.everbook.engine.book.OrderId;
 import io.everbook.engine.command.IncomingCommand;
 import io.everbook.engine.event.EventFrame;
+import io.everbook.engine.extension.ExtensionWork;
 import io.everbook.engine.gate.BusyCheck;
 import io.everbook.engine.gate.CommandGate;
 import io.everbook.engine.order.Pegs;
@@ -56,6 +57,8 @@ public final class MatchingEngine {
     private final ReduceOnlyOrders reductions;
     private final BusyCheck busy;
     private final PolicyCommands policies;
+    private final ExtensionWork extensionWork;
+    private final ExtensionsView extensions;
     private final Dispatch dispatch;
     private final StateHash hash;
     private final AccessViews accessViews;
@@ -89,6 +92,8 @@ public final class MatchingEngine {
         reductions = parts.reductions;
         busy = parts.busy;
         policies = parts.policies;
+        extensionWork = parts.extensionWork;
+        extensions = new ExtensionsView(state, parts.extensions.hosts());
         dispatch = new Dispatch(state, parts);
         hash = new StateHash(state);
         accessViews = new AccessViews(state);
@@ -161,6 +166,9 @@ public final class MatchingEngine {
         this.command.wrap(connection, command, offset, length);
         frame.begin(events.memory());
         dueWork.run();
+        if (state.extensions().count() > 0) {
+            extensionWork.beginRecord();
+        }
     }
 
     private void end() {
@@ -168,6 +176,9 @@ public final class MatchingEngine {
         if (policyFaults.count() > 0) {
             policies.tell();
             followPegs();
+        }
+        if (state.extensions().count() > 0) {
+            extensionWork.endRecord();
         }
         reductions.forgetChanged();
         frame.end();
@@ -196,7 +207,7 @@ public final class MatchingEngine {
      * @return the engine time in nanoseconds since the epoch, or {@link Long#MAX_VALUE} if nothing is scheduled.
      */
     public long nextDueNs() {
-        return dueWork.nextNs();
+        return Math.min(dueWork.nextNs(), extensionWork.nextNs());
     }
 
     /**
@@ -341,7 +352,7 @@ public final class MatchingEngine {
      * @return the position in quantity units, or 0 if the risk policy keeps no positions.
      */
     public long position(final int account, final int instrument) {
-        return state.ledger().positions() == null ? 0 : state.ledger().positions().quantity(account, instrument);
+        return state.ledger().allPositions().quantity(account, instrument);
     }
 
     /**
@@ -409,6 +420,11 @@ public final class MatchingEngine {
     /** {@return a live view of the safe mark, channels and withdrawals} */
     public MoneyView money() {
         return new MoneyView(state);
+    }
+
+    /** {@return a live view of the active extensions} */
+    public ExtensionsView extensions() {
+        return extensions;
     }
 
     /** {@return a live view of the designated standby, planned migrations and reopenings} */

@@ -1,6 +1,7 @@
 package io.everbook.engine;
 
 import io.everbook.api.Bytes32;
+import io.everbook.api.extension.Purpose;
 import io.everbook.engine.Posting.Book;
 import io.everbook.engine.Posting.Kind;
 import io.everbook.engine.Posting.Reference;
@@ -43,7 +44,19 @@ public final class Postings {
     private final class Recorder implements BalanceObserver {
         private Kind kind = Kind.POLICY;
         private Reference reference = Reference.NONE;
+        private long extensionTradeId;
         private int savedSize;
+
+        @Override
+        public void beginExtension(final Purpose purpose, final int instrument) {
+            kind = purpose == Purpose.OTHER ? Kind.EXTENSION : Kind.valueOf(purpose.name());
+            reference = new Reference(instrument, extensionTradeId, 0, null, Bytes32.ZERO);
+        }
+
+        @Override
+        public void extensionTrade(final long tradeId) {
+            extensionTradeId = tradeId;
+        }
 
         @Override
         public void beginTrade(final int instrument, final long tradeId, final boolean isCorrection) {

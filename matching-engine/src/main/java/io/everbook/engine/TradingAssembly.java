@@ -11,6 +11,7 @@ import io.everbook.engine.event.MarketPublisher;
 import io.everbook.engine.event.QuotePublisher;
 import io.everbook.engine.event.SpecialPublisher;
 import io.everbook.engine.event.WorkPublisher;
+import io.everbook.engine.host.ExtensionCalls;
 import io.everbook.engine.order.Activations;
 import io.everbook.engine.order.AmountQuantity;
 import io.everbook.engine.order.EntryCheck;
@@ -24,10 +25,12 @@ import io.everbook.engine.order.OrderReplace;
 import io.everbook.engine.order.Pegs;
 import io.everbook.engine.order.PreTradeRiskCheck;
 import io.everbook.engine.order.QuoteEntry;
+import io.everbook.engine.order.RequestedOrders;
 import io.everbook.engine.partition.EngineState;
 import io.everbook.engine.trade.BulkCancellations;
 import io.everbook.engine.trade.Clearing;
 import io.everbook.engine.trade.ClientIds;
+import io.everbook.engine.trade.ExtensionClearing;
 import io.everbook.engine.trade.MatchGuard;
 import io.everbook.engine.trade.OrderCloser;
 import io.everbook.engine.trade.OrderRun;
@@ -67,6 +70,9 @@ abstract class TradingAssembly {
     final Scheduler scheduler;
     final BulkCancellations sweeps;
     final Activations activations;
+    final ExtensionCalls extensions;
+    final ExtensionClearing extensionClearing;
+    final RequestedOrders requestedOrders;
 
     TradingAssembly(final EngineState state) {
         // command: decoding of the input.
@@ -85,21 +91,26 @@ abstract class TradingAssembly {
 
         // trade: matching, the consequences of trades, and the closing of orders.
         reserves = new Reserves(state);
+        extensions = new ExtensionCalls(state, frame);
+        extensionClearing = new ExtensionClearing(state, extensions);
         clientIds = new ClientIds(state, specialEvents, accessEvents);
         ending = new OrderCloser(state, command, orderEvents, reserves, clientIds);
-        clearing = new Clearing(state, reserves, orderEvents, ledgerEvents);
+        clearing = new Clearing(state, reserves, orderEvents, ledgerEvents, extensionClearing);
         protection = new QuoteProtection(state, ending, quoteEvents);
         desk = new TradeHandler(state, clearing, specialEvents, ending, protection);
-        calls = new StateTransitions(state, marketEvents);
-        final MatchGuard guard = new MatchGuard(state, specialEvents, ending, desk, calls, reserves);
+        calls = new StateTransitions(state, marketEvents, extensions);
+        final MatchGuard guard = new MatchGuard(state, specialEvents, ending, desk, calls, reserves, extensionClearing);
         reductions = new ReduceOnlyOrders(state, reserves, desk, ending, specialEvents);
         scheduler = new Scheduler(state, new WorkPublisher(state, frame), reductions);
         sweeps = new BulkCancellations(state, scheduler, ending, reserves);
-        final OrderRun run = new OrderRun(state, guard, desk, ending, specialEvents, reserves, reductions);
+        final OrderRun run =
+            new OrderRun(state, guard, desk, ending, specialEvents, reserves, reductions, extensionClearing);
 
         // order: what commands do to orders, once these have passed their checks.
         final AmountQuantity amounts = new AmountQuantity(state, guard, run.liquidity());
-        final PreTradeRiskCheck cover = new PreTradeRiskCheck(state, reserves, guard, run.liquidity(), amounts);
+        final PreTradeRiskCheck cover =
+            new PreTradeRiskCheck(state, reserves, guard, run.liquidity(), amounts, extensions);
+        extensions.requests().checkFundsWith(cover::requestFault);
         run.register(scheduler, cover::holdCost);
         activations = new Activations(state, scheduler, run, ending, specialEvents, calls, cover, reductions);
         pegs = new Pegs(state, run, ending, cover, scheduler, specialEvents);
@@ -113,6 +124,7 @@ abstract class TradingAssembly {
         orderCancel = new OrderCancel(finder, ending);
         orderAmend = new OrderAmend(state, finder, cover, ending, run, desk, activations, orderEvents, specialEvents);
         orderReplace = new OrderReplace(state, finder, check, orderEntry, ending, specialEvents);
+        requestedOrders = new RequestedOrders(state, orderEntry, cover, activations, clearing, ending, orderEvents);
         massCancelling = new MassCancelling(state, ending, definitionEvents);
     }
 }

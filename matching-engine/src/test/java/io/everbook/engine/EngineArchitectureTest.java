@@ -35,7 +35,8 @@ class EngineArchitectureTest {
         classes().that().resideInAPackage(ENGINE)
             .should().onlyDependOnClassesThat().resideInAnyPackage(
                 ENGINE, "io.everbook.api", "io.everbook.protocol", "org.agrona", "org.agrona.concurrent",
-                "io.everbook.api.internal", "java.lang..", "java.nio", "java.util", "java.util.function")
+                "io.everbook.api.internal", "io.everbook.api.extension",
+                "java.lang..", "java.nio", "java.util", "java.util.function")
             .check(CLASSES);
     }
 
@@ -91,6 +92,9 @@ class EngineArchitectureTest {
             .layer("engine").definedBy("io.everbook.engine")
             .layer("snapshot").definedBy("io.everbook.engine.snapshot..")
             .layer("admin").definedBy("io.everbook.engine.admin..")
+            .layer("extension").definedBy("io.everbook.engine.extension..")
+            .layer("host").definedBy("io.everbook.engine.host..")
+            .layer("store").definedBy("io.everbook.engine.store..")
             .layer("phase").definedBy("io.everbook.engine.phase..")
             .layer("money").definedBy("io.everbook.engine.money..")
             .layer("custody").definedBy("io.everbook.engine.custody..")
@@ -112,17 +116,23 @@ class EngineArchitectureTest {
             .whereLayer("engine").mayNotBeAccessedByAnyLayer()
             .whereLayer("snapshot").mayOnlyBeAccessedByLayers("engine")
             .whereLayer("admin").mayOnlyBeAccessedByLayers("engine")
+            .whereLayer("extension").mayOnlyBeAccessedByLayers("engine")
+            .whereLayer("host")
+            .mayOnlyAccessLayers("event", "partition", "store", "policy", "custody", "risk", "book", "state")
+            .whereLayer("store").mayOnlyAccessLayers("work", "book", "state")
             .whereLayer("phase").mayOnlyBeAccessedByLayers("engine")
             .whereLayer("money").mayOnlyBeAccessedByLayers("engine", "phase")
             .whereLayer("custody").mayOnlyAccessLayers("state")
             .whereLayer("directory").mayOnlyAccessLayers("book", "access", "state")
             .whereLayer("gate").mayOnlyBeAccessedByLayers("engine", "phase")
-            .whereLayer("order").mayOnlyBeAccessedByLayers("engine", "phase", "gate")
-            .whereLayer("trade").mayOnlyBeAccessedByLayers("engine", "admin", "phase", "gate", "order", "money")
+            .whereLayer("order").mayOnlyBeAccessedByLayers("engine", "phase", "gate", "extension")
+            .whereLayer("trade")
+            .mayOnlyBeAccessedByLayers("engine", "admin", "phase", "gate", "order", "money", "extension")
             .whereLayer("event")
-            .mayOnlyBeAccessedByLayers("engine", "admin", "phase", "gate", "order", "trade", "money")
+            .mayOnlyBeAccessedByLayers(
+                "engine", "admin", "phase", "gate", "order", "trade", "money", "extension", "host")
             .whereLayer("partition")
-            .mayOnlyAccessLayers("directory", "work", "policy", "risk", "book", "access", "session", "state")
+            .mayOnlyAccessLayers("store", "directory", "work", "policy", "risk", "book", "access", "session", "state")
             .whereLayer("policy").mayOnlyAccessLayers("risk", "book", "state")
             .whereLayer("command").mayOnlyAccessLayers("book", "session", "state")
             .whereLayer("work").mayOnlyAccessLayers("match", "book", "state")

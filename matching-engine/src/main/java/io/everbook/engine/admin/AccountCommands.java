@@ -3,6 +3,7 @@ package io.everbook.engine.admin;
 import io.everbook.engine.book.OrderSlab;
 import io.everbook.engine.command.IncomingCommand;
 import io.everbook.engine.event.AccountPublisher;
+import io.everbook.engine.host.ExtensionCalls;
 import io.everbook.engine.partition.EngineState;
 import io.everbook.engine.risk.Accounts;
 import io.everbook.engine.session.Role;
@@ -22,6 +23,7 @@ import io.everbook.protocol.Reason;
  */
 public final class AccountCommands {
     private final EngineState state;
+    private final ExtensionCalls extensions;
     private final BulkCancellations sweeps;
     private final DirectoryCommands directory;
     private final AccountPublisher publisher;
@@ -35,7 +37,9 @@ public final class AccountCommands {
         final EngineState state,
         final BulkCancellations sweeps,
         final DirectoryCommands directory,
-        final AccountPublisher publisher) {
+        final AccountPublisher publisher,
+        final ExtensionCalls extensions) {
+        this.extensions = extensions;
         this.state = state;
         this.sweeps = sweeps;
         this.directory = directory;
@@ -79,6 +83,10 @@ public final class AccountCommands {
         }
         if (state.ledger().holdsAny(id)) {
             return Reason.ACCOUNT_NOT_EMPTY;
+        }
+        final Reason reason = extensions.onAccountClose(id);
+        if (reason != Reason.NONE) {
+            return reason;
         }
         state.ledger().removeAccount(id);
         if (state.open() != null) {

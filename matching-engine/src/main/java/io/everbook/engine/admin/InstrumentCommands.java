@@ -7,8 +7,8 @@ import io.everbook.engine.command.IncomingCommand;
 import io.everbook.engine.event.AccessPublisher;
 import io.everbook.engine.event.DefinitionPublisher;
 import io.everbook.engine.event.MarketPublisher;
+import io.everbook.engine.host.ExtensionCalls;
 import io.everbook.engine.partition.EngineState;
-import io.everbook.engine.risk.Positions;
 import io.everbook.engine.trade.BulkCancellations;
 import io.everbook.engine.trade.StateTransitions;
 import io.everbook.protocol.Allocation;
@@ -27,6 +27,7 @@ import io.everbook.protocol.Side;
  */
 public final class InstrumentCommands {
     private final EngineState state;
+    private final ExtensionCalls extensions;
     private final AssetUnits units;
     private final StateTransitions calls;
     private final BulkCancellations sweeps;
@@ -47,7 +48,9 @@ public final class InstrumentCommands {
         final DirectoryCommands directory,
         final DefinitionPublisher definitions,
         final MarketPublisher events,
-        final AccessPublisher answers) {
+        final AccessPublisher answers,
+        final ExtensionCalls extensions) {
+        this.extensions = extensions;
         this.state = state;
         this.units = new AssetUnits(state);
         this.calls = calls;
@@ -87,10 +90,17 @@ public final class InstrumentCommands {
         if (!changed.isValid()) {
             return Reason.INVALID_FIELD;
         }
-        if (!instrument.terms().fit(changed)) {
+        final Instrument.Filters before = instrument.filters();
+        if (!instrument.terms().fit(changed)
+            || instrument.isCleared() && (changed.lotSize() != before.lotSize() || changed.minPrice() < 1)) {
             return Reason.INVALID_COMBINATION;
         }
         instrument.filters(changed);
+        final Reason reason = extensions.checkInstrument(instrument);
+        if (reason != Reason.NONE) {
+            instrument.filters(before);
+            return reason;
+        }
         definitions.instrumentDefined(command, instrument);
         sweeps.sweep(instrument, EndReason.INSTRUMENT_CHANGED);
         sweeps.tell();
@@ -113,7 +123,7 @@ public final class InstrumentCommands {
         if (!changed.isValid()) {
             return Reason.INVALID_FIELD;
         }
-        if (!instrument.rules().allow(changed)) {
+        if (!instrument.rules().allow(changed) || instrument.isCleared() && changed.allocation() != Allocation.FIFO) {
             return Reason.INVALID_COMBINATION;
         }
         final Reason reason = units.fault(instrument, changed);
@@ -126,6 +136,9 @@ public final class InstrumentCommands {
 
     private void govern(final Instrument instrument, final InstrumentRules changed) {
         units.change(instrument, changed);
+        if (instrument.ownership() != null) {
+            state.extensions().ownerOf(instrument).noteAssets(instrument);
+        }
         instrument.breaker().clear();
         calls.planIndicative(instrument);
         if (changed.allocation() != Allocation.TOP_PRO_RATA) {
@@ -154,6 +167,9 @@ public final class InstrumentCommands {
         if (!changed.isValid()) {
             return Reason.INVALID_FIELD;
         }
+        if (instrument.isCleared() && !changed.hasScaleOf(instrument.terms())) {
+            return Reason.SCALE_IN_USE;
+        }
         return changed.fit(instrument.filters()) ? units.fault(instrument, changed) : Reason.INVALID_COMBINATION;
     }
 
@@ -163,8 +179,7 @@ public final class InstrumentCommands {
         if (instrument == null) {
             return Reason.UNKNOWN_INSTRUMENT;
         }
-        final Positions positions = state.ledger().positions();
-        if (state.isBounded() && positions != null && positions.openIn(instrument.id()) > 0) {
+        if (state.isBounded() && state.ledger().allPositions().openIn(instrument.id()) > 0) {
             return Reason.OPEN_POSITIONS;
         }
         state.directory().calendars().unassign(instrument);

@@ -1,15 +1,18 @@
 package io.everbook.engine.admin;
 
+import io.everbook.api.extension.Debit;
 import io.everbook.engine.book.Instrument;
 import io.everbook.engine.command.IncomingCommand;
 import io.everbook.engine.event.BalancePublisher;
 import io.everbook.engine.event.LedgerPublisher;
+import io.everbook.engine.host.ExtensionCalls;
 import io.everbook.engine.partition.EngineState;
 import io.everbook.engine.risk.FeeRates;
 import io.everbook.engine.risk.Ledger;
 import io.everbook.engine.risk.RecentTrades;
 import io.everbook.engine.state.WideSums;
 import io.everbook.engine.trade.Corrections;
+import io.everbook.engine.trade.ExtensionClearing;
 import io.everbook.engine.trade.ReduceOnlyOrders;
 import io.everbook.protocol.AdjustBalanceDecoder;
 import io.everbook.protocol.BalanceChange;
@@ -26,6 +29,8 @@ public final class LedgerCommands {
     private static final long NO_PRICE = BustTradeDecoder.priceNullValue();
 
     private final EngineState state;
+    private final ExtensionClearing clearing;
+    private final ExtensionCalls extensions;
     private final Ledger ledger;
     private final Corrections corrections;
     private final ReduceOnlyOrders reductions;
@@ -40,11 +45,15 @@ public final class LedgerCommands {
         final EngineState state,
         final ReduceOnlyOrders reductions,
         final LedgerPublisher publisher,
-        final BalancePublisher changes) {
+        final BalancePublisher changes,
+        final ExtensionCalls extensions,
+        final ExtensionClearing clearing) {
+        this.clearing = clearing;
+        this.extensions = extensions;
         this.changes = changes;
         this.state = state;
         this.ledger = state.ledger();
-        this.corrections = new Corrections(state);
+        this.corrections = new Corrections(state, clearing);
         this.reductions = reductions;
         this.publisher = publisher;
     }
@@ -63,6 +72,11 @@ public final class LedgerCommands {
         }
         if (!isThere(adjust.account(), asset, amount)) {
             return Reason.INSUFFICIENT_BALANCE;
+        }
+        final Reason veto =
+            amount < 0 ? extensions.checkDebit(Debit.WITHDRAWAL, adjust.account(), asset, -amount) : Reason.NONE;
+        if (veto != Reason.NONE) {
+            return veto;
         }
         changes.cause(0, 0, 0).describe(BalanceChange.CORRECTION, ledger.balances().observer());
         ledger.balances().add(adjust.account(), asset, amount);
@@ -123,6 +137,7 @@ public final class LedgerCommands {
             publisher.busted(instrument, bust.tradeId(), row, Side.BUY, bust.price());
             publisher.busted(instrument, bust.tradeId(), row, Side.SELL, bust.price());
             publisher.bustedInResponse(command, instrument, bust.tradeId(), row, bust.price());
+            clearing.publish();
             if (busted) {
                 ledger.trades().bust(row);
             } else {

@@ -4,6 +4,7 @@ import io.everbook.engine.book.Instrument;
 import io.everbook.engine.command.IncomingCommand;
 import io.everbook.engine.command.InstrumentStates;
 import io.everbook.engine.event.MarketPublisher;
+import io.everbook.engine.host.ExtensionCalls;
 import io.everbook.engine.partition.EngineState;
 import io.everbook.engine.policy.PolicyFaults;
 import io.everbook.engine.policy.RegisteredPolicies;
@@ -29,6 +30,7 @@ public final class PolicyCommands {
     private static final int NEXT_ORDER = 0;
 
     private final EngineState state;
+    private final ExtensionCalls extensions;
     private final PolicyFaults faults;
     private final StateTransitions calls;
     private final MarketPublisher events;
@@ -42,7 +44,9 @@ public final class PolicyCommands {
         final Scheduler scheduler,
         final StateTransitions calls,
         final Reserves reserves,
-        final MarketPublisher events) {
+        final MarketPublisher events,
+        final ExtensionCalls extensions) {
+        this.extensions = extensions;
         this.scheduler = scheduler;
         this.reserves = reserves;
         this.state = state;
@@ -61,12 +65,13 @@ public final class PolicyCommands {
         change.wrap(command.buffer(), command.bodyOffset(), ChangePolicyDecoder.BLOCK_LENGTH, command.version());
         final PolicyKind kind = change.policy();
         final String name = change.name();
-        final Reason reason = state.bounds().amongSites() ? askSites(kind, name) : Reason.NONE;
+        Reason reason = state.bounds().amongSites() ? askSites(kind, name) : Reason.NONE;
+        if (reason == Reason.NONE) {
+            reason = kind == PolicyKind.EXTENSION ? extensions.hosts().activate(name)
+                : state.policies().change(kind, name) ? Reason.NONE : Reason.INVALID_FIELD;
+        }
         if (reason != Reason.NONE) {
             return reason;
-        }
-        if (!state.policies().change(kind, name)) {
-            return Reason.INVALID_FIELD;
         }
         if (kind == PolicyKind.RISK) {
             state.work().addJob(Step.UPDATE_RESERVES);
@@ -113,7 +118,8 @@ public final class PolicyCommands {
         }
     }
 
-    private void halt(final Instrument instrument) {
+    /** Halts an instrument, as soon as it is not frozen. */
+    public void halt(final Instrument instrument) {
         if (instrument != null && instrument.isFrozen()) {
             state.work().taskOf(instrument).append(Step.HALT_FOR_POLICY);
         } else if (instrument != null && !instrument.isRemoved()

@@ -22,6 +22,8 @@ public final class Instrument {
     private Grid lots;
     private InstrumentRules rules = InstrumentRules.NONE;
     private InstrumentTerms terms = InstrumentTerms.NONE;
+    private Ownership ownership;
+    private boolean cleared;
     private boolean hasTerms;
     private InstrumentState state;
     private boolean collecting;
@@ -73,29 +75,17 @@ public final class Instrument {
         }
     }
 
-    /**
-     * Its place among the instruments, in the order in which they were defined.
-     *
-     * @return from 0.
-     */
+    /** {@return its place among the instruments in the order of their definition, from 0} */
     public int slot() {
         return slot;
     }
 
-    /**
-     * Its id.
-     *
-     * @return above 0.
-     */
+    /** {@return its id, above 0} */
     public int id() {
         return id;
     }
 
-    /**
-     * Returns the tick size, lot size and ranges.
-     *
-     * @return the filters.
-     */
+    /** {@return the tick size, lot size and ranges} */
     public Filters filters() {
         return filters;
     }
@@ -111,11 +101,7 @@ public final class Instrument {
         lots = new Grid(changed.lotSize);
     }
 
-    /**
-     * Returns the trading rules, such as bands and the allocation method.
-     *
-     * @return the rules.
-     */
+    /** {@return the trading rules, such as bands and the allocation method} */
     public InstrumentRules rules() {
         return rules;
     }
@@ -168,36 +154,22 @@ public final class Instrument {
         frozen = isFrozen;
     }
 
-    /**
-     * Its stops by what triggers them.
-     *
-     * @return the stops.
-     */
+    /** {@return its stops, indexed by what triggers them} */
     public Stops stops() {
         return stops;
     }
 
-    /**
-     * The window of its circuit breaker.
-     *
-     * @return the window.
-     */
+    /** {@return the window of its circuit breaker} */
     public Breaker breaker() {
         return breaker;
     }
 
-    /**
-     * Returns whether it is no more.
-     *
-     * @return whether it was removed; its slot and id stay taken.
-     */
+    /** {@return whether it was removed; its slot and id stay taken} */
     public boolean isRemoved() {
         return removed;
     }
 
-    /**
-     * Removes it.
-     */
+    /** Removes it. */
     public void remove() {
         removed = true;
     }
@@ -220,13 +192,43 @@ public final class Instrument {
         lastPrice = price;
     }
 
-    /**
-     * Returns the reference price for bands and stops (BND-1).
-     *
-     * @return the last trade's price, else the static price, else {@link InstrumentRules#NO_PRICE}.
-     */
+    /** {@return the reference price (BND-1): an extension's mark, else the last or static price, else none} */
     public long reference() {
+        final long mark = ownership == null ? NO_PRICE : ownership.price(SpecialTerms.ON_MARK);
+        return mark != NO_PRICE ? mark : triggerPrice(0);
+    }
+
+    /**
+     * Returns the price that stops are compared with.
+     *
+     * @param trigger one of {@link SpecialTerms#TRIGGERS}, or 0 for the last trade or else the static price.
+     * @return the price, or the null price.
+     */
+    public long triggerPrice(final int trigger) {
+        if (trigger != 0) {
+            return ownership.price(trigger);
+        }
         return lastPrice != NO_PRICE ? lastPrice : rules.staticPrice();
+    }
+
+    /** {@return the extension that owns it, or null} */
+    public Ownership ownership() {
+        return ownership;
+    }
+
+    /**
+     * Gives it to an extension.
+     *
+     * @param owner the extension.
+     */
+    public void ownership(final Ownership owner) {
+        ownership = owner;
+        cleared = owner.clears();
+    }
+
+    /** {@return whether an extension checks and settles its orders in place of the risk policy} */
+    public boolean isCleared() {
+        return cleared;
     }
 
     /**
@@ -294,20 +296,12 @@ public final class Instrument {
         indicativeNs = timeNs;
     }
 
-    /**
-     * Its orders.
-     *
-     * @return the book.
-     */
+    /** {@return its order book} */
     public Book book() {
         return book;
     }
 
-    /**
-     * Its state.
-     *
-     * @return the state.
-     */
+    /** {@return its trading state} */
     public InstrumentState state() {
         return state;
     }

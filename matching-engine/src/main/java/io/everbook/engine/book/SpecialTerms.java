@@ -62,6 +62,12 @@ public final class SpecialTerms {
     public static final int FOLLOWS = 2;
     /** Flag: a trailing stop that begins once the price has gone against it (TRL-2). */
     public static final int STOPS_LOSS = 4;
+    /** Flag: the mark price triggers it (EXT-8). The execution instruction has the same bit. */
+    public static final int ON_MARK = 1 << 6;
+    /** Flag: the same for the index price. */
+    public static final int ON_INDEX = 1 << 7;
+    /** The flags that replace the last trade as the trigger. */
+    public static final int TRIGGERS = ON_MARK | ON_INDEX;
 
     /** No value. */
     public static final long NONE = Long.MIN_VALUE;
@@ -180,6 +186,16 @@ public final class SpecialTerms {
      */
     public void flag(final int order, final int flag) {
         set(order, FLAGS, get(order, FLAGS) | flag);
+    }
+
+    /**
+     * Returns what triggers a stop.
+     *
+     * @param order the slot of a special order.
+     * @return one of {@link #TRIGGERS}, or 0 for the last trade.
+     */
+    public int trigger(final int order) {
+        return (int) get(order, FLAGS) & TRIGGERS;
     }
 
     /**

@@ -24,6 +24,8 @@ public final class Stops {
     /** Trailing stops that wait for their activation price. One that has none waits for a rise to the lowest price. */
     private final PriceTriggers startOnRise;
     private final PriceTriggers startOnFall;
+    private Stops onMark;
+    private Stops onIndex;
     private int trailingBuys = SlotTrees.NONE;
     private int trailingSells = SlotTrees.NONE;
     private int count;
@@ -47,17 +49,35 @@ public final class Stops {
     }
 
     /**
+     * Selects the stops of a trigger. Adding and removing do that themselves.
+     *
+     * @param trigger one of {@link SpecialTerms#TRIGGERS}, or 0 for this index.
+     * @return their index, which is created on first use.
+     */
+    public Stops on(final int trigger) {
+        if (trigger == 0) {
+            return this;
+        }
+        if (onMark == null) {
+            onMark = new Stops(orders, specials);
+            onIndex = new Stops(orders, specials);
+        }
+        return trigger == SpecialTerms.ON_MARK ? onMark : onIndex;
+    }
+
+    /**
      * Adds a parked stop.
      *
      * @param order the order's slot.
      */
     public void add(final int order) {
-        count++;
+        final Stops index = on(specials.trigger(order));
+        index.count++;
         orders.set(order, OrderSlab.ARMED);
         if (isTrailing(type(order))) {
             specials.trailing(isSell(order)).prepare(order);
         }
-        link(order);
+        index.link(order);
     }
 
     /**
@@ -83,9 +103,7 @@ public final class Stops {
      */
     public void remove(final int order) {
         if (orders.isAnyOf(order, OrderSlab.ARMED)) {
-            count--;
-            orders.clear(order, OrderSlab.ARMED);
-            unlink(order);
+            on(specials.trigger(order)).take(order);
         }
     }
 
@@ -175,7 +193,9 @@ public final class Stops {
 
     private int take(final int order) {
         if (order != OrderSlab.NONE) {
-            remove(order);
+            count--;
+            orders.clear(order, OrderSlab.ARMED);
+            unlink(order);
         }
         return order;
     }

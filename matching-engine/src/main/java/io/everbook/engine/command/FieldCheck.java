@@ -1,5 +1,6 @@
 package io.everbook.engine.command;
 
+import io.everbook.engine.book.SpecialTerms;
 import io.everbook.engine.session.Role;
 import io.everbook.protocol.Allocation;
 import io.everbook.protocol.AmendSpecialOrderDecoder;
@@ -72,11 +73,11 @@ public final class FieldCheck {
     private final ScheduleInstrumentStateDecoder scheduleState = new ScheduleInstrumentStateDecoder();
     private final ConnectionClosedDecoder connectionClosed = new ConnectionClosedDecoder();
     private final BooleanSupplier hasVenueRules;
-    private final BooleanSupplier hasMoneyRoles;
+    private final BooleanSupplier isVersion7;
 
     /** The values of logic versions 4 and 7 are invalid before those versions, as they are for older builds. */
-    public FieldCheck(final BooleanSupplier hasVenueRules, final BooleanSupplier hasMoneyRoles) {
-        this.hasMoneyRoles = hasMoneyRoles;
+    public FieldCheck(final BooleanSupplier hasVenueRules, final BooleanSupplier isVersion7) {
+        this.isVersion7 = isVersion7;
         this.hasVenueRules = hasVenueRules;
     }
 
@@ -121,9 +122,10 @@ public final class FieldCheck {
             && command.byteAt(terms + InstrumentTermsDecoder.callTiesEncodingOffset()) <= CallTies.TURN.value();
     }
 
-    private static boolean isValidPolicy(final IncomingCommand command) {
+    private boolean isValidPolicy(final IncomingCommand command) {
         final int kind = command.byteAt(ChangePolicyDecoder.policyEncodingOffset());
-        return kind >= PolicyKind.RISK.value() && kind <= PolicyKind.ALLOCATION.value();
+        return kind >= PolicyKind.RISK.value() && kind <= PolicyKind.ALLOCATION.value()
+            || kind == PolicyKind.EXTENSION.value() && isVersion7.getAsBoolean();
     }
 
     /**
@@ -179,7 +181,7 @@ public final class FieldCheck {
 
     private boolean isValidSession(final IncomingCommand command) {
         defineSession.wrap(command.buffer(), command.bodyOffset(), DefineSessionDecoder.BLOCK_LENGTH, 1);
-        return defineSession.roles().getRaw() <= (hasMoneyRoles.getAsBoolean() ? Role.ALL : Role.CUSTODY - 1);
+        return defineSession.roles().getRaw() <= (isVersion7.getAsBoolean() ? Role.ALL : Role.CUSTODY - 1);
     }
 
     private boolean isValidSessionChange(final IncomingCommand command) {
@@ -242,7 +244,8 @@ public final class FieldCheck {
     }
 
     private boolean areInstructions(final int raw) {
-        return (raw & ~(hasVenueRules.getAsBoolean() ? VENUE_INSTRUCTIONS : SPECIAL_INSTRUCTIONS)) == 0;
+        final int older = isVersion7.getAsBoolean() ? raw & ~SpecialTerms.TRIGGERS : raw;
+        return (older & ~(hasVenueRules.getAsBoolean() ? VENUE_INSTRUCTIONS : SPECIAL_INSTRUCTIONS)) == 0;
     }
 
     private boolean isPeg(final int raw) {

@@ -26,7 +26,8 @@ public final class OrderTerms {
     static final int REDUCE_ONLY = 1 << 4;
     static final int FOLLOWS = 1 << 5;
     /** The instructions that events report to the order's owner. */
-    public static final int INSTRUCTIONS = POST_ONLY | SLIDE | REST_AT_PROTECTION | SPECIAL | REDUCE_ONLY | FOLLOWS;
+    public static final int INSTRUCTIONS = POST_ONLY | SLIDE | REST_AT_PROTECTION | SPECIAL | REDUCE_ONLY | FOLLOWS
+        | SpecialTerms.TRIGGERS;
     private static final int QUOTE = 1 << 8;
 
     private static final int STOPS = 1 << OrderType.STOP.value() | 1 << OrderType.STOP_LIMIT.value()
@@ -198,6 +199,11 @@ public final class OrderTerms {
     /** Whether its price moves with the market (PEG-2). */
     public boolean follows() {
         return (execInst & FOLLOWS) != 0;
+    }
+
+    /** {@return the flags of {@link SpecialTerms#TRIGGERS} that it has} */
+    public int trigger() {
+        return execInst & SpecialTerms.TRIGGERS;
     }
 
     /** Whether the order has a quote amount instead of a quantity (MKT-3). */

@@ -34,6 +34,8 @@ import io.everbook.protocol.DefineSessionDecoder;
 import io.everbook.protocol.DepositDecoder;
 import io.everbook.protocol.DiskReportDecoder;
 import io.everbook.protocol.ExplainDecoder;
+import io.everbook.protocol.ExtensionAdminCommandDecoder;
+import io.everbook.protocol.ExtensionCommandDecoder;
 import io.everbook.protocol.GatewayRemarkDecoder;
 import io.everbook.protocol.GenerationStartedDecoder;
 import io.everbook.protocol.LeaderMoveDecoder;
@@ -229,6 +231,10 @@ public final class Templates {
             new SettleWithdrawalDecoder().sbeSemanticType());
         add(SetWithdrawalLimitDecoder.TEMPLATE_ID, SetWithdrawalLimitDecoder.BLOCK_LENGTH,
             new SetWithdrawalLimitDecoder().sbeSemanticType());
+        add(ExtensionCommandDecoder.TEMPLATE_ID, ExtensionCommandDecoder.BLOCK_LENGTH,
+            new ExtensionCommandDecoder().sbeSemanticType());
+        add(ExtensionAdminCommandDecoder.TEMPLATE_ID, ExtensionAdminCommandDecoder.BLOCK_LENGTH,
+            new ExtensionAdminCommandDecoder().sbeSemanticType());
         add(TransferDecoder.TEMPLATE_ID, TransferDecoder.BLOCK_LENGTH,
             new TransferDecoder().sbeSemanticType());
         for (int id = NewOrderDecoder.TEMPLATE_ID; id <= AmendOrderDecoder.TEMPLATE_ID; id++) {

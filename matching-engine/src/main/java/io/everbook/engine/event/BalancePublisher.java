@@ -19,7 +19,7 @@ import java.util.Arrays;
  * each change that it makes.
  */
 public final class BalancePublisher {
-    private static final int MAX_SESSIONS = 64;
+    static final int MAX_SESSIONS = 64;
 
     private final EngineState state;
     private final EventFrame frame;

@@ -142,6 +142,20 @@ public final class EventPublisher {
         final long event = frame.event(
             OrderAcceptedEncoder.TEMPLATE_ID, OrderAcceptedEncoder.BLOCK_LENGTH, command.session(), terminal);
         putLong(event + OrderAcceptedEncoder.commandNumberEncodingOffset(), command.number());
+        putInt(event + OrderAcceptedEncoder.pad1EncodingOffset(), 0);
+        acceptedTerms(event, instrument, order, terms);
+    }
+
+    /** OrderAccepted of an order that an extension has requested. It names the participant, for drop copy. */
+    public void requested(final Instrument instrument, final int order, final OrderTerms terms) {
+        final long event = frame.event(
+            OrderAcceptedEncoder.TEMPLATE_ID, OrderAcceptedEncoder.BLOCK_LENGTH, state.ownerOf(order), false);
+        putLong(event + OrderAcceptedEncoder.commandNumberEncodingOffset(), 0);
+        putInt(event + OrderAcceptedEncoder.pad1EncodingOffset(), state.accounts().participant(terms.accountKey));
+        acceptedTerms(event, instrument, order, terms);
+    }
+
+    private void acceptedTerms(final long event, final Instrument instrument, final int order, final OrderTerms terms) {
         putLong(event + OrderAcceptedEncoder.orderIdEncodingOffset(), state.orderId(order));
         clientId(event + OrderAcceptedEncoder.clientOrderIdEncodingOffset(), terms.clientIdHigh, terms.clientIdLow);
         putLong(event + OrderAcceptedEncoder.priceEncodingOffset(), terms.price);
@@ -152,7 +166,6 @@ public final class EventPublisher {
         putByte(event + OrderAcceptedEncoder.timeInForceEncodingOffset(), terms.timeInForce);
         putByte(event + OrderAcceptedEncoder.execInstEncodingOffset(), terms.execInst & OrderTerms.INSTRUCTIONS);
         putInt(event + OrderAcceptedEncoder.accountEncodingOffset(), state.accounts().idOf(terms.accountKey));
-        putInt(event + OrderAcceptedEncoder.pad1EncodingOffset(), 0);
     }
 
     /** One side of a trade. */

@@ -8,6 +8,8 @@ import io.everbook.protocol.AdjustBalanceDecoder;
 import io.everbook.protocol.ChangePolicyDecoder;
 import io.everbook.protocol.CommitWithdrawalDecoder;
 import io.everbook.protocol.DefineCalendarDecoder;
+import io.everbook.protocol.ExtensionAdminCommandDecoder;
+import io.everbook.protocol.ExtensionCommandDecoder;
 import io.everbook.protocol.MassCancelDecoder;
 import io.everbook.protocol.MassQuoteDecoder;
 import io.everbook.protocol.ReopenDecoder;
@@ -38,7 +40,8 @@ public final class BusyCheck {
         return switch (command.templateId()) {
             case AdjustBalanceDecoder.TEMPLATE_ID, RequestWithdrawalDecoder.TEMPLATE_ID,
                 CommitWithdrawalDecoder.TEMPLATE_ID, TransferDecoder.TEMPLATE_ID -> work.isBehind();
-            case MassCancelDecoder.TEMPLATE_ID -> work.isBehind() || isBlocked(command.instrument());
+            case MassCancelDecoder.TEMPLATE_ID, ExtensionCommandDecoder.TEMPLATE_ID,
+                ExtensionAdminCommandDecoder.TEMPLATE_ID -> work.isBehind() || isBlocked(command.instrument());
             default -> !command.namesClientId() && isBlocked(command.instrument());
         };
     }

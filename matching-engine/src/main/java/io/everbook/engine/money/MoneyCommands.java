@@ -5,6 +5,7 @@ import io.everbook.engine.event.AccessPublisher;
 import io.everbook.engine.event.BalancePublisher;
 import io.everbook.engine.event.CustodyPublisher;
 import io.everbook.engine.event.EventFrame;
+import io.everbook.engine.host.ExtensionCalls;
 import io.everbook.engine.partition.EngineState;
 import io.everbook.engine.trade.BulkCancellations;
 import io.everbook.protocol.AwaitSafeDecoder;
@@ -35,16 +36,19 @@ public final class MoneyCommands {
 
     /** Creates the handlers. The predicate tells whether an asset is defined or traded. */
     public MoneyCommands(
-        final EngineState state, final EventFrame frame, final BulkCancellations cancellations,
-        final IntPredicate isKnownAsset) {
+        final EngineState state,
+        final EventFrame frame,
+        final BulkCancellations cancellations,
+        final IntPredicate isKnownAsset,
+        final ExtensionCalls extensions) {
         final CustodyPublisher events = new CustodyPublisher(state, frame);
         final AccessPublisher responses = new AccessPublisher(frame);
         final Bookings bookings = new Bookings(state, new BalancePublisher(state, frame), cancellations);
         safety = new SafetyCommands(state, events, responses);
         channels = new ChannelCommands(state, events);
         entries = new WalletEntries(state, bookings, events, isKnownAsset);
-        withdrawals = new WithdrawalCommands(state, bookings, events, responses);
-        transfers = new TransferCommands(state, bookings, events);
+        withdrawals = new WithdrawalCommands(state, bookings, events, responses, extensions);
+        transfers = new TransferCommands(state, bookings, events, extensions);
     }
 
     /** Decides a session's command. */

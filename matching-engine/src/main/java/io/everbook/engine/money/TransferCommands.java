@@ -1,9 +1,11 @@
 package io.everbook.engine.money;
 
 import io.everbook.api.Balances;
+import io.everbook.api.extension.Debit;
 import io.everbook.engine.command.IncomingCommand;
 import io.everbook.engine.custody.Withdrawals;
 import io.everbook.engine.event.CustodyPublisher;
+import io.everbook.engine.host.ExtensionCalls;
 import io.everbook.engine.partition.EngineState;
 import io.everbook.engine.risk.Accounts;
 import io.everbook.engine.session.Role;
@@ -16,12 +18,18 @@ import io.everbook.protocol.WithdrawalState;
 /** Moves available money between two accounts (TRF-1), or books a correction that has an id (TRF-2). */
 final class TransferCommands {
     private final EngineState state;
+    private final ExtensionCalls extensions;
     private final Withdrawals rows;
     private final Bookings bookings;
     private final CustodyPublisher events;
     private final TransferDecoder transfer = new TransferDecoder();
 
-    TransferCommands(final EngineState state, final Bookings bookings, final CustodyPublisher events) {
+    TransferCommands(
+        final EngineState state,
+        final Bookings bookings,
+        final CustodyPublisher events,
+        final ExtensionCalls extensions) {
+        this.extensions = extensions;
         this.state = state;
         this.bookings = bookings;
         this.events = events;
@@ -66,7 +74,7 @@ final class TransferCommands {
 
     private boolean exists(final int account) {
         return account == Balances.FEE_ACCOUNT || account == Balances.CORRECTIONS_ACCOUNT
-            || bookings.accountOrSuspense(account) == account;
+            || bookings.accountOrSuspense(account) == account || state.extensions().isFund(account);
     }
 
     private Reason book(final IncomingCommand command, final int from, final int to) {
@@ -81,6 +89,12 @@ final class TransferCommands {
         if (!bookings.fits(to, transfer.asset(), transfer.amount())
             || isNewMoney && !state.ledger().assets().admits(transfer.asset(), transfer.amount())) {
             return Reason.AMOUNT_OVERFLOW;
+        }
+        final Reason veto = isNewMoney ? Reason.NONE : extensions.checkDebit(
+            to == Balances.CORRECTIONS_ACCOUNT ? Debit.WITHDRAWAL : Debit.TRANSFER, from, transfer.asset(),
+            transfer.amount());
+        if (veto != Reason.NONE) {
+            return veto;
         }
         rows.addDraft(WithdrawalState.PAID);
         bookSide(from, to, -transfer.amount());

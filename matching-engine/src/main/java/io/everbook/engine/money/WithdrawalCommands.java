@@ -1,5 +1,6 @@
 package io.everbook.engine.money;
 
+import io.everbook.api.extension.Debit;
 import io.everbook.engine.command.IncomingCommand;
 import io.everbook.engine.custody.Column;
 import io.everbook.engine.custody.Custody;
@@ -7,6 +8,7 @@ import io.everbook.engine.custody.DailyLimits;
 import io.everbook.engine.custody.Withdrawals;
 import io.everbook.engine.event.AccessPublisher;
 import io.everbook.engine.event.CustodyPublisher;
+import io.everbook.engine.host.ExtensionCalls;
 import io.everbook.engine.partition.EngineState;
 import io.everbook.engine.session.Role;
 import io.everbook.protocol.CancelWithdrawalDecoder;
@@ -22,6 +24,7 @@ import io.everbook.protocol.WithdrawalTermsDecoder;
 /** Handles a withdrawal from its request to its commit, and the daily limits (WDR-1 to WDR-3, WDR-7). */
 final class WithdrawalCommands {
     private final EngineState state;
+    private final ExtensionCalls extensions;
     private final Custody custody;
     private final Withdrawals rows;
     private final Bookings bookings;
@@ -33,8 +36,12 @@ final class WithdrawalCommands {
     private final SetWithdrawalLimitDecoder limit = new SetWithdrawalLimitDecoder();
 
     WithdrawalCommands(
-        final EngineState state, final Bookings bookings, final CustodyPublisher events,
-        final AccessPublisher responses) {
+        final EngineState state,
+        final Bookings bookings,
+        final CustodyPublisher events,
+        final AccessPublisher responses,
+        final ExtensionCalls extensions) {
+        this.extensions = extensions;
         this.state = state;
         this.bookings = bookings;
         this.events = events;
@@ -80,6 +87,11 @@ final class WithdrawalCommands {
         if (state.ledger().balances().available(terms.account(), terms.asset()) < rows.total(Withdrawals.DRAFT)) {
             return Reason.INSUFFICIENT_BALANCE;
         }
+        final Reason veto =
+            extensions.checkDebit(Debit.WITHDRAWAL, terms.account(), terms.asset(), rows.total(Withdrawals.DRAFT));
+        if (veto != Reason.NONE) {
+            return veto;
+        }
         rows.set(Withdrawals.DRAFT, Column.SESSION, command.sessionId())
             .set(Withdrawals.DRAFT, Column.EXPIRE_NS, request.expireTimeNs());
         return changed(command, bookings.holdDraft(terms.account()));
@@ -121,6 +133,9 @@ final class WithdrawalCommands {
         Reason reason = ChannelCommands.accessFault(command, custody.channel(terms.channel()));
         if (reason == Reason.NONE) {
             reason = commitFault(row, terms);
+        }
+        if (reason == Reason.NONE) {
+            reason = extensions.checkDebit(Debit.COMMIT, terms.account(), terms.asset(), rows.total(row));
         }
         if (reason != Reason.NONE) {
             return reason;

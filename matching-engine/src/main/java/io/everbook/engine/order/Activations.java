@@ -36,6 +36,8 @@ public final class Activations {
     /** The variables of the step. */
     private static final int ACTIVATED = 0;
     private static final int IS_CASCADE = 1;
+    /** What the oldest untested price is: a mark, an index, or 0 for a trade. */
+    private static final int TRIGGER = 2;
 
     private final EngineState state;
     private final OrderSlab slab;
@@ -81,9 +83,18 @@ public final class Activations {
         final Task task = work.task();
         work.moved(instrument);
         if (!task.isDone() || task.elections().hasUntested() || task.elections().hasNext()
-            || reductions.hasPositions()) {
+            || reductions.hasPositions(instrument)) {
             task.append(Step.ACTIVATE);
             scheduler.run(instrument);
+        }
+    }
+
+    /** Adds a step to the current task that triggers the stops on a new mark or index (EXT-8). */
+    public void pushPrice(final Instrument instrument, final int trigger, final long previousPrice) {
+        if (instrument.isMatching() && !instrument.stops().on(trigger).isEmpty()) {
+            work.moved(instrument);
+            work.task().elections().traded(previousPrice, instrument.triggerPrice(trigger));
+            work.task().push(Step.ACTIVATE).set(TRIGGER, trigger);
         }
     }
 
@@ -93,7 +104,7 @@ public final class Activations {
             return;
         }
         if (elections.hasUntested()) {
-            testTrade(instrument.stops(), elections);
+            testTrade(instrument.stops().on(frame.getInt(TRIGGER)), frame, elections);
         } else if (elections.hasNext()) {
             activateNext(instrument, frame, elections);
         } else {
@@ -103,7 +114,7 @@ public final class Activations {
     }
 
     /** Starts one trailing stop, or triggers one stop, or finds that the oldest untested trade does neither. */
-    private void testTrade(final Stops stops, final TriggeredOrderQueue elections) {
+    private void testTrade(final Stops stops, final Frame frame, final TriggeredOrderQueue elections) {
         final long price = elections.untestedPrice();
         state.budget().spend(Budget.EVENT);
         if (stops.startTrail(price)) {
@@ -115,6 +126,7 @@ public final class Activations {
         final int order = fixed == OrderSlab.NONE ? stops.takeTrailing(price, state.hasVenueRules()) : fixed;
         if (order == OrderSlab.NONE) {
             elections.endTest();
+            frame.set(TRIGGER, 0);
         } else {
             state.budget().spend(order == fixed ? 0 : TRAILING_SURCHARGE);
             elections.elect(state.orderId(order), trigger(order, price), specials.get(order, SpecialTerms.ENTRY));
@@ -180,7 +192,7 @@ public final class Activations {
         if (cover.admits(instrument, order, NONE)) {
             instrument.stops().add(order);
         } else {
-            ending.cancel(order, EndReason.INSUFFICIENT_BALANCE);
+            ending.cancel(order, cover.refusal(instrument));
         }
     }
 
@@ -195,7 +207,7 @@ public final class Activations {
                 run.rest(instrument, order);
                 reductions.trim();
             } else {
-                ending.cancel(order, EndReason.INSUFFICIENT_BALANCE);
+                ending.cancel(order, cover.refusal(instrument));
             }
         }
     }
@@ -210,7 +222,7 @@ public final class Activations {
         if (!instrument.isCollecting() && isRefused(instrument, order)) {
             ending.cancel(order, EndReason.WRONG_STATE);
         } else if (!cover.admits(instrument, order, trigger)) {
-            ending.cancel(order, cover.refusal());
+            ending.cancel(order, cover.refusal(instrument));
         } else if (instrument.isCollecting()) {
             run.rest(instrument, order);
         } else {

@@ -58,10 +58,14 @@ final class AmendCheck {
         if (reason == Reason.NONE) {
             reason = filtersFault(instrument, order, to);
         }
-        if (reason == Reason.NONE && state.ledger().policy() != null) {
+        if (reason == Reason.NONE && (state.ledger().policy() != null || instrument.isCleared())) {
             reason = cover.amendFault(instrument, order, to);
         }
         return reason == Reason.NONE ? bookFault(instrument, order, to) : reason;
+    }
+
+    void confirm(final Instrument instrument) {
+        cover.confirm(instrument);
     }
 
     private Reason clientIdFault(final Session session, final int order, final Amendment to) {
@@ -147,7 +151,8 @@ final class AmendCheck {
     private Reason bookFault(final Instrument instrument, final int order, final Amendment to) {
         if (to.stopChanges) {
             final boolean waits = isPending(order);
-            return !waits && EntryCheck.isElected(instrument, to.type, slab.side(order), to.stopPrice)
+            final long price = instrument.triggerPrice(orders.specials().trigger(order));
+            return !waits && EntryCheck.isElected(price, to.type, slab.side(order), to.stopPrice)
                 ? Reason.WOULD_TRIGGER
                 : Reason.NONE;
         }

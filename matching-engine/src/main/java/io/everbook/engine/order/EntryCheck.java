@@ -5,6 +5,7 @@ import io.everbook.engine.book.InstrumentRules;
 import io.everbook.engine.book.OrderSlab;
 import io.everbook.engine.book.Orders;
 import io.everbook.engine.book.PeggedOrders;
+import io.everbook.engine.book.SpecialTerms;
 import io.everbook.engine.book.Stops;
 import io.everbook.engine.command.IncomingCommand;
 import io.everbook.engine.command.InstrumentStates;
@@ -63,10 +64,14 @@ public final class EntryCheck {
         return clientIds.tellIfRepeat(command, terms);
     }
 
+    void confirm(final Instrument instrument) {
+        cover.confirm(instrument);
+    }
+
     /** Whether a NewOrder is a valid limit order to which no optional check applies. If not, the full checks decide. */
     boolean passesAtOnce(final Session session, final Instrument instrument, final OrderTerms terms) {
         final InstrumentRules rules = instrument.rules();
-        return !judged && terms.type == OrderTerms.LIMIT && terms.price != NONE
+        return !judged && !instrument.isCleared() && terms.type == OrderTerms.LIMIT && terms.price != NONE
             && (terms.execInst | rules.entryBand() | rules.maxOpenOrders() | rules.minNotional()) == 0
             && instrument.state() == InstrumentState.CONTINUOUS && !InstrumentStates.isForAuction(terms)
             && session.clientIds() == null && !session.isThrottled() && !state.work().blocks(instrument)
@@ -123,7 +128,8 @@ public final class EntryCheck {
         if (reason == Reason.NONE && session.isThrottled()) {
             reason = throttleFault(session, terms);
         }
-        return reason == Reason.NONE && judged ? riskFault(session, instrument, terms) : reason;
+        return reason == Reason.NONE && (judged || instrument.isCleared())
+            ? riskFault(session, instrument, terms) : reason;
     }
 
     private Reason riskFault(final Session session, final Instrument instrument, final OrderTerms terms) {
@@ -185,6 +191,10 @@ public final class EntryCheck {
 
     private Reason specialFault(final Instrument instrument, final OrderTerms terms) {
         Reason reason = SpecialFields.fault(terms, state.timeNs(), state.hasVenueRules());
+        if (reason == Reason.NONE && terms.trigger() != 0
+            && (!terms.isStop() || terms.trigger() == SpecialTerms.TRIGGERS || instrument.ownership() == null)) {
+            reason = Reason.INVALID_COMBINATION;
+        }
         if (reason == Reason.NONE && terms.isReduceOnly()) {
             reason = reductions.fault(instrument, terms);
         }
@@ -292,7 +302,8 @@ public final class EntryCheck {
             return Reason.TOO_MANY;
         }
         if (terms.isStop()) {
-            return !terms.isTrailing() && isElected(instrument, terms.type, terms.side, terms.stopPrice)
+            return !terms.isTrailing()
+                && isElected(instrument.triggerPrice(terms.trigger()), terms.type, terms.side, terms.stopPrice)
                 ? Reason.WOULD_TRIGGER
                 : Reason.NONE;
         }
@@ -306,9 +317,8 @@ public final class EntryCheck {
             : Reason.NONE;
     }
 
-    /** Whether the reference price would already trigger a stop (STP-1). */
-    static boolean isElected(final Instrument instrument, final int type, final int side, final long stopPrice) {
-        final long reference = instrument.reference();
-        return reference != InstrumentRules.NO_PRICE && Stops.fires(type, side, stopPrice, reference);
+    /** Whether the current price would already trigger a stop (STP-1). */
+    static boolean isElected(final long price, final int type, final int side, final long stopPrice) {
+        return price != InstrumentRules.NO_PRICE && Stops.fires(type, side, stopPrice, price);
     }
 }

@@ -75,6 +75,7 @@ public final class ListEntry {
         }
         final Reason reason = fault(command.session(), instrument, contingency);
         if (reason == Reason.NONE) {
+            check.confirm(instrument);
             accept(command, instrument, contingency);
             begin(instrument, contingency);
             activations.finish(instrument);
@@ -144,7 +145,7 @@ public final class ListEntry {
 
     private void accept(final IncomingCommand command, final Instrument instrument, final Contingency contingency) {
         for (int i = 0; i < count; i++) {
-            orders[i] = entry.create(command, instrument, legs[i]);
+            orders[i] = entry.create(command.session(), instrument, legs[i]);
         }
         for (int i = 0; i < count; i++) {
             lists.link(orders[i], orders[(i + 1) % count]);

@@ -100,6 +100,7 @@ public final class OrderAmend {
             if (to.quantity <= slab.executed(order)) {
                 ending.respond(order, EndReason.AMENDED_BELOW_EXECUTED);
             } else {
+                check.confirm(instrument);
                 change(command, instrument, order);
             }
             activations.finish(instrument);

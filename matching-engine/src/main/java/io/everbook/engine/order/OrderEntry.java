@@ -9,6 +9,7 @@ import io.everbook.engine.command.OrderTerms;
 import io.everbook.engine.event.EventPublisher;
 import io.everbook.engine.event.SpecialPublisher;
 import io.everbook.engine.partition.EngineState;
+import io.everbook.engine.session.Session;
 import io.everbook.engine.trade.OrderRun;
 import io.everbook.engine.trade.Reserves;
 import io.everbook.protocol.Contingency;
@@ -65,7 +66,7 @@ public final class OrderEntry {
         if (instrument == null || !check.passesAtOnce(command.session(), instrument, plain)) {
             return enterTerms(command, plain);
         }
-        final int order = createPlain(command, instrument, plain, 0);
+        final int order = createPlain(command.session(), instrument, plain, 0);
         reserves.enter(order);
         command.orderId(state.orderId(order));
         publisher.accepted(command, instrument, order, plain, true);
@@ -79,8 +80,8 @@ public final class OrderEntry {
     }
 
     private int createPlain(
-        final IncomingCommand command, final Instrument instrument, final OrderTerms entered, final long traits) {
-        final int session = command.session().slot();
+        final Session owner, final Instrument instrument, final OrderTerms entered, final long traits) {
+        final int session = owner.slot();
         final int order = slab.allocate();
         slab.traits(order, entered.side, entered.timeInForce, traits);
         slab.owner(order, session, instrument.slot(), entered.accountKey);
@@ -107,6 +108,7 @@ public final class OrderEntry {
         }
         final Reason reason = check.fault(command.session(), instrument, terms);
         if (reason == Reason.NONE) {
+            check.confirm(instrument);
             accept(command, instrument, terms);
         }
         return reason;
@@ -117,7 +119,7 @@ public final class OrderEntry {
         if (terms.isByAmount()) {
             terms.quantity = amounts.quantity(command.session(), instrument, terms);
         }
-        final int order = create(command, instrument, terms);
+        final int order = create(command.session(), instrument, terms);
         reserves.update(order);
         command.orderId(state.orderId(order));
         publisher.accepted(command, instrument, order, terms, true);
@@ -129,8 +131,8 @@ public final class OrderEntry {
     }
 
     /** Gives an order its slot and its terms. */
-    int create(final IncomingCommand command, final Instrument instrument, final OrderTerms entered) {
-        final int order = createPlain(command, instrument, entered,
+    int create(final Session owner, final Instrument instrument, final OrderTerms entered) {
+        final int order = createPlain(owner, instrument, entered,
             (entered.isPostOnly() ? OrderSlab.POST_ONLY : 0)
             | (entered.isQuote() ? OrderSlab.QUOTE : 0)
             | (entered.price == OrderTerms.NONE ? OrderSlab.MARKET : 0));
@@ -161,6 +163,7 @@ public final class OrderEntry {
 
     /** Prepares an order that depends on a position, the book or the last trade. */
     private void bindToMarket(final Instrument instrument, final int order, final OrderTerms entered) {
+        specials.flag(order, entered.trigger());
         if (entered.isReduceOnly() || entered.follows()) {
             specials.set(order, SpecialTerms.ENTRY, state.takeEntryNumber());
         }
@@ -175,7 +178,8 @@ public final class OrderEntry {
             instrument.followers().add(order);
         }
         if (entered.isTrailing() && state.hasVenueRules()) {
-            instrument.stops().beginTrail(order, instrument.lastPrice(), instrument.reference());
+            final long price = instrument.triggerPrice(entered.trigger());
+            instrument.stops().beginTrail(order, entered.trigger() == 0 ? instrument.lastPrice() : price, price);
         }
     }
 

@@ -60,6 +60,7 @@ public final class OrderReplace {
         final Instrument instrument = state.instruments().find(command.instrument());
         final Reason reason = instrument == null ? failure : fault(command.session(), instrument, failure);
         if (reason == Reason.NONE) {
+            check.confirm(instrument);
             cancel(command, failure);
             entry.accept(command, instrument, terms);
         }

@@ -175,7 +175,7 @@ public final class Pegs {
             work.task().push(Step.ACTIVATE);
             run.run(instrument, order, NONE);
         } else {
-            ending.cancel(order, EndReason.INSUFFICIENT_BALANCE);
+            ending.cancel(order, cover.refusal(instrument));
         }
     }
 }

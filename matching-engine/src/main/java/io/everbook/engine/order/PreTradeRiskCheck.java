@@ -2,11 +2,13 @@ package io.everbook.engine.order;
 
 import io.everbook.api.RiskOrder;
 import io.everbook.api.RiskPolicy;
+import io.everbook.api.extension.Debit;
 import io.everbook.engine.book.BookSide;
 import io.everbook.engine.book.Instrument;
 import io.everbook.engine.book.OrderSlab;
 import io.everbook.engine.book.SpecialTerms;
 import io.everbook.engine.command.OrderTerms;
+import io.everbook.engine.host.ExtensionCalls;
 import io.everbook.engine.match.Liquidity;
 import io.everbook.engine.partition.EngineState;
 import io.everbook.engine.policy.Exposure;
@@ -30,6 +32,7 @@ public final class PreTradeRiskCheck {
     private static final int BUY = Side.BUY.value();
 
     private final EngineState state;
+    private final ExtensionCalls extensions;
     private final OrderSlab slab;
     private final SpecialTerms specials;
     private final RiskPolicy policy;
@@ -37,10 +40,12 @@ public final class PreTradeRiskCheck {
     private final MatchGuard guard;
     private final Liquidity liquidity;
     private final AmountQuantity amounts;
+    private final ExtensionOrderCheck extensionCheck;
     private final Exposure exposure;
     private final PolicyFaults faults;
     /** Whether the book was too deep to price the order that was checked last (WRK-3). */
     private boolean isUnpriced;
+    private Reason extensionReason;
 
     /** Creates the check. It shares the run's book walk, from which it computes the cost of an order. */
     public PreTradeRiskCheck(
@@ -48,7 +53,9 @@ public final class PreTradeRiskCheck {
         final Reserves reserves,
         final MatchGuard guard,
         final Liquidity liquidity,
-        final AmountQuantity amounts) {
+        final AmountQuantity amounts,
+        final ExtensionCalls extensions) {
+        this.extensions = extensions;
         this.state = state;
         this.slab = state.slab();
         this.specials = state.orders().specials();
@@ -57,6 +64,7 @@ public final class PreTradeRiskCheck {
         this.guard = guard;
         this.liquidity = liquidity;
         this.amounts = amounts;
+        this.extensionCheck = new ExtensionOrderCheck(state, extensions, reserves, guard, liquidity, amounts);
         this.exposure = new Exposure(state.fees(), state.open());
         this.faults = state.policyFaults();
     }
@@ -71,6 +79,9 @@ public final class PreTradeRiskCheck {
 
     /** Checks a new order. The balance of a pending leg or a quote is checked later. */
     Reason entryFault(final Session session, final Instrument instrument, final OrderTerms terms) {
+        if (instrument.isCleared()) {
+            return extensionCheck.entryFault(session, instrument, terms);
+        }
         final int raised = faults.raised();
         isUnpriced = false;
         final Reason reason = judgeEntry(session, instrument, terms);
@@ -95,7 +106,7 @@ public final class PreTradeRiskCheck {
             ? reason : availableFault(inherits ? reserves.held(terms.replaced, policy.reservedAsset(exposure)) : 0, 0);
     }
 
-    private static long protectedPrice(final Instrument instrument, final OrderTerms terms) {
+    static long protectedPrice(final Instrument instrument, final OrderTerms terms) {
         final BookSide opposite = instrument.book().opposite(terms.side);
         return terms.protection == NONE || opposite.depth() == 0
             ? NONE
@@ -104,6 +115,9 @@ public final class PreTradeRiskCheck {
 
     /** Checks what an order is to become. */
     Reason amendFault(final Instrument instrument, final int order, final Amendment to) {
+        if (instrument.isCleared()) {
+            return extensionCheck.amendFault(instrument, order, to);
+        }
         final int raised = faults.raised();
         final Reason reason = judgeAmendment(instrument, order, to);
         return faults.raised() == raised ? reason : Reason.RISK_REFUSED;
@@ -141,6 +155,9 @@ public final class PreTradeRiskCheck {
 
     /** Checks an activated order and reserves its funds. The trigger has the same meaning as in {@link OrderRun}. */
     boolean admits(final Instrument instrument, final int order, final long trigger) {
+        if (instrument.isCleared()) {
+            return isAdmittedByExtension(instrument, order, trigger);
+        }
         if (policy == null) {
             return true;
         }
@@ -162,14 +179,46 @@ public final class PreTradeRiskCheck {
         return admitted;
     }
 
+    private boolean isAdmittedByExtension(final Instrument instrument, final int order, final long trigger) {
+        extensionReason = extensionCheck.admissionFault(instrument, order, protectedPrice(order, trigger));
+        if (extensionReason == Reason.NONE) {
+            reserves.update(order);
+        }
+        return extensionReason == Reason.NONE;
+    }
+
+    /** Is called when a new or amended order has passed all checks, before anything changes. */
+    void confirm(final Instrument instrument) {
+        extensionCheck.confirm(instrument);
+    }
+
+    /** Checks an order that an extension requests in an instrument of the risk policy. */
+    public Reason requestFault(
+        final Instrument instrument, final int account, final int side, final long price, final long quantity) {
+        if (policy == null) {
+            return Reason.NONE;
+        }
+        final Reason reason = policy.judge(exposure.of(account, instrument, side, quantity).at(price, 0));
+        return reason == Reason.NONE ? availableFault(0, 0) : reason;
+    }
+
     /** Why the last order was not admitted. */
-    EndReason refusal() {
-        return isUnpriced ? EndReason.WORK_LIMIT : EndReason.INSUFFICIENT_BALANCE;
+    EndReason refusal(final Instrument instrument) {
+        if (!instrument.isCleared()) {
+            return isUnpriced ? EndReason.WORK_LIMIT : EndReason.INSUFFICIENT_BALANCE;
+        }
+        return switch (extensionReason) {
+            case INSUFFICIENT_BALANCE -> EndReason.INSUFFICIENT_BALANCE;
+            case POSITION_LIMIT -> EndReason.POSITION_LIMIT;
+            case NO_REFERENCE -> EndReason.NO_REFERENCE;
+            case WORK_LIMIT -> EndReason.WORK_LIMIT;
+            default -> EndReason.EXTENSION;
+        };
     }
 
     /** Reserves what the rest of an interrupted market order will cost. Its next trade releases that again. */
     public void holdCost(final Instrument instrument, final int order, final long limitKey, final int mode) {
-        if (policy == null || state.ledger().funds().get(order, OrderFunds.PRICE) != NONE) {
+        if (policy == null || instrument.isCleared() || state.ledger().funds().get(order, OrderFunds.PRICE) != NONE) {
             return;
         }
         expose(instrument, order, slab.leaves(order)).waits(false).at(NONE, rates(order));
@@ -201,9 +250,13 @@ public final class PreTradeRiskCheck {
      */
     private Reason availableFault(final long held, final long atLeast) {
         final long needed = Math.max(policy.reserve(exposure), atLeast);
-        final long available =
-            state.ledger().balances().available(exposure.account(), policy.reservedAsset(exposure));
-        return needed <= held || needed - held <= available ? Reason.NONE : Reason.INSUFFICIENT_BALANCE;
+        final int asset = policy.reservedAsset(exposure);
+        if (needed <= held) {
+            return Reason.NONE;
+        }
+        return needed - held <= state.ledger().balances().available(exposure.account(), asset)
+            ? extensions.checkDebit(Debit.ORDER, exposure.account(), asset, needed - held)
+            : Reason.INSUFFICIENT_BALANCE;
     }
 
     /**
@@ -211,10 +264,13 @@ public final class PreTradeRiskCheck {
      */
     private long cost(
         final Instrument instrument, final int order, final long worst, final long owner, final int mode) {
-        final int side = exposure.side().value();
-        final BookSide opposite = instrument.book().opposite(side);
-        final long ownKey = worst == NONE ? BookSide.ANY_PRICE : opposite.key(worst);
-        return costUpTo(instrument, order, Math.max(ownKey, OrderRun.bandKey(instrument, side)), owner, mode);
+        return costUpTo(instrument, order, limitKey(instrument, exposure.side().value(), worst), owner, mode);
+    }
+
+    /** How far a market order trades, given its worst price or NONE. */
+    static long limitKey(final Instrument instrument, final int side, final long worst) {
+        final long ownKey = worst == NONE ? BookSide.ANY_PRICE : instrument.book().opposite(side).key(worst);
+        return Math.max(ownKey, OrderRun.bandKey(instrument, side));
     }
 
     private long costUpTo(

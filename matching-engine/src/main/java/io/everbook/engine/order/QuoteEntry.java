@@ -205,7 +205,7 @@ public final class QuoteEntry {
 
     private int create(final IncomingCommand command, final Instrument instrument) {
         terms.nameHash = Orders.nameHash(command.session().slot(), terms.clientIdHigh, terms.clientIdLow);
-        final int order = entry.create(command, instrument, terms);
+        final int order = entry.create(command.session(), instrument, terms);
         orderEvents.accepted(command, instrument, order, terms, false);
         return order;
     }
@@ -217,7 +217,7 @@ public final class QuoteEntry {
             entry.begin(instrument, order);
             activations.finish(instrument);
         } else {
-            ending.cancel(order, EndReason.INSUFFICIENT_BALANCE);
+            ending.cancel(order, cover.refusal(instrument));
         }
     }
 }

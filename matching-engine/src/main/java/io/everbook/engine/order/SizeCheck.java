@@ -134,12 +134,13 @@ final class SizeCheck {
     }
 
     private boolean closes(final Instrument instrument, final int order, final long quantity) {
-        return positions != null && specials.has(order, SpecialTerms.REDUCES)
+        return specials.has(order, SpecialTerms.REDUCES)
             && closes(instrument, slab.account(order), slab.side(order), quantity - slab.executed(order));
     }
 
     private boolean closes(final Instrument instrument, final int accountKey, final int side, final long open) {
-        final long position = positions.quantity(state.accounts().idOf(accountKey), instrument.id());
+        final long position =
+            state.ledger().allPositions().quantity(state.accounts().idOf(accountKey), instrument.id());
         final long lot = instrument.filters().lotSize();
         final long closable = (side == BUY ? -position : position) / lot * lot;
         return options.has(instrument, OrderLimits.CLOSE_BELOW_MINIMUMS) && closable > 0 && open >= closable;

@@ -25,6 +25,7 @@ import io.everbook.engine.session.SitePolicies;
 import io.everbook.engine.session.SiteVersions;
 import io.everbook.engine.state.Budget;
 import io.everbook.engine.state.DueTimes;
+import io.everbook.engine.store.ExtensionStates;
 import io.everbook.engine.work.PendingWork;
 import io.everbook.protocol.CancelReplaceDecoder;
 import io.everbook.protocol.RaiseLimitsDecoder;
@@ -63,6 +64,7 @@ public class EngineState {
     private final OpenQuantities open;
     private final SiteVersions siteVersions = new SiteVersions();
     private final SitePolicies sitePolicies = new SitePolicies();
+    private final ExtensionStates extensions = new ExtensionStates();
     private final Access access = new Access();
     private final GenerationHistory succession = new GenerationHistory();
     private final DueTimes expiries = new DueTimes();
@@ -206,6 +208,11 @@ public class EngineState {
     /** {@return the policies in force and their failures} */
     public Policies policies() {
         return policies;
+    }
+
+    /** {@return the state of the extensions} */
+    public ExtensionStates extensions() {
+        return extensions;
     }
 
     /** {@return the fee policy: always the same object, whichever policy it asks} */
@@ -390,10 +397,7 @@ public class EngineState {
         return logicVersion >= KEYS && bounds.amongSites();
     }
 
-    /**
-     * Returns the logic version as the hash and the snapshot count it: from 1, whichever version the configuration
-     * gives as the initial one.
-     */
+    /** Returns the logic version as the hash and the snapshot count it: from 1, whatever the initial version is. */
     public int countedLogicVersion() {
         return logicVersion - bounds.logicVersion() + FIRST_LOGIC_VERSION;
     }

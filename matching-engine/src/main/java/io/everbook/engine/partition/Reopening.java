@@ -101,6 +101,6 @@ public record Reopening(List<Step> plan, int step, long dueNs) {
         }
         Invariant.that(plan.isEmpty() || isPlan(plan), "the steps are not a valid reopening plan", plan.size());
         final int step = Words.within("the step of a plan", in, OUTAGE, Math.max(OUTAGE, plan.size() - 2));
-        return new Reopening(plan, step, Words.atLeast("the end of a step", in, step == OUTAGE ? HELD : 0));
+        return new Reopening(plan, step, Words.atLeast("the end of a step", in, plan.isEmpty() ? HELD : 0));
     }
 }

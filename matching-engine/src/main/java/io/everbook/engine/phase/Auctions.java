@@ -1,12 +1,15 @@
 package io.everbook.engine.phase;
 
+import io.everbook.api.extension.TradeView;
 import io.everbook.engine.book.Book;
 import io.everbook.engine.book.BookSide;
+import io.everbook.engine.book.BookWalk;
 import io.everbook.engine.book.Instrument;
 import io.everbook.engine.book.InstrumentRules;
 import io.everbook.engine.book.OrderSlab;
 import io.everbook.engine.book.SpecialTerms;
 import io.everbook.engine.event.MarketPublisher;
+import io.everbook.engine.host.ExtensionCalls;
 import io.everbook.engine.match.AuctionPrice;
 import io.everbook.engine.order.Activations;
 import io.everbook.engine.order.EntryCheck;
@@ -23,6 +26,7 @@ import io.everbook.engine.work.PendingWork;
 import io.everbook.engine.work.RowHeap;
 import io.everbook.engine.work.Step;
 import io.everbook.protocol.EndReason;
+import io.everbook.protocol.Liquidity;
 import io.everbook.protocol.Side;
 
 /**
@@ -31,7 +35,7 @@ import io.everbook.protocol.Side;
  */
 public final class Auctions {
     /** The first variable that {@link #prepare} leaves to its caller. */
-    static final int FIRST_FREE_VARIABLE = 2;
+    static final int FIRST_FREE_VARIABLE = 3;
 
     private static final long NO_PRICE = InstrumentRules.NO_PRICE;
     private static final int BUY = Side.BUY.value();
@@ -39,11 +43,15 @@ public final class Auctions {
     /** The variables that the end of an auction uses, also in the frame that {@link #prepare} is given. */
     private static final int PRICE = 0;
     private static final int IS_ELECTING = 1;
+    private static final int ARE_ACCOUNTS_CHECKED = 2;
+    /** The variable of the step that checks the accounts. */
+    private static final int NEXT_ORDER = 0;
     /** The columns of the joining stops. */
     private static final int ENTRY = 0;
     private static final int ORDER_ID = 1;
 
     private final EngineState state;
+    private final ExtensionCalls extensions;
     private final OrderSlab slab;
     private final SpecialTerms specials;
     private final PendingWork work;
@@ -63,7 +71,9 @@ public final class Auctions {
         final Activations activations,
         final BulkCancellations sweeps,
         final Clearing clearing,
-        final MarketPublisher events) {
+        final MarketPublisher events,
+        final ExtensionCalls extensions) {
+        this.extensions = extensions;
         this.state = state;
         this.slab = state.slab();
         this.work = state.work();
@@ -75,6 +85,7 @@ public final class Auctions {
         this.clearing = clearing;
         this.events = events;
         scheduler.on(Step.UNCROSS, this::advanceUncross);
+        scheduler.on(Step.CHECK_ACCOUNTS, this::checkNextAccount);
     }
 
     /**
@@ -83,6 +94,9 @@ public final class Auctions {
      */
     boolean prepare(final Instrument instrument, final Frame frame) {
         final RowHeap joining = work.task().joiningStops();
+        if (instrument.isCleared() && !frame.is(ARE_ACCOUNTS_CHECKED)) {
+            return !pushAccountChecks(instrument, frame);
+        }
         if (frame.is(IS_ELECTING)) {
             electOne(instrument, frame);
         } else if (!joining.isEmpty()) {
@@ -92,6 +106,40 @@ public final class Auctions {
             return frame.get(PRICE) == NO_PRICE || !electOne(instrument, frame);
         }
         return false;
+    }
+
+    /** Returns false if the extension does not let the auction end. */
+    private boolean pushAccountChecks(final Instrument instrument, final Frame frame) {
+        if (extensions.mayOpen(instrument)) {
+            frame.set(ARE_ACCOUNTS_CHECKED, true);
+            work.task().push(Step.NOTIFY);
+            work.task().push(Step.CHECK_ACCOUNTS).set(NEXT_ORDER, BookWalk.first(instrument.book()));
+        }
+        return frame.is(ARE_ACCOUNTS_CHECKED);
+    }
+
+    /** The walk continues at an order of another account, which the cancellation leaves in place (EXT-6). */
+    private void checkNextAccount(final Instrument instrument, final Frame frame) {
+        int order = frame.getInt(NEXT_ORDER);
+        if (order == OrderSlab.NONE) {
+            work.task().pop();
+            return;
+        }
+        final int account = slab.account(order);
+        while (order != OrderSlab.NONE && slab.account(order) == account) {
+            order = BookWalk.after(instrument.book(), slab, order);
+            state.budget().spend(Budget.EVENT);
+        }
+        frame.set(NEXT_ORDER, order);
+        if (!extensions.mayJoinUncross(instrument, state.accounts().idOf(account))) {
+            sweeps.sweepAccount(account, instrument, EndReason.INSUFFICIENT_BALANCE, SpecialTerms.REDUCES);
+        }
+    }
+
+    /** Whether the auction that {@link #prepare} has just finished with may trade. */
+    boolean mayUncross(final Instrument instrument, final Frame frame) {
+        return (!instrument.isCleared() || frame.is(ARE_ACCOUNTS_CHECKED) && extensions.mayOpen(instrument))
+            && isWithin(instrument, instrument.rules().entryBand());
     }
 
     private boolean electOne(final Instrument instrument, final Frame frame) {
@@ -144,7 +192,8 @@ public final class Auctions {
         final int buy = head(instrument.book(), BUY, frame.get(PRICE));
         final int sell = head(instrument.book(), SELL, frame.get(PRICE));
         final LongQueue triggered = work.task().protectedSessions();
-        if (buy != OrderSlab.NONE && sell != OrderSlab.NONE) {
+        if (buy != OrderSlab.NONE && sell != OrderSlab.NONE && clearing.prepare(instrument, TradeView.Kind.AUCTION,
+            buy, sell, frame.get(PRICE), Math.min(slab.leaves(buy), slab.leaves(sell)))) {
             desk.protection().hold(true);
             trade(instrument, buy, sell, frame.get(PRICE));
             desk.protection().hold(false);
@@ -170,7 +219,7 @@ public final class Auctions {
         final long quantity = Math.min(slab.leaves(buy), slab.leaves(sell));
         instrument.book().fill(buy, quantity);
         instrument.book().fill(sell, quantity);
-        clearing.auctioned(instrument, instrument.nextTradeId(), buy, sell, price, quantity);
+        clearing.crossed(instrument, Liquidity.AUCTION, buy, sell, price, quantity);
         settle(buy);
         settle(sell);
         desk.follow(instrument, buy, sell, quantity);

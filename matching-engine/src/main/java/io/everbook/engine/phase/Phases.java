@@ -120,7 +120,7 @@ public final class Phases {
         }
         final Task task = state.work().task();
         task.pop();
-        if (uncross && !auctions.isWithin(instrument, instrument.rules().entryBand())) {
+        if (uncross && !auctions.mayUncross(instrument, frame)) {
             calls.extend(instrument, next, takeUnanswered());
             return;
         }

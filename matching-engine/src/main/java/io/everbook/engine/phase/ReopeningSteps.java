@@ -5,6 +5,7 @@ import io.everbook.engine.book.Instrument;
 import io.everbook.engine.directory.Calendar;
 import io.everbook.engine.directory.Calendars;
 import io.everbook.engine.event.MarketPublisher;
+import io.everbook.engine.host.ExtensionCalls;
 import io.everbook.engine.partition.EngineState;
 import io.everbook.engine.partition.Reopening;
 import io.everbook.engine.state.DueTimes;
@@ -30,6 +31,7 @@ public final class ReopeningSteps {
     private static final int SELL = Side.SELL.value();
 
     private final EngineState state;
+    private final ExtensionCalls extensions;
     private final StateTransitions calls;
     private final Auctions auctions;
     private final Scheduler scheduler;
@@ -45,7 +47,9 @@ public final class ReopeningSteps {
         final Auctions auctions,
         final Scheduler scheduler,
         final BulkCancellations sweeps,
-        final MarketPublisher events) {
+        final MarketPublisher events,
+        final ExtensionCalls extensions) {
+        this.extensions = extensions;
         this.state = state;
         this.calls = calls;
         this.auctions = auctions;
@@ -66,6 +70,7 @@ public final class ReopeningSteps {
      */
     void outage(final Instrument instrument) {
         final InstrumentState now = instrument.state();
+        extensions.onOutage(instrument);
         if (instrument.isFrozen()) {
             state.work().taskOf(instrument).append(Step.HALT_FOR_OUTAGE);
         } else if (state.reopening(instrument) != null) {
@@ -104,8 +109,8 @@ public final class ReopeningSteps {
         }
         state.work().task().pop();
         final Reopening now = state.reopening(instrument);
-        final Reopening.Step step = now.plan().get(now.step());
-        if (participants() >= step.participants() && auctions.isWithin(instrument, step.band())) {
+        final Reopening.Step step = now.step() == Reopening.OUTAGE ? null : now.plan().get(now.step());
+        if (step == null || participants() >= step.participants() && auctions.isWithin(instrument, step.band())) {
             next(instrument);
         } else {
             retry(instrument, now);
@@ -119,7 +124,9 @@ public final class ReopeningSteps {
         final Reopening now = state.reopening(instrument);
         final Reopening next = timed(now.plan(), now.step() + 1);
         final Reopening.Step step = now.plan().get(next.step());
-        if (step.matches() && (now.isInCall() || holdsACall(instrument) && !next.hasCallAhead())) {
+        if (step.matches() && !extensions.mayOpen(instrument)) {
+            state.reopening(instrument, now.until(later(RETRY_NS)));
+        } else if (step.matches() && (now.isInCall() || holdsACall(instrument) && !next.hasCallAhead())) {
             uncross(instrument, now);
         } else {
             move(instrument, next);
@@ -162,7 +169,7 @@ public final class ReopeningSteps {
         }
         state.work().task().pop();
         final Reopening now = state.reopening(instrument);
-        if (auctions.isWithin(instrument, instrument.rules().entryBand())) {
+        if (auctions.mayUncross(instrument, frame)) {
             final Reopening next = timed(now.plan(), now.step() + 1);
             enter(instrument, next.plan().get(next.step()).state(), next);
             state.work().task().push(Step.ACTIVATE);

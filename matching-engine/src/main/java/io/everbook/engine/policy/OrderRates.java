@@ -22,7 +22,8 @@ public final class OrderRates {
         final int side) {
         final long rates = ledger.rates().of(account, instrument.id());
         return rates != 0 && options.has(instrument, OrderLimits.FEE_IN_RECEIVED_ASSET) && side == Side.BUY.value()
-            && instrument.rules().baseAsset() != 0 && ledger.positions() == null ? rates ^ IN_BASE : rates;
+            && instrument.rules().baseAsset() != 0 && ledger.positions() == null && !instrument.isCleared()
+            ? rates ^ IN_BASE : rates;
     }
 
     /** Returns the packed rates that the order pays in the quote asset, or 0. */

@@ -1,5 +1,6 @@
 package io.everbook.engine.risk;
 
+import io.everbook.api.extension.Purpose;
 import io.everbook.protocol.BalanceChange;
 
 /**
@@ -34,6 +35,21 @@ public interface BalanceObserver {
      * @param reference the external reference, valid during the call.
      */
     void beginBooking(BalanceChange change, long requestHigh, long requestLow, int counterparty, long[] reference);
+
+    /**
+     * Makes an extension the cause of the following changes.
+     *
+     * @param purpose why it moves money.
+     * @param instrument the instrument id, or 0.
+     */
+    void beginExtension(Purpose purpose, int instrument);
+
+    /**
+     * Names the trade that an extension is settling.
+     *
+     * @param tradeId its id, or 0 when the extension is done.
+     */
+    void extensionTrade(long tradeId);
 
     /** Ends the present cause. */
     void end();

@@ -18,6 +18,7 @@ public final class Ledger {
     private final OrderFunds funds = new OrderFunds();
     private final RecentTrades trades = new RecentTrades();
     private final Custody custody = new Custody();
+    private final Positions allPositions = new Positions();
     private final RiskPolicy policy;
     private final Positions positions;
     private boolean kept;
@@ -30,12 +31,17 @@ public final class Ledger {
     public Ledger(final Function<Balances, RiskPolicy> policy) {
         this.policy = policy == null ? null : policy.apply(balances);
         kept = policy != null;
-        positions = this.policy != null && this.policy.hasPositions() ? new Positions() : null;
+        positions = this.policy != null && this.policy.hasPositions() ? allPositions : null;
     }
 
     /** {@return what accounts hold of instruments; null where the risk policy has no positions} */
     public Positions positions() {
         return positions;
+    }
+
+    /** {@return those positions together with the ones in instruments that extensions clear; never null} */
+    public Positions allPositions() {
+        return allPositions;
     }
 
     /**
@@ -130,7 +136,7 @@ public final class Ledger {
      * @param account the account's id.
      */
     public boolean holdsAny(final int account) {
-        return balances.holdsAny(account) || positions != null && positions.holdsAny(account);
+        return balances.holdsAny(account) || allPositions.holdsAny(account);
     }
 
     /**
@@ -141,9 +147,7 @@ public final class Ledger {
     public void removeAccount(final int account) {
         balances.removeAccount(account);
         rates.removeAccount(account);
-        if (positions != null) {
-            positions.removeAccount(account);
-        }
+        allPositions.removeAccount(account);
     }
 
     /**

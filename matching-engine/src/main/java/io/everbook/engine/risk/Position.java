@@ -11,6 +11,10 @@ public final class Position {
     private final int row;
     private final IntTable orders = new IntTable();
     private long quantity;
+    private long buyQuantity;
+    private long buyValue;
+    private long sellQuantity;
+    private long sellValue;
     private boolean changed;
     private int count;
     private int reducing;
@@ -65,6 +69,43 @@ public final class Position {
     /** {@return how many of them may only reduce} */
     public int reducing() {
         return reducing;
+    }
+
+    /**
+     * Sums the live orders of a side, where an extension clears the instrument.
+     *
+     * @param buys the side.
+     * @return their open quantity.
+     */
+    public long openQuantity(final boolean buys) {
+        return buys ? buyQuantity : sellQuantity;
+    }
+
+    /**
+     * Sums the same orders at their limits.
+     *
+     * @param buys the side.
+     * @return their value.
+     */
+    public long openValue(final boolean buys) {
+        return buys ? buyValue : sellValue;
+    }
+
+    /**
+     * Changes those sums.
+     *
+     * @param buys the side.
+     * @param open the change of the quantity.
+     * @param value the change of the value.
+     */
+    public void addOpen(final boolean buys, final long open, final long value) {
+        if (buys) {
+            buyQuantity += open;
+            buyValue += value;
+        } else {
+            sellQuantity += open;
+            sellValue += value;
+        }
     }
 
     /**

@@ -13,6 +13,9 @@ import java.util.function.LongSupplier;
  * allocates for an account's first order in an instrument, and when it grows.
  */
 public final class Positions {
+    /** The maximum number of orders of a position wherever one step may have to read them all (WRK-3). */
+    public static final int MAX_ORDERS = 10_000;
+
     private final AccountRows rows = new AccountRows(0);
     private final ObjectTable<Position> all = new ObjectTable<>();
     /** The rows of changed positions: the lowest account first, and within an account the last noted first. */
@@ -32,8 +35,43 @@ public final class Positions {
      * @param instrument the instrument's id.
      */
     public Position find(final int account, final int instrument) {
-        final int at = rows.find(AccountRows.key(account, instrument));
-        return at == AccountRows.NONE ? null : all.get(at);
+        return at(rows.find(AccountRows.key(account, instrument)));
+    }
+
+    /**
+     * Starts listing an account's positions.
+     *
+     * @param account the account id.
+     * @return the oldest, or null.
+     */
+    public Position firstOf(final int account) {
+        return at(rows.firstOfAccount(account));
+    }
+
+    /**
+     * Continues that list.
+     *
+     * @param position a position.
+     * @return the next of the same account, or null.
+     */
+    public Position nextOf(final Position position) {
+        return at(rows.nextOfAccount(position.row()));
+    }
+
+    private Position at(final int row) {
+        return row == AccountRows.NONE ? null : all.get(row);
+    }
+
+    /**
+     * Checks the number of a position's orders.
+     *
+     * @param account the account id.
+     * @param instrument the instrument id.
+     * @return whether it has reached {@link #MAX_ORDERS}.
+     */
+    public boolean isFull(final int account, final int instrument) {
+        final Position position = find(account, instrument);
+        return position != null && position.count() >= MAX_ORDERS;
     }
 
     /**
@@ -150,7 +188,12 @@ public final class Positions {
         rows.removeAccount(account);
     }
 
-    void write(final LongConsumer out) {
+    /**
+     * Writes the quantities.
+     *
+     * @param out the hash or the snapshot.
+     */
+    public void write(final LongConsumer out) {
         out.accept(rows.count());
         for (int row = rows.first(); row != AccountRows.NONE; row = rows.next(row)) {
             out.accept(all.get(row).account());
@@ -159,7 +202,12 @@ public final class Positions {
         }
     }
 
-    void read(final LongSupplier in) {
+    /**
+     * Reads what {@link #write} wrote.
+     *
+     * @param in the snapshot.
+     */
+    public void read(final LongSupplier in) {
         for (long left = in.getAsLong(); left > 0; left--) {
             set(of((int) in.getAsLong(), (int) in.getAsLong()), in.getAsLong());
         }

@@ -44,6 +44,8 @@ final class Extras {
     private static final int CUSTODY = 17;
     private static final int SAFE_MARK = 18;
     private static final int REVOKED_KEYS = 19;
+    private static final int EXTENSIONS = 20;
+    private static final int EXTENSION_POSITIONS = 21;
     private static final int DISK_SHORTAGE = 30;
     private static final int KEY_RECOVERY = 31;
     private static final int ANY_FLAG = -1;
@@ -63,6 +65,9 @@ final class Extras {
     }
 
     boolean areThere() {
+        if (state.extensions().count() > 0) {
+            return true;
+        }
         final int[] words = {0};
         write(word -> words[0]++);
         return words[0] > 1;
@@ -72,6 +77,16 @@ final class Extras {
         writeBooks(out);
         writeSessions(out);
         out.accept(END);
+    }
+
+    /** If the risk policy has positions, the ledger writes them all. */
+    private void writeExtensions(final LongConsumer out) {
+        out.accept(EXTENSIONS);
+        state.extensions().write(out);
+        if (state.ledger().positions() == null) {
+            out.accept(EXTENSION_POSITIONS);
+            state.ledger().allPositions().write(out);
+        }
     }
 
     void writeBooks(final LongConsumer out) {
@@ -85,6 +100,9 @@ final class Extras {
         if (state.ledger().custody().isUsed()) {
             out.accept(CUSTODY);
             state.ledger().custody().write(out);
+        }
+        if (state.extensions().count() > 0) {
+            writeExtensions(out);
         }
         for (int i = 0; i < state.instruments().count(); i++) {
             writeInstrument(state.instruments().at(i), out);
@@ -205,6 +223,8 @@ final class Extras {
                 case OVERDUE_KEY -> readOverdueKey((int) in.getAsLong());
                 case CLIENT_IDS -> readClientIds(in);
                 case TIED_SWITCH -> state.sessions().leases().read(session(in), in);
+                case EXTENSIONS -> state.extensions().read(in, state.instruments());
+                case EXTENSION_POSITIONS -> state.ledger().allPositions().read(in);
                 case CUSTODY -> readCustody(in);
                 case SAFE_MARK -> state.ledger().custody().safeMark().read(state.sessions().count(), in);
                 default -> Invariant.that(false, "the kind of an extra", kind);

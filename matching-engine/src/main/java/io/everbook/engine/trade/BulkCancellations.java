@@ -2,10 +2,13 @@ package io.everbook.engine.trade;
 
 import io.everbook.engine.book.BookWalk;
 import io.everbook.engine.book.Instrument;
+import io.everbook.engine.book.OrderSelection;
 import io.everbook.engine.book.OrderSlab;
 import io.everbook.engine.book.Orders;
 import io.everbook.engine.partition.EngineState;
 import io.everbook.engine.partition.WithdrawnOrders;
+import io.everbook.engine.risk.Positions;
+import io.everbook.engine.session.Operator;
 import io.everbook.engine.session.Session;
 import io.everbook.engine.state.Budget;
 import io.everbook.engine.work.Frame;
@@ -134,6 +137,30 @@ public final class BulkCancellations {
     /** Deactivates all orders of an account, session by session. */
     public void sweepAccount(final int accountKey) {
         startJob(Step.SWEEP_ACCOUNT, accountKey, EndReason.KILL_SWITCH);
+    }
+
+    /**
+     * Deactivates an account's orders in one instrument at once, session by session and oldest first. Orders with one
+     * of the given flags stay. It ends at twice the limit of a position, which only an account in an instrument of the
+     * risk policy can reach.
+     */
+    public void sweepAccount(
+        final int accountKey, final Instrument instrument, final EndReason reason, final int kept) {
+        final Session operator = state.sessions().find(Operator.SESSION);
+        int left = Math.min(orders.countOpen(0, accountKey, instrument.slot()), 2 * Positions.MAX_ORDERS);
+        Session next = state.sessions().firstOfParticipant(state.accounts().participant(accountKey));
+        for (Session session = operator; session != null && left > 0; session = next) {
+            final OrderSelection selection =
+                orders.select(session.slot(), accountKey, instrument.slot(), OrderSelection.ANY);
+            for (int order = selection.next(); order != NONE && left > 0; order = selection.next()) {
+                left--;
+                if (!orders.specials().has(order, kept)) {
+                    add(order, reason);
+                }
+            }
+            budget.spend(1);
+            next = session == next ? session.nextOfParticipant() : next;
+        }
     }
 
     private void startJob(final Step step, final int owner, final EndReason reason) {

@@ -1,21 +1,19 @@
 package io.everbook.engine.trade;
 
 import io.everbook.api.FeePolicy;
+import io.everbook.api.extension.TradeView;
 import io.everbook.engine.book.Instrument;
 import io.everbook.engine.book.OrderSlab;
 import io.everbook.engine.book.Ratio;
-import io.everbook.engine.command.OrderTerms;
 import io.everbook.engine.event.EventPublisher;
 import io.everbook.engine.event.LedgerPublisher;
 import io.everbook.engine.partition.EngineState;
 import io.everbook.engine.policy.OrderRates;
 import io.everbook.engine.policy.PolicyFaults;
-import io.everbook.engine.risk.FeeRates;
 import io.everbook.engine.risk.Ledger;
 import io.everbook.engine.risk.OrderFunds;
 import io.everbook.engine.risk.ProportionalFees;
 import io.everbook.engine.risk.RecentTrades;
-import io.everbook.engine.state.WideSums;
 import io.everbook.protocol.Liquidity;
 import io.everbook.protocol.Reason;
 import io.everbook.protocol.Side;
@@ -28,6 +26,7 @@ public final class Clearing {
     private static final int BUY = Side.BUY.value();
 
     private final EngineState state;
+    private final ExtensionClearing extension;
     private final OrderSlab slab;
     private final Ledger ledger;
     private final OrderFunds funds;
@@ -40,13 +39,16 @@ public final class Clearing {
     private final EventPublisher publisher;
     private final LedgerPublisher ledgerEvents;
     private final Settlement settlement;
+    private final OrderFees orderFees;
 
     /** Creates the component, with one publisher for fills and one for fees. */
     public Clearing(
         final EngineState state,
         final Reserves reserves,
         final EventPublisher publisher,
-        final LedgerPublisher ledgerEvents) {
+        final LedgerPublisher ledgerEvents,
+        final ExtensionClearing extension) {
+        this.extension = extension;
         this.state = state;
         this.slab = state.slab();
         this.ledger = state.ledger();
@@ -58,6 +60,7 @@ public final class Clearing {
         this.publisher = publisher;
         this.ledgerEvents = ledgerEvents;
         this.settlement = new Settlement(state, false);
+        this.orderFees = new OrderFees(state);
     }
 
     /** Clears a trade between a taker and a resting order. */
@@ -77,20 +80,28 @@ public final class Clearing {
         }
     }
 
-    /** Clears an auction trade, which has no taker. The buyer's event comes first. */
-    public void auctioned(
+    /** Has an extension settle a trade without a taker. Returns false if the trade must not happen. */
+    public boolean prepare(
+        final Instrument instrument, final TradeView.Kind kind, final int buy, final int sell, final long price,
+        final long quantity) {
+        return !instrument.isCleared() || extension.settle(instrument, kind, buy, sell, price, quantity);
+    }
+
+    /** Clears a prepared trade of an auction or outside the book. The buyer's event comes first. */
+    public void crossed(
         final Instrument instrument,
-        final long tradeId,
+        final Liquidity liquidity,
         final int buy,
         final int sell,
         final long price,
         final long quantity) {
+        final long tradeId = instrument.nextTradeId();
         final int row = remember(instrument, tradeId, buy, sell, price, quantity);
         if (ledger.isKept()) {
-            clear(instrument, row, tradeId, buy, sell, Liquidity.AUCTION, Liquidity.AUCTION);
+            clear(instrument, row, tradeId, buy, sell, liquidity, liquidity);
         } else {
-            publisher.executed(instrument, tradeId, buy, price, quantity, Liquidity.AUCTION);
-            publisher.executed(instrument, tradeId, sell, price, quantity, Liquidity.AUCTION);
+            publisher.executed(instrument, tradeId, buy, price, quantity, liquidity);
+            publisher.executed(instrument, tradeId, sell, price, quantity, liquidity);
         }
     }
 
@@ -127,7 +138,12 @@ public final class Clearing {
         final int raised = faults.raised();
         Reason failure = Reason.NONE;
         settlement.of(instrument, row);
-        if (state.isBounded()) {
+        if (instrument.isCleared()) {
+            extension.noteFee(instrument, row, first, false);
+            extension.noteFee(instrument, row, second, ofSecond == Liquidity.MAKER);
+            reserves.update(first);
+            reserves.update(second);
+        } else if (state.isBounded()) {
             charge(instrument, row, first, false);
             charge(instrument, row, second, ofSecond == Liquidity.MAKER);
             failure = settleBothSides(row, first, second);
@@ -137,6 +153,7 @@ public final class Clearing {
         }
         publish(instrument, row, tradeId, first, ofFirst);
         publish(instrument, row, tradeId, second, ofSecond);
+        extension.publish();
         if (failure != Reason.NONE) {
             ledgerEvents.unsettled(instrument, tradeId, failure);
         }
@@ -191,18 +208,14 @@ public final class Clearing {
         final Ratio quote = instrument.terms().quote();
         final long rates = funds.get(order, OrderFunds.RATES);
         final long quoteRates = OrderRates.inQuote(rates);
-        final int rate = rate(quoteRates, made);
+        final int rate = OrderFees.rate(quoteRates, made);
         final long fee = (quoteRates == 0 ? 0 : fee(fees, instrument, order, rate, quote.units(price, quantity), made))
             + (quote.isOne() || ledger.policy() == null ? 0 : rounding(quote, order, price, quantity));
         trades.charge(row, sideOf(order), fee, rate);
         if (OrderRates.isInBase(rates)) {
-            trades.chargeBase(row, fee(baseFees, instrument, order, rate(OrderRates.inBase(rates), made),
+            trades.chargeBase(row, fee(baseFees, instrument, order, OrderFees.rate(OrderRates.inBase(rates), made),
                 instrument.terms().base().units(1, quantity), made));
         }
-    }
-
-    private static int rate(final long rates, final boolean made) {
-        return made ? FeeRates.maker(rates) : FeeRates.taker(rates);
     }
 
     /**
@@ -216,20 +229,11 @@ public final class Clearing {
         return -Math.floorDiv(credit, quote.divisor());
     }
 
-    /** Maker's and taker's notional are summed up apart; an auction counts as taking. */
     private long fee(
         final FeePolicy policy, final Instrument instrument, final int order, final int rate, final long notional,
         final boolean made) {
-        final int word = made ? OrderFunds.MAKER_NOTIONAL : OrderFunds.TAKER_NOTIONAL;
-        final long sum = funds.get(order, word);
-        // A sum that would overflow restarts at 0. If it saturated, further trades would pay no fee.
-        final long before = WideSums.fits(sum, notional) || !state.isBounded() ? sum : 0;
-        final long after = OrderTerms.sum(before, notional);
-        final int raised = faults.raised();
-        final int account = state.accounts().idOf(slab.account(order));
-        final long due =
-            policy.due(account, instrument.id(), rate, after) - policy.due(account, instrument.id(), rate, before);
-        funds.set(order, word, after);
-        return faults.raised() == raised ? due : 0;
+        final long due = orderFees.due(policy, instrument, order, rate, orderFees.notional(order, made), notional);
+        orderFees.add(order, made, notional);
+        return due;
     }
 }

@@ -16,12 +16,14 @@ public final class Corrections {
     private static final long NO_PRICE = Settlement.NO_PRICE;
 
     private final EngineState state;
+    private final ExtensionClearing extension;
     private final RecentTrades trades;
     private final PolicyFaults faults;
     private final Settlement settlement;
 
     /** Creates it. */
-    public Corrections(final EngineState state) {
+    public Corrections(final EngineState state, final ExtensionClearing extension) {
+        this.extension = extension;
         this.state = state;
         trades = state.ledger().trades();
         faults = state.policyFaults();
@@ -50,7 +52,8 @@ public final class Corrections {
             || !WideSums.fits(trades.fee(row, 0), buyerFee) || !WideSums.fits(trades.fee(row, 1), sellerFee)) {
             return Reason.AMOUNT_OVERFLOW;
         }
-        final Reason reason = settlement.post(0, postedPrice(row), price, buyerFee, sellerFee);
+        final Reason reason = instrument.isCleared() ? extension.correct(instrument, row, price, buyerFee, sellerFee)
+            : settlement.post(0, postedPrice(row), price, buyerFee, sellerFee);
         if (reason == Reason.NONE) {
             noteFee(row, 0, buyerFee);
             noteFee(row, 1, sellerFee);

@@ -29,6 +29,7 @@ public final class MatchGuard implements Guard, Owners {
     private static final int DECREMENT = SelfTradePrevention.DECREMENT.value();
 
     private final EngineState state;
+    private final ExtensionClearing extension;
     private final Orders orders;
     private final OrderSlab slab;
     private final SpecialPublisher events;
@@ -49,7 +50,9 @@ public final class MatchGuard implements Guard, Owners {
         final OrderCloser ending,
         final TradeHandler desk,
         final StateTransitions calls,
-        final Reserves reserves) {
+        final Reserves reserves,
+        final ExtensionClearing extension) {
+        this.extension = extension;
         this.state = state;
         this.orders = state.orders();
         this.slab = orders.slab();
@@ -64,7 +67,7 @@ public final class MatchGuard implements Guard, Owners {
 
     /** Whether an aggressor's matches must be checked one by one. */
     boolean isNeeded(final Instrument instrument) {
-        return instrument.rules().breakerBand() > 0 || takerMode != NONE || judgesTrades();
+        return instrument.rules().breakerBand() > 0 || takerMode != NONE || judgesTrades() || instrument.isCleared();
     }
 
     private boolean judgesTrades() {
@@ -96,7 +99,7 @@ public final class MatchGuard implements Guard, Owners {
         final int side,
         final int order,
         final long most) {
-        if (!judgesTrades()) {
+        if (!judgesTrades() || instrument.isCleared()) {
             return liquidity;
         }
         trade.of(account, instrument, side, most);
@@ -177,10 +180,33 @@ public final class MatchGuard implements Guard, Owners {
         if (isSelfTrade(aggressor, maker)) {
             return prevent(instrument, aggressor, maker, takerMode);
         }
+        if (instrument.isCleared()) {
+            return judgeByExtension(instrument, aggressor, maker);
+        }
         if (isRefused(aggressor, maker)) {
             ending.cancel(aggressor, EndReason.INSUFFICIENT_BALANCE);
             return Verdict.GONE;
         }
+        return checkBreaker(instrument, maker);
+    }
+
+    /** Also settles the trade, so that a fault of the extension can still prevent it (EXT-6). */
+    private Verdict judgeByExtension(final Instrument instrument, final int aggressor, final int maker) {
+        final io.everbook.api.extension.Verdict result =
+            extension.check(instrument, aggressor, maker, quantityBetween(aggressor, maker), 0, 0, 0);
+        if (result != io.everbook.api.extension.Verdict.TRADE) {
+            ending.cancel(result.cancelsMaker() ? maker : aggressor, result.reason());
+            return result.cancelsMaker() ? Verdict.AGAIN : Verdict.GONE;
+        }
+        final Verdict verdict = checkBreaker(instrument, maker);
+        if (verdict == Verdict.TRADE && !extension.settle(instrument)) {
+            ending.cancel(aggressor, EndReason.EXTENSION);
+            return Verdict.GONE;
+        }
+        return verdict;
+    }
+
+    private Verdict checkBreaker(final Instrument instrument, final int maker) {
         final InstrumentRules rules = instrument.rules();
         if (rules.breakerBand() > 0 && isBreach(instrument, rules, slab.price(maker))) {
             calls.open(instrument, StateReason.CIRCUIT_BREAKER);

@@ -42,6 +42,7 @@ public final class OrderRun {
     private final Matcher matcher;
     private final MatchGuard guard;
     private final Liquidity liquidity;
+    private final TrialRun trial;
     private final TradeHandler desk;
     private final OrderCloser ending;
     private final SpecialPublisher events;
@@ -58,7 +59,8 @@ public final class OrderRun {
         final OrderCloser ending,
         final SpecialPublisher events,
         final Reserves reserves,
-        final ReduceOnlyOrders reductions) {
+        final ReduceOnlyOrders reductions,
+        final ExtensionClearing extension) {
         final Orders orders = state.orders();
         this.state = state;
         this.slab = orders.slab();
@@ -71,6 +73,7 @@ public final class OrderRun {
         this.reductions = reductions;
         faults = state.policyFaults();
         matcher = new Matcher(orders, desk, guard, state.policies().allocation(), state.budget());
+        trial = new TrialRun(state, guard, extension);
         liquidity = new Liquidity(orders, guard, state.budget());
     }
 
@@ -230,13 +233,16 @@ public final class OrderRun {
         if (atOnce == 0 || holds(instrument, order, limitKey, atOnce)) {
             return null;
         }
-        if (liquidity.isCutShort()) {
+        if (instrument.isCleared() ? trial.isCutShort() : liquidity.isCutShort()) {
             return EndReason.WORK_LIMIT;
         }
         return fillsOrDies ? EndReason.FILL_OR_KILL : EndReason.MINIMUM_QUANTITY;
     }
 
     private boolean holds(final Instrument instrument, final int order, final long limitKey, final long quantity) {
+        if (instrument.isCleared()) {
+            return trial.fills(instrument, order, limitKey, quantity);
+        }
         liquidity.begin(instrument, slab.side(order), limitKey, guard.ownerOf(order),
             MatchGuard.own(guard.mode(order)), state.taskTimeNs());
         return guard.judged(liquidity, instrument, state.accounts().idOf(slab.account(order)), slab.side(order), order,
@@ -308,7 +314,7 @@ public final class OrderRun {
         slab.terms(order, price, slab.quantity(order), slab.leaves(order));
         slab.clear(order, OrderSlab.MARKET);
         specials.set(order, SpecialTerms.TYPE, OrderTerms.LIMIT);
-        if (price != protection) {
+        if (price != protection || instrument.isCleared()) {
             reserves.reprice(order);
         }
         rest(instrument, order);

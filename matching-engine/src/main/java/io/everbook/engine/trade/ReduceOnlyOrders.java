@@ -27,10 +27,6 @@ import java.util.Arrays;
 public final class ReduceOnlyOrders {
     /** The maximum number of reduce-only orders per account and instrument. */
     private static final int MOST = 100;
-    /**
-     * The maximum number of all orders of such an account in the instrument, because trimming reads them all (WRK-3).
-     */
-    private static final int MOST_OF_ALL_KINDS = 10_000;
     private static final int BUY = Side.BUY.value();
 
     private final EngineState state;
@@ -56,7 +52,7 @@ public final class ReduceOnlyOrders {
         this.state = state;
         this.slab = state.slab();
         this.specials = state.orders().specials();
-        this.positions = state.ledger().positions();
+        this.positions = state.ledger().allPositions();
         this.reserves = reserves;
         this.desk = desk;
         this.ending = ending;
@@ -65,7 +61,7 @@ public final class ReduceOnlyOrders {
 
     /** Checks a new order; one that waits off the book may wait for its position too. */
     public Reason fault(final Instrument instrument, final OrderTerms terms) {
-        if (positions == null) {
+        if (!hasPositions(instrument)) {
             return Reason.WOULD_NOT_REDUCE;
         }
         final Position position = positions.find(state.accounts().idOf(terms.accountKey), instrument.id());
@@ -78,12 +74,12 @@ public final class ReduceOnlyOrders {
             ? Reason.NONE : Reason.WOULD_NOT_REDUCE;
     }
 
-    /** Whether a new order would exceed the limit on all orders of an account that has reduce-only orders. */
+    /** Whether a new order would exceed the number that trimming or a liquidation may have to read (WRK-3). */
     public boolean isCrowded(final Instrument instrument, final OrderTerms terms) {
-        final Position position = positions == null || !state.isBounded()
+        final Position position = !hasPositions(instrument) || !state.isBounded()
             ? null : positions.find(state.accounts().idOf(terms.accountKey), instrument.id());
-        return position != null && position.count() >= MOST_OF_ALL_KINDS
-            && (position.reducing() > 0 || terms.isReduceOnly());
+        return position != null && position.count() >= Positions.MAX_ORDERS
+            && (position.reducing() > 0 || terms.isReduceOnly() || instrument.isCleared());
     }
 
     /** Cuts an order that is about to run, if it is one of these; returns whether it is still there. */
@@ -94,14 +90,14 @@ public final class ReduceOnlyOrders {
 
     /** Trims the resting orders of all changed positions, after a step that has changed only a few. */
     public void trim() {
-        for (Position next = takeChanged(); next != null; next = takeChanged()) {
+        for (Position next = positions.takeChanged(); next != null; next = positions.takeChanged()) {
             trim(next);
         }
     }
 
     /** Trims the resting orders of the changed position with the lowest account. Returns false if there is none. */
     public boolean trimNext(final Instrument instrument) {
-        if (positions == null) {
+        if (!hasPositions(instrument)) {
             return false;
         }
         final RowHeap saved = state.work().task().changedAccounts();
@@ -114,15 +110,15 @@ public final class ReduceOnlyOrders {
         return true;
     }
 
-    /** Whether the engine keeps positions at all. */
-    public boolean hasPositions() {
-        return positions != null;
+    /** Whether the engine keeps positions in an instrument. */
+    public boolean hasPositions(final Instrument instrument) {
+        return state.ledger().positions() != null || instrument.isCleared();
     }
 
     /** Moves the changed positions into the current task, if it will cut them. Those of others need no cut. */
     void save(final Instrument instrument) {
         final Task task = state.work().task();
-        for (Position next = takeChanged(); next != null; next = takeChanged()) {
+        for (Position next = positions.takeChanged(); next != null; next = positions.takeChanged()) {
             if (next.instrument() == instrument.id() && task.has(Step.ACTIVATE)) {
                 task.changedAccounts().with(0, next.account()).add();
             }
@@ -131,14 +127,10 @@ public final class ReduceOnlyOrders {
 
     /** Ends a record. Positions that are still noted have only lost orders, and a snapshot does not hold the note. */
     public void forgetChanged() {
-        Position next = state.isBounded() ? takeChanged() : null;
+        Position next = state.isBounded() ? positions.takeChanged() : null;
         while (next != null) {
-            next = takeChanged();
+            next = positions.takeChanged();
         }
-    }
-
-    private Position takeChanged() {
-        return positions == null ? null : positions.takeChanged();
     }
 
     private boolean trim(final Position position) {

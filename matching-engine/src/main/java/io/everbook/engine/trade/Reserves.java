@@ -18,12 +18,14 @@ import io.everbook.engine.risk.OpenQuantities;
 import io.everbook.engine.risk.OrderFunds;
 import io.everbook.engine.risk.Position;
 import io.everbook.engine.risk.Positions;
+import io.everbook.engine.store.ExtensionStates;
 import io.everbook.protocol.PolicyKind;
 import io.everbook.protocol.Side;
 
 /**
  * Maintains the reserves that the risk policy requires for open orders (RSK-1, RSK-2). The legs of an OCO pair share
- * the larger of their reserves, and a pending leg has none. Without a risk policy it does nothing.
+ * the larger of their reserves, and a pending leg has none. In an
+ * instrument that an extension clears, it maintains the {@link OpenOrderSums} instead.
  */
 public final class Reserves {
     private static final long NONE = RiskOrder.NO_PRICE;
@@ -39,6 +41,8 @@ public final class Reserves {
     private final Exposure exposure;
     private final PolicyFaults faults;
     private final OpenQuantities open;
+    private final OpenOrderSums sums;
+    private final ExtensionStates extensions;
     private final Positions positions;
 
     /** Counts again what accounts have open, where a policy asks for it. */
@@ -53,8 +57,10 @@ public final class Reserves {
         this.exposure = new Exposure(state.fees(), state.open());
         this.faults = state.policyFaults();
         this.open = state.open();
-        this.positions = ledger.positions();
-        if (policy != null) {
+        this.positions = ledger.allPositions();
+        sums = new OpenOrderSums(state);
+        extensions = state.extensions();
+        if (policy != null || extensions.count() > 0) {
             countAll();
         }
     }
@@ -70,14 +76,16 @@ public final class Reserves {
     }
 
     private void count(final int order, final boolean idle) {
-        if (open != null) {
+        if (isCleared(order)) {
+            sums.update(position(order), order, !idle && !waits(order) && !specials.has(order, SpecialTerms.REDUCES));
+        } else if (open != null) {
             open.count(order, state.accounts().idOf(slab.account(order)), instrument(order).id(), slab.side(order),
                 idle ? 0 : slab.leaves(order));
         }
     }
 
     private void enterPosition(final int order) {
-        if (positions != null) {
+        if (ledger.positions() != null || isCleared(order)) {
             positions.enter(position(order), order, specials.has(order, SpecialTerms.REDUCES));
         }
     }
@@ -85,6 +93,15 @@ public final class Reserves {
     /** Returns the position of an order's account in its instrument, if the engine keeps positions. */
     Position position(final int order) {
         return positions.of(state.accounts().idOf(slab.account(order)), instrument(order).id());
+    }
+
+    private boolean isCleared(final int order) {
+        return extensions.count() > 0 && instrument(order).isCleared();
+    }
+
+    /** {@return what orders contribute to the sums that extensions read} */
+    public OpenOrderSums sums() {
+        return sums;
     }
 
     /** Whether there is a risk policy at all. */
@@ -105,7 +122,7 @@ public final class Reserves {
 
     /** Reserves what an amended order needs now. */
     public void reprice(final int order) {
-        if (policy != null) {
+        if (policy != null || isCleared(order)) {
             if (!isCalled(order)) {
                 price(order);
             }
@@ -125,7 +142,10 @@ public final class Reserves {
 
     /** Reserves what an order needs now. */
     public void update(final int order) {
-        if (policy != null) {
+        if (isCleared(order)) {
+            count(order, isIdle(order));
+            positions.changed(position(order));
+        } else if (policy != null) {
             final int raised = faults.raised();
             final long need = need(order);
             final int partner = partner(order);
@@ -134,7 +154,7 @@ public final class Reserves {
                 hold(partner, 0);
             }
             hold(order, need);
-            if (positions != null) {
+            if (ledger.positions() != null) {
                 positions.changed(position(order));
             }
             if (partner != OrderSlab.NONE) {
@@ -153,10 +173,14 @@ public final class Reserves {
     }
 
     void release(final int order) {
-        if (policy != null) {
+        if (isCleared(order)) {
+            final Position position = position(order);
+            positions.leave(position, order, specials.has(order, SpecialTerms.REDUCES));
+            sums.ended(position, order);
+        } else if (policy != null) {
             hold(order, 0);
             count(order, true);
-            if (positions != null) {
+            if (ledger.positions() != null) {
                 positions.leave(position(order), order, specials.has(order, SpecialTerms.REDUCES));
             }
         }
@@ -256,6 +280,9 @@ public final class Reserves {
     private long worstPrice(final int order) {
         if (!slab.isMarket(order)) {
             return slab.price(order);
+        }
+        if (isCleared(order)) {
+            return OpenOrderSums.auctionPrice(instrument(order), slab.side(order));
         }
         return slab.isAnyOf(order, OrderSlab.SPECIAL)
             ? worstPrice(instrument(order), slab.side(order), (int) specials.get(order, SpecialTerms.TYPE),

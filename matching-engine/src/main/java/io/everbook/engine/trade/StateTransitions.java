@@ -3,6 +3,7 @@ package io.everbook.engine.trade;
 import io.everbook.engine.book.Instrument;
 import io.everbook.engine.command.IncomingCommand;
 import io.everbook.engine.event.MarketPublisher;
+import io.everbook.engine.host.ExtensionCalls;
 import io.everbook.engine.partition.EngineState;
 import io.everbook.engine.partition.Timer;
 import io.everbook.engine.state.DueTimes;
@@ -17,10 +18,12 @@ public final class StateTransitions {
     private static final long SHORTEST_EXTENSION_NS = 1_000_000_000L;
 
     private final EngineState state;
+    private final ExtensionCalls extensions;
     private final MarketPublisher events;
 
     /** Creates the component, which schedules transitions with the state's timers. */
-    public StateTransitions(final EngineState state, final MarketPublisher events) {
+    public StateTransitions(final EngineState state, final MarketPublisher events, final ExtensionCalls extensions) {
+        this.extensions = extensions;
         this.state = state;
         this.events = events;
     }
@@ -48,6 +51,7 @@ public final class StateTransitions {
         state.reopening(instrument, null);
         schedule(instrument, 0, InstrumentState.NULL_VAL);
         planIndicative(instrument);
+        extensions.onStateChange(instrument);
     }
 
     /** Schedules a state transition, replacing any earlier schedule. A time of 0 clears it. */

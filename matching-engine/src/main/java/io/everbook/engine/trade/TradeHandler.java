@@ -56,7 +56,7 @@ public final class TradeHandler implements Executions {
     /** Notes a price at which there was a trade. */
     public void note(final Instrument instrument, final long price) {
         if (!instrument.stops().isEmpty()) {
-            state.work().task().elections().traded(instrument.reference(), price);
+            state.work().task().elections().traded(instrument.triggerPrice(0), price);
         }
         instrument.lastPrice(price);
         final InstrumentRules rules = instrument.rules();

@@ -11,7 +11,8 @@ public final class LongQueue {
     private long head;
     private long tail;
 
-    LongQueue() {
+    /** Creates an empty queue. */
+    public LongQueue() {
     }
 
     /** {@return whether it holds nothing} */
@@ -55,14 +56,24 @@ public final class LongQueue {
         return values.get(head + place);
     }
 
-    void write(final LongConsumer out) {
+    /**
+     * Writes the numbers.
+     *
+     * @param out the hash or the snapshot.
+     */
+    public void write(final LongConsumer out) {
         out.accept(size());
         for (long place = 0; place < size(); place++) {
             out.accept(get(place));
         }
     }
 
-    void read(final LongSupplier in) {
+    /**
+     * Appends what {@link #write} wrote.
+     *
+     * @param in the snapshot.
+     */
+    public void read(final LongSupplier in) {
         for (long left = in.getAsLong(); left > 0; left--) {
             add(in.getAsLong());
         }

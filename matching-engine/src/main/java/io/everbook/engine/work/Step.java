@@ -35,5 +35,9 @@ public enum Step {
     /** A job: all reserves are computed by a new risk policy. */
     UPDATE_RESERVES,
     /** A job: a range of instruments enters an outage or moves through a reopening. */
-    STEER_INSTRUMENTS
+    STEER_INSTRUMENTS,
+    /** An extension's mark and index take effect and trigger their stops. */
+    APPLY_PRICES,
+    /** An extension checks the accounts that have orders in an auction. */
+    CHECK_ACCOUNTS
 }

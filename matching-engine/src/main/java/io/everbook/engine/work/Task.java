@@ -16,7 +16,7 @@ public final class Task {
     /** The variable of a {@link Step#MATCH} that holds the open quantity down to which the taker must fill. */
     public static final int MUST_FILL_TO = 1;
 
-    /** A change of state pushes at most seven steps, and three more can be appended. */
+    /** A change of state pushes at most seven steps, and four more can be appended. */
     private static final int MAX_DEPTH = 12;
 
     private final Frame[] frames = new Frame[MAX_DEPTH];

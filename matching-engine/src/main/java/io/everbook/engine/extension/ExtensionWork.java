@@ -1,0 +1,123 @@
+package io.everbook.engine.extension;
+
+import io.everbook.api.EverbookException;
+import io.everbook.engine.book.Instrument;
+import io.everbook.engine.event.MarketPublisher;
+import io.everbook.engine.host.ExtensionCalls;
+import io.everbook.engine.host.Host;
+import io.everbook.engine.host.Hosts;
+import io.everbook.engine.order.Pegs;
+import io.everbook.engine.partition.EngineState;
+import io.everbook.engine.risk.Position;
+import io.everbook.engine.state.Budget;
+import io.everbook.engine.state.DueTimes;
+import io.everbook.engine.store.ExtensionState;
+import io.everbook.protocol.PolicyKind;
+
+import java.util.function.Consumer;
+
+/**
+ * Does the work of extensions at the start and at the end of a record (EXT-4, EXT-5). Unlike the engine's own timers,
+ * theirs never make a command wait, so no extension can stop trading in other instruments.
+ */
+public final class ExtensionWork {
+    private final EngineState state;
+    private final Budget budget;
+    private final ExtensionCalls calls;
+    private final Hosts hosts;
+    private final RequestRunner requests;
+    private final Pegs pegs;
+    private final MarketPublisher events;
+    private final Consumer<Instrument> halt;
+
+    /** Creates the component, with the action that halts an instrument. */
+    public ExtensionWork(
+        final EngineState state,
+        final ExtensionCalls calls,
+        final RequestRunner requests,
+        final Pegs pegs,
+        final MarketPublisher events,
+        final Consumer<Instrument> halt) {
+        this.state = state;
+        this.calls = calls;
+        this.requests = requests;
+        this.pegs = pegs;
+        this.events = events;
+        this.halt = halt;
+        budget = state.budget();
+        hosts = calls.hosts();
+    }
+
+    /** {@return the time at which work is next due, or {@link DueTimes#NEVER}} */
+    public long nextNs() {
+        long nextNs = DueTimes.NEVER;
+        for (int place = 0; place < hosts.count(); place++) {
+            final ExtensionState stored = hosts.at(place).stored();
+            if (!stored.hasFailed()) {
+                nextNs = Math.min(nextNs, stored.endedOrders().isEmpty() ? stored.timers().firstNs() : state.timeNs());
+            }
+        }
+        return nextNs;
+    }
+
+    /** Runs due timers in the first half of the budget. The command keeps its half even if the last call overdraws. */
+    public void beginRecord() {
+        if (nextNs() <= state.timeNs() && !state.work().isBehind()) {
+            final long kept = Math.min(budget.left(), budget.size() / 2);
+            int idle = 0;
+            for (long turn = state.sequence(); idle < hosts.count() && budget.left() > kept; turn++) {
+                idle = advance(hosts.at((int) (turn % hosts.count()))) ? 0 : idle + 1;
+            }
+            pegs.follow();
+            budget.refund(Math.max(0, kept - budget.left()));
+        }
+        reportFailures();
+    }
+
+    private boolean advance(final Host host) {
+        if (reportEndedOrders(host)) {
+            return true;
+        }
+        if (!host.hasDueTimer()) {
+            return false;
+        }
+        budget.spend(Budget.EVENT);
+        calls.onTimer(host);
+        requests.run(host);
+        return true;
+    }
+
+    /** Tells extensions of the accounts whose last order has ended, and reports this record's faults. */
+    public void endRecord() {
+        int place = 0;
+        while (place < hosts.count() && !budget.isSpent()) {
+            place += reportEndedOrders(hosts.at(place)) ? 0 : 1;
+        }
+        reportFailures();
+    }
+
+    private boolean reportEndedOrders(final Host host) {
+        if (host.stored().endedOrders().isEmpty() || host.hasFailed()) {
+            return false;
+        }
+        final long ended = host.stored().endedOrders().take();
+        final Position position = state.ledger().allPositions().find((int) (ended >> Integer.SIZE), (int) ended);
+        budget.spend(Budget.EVENT);
+        if (position != null && position.count() == 0) {
+            calls.onOrdersEnded(state.instruments().ofId(position.instrument()), position.account());
+        }
+        return true;
+    }
+
+    private void reportFailures() {
+        for (int place = 0; place < hosts.count(); place++) {
+            final Host host = hosts.at(place);
+            final EverbookException failure = host.hasFailed() ? host.takeFailure() : null;
+            if (failure != null) {
+                state.policyFaults().raise(PolicyKind.EXTENSION, 0, failure);
+                events.policyFailed(0, PolicyKind.EXTENSION, host.stored().name());
+                host.stored().instruments().forEach(halt);
+            }
+        }
+    }
+}

@@ -1,0 +1,100 @@
+package io.everbook.engine.extension;
+
+import io.everbook.engine.book.Instrument;
+import io.everbook.engine.book.SpecialTerms;
+import io.everbook.engine.host.Host;
+import io.everbook.engine.host.Request;
+import io.everbook.engine.host.Requests;
+import io.everbook.engine.order.Activations;
+import io.everbook.engine.order.RequestedOrders;
+import io.everbook.engine.partition.EngineState;
+import io.everbook.engine.risk.Accounts;
+import io.everbook.engine.trade.BulkCancellations;
+import io.everbook.engine.trade.Scheduler;
+import io.everbook.engine.work.Frame;
+import io.everbook.engine.work.Step;
+
+/** Carries out the requests of a committed call in order (EXT-7, EXT-8). */
+public final class RequestRunner {
+    /** The variable of the step that applies prices: the trigger that was applied last, or 0. */
+    private static final int APPLIED = 0;
+
+    private final EngineState state;
+    private final Requests requests;
+    private final RequestedOrders orders;
+    private final BulkCancellations sweeps;
+    private final Activations activations;
+    private final Scheduler scheduler;
+
+    /** Registers the step that applies prices. */
+    public RequestRunner(
+        final EngineState state,
+        final Requests requests,
+        final RequestedOrders orders,
+        final BulkCancellations sweeps,
+        final Activations activations,
+        final Scheduler scheduler) {
+        this.state = state;
+        this.requests = requests;
+        this.orders = orders;
+        this.sweeps = sweeps;
+        this.activations = activations;
+        this.scheduler = scheduler;
+        scheduler.on(Step.APPLY_PRICES, this::applyNextPrice);
+    }
+
+    void run(final Host host) {
+        final int count = requests.drain();
+        // The requests of a call that failed are dropped. A fault in one request does not stop the others.
+        final boolean isCommitted = !host.hasFailed();
+        for (int place = 0; place < count && isCommitted; place++) {
+            final Request request = requests.at(place);
+            switch (request.kind) {
+                case OWN -> own(host, request);
+                case PRICES -> setPrices(request.instrument, request.price, request.index);
+                case CANCEL -> cancel(request);
+                case ORDER -> orders.enter(request);
+                default -> orders.book(request);
+            }
+        }
+    }
+
+    private void own(final Host host, final Request request) {
+        host.stored().own(request.instrument, request.clears);
+        if (request.clears && !state.ledger().isKept()) {
+            // Without a risk policy, a snapshot holds the funds of orders only if a fee rate is set.
+            state.ledger().charge(0, 0, 0, 0);
+        }
+    }
+
+    private void cancel(final Request request) {
+        final int key = state.accounts().keyOf(request.account);
+        if (key != Accounts.NONE) {
+            sweeps.sweepAccount(key, request.instrument, request.reason, 0);
+            sweeps.tell();
+        }
+    }
+
+    private void setPrices(final Instrument instrument, final long mark, final long index) {
+        instrument.ownership().offer(mark, index);
+        if (instrument.isFrozen()) {
+            state.work().taskOf(instrument).append(Step.APPLY_PRICES);
+        } else {
+            state.work().task().push(Step.APPLY_PRICES);
+            scheduler.run(instrument);
+        }
+    }
+
+    /** Applies the mark, then the index, and starts again if newer prices arrived while their stops were running. */
+    private void applyNextPrice(final Instrument instrument, final Frame frame) {
+        if (frame.get(APPLIED) == SpecialTerms.ON_INDEX && instrument.ownership().isUpToDate()) {
+            state.work().task().pop();
+            return;
+        }
+        final int trigger = frame.get(APPLIED) == SpecialTerms.ON_MARK ? SpecialTerms.ON_INDEX : SpecialTerms.ON_MARK;
+        final long previous = instrument.triggerPrice(trigger);
+        frame.set(APPLIED, trigger);
+        instrument.ownership().apply(trigger);
+        activations.pushPrice(instrument, trigger, previous);
+    }
+}

@@ -1,0 +1,32 @@
+package io.everbook.engine.host;
+
+import io.everbook.engine.book.Instrument;
+import io.everbook.protocol.EndReason;
+import io.everbook.protocol.Side;
+import io.everbook.protocol.TimeInForce;
+
+/** A reusable holder for one request of an extension. Fields that its kind does not use are stale. */
+public final class Request {
+    public Kind kind;
+    public Instrument instrument;
+    /** The account, or the buyer of a trade. */
+    public int account;
+    public int seller;
+    /** The limit, the price of a trade, or the mark. */
+    public long price;
+    public long index;
+    public long quantity;
+    public int tag;
+    public Side side;
+    public TimeInForce timeInForce;
+    public EndReason reason;
+    public boolean clears;
+
+    Request() {
+    }
+
+    /** What is requested. */
+    public enum Kind {
+        OWN, PRICES, CANCEL, ORDER, TRADE
+    }
+}
