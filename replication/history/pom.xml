@@ -27,6 +27,10 @@
     </dependency>
     <dependency>
       <groupId>io.everbook</groupId>
+      <artifactId>everbook-perpetuals</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.everbook</groupId>
       <artifactId>everbook-replication</artifactId>
     </dependency>
     <dependency>

@@ -3,6 +3,7 @@ package io.everbook.engine;
 import io.everbook.api.ParticipantKey;
 import io.everbook.api.internal.Internal;
 import io.everbook.engine.partition.EngineState;
+import io.everbook.engine.risk.Accounts;
 
 import java.util.List;
 
@@ -47,5 +48,16 @@ public final class CustomerView {
     public EngineLimits used() {
         return new EngineLimits(state.slab().live(), state.participants().count(), state.sessions().count(),
             state.connections().count(), state.instruments().count(), state.accounts().count());
+    }
+
+    /**
+     * Looks up the holder of any account.
+     *
+     * @param account the account id.
+     * @return the participant id, or 0 if there is no such account.
+     */
+    public int holderOf(final int account) {
+        final int key = state.accounts().keyOf(account);
+        return key == Accounts.NONE ? 0 : state.accounts().participant(key);
     }
 }

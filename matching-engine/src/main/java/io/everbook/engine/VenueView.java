@@ -4,6 +4,7 @@ import io.everbook.api.DefineCalendar;
 import io.everbook.api.InstrumentDecimals;
 import io.everbook.api.KeyRight;
 import io.everbook.api.ParticipantKey;
+import io.everbook.api.StopTrigger;
 import io.everbook.api.TradingCalendar;
 import io.everbook.api.internal.Internal;
 import io.everbook.engine.book.Instrument;
@@ -139,13 +140,15 @@ public final class VenueView {
      * @param listId              the id of its list's working leg, or the lower id of a pair; 0 outside lists.
      * @param contingency         the kind of list that the remaining legs form; or NULL_VAL.
      * @param isPendingLeg        whether it waits for another leg to fill.
+     * @param trigger             the price that triggers a stop.
      * @hidden
      */
     @Internal
     public record OrderDetails(
         int account, OrderType type, boolean isPostOnly, boolean isReduceOnly, long stopPrice, long displayQuantity,
         long minQuantity, long expireTimeNs, long quoteAmount, int trailing, SelfTradePrevention selfTradePrevention,
-        PegPrice pegPrice, long pegOffset, long pegLimit, long listId, Contingency contingency, boolean isPendingLeg) {
+        PegPrice pegPrice, long pegOffset, long pegLimit, long listId, Contingency contingency, boolean isPendingLeg,
+        StopTrigger trigger) {
     }
 
     /**
@@ -173,7 +176,14 @@ public final class VenueView {
             SelfTradePrevention.get((short) term(slot, SpecialTerms.SELF_TRADE, SelfTradePrevention.NULL_VAL.value())),
             PegPrice.get((short) term(slot, SpecialTerms.PEG_PRICE, PegPrice.NULL_VAL.value())),
             term(slot, SpecialTerms.PEG_OFFSET, 0), term(slot, SpecialTerms.PEG_LIMIT, NO_PRICE),
-            legs.size() == 1 ? 0 : state.orderId(legs.get(0)), contingency(legs), hasRole(slot, OrderLists.PENDING));
+            legs.size() == 1 ? 0 : state.orderId(legs.get(0)), contingency(legs), hasRole(slot, OrderLists.PENDING),
+            trigger(slot));
+    }
+
+    private StopTrigger trigger(final int slot) {
+        final SpecialTerms specials = state.orders().specials();
+        return specials.has(slot, SpecialTerms.ON_MARK) ? StopTrigger.MARK
+            : specials.has(slot, SpecialTerms.ON_INDEX) ? StopTrigger.INDEX : StopTrigger.LAST;
     }
 
     /**

@@ -97,6 +97,7 @@ final class ChangeRequest extends RequestFields {
         unchanged(!has(Tags.CASH_ORDER_QTY) || quoteAmount() == entered.quoteAmount(), "CashOrderQty (152)");
         unchanged(!has(SELF_TRADE_PREVENTION) || selfTradePrevention() == entered.selfTradePrevention(),
             "SelfTradePreventionMode (25001)");
+        unchanged(!has(STOP_TRIGGER) || isRestored || stopTrigger() == entered.trigger(), "StopTrigger (9090)");
     }
 
     private void checkPeg(final Instructions entered) {

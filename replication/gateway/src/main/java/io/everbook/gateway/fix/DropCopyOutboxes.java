@@ -96,7 +96,7 @@ final class DropCopyOutboxes {
     /** Called with each message of a trading session. */
     void onStored(final StoredMessage stored) {
         lastExecutionId = stored.executionId();
-        if (stored.isCopied() && !positions.isEmpty()) {
+        if (stored.isInDropCopy() && !positions.isEmpty()) {
             copy(stored, stored.participant());
             if (stored.participant() != Genesis.OPERATOR_PARTICIPANT) {
                 copy(stored, Genesis.OPERATOR_PARTICIPANT);

@@ -66,15 +66,18 @@ final class ExecutionReportEncoder {
             body.add(Tags.ORIG_CL_ORD_ID, Objects.requireNonNullElse(order.terms().attribute(Memo.QUOTE_ID),
                 spelled(execution.before(), request.get(Memo.ORIG_CL_ORD_ID))));
         }
+        final String origin = order.isRequested() ? order.origin().name() : null;
         if (execution.fill() != null) {
             return fill(body, execution.fill(), execution.kind(), order.symbol()).add(Tags.TEXT,
-                execType != 'F' && isForgotten(order) ? "NOT_RETAINED: 39, 14 and 6 describe this trade alone" : null);
+                execType != 'F' && isForgotten(order)
+                    ? "NOT_RETAINED: 39, 14 and 6 describe this trade alone" : origin);
         }
         if (execType == 'D') {
             body.add(Tags.EXEC_RESTATEMENT_REASON,
                 execution.kind() == Execution.Kind.DECREMENTED ? PARTIAL_DECLINE : MARKET_OPTION);
         }
-        return body.add(Tags.TEXT, order.ended() == null ? warning(request) : order.ended().name());
+        return body.add(Tags.TEXT,
+            order.ended() != null ? order.ended().name() : origin != null ? origin : warning(request));
     }
 
     private static String warning(final Memo request) {
@@ -95,7 +98,7 @@ final class ExecutionReportEncoder {
         if (kind != Execution.Kind.TRADED) {
             return body.add(Tags.EXEC_REF_ID, fill.executionId());
         }
-        if (fill.liquidity() != Liquidity.AUCTION) {
+        if (fill.liquidity() == Liquidity.MAKER || fill.liquidity() == Liquidity.TAKER) {
             body.add(Tags.LAST_LIQUIDITY_IND, fill.liquidity() == Liquidity.MAKER ? 1 : 2);
         }
         if (fill.fee() == 0) {

@@ -27,6 +27,7 @@ import java.util.Set;
  */
 final class MarketData extends TransientService implements ExchangeViewListener {
     private static final int SUBSCRIPTIONS_PER_SYMBOL = 16;
+    private static final int SECURITY_TYPE = 167;
     private static final int DEPTH_MAX = 5_000;
     private static final int BYTES_PER_CYCLE = 256 * 1_024;
 
@@ -167,7 +168,8 @@ final class MarketData extends TransientService implements ExchangeViewListener 
             .add(Tags.NO_RELATED_SYM, symbols.isEmpty() ? null : Integer.toString(symbols.size()));
         for (final Symbol symbol : symbols) {
             final VenueView.Listing listing = exchange.view().instrument(symbol.id());
-            body.add(Tags.SYMBOL, symbol.name()).add(Tags.CURRENCY, symbol.quote())
+            body.add(Tags.SYMBOL, symbol.name()).add(SECURITY_TYPE, exchange.isPerpetual(symbol.id()) ? "FUT" : null)
+                .add(Tags.CURRENCY, symbol.quote())
                 .add(Tags.ROUND_LOT, symbol.quantity(), listing.lotSize())
                 .add(Tags.MIN_TRADE_VOL, symbol.quantity(), Math.max(listing.lotSize(), listing.minQuantity()))
                 .add(Tags.TEXT, "tick " + symbol.price().format(listing.tickSize()));

@@ -19,7 +19,7 @@ import static io.everbook.gateway.fix.RequestRefusal.require;
 final class NewOrderRequest extends RequestFields {
     private static final int[] SPECIAL = {
         Tags.STOP_PX, Tags.MIN_QTY, Tags.MAX_FLOOR, Tags.EXPIRE_TIME, Tags.CASH_ORDER_QTY, Tags.PEG_OFFSET_VALUE,
-        SELF_TRADE_PREVENTION};
+        SELF_TRADE_PREVENTION, STOP_TRIGGER};
 
     NewOrderRequest(final Symbols symbols, final Message message) {
         super(symbols, message);
@@ -62,6 +62,9 @@ final class NewOrderRequest extends RequestFields {
         }
         if (has(SELF_TRADE_PREVENTION)) {
             order.selfTradePrevention(selfTradePrevention());
+        }
+        if (has(STOP_TRIGGER)) {
+            order.triggerOn(stopTrigger());
         }
         return instructed(has(Tags.MIN_QTY) ? order.minQuantity(quantity(Tags.MIN_QTY)) : order);
     }

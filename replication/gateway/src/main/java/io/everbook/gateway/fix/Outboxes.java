@@ -4,6 +4,7 @@ import io.everbook.gateway.state.CommandResult;
 import io.everbook.gateway.state.Decision;
 import io.everbook.gateway.state.ExchangeView;
 import io.everbook.gateway.state.Execution;
+import io.everbook.gateway.state.ExtensionReport;
 import io.everbook.gateway.state.LostRecords;
 import io.everbook.gateway.state.Memo;
 import io.everbook.gateway.state.StatePart;
@@ -11,6 +12,7 @@ import io.everbook.protocol.RemarkDecoder;
 import org.agrona.collections.Int2ObjectHashMap;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
@@ -97,11 +99,7 @@ final class Outboxes {
         if (result != null) {
             count(of(result.session()), result);
         }
-        for (final Execution execution : decision.executions()) {
-            add(execution.order().session(), execution.id(), timeMs, new ExecutionReportEncoder.Report(
-                '8', true, reports.execution(execution, execution.isAnswer() ? result.memo() : null,
-                    decision.timeNs())));
-        }
+        addReports(decision, timeMs);
         if (result != null) {
             final String type = result.memo().get(Memo.MSG_TYPE);
             final boolean isOriginated = (type != null && type.length() == 1 && ORIGINATED_TYPES.contains(type)
@@ -112,6 +110,54 @@ final class Outboxes {
             if (isOriginated && result.memo().get(ReportReplay.AFTER) != null) {
                 ReportReplay.ORDER_ENTRY.apply(result.memo(), result.id(), timeMs, of(result.session()), exchange);
             }
+        }
+    }
+
+    /** Adds executions and positions in the order of their ids, by which the resend store is searched. */
+    private void addReports(final Decision decision, final long timeMs) {
+        final List<ExtensionReport> events = decision.events();
+        int next = 0;
+        for (final Execution execution : decision.executions()) {
+            while (next < events.size() && events.get(next).id() < execution.id()) {
+                addPosition(events.get(next++), timeMs);
+            }
+            addExecution(decision, execution, timeMs);
+        }
+        while (next < events.size()) {
+            addPosition(events.get(next++), timeMs);
+        }
+    }
+
+    /** Drop copies show a requested order once, under the operator session and the holder of its account. */
+    private void addExecution(final Decision decision, final Execution execution, final long timeMs) {
+        final int session = execution.order().session();
+        final Decision.Forwarded forwarded = decision.forwarded().get(execution.id());
+        if (forwarded == null) {
+            add(session, execution.id(), timeMs, report(decision, execution));
+            return;
+        }
+        for (final Execution copy : forwarded.copies()) {
+            add(copy.order().session(), StoredMessage.NO_DROP_COPY, copy.id(), timeMs, report(decision, copy));
+        }
+        // The operator session shares its cache among all accounts, so it forgets a busted order sooner.
+        final boolean prefersCopy = execution.order().enteredNs() == 0 && !forwarded.copies().isEmpty();
+        add(session, forwarded.participant(), execution.id(), timeMs,
+            report(decision, prefersCopy ? forwarded.copies().get(0) : execution));
+    }
+
+    private ExecutionReportEncoder.Report report(final Decision decision, final Execution execution) {
+        return new ExecutionReportEncoder.Report('8', true,
+            reports.execution(execution, execution.isAnswer() ? decision.result().memo() : null, decision.timeNs()));
+    }
+
+    /** Only drop copies get positions, so the message is in no trading session's outbox. */
+    private void addPosition(final ExtensionReport event, final long timeMs) {
+        final Body body = PositionReports.of(event, exchange.symbols(), timeMs);
+        if (body != null) {
+            final StoredMessage stored = new StoredMessage(-1, event.id(), timeMs, event.participant(),
+                event.sessions().get(0), PositionReports.TYPE, true, body.toString());
+            store.append(stored);
+            copies.onStored(stored);
         }
     }
 
@@ -149,12 +195,17 @@ final class Outboxes {
 
     void add(final int session, final long executionId, final long timeMs, final ExecutionReportEncoder.Report report) {
         if (report != null) {
-            final Outbox outbox = of(session);
-            final StoredMessage stored =
-                new StoredMessage(outbox.last(), executionId, timeMs, exchange.orderCache(session).participant(),
-                    session, report.type(), report.isCopied(), report.body().toString());
-            outbox.add(stored);
-            copies.onStored(stored);
+            add(session, exchange.orderCache(session).participant(), executionId, timeMs, report);
         }
+    }
+
+    private void add(
+        final int session, final int participant, final long executionId, final long timeMs,
+        final ExecutionReportEncoder.Report report) {
+        final Outbox outbox = of(session);
+        final StoredMessage stored = new StoredMessage(outbox.last(), executionId, timeMs, participant, session,
+            report.type(), report.isCopied(), report.body().toString());
+        outbox.add(stored);
+        copies.onStored(stored);
     }
 }

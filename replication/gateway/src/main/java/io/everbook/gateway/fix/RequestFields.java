@@ -1,5 +1,6 @@
 package io.everbook.gateway.fix;
 
+import io.everbook.api.StopTrigger;
 import io.everbook.gateway.state.ClientIds;
 import io.everbook.gateway.state.Decimals;
 import io.everbook.gateway.state.Symbol;
@@ -36,6 +37,8 @@ import static io.everbook.gateway.fix.RequestRefusal.require;
 class RequestFields {
     /** FIX 4.4 has no such field. The tag and its values are those of Binance's FIX API. */
     static final int SELF_TRADE_PREVENTION = 25001;
+    /** FIX 4.4 has no field for the price that triggers a stop. */
+    static final int STOP_TRIGGER = 9090;
 
     private static final int[] UNSUPPORTED_TAGS = {
         Tags.EFFECTIVE_TIME, Tags.MAX_SHOW, Tags.DISCRETION_INST, Tags.DISCRETION_OFFSET_VALUE, Tags.EXPIRE_DATE,
@@ -128,6 +131,11 @@ class RequestFields {
         require(text(SELF_TRADE_PREVENTION).matches("[1-5]"), UNSUPPORTED,
             "SelfTradePreventionMode (25001) must be 1 to 5");
         return SelfTradePrevention.get((short) (letter(SELF_TRADE_PREVENTION) - '1'));
+    }
+
+    final StopTrigger stopTrigger() {
+        require(text(STOP_TRIGGER).matches("[1-3]"), UNSUPPORTED, "StopTrigger (9090) must be 1 to 3");
+        return StopTrigger.values()[letter(STOP_TRIGGER) - '1'];
     }
 
     final String instructions() {

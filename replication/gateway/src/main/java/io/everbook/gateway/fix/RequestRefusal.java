@@ -43,9 +43,9 @@ final class RequestRefusal extends RuntimeException {
     static int codeOf(final Reason reason) {
         return switch (reason) {
             case UNKNOWN_INSTRUMENT -> UNKNOWN_SYMBOL;
-            case WRONG_STATE, NO_SPACE -> 2;
-            case INSUFFICIENT_BALANCE, RISK_REFUSED, THROTTLED, TOO_MANY_OPEN_ORDERS, TOO_MANY, WORK_LIMIT ->
-                LIMIT_EXCEEDED;
+            case WRONG_STATE, NO_SPACE, EXTENSION_FAILED -> 2;
+            case INSUFFICIENT_BALANCE, RISK_REFUSED, THROTTLED, TOO_MANY_OPEN_ORDERS, TOO_MANY, WORK_LIMIT,
+                POSITION_LIMIT -> LIMIT_EXCEEDED;
             case UNKNOWN_ORDER, NOT_OWNER -> UNKNOWN_ORDER;
             case DUPLICATE_CLIENT_ORDER_ID -> DUPLICATE;
             case STALE -> STALE;

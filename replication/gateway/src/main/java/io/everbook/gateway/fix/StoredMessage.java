@@ -15,7 +15,14 @@ record StoredMessage(
     long previous, long executionId, long timeMs, int participant, int session, char type, boolean isCopied,
     String body) {
 
+    /** The participant of a forwarded report, whose original is the one that drop copies show. */
+    static final int NO_DROP_COPY = -1;
+
     private static final int HEADER_LENGTH = 3 * Long.BYTES + 2 * Integer.BYTES + Character.BYTES + 1 + Short.BYTES;
+
+    boolean isInDropCopy() {
+        return isCopied && participant != NO_DROP_COPY;
+    }
 
     int length() {
         return HEADER_LENGTH + body.length();

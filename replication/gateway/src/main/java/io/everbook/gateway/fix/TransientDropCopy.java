@@ -98,7 +98,7 @@ final class TransientDropCopy extends TransientService {
 
     private void copy(final StoredMessage stored) {
         position += stored.length();
-        if (stored.isCopied() && stored.executionId() > after && (participant == stored.participant()
+        if (stored.isInDropCopy() && stored.executionId() > after && (participant == stored.participant()
             || participant == Genesis.OPERATOR_PARTICIPANT || stored.type() == LossReports.NEWS)) {
             send(stored.type(), DropCopy.bodyOf(stored));
         }

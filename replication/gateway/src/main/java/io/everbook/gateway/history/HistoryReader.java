@@ -75,6 +75,12 @@ public interface HistoryReader extends AutoCloseable {
     /** Returns a session's fills at their current prices, without busted ones. Order id 0 selects all orders. */
     List<Execution> fills(int session, Symbol symbol, long orderId, Page page);
 
+    /** Returns an account's fills in a perpetual likewise, including those of requested orders. */
+    List<Execution> fills(PerpetualHistory.Holder holder, Symbol symbol, long orderId, Page page);
+
+    /** {@return the queries about perpetuals} */
+    PerpetualHistory perpetuals();
+
     /** Returns the first amends of an order from the page's execution id on. */
     List<Amendment> amendments(int session, Symbol symbol, long orderId, Page page);
 

@@ -20,12 +20,13 @@ public final class RecentMarket {
 
     /** Uses only the run of consecutive ids that ends with the engine's last trade. */
     public static List<Market.Trade> trades(final ExchangeView exchange, final Symbol symbol, final Page page) {
-        final List<Market.Trade> kept = new ArrayList<>(exchange.market(symbol).trades());
-        long missingId = exchange.view().listingDetails(symbol.id()).lastTradeId();
+        final Market market = exchange.market(symbol);
+        final List<Market.Trade> kept = new ArrayList<>(market.trades());
+        long missingId = market.publicIdUpTo(exchange.view().listingDetails(symbol.id()).lastTradeId());
         int first = kept.size();
         while (first > 0 && kept.get(first - 1).id() == missingId) {
             first--;
-            missingId--;
+            missingId = market.publicIdUpTo(missingId - 1);
         }
         final List<Market.Trade> rows = page.of(kept.stream().skip(first), Market.Trade::id, Market.Trade::timeNs);
         final long missingNs = first == kept.size() ? exchange.unreadUntilNs() : kept.get(first).timeNs();
@@ -42,7 +43,8 @@ public final class RecentMarket {
         final Candles candles = exchange.market(symbol).candles();
         final List<Candles.Candle> rows =
             candles.page(interval, page.firstMs(), page.lastMs(), page.limit(), page.isForward());
-        final long allTrades = exchange.view().listingDetails(symbol.id()).lastTradeId();
+        final long allTrades =
+            exchange.view().listingDetails(symbol.id()).lastTradeId() - exchange.market(symbol).offBookTrades();
         final long missingNs =
             Math.max(exchange.unreadUntilNs(), TimeUnit.MILLISECONDS.toNanos(candles.keptSinceMs(interval)) - 1);
         if (missingNs == 0 || page.reachNs(rows, row -> TimeUnit.MILLISECONDS.toNanos(row.openMs())) > missingNs

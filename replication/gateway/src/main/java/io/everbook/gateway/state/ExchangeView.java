@@ -7,6 +7,8 @@ import io.everbook.api.JournalRecord;
 import io.everbook.api.Memos;
 import io.everbook.engine.MatchingEngine;
 import io.everbook.engine.VenueView;
+import io.everbook.perpetuals.Perpetuals;
+import io.everbook.perpetuals.PerpetualsView;
 import io.everbook.protocol.InstrumentRulesChangedDecoder;
 import io.everbook.protocol.InstrumentStateChangedDecoder;
 import io.everbook.protocol.InstrumentTermsChangedDecoder;
@@ -274,8 +276,7 @@ public final class ExchangeView {
                 orderCache(cursor.header().session()).lastEvent(cursor.header().eventNumber());
             }
         }
-        return new Decision(record.sequence(), record.timeNs(), executions.end(),
-            responseId == 0 ? null : resultReader.end(responseId, responseNumber - 1));
+        return executions.end(responseId == 0 ? null : resultReader.end(responseId, responseNumber - 1));
     }
 
     /** Adopts the engine's initial state, once the records that precede it have been read. */
@@ -327,6 +328,16 @@ public final class ExchangeView {
     /** {@return the engine's instruments, sessions and keys} */
     public VenueView view() {
         return view;
+    }
+
+    /** {@return the engine's positions and margins, or null if perpetuals are not active} */
+    public PerpetualsView perpetuals() {
+        return Perpetuals.view(engine.extensions().find(Perpetuals.ID));
+    }
+
+    /** Whether an instrument is a perpetual future. */
+    public boolean isPerpetual(final int instrument) {
+        return engine.extensions().ownerOf(instrument) == Perpetuals.ID;
     }
 
     /** {@return the sequence of the last record} */

@@ -3,6 +3,8 @@ package io.everbook.gateway.state;
 import io.everbook.api.ClientOrderId;
 import io.everbook.api.EventListener;
 import io.everbook.api.JournalRecord;
+import io.everbook.api.StopTrigger;
+import io.everbook.engine.Genesis;
 import io.everbook.engine.VenueView;
 import io.everbook.protocol.AmendSpecialOrderDecoder;
 import io.everbook.protocol.CancelReplaceDecoder;
@@ -10,8 +12,8 @@ import io.everbook.protocol.ClientOrderIdDecoder;
 import io.everbook.protocol.Contingency;
 import io.everbook.protocol.EndReason;
 import io.everbook.protocol.EventHeaderDecoder;
+import io.everbook.protocol.ExtensionEventDecoder;
 import io.everbook.protocol.FillSettledDecoder;
-import io.everbook.protocol.Liquidity;
 import io.everbook.protocol.MatchPreventedDecoder;
 import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.protocol.NewSpecialOrderDecoder;
@@ -28,9 +30,10 @@ import io.everbook.protocol.Side;
 import io.everbook.protocol.TimeInForce;
 import io.everbook.protocol.TradeBustedDecoder;
 
-import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 
 /**
@@ -41,7 +44,9 @@ final class Executions implements EventListener {
     private static final long NONE = OrderTerms.NONE;
 
     private final MessageHeaderDecoder command = new MessageHeaderDecoder();
+    private final Map<Long, Bust> busts = new HashMap<>();
     private final ExchangeView exchange;
+    private ExtensionReports reports;
     private List<Execution> made;
     private JournalRecord record;
     private Memo memo;
@@ -54,31 +59,44 @@ final class Executions implements EventListener {
     void begin(final JournalRecord next, final Memo ofCommand) {
         record = next;
         made = new ArrayList<>();
+        reports = new ExtensionReports();
+        busts.clear();
         memo = ofCommand;
         listId = 0;
     }
 
-    List<Execution> end() {
-        for (final Execution each : made) {
-            if (each.kind() == Execution.Kind.TRADED) {
-                exchange.orderCache(each.order().session()).traded(each);
+    /** The result is null unless the record decides a session's command. */
+    Decision end(final CommandResult result) {
+        final List<Execution> ofOperator = new ArrayList<>();
+        for (int i = 0; i < made.size(); i++) {
+            final int session = made.get(i).order().session();
+            if (made.get(i).kind() == Execution.Kind.TRADED) {
+                made.set(i, reports.withProfit(made.get(i)));
+                exchange.orderCache(session).traded(made.get(i));
+            }
+            if (session == Genesis.OPERATOR_SESSION) {
+                ofOperator.add(made.get(i));
             }
         }
-        return made;
+        return new Decision(record.sequence(), record.timeNs(), made, result, reports.all(),
+            ofOperator.isEmpty() ? Map.of() : new RequestedOrders(exchange, reports, busts).forward(ofOperator));
     }
 
     @Override
     public void onOrderAccepted(final OrderAcceptedDecoder event) {
         final OrderType type = event.orderType();
         final UUID clientId = ClientOrderId.uuid(event.clientOrderId());
+        final StopTrigger trigger = event.execInst().onMark() ? StopTrigger.MARK
+            : event.execInst().onIndex() ? StopTrigger.INDEX : StopTrigger.LAST;
         final Instructions instructions = Instructions.of(event.account(), event.execInst().reduceOnly(),
-            type == OrderType.PEGGED ? peg(!event.execInst().follows()) : null);
+            type == OrderType.PEGGED ? peg(!event.execInst().follows()) : null, trigger);
         final OrderTerms terms = new OrderTerms(memo.nameOf(clientId), clientId, event.side(), type,
             event.timeInForce(), event.execInst().postOnly(), event.price(), NONE, NONE, event.quantity(), 0, 0,
             instructions, memo.attributes(""));
-        add(event.header(), Execution.Kind.ACCEPTED, terms.name(), null, new Order(event.orderId(),
-            event.header().session(), exchange.symbols().of(event.instrument()), terms, Order.Stage.of(type),
-            event.header().timeNs()));
+        final Order order = new Order(event.orderId(), event.header().session(),
+            exchange.symbols().of(event.instrument()), terms, Order.Stage.of(type), event.header().timeNs())
+            .withOrigin(event.pad1());
+        add(event.header(), Execution.Kind.ACCEPTED, order.terms().name(), null, order);
     }
 
     /** No event has these terms. A CancelReplace begins with the fields of a NewSpecialOrder. */
@@ -145,7 +163,7 @@ final class Executions implements EventListener {
             final boolean isInBase =
                 listing != null && event.asset() == listing.base().id() && event.asset() != listing.quote().id();
             replace(last, new Fill(fill.executionId(), fill.tradeId(), fill.price(), fill.quantity(),
-                fill.liquidity(), event.fee(), isInBase), last.order());
+                fill.liquidity(), event.fee(), isInBase, 0), last.order());
         }
     }
 
@@ -209,29 +227,21 @@ final class Executions implements EventListener {
         add(header, Execution.Kind.ENDED, terms.name(), null, named.end(reason, header.timeNs()));
     }
 
-    /** The engine does not reopen the quantity of a busted trade. */
     @Override
     public void onTradeBusted(final TradeBustedDecoder event) {
-        if (event.orderId() == 0) {
-            return;
+        if (event.orderId() != 0) {
+            final EventHeaderDecoder header = event.header();
+            final Bust bust = new Bust(id(header), header.timeNs(), exchange.symbols().of(event.instrument()),
+                event.orderId(), event.side(), event.tradeId(), event.price(), event.quantity(),
+                event.correctedPrice());
+            busts.put(bust.id(), bust);
+            made.add(bust.applyTo(header.session(), exchange.orderCache(header.session())));
         }
-        final SessionOrderCache orderCache = exchange.orderCache(event.header().session());
-        final Symbol symbol = exchange.symbols().of(event.instrument());
-        final boolean isCorrected = event.correctedPrice() != NONE;
-        final long price = isCorrected ? event.correctedPrice() : event.price();
-        final Order known = orderCache.order(event.orderId());
-        final Order order = known != null ? known : unknown(event.orderId(), event.header().session(), symbol, "",
-            event.side(), event.price(), 0, event.quantity());
-        final long timeNs = event.header().timeNs();
-        final BigDecimal change =
-            symbol.notional(price, event.quantity()).subtract(symbol.notional(event.price(), event.quantity()));
-        final Order corrected = isCorrected ? order.traded(order.leaves(), order.executed(), change, timeNs)
-            : order.busted(price, event.quantity(), timeNs);
-        orderCache.correct(corrected);
-        made.add(new Execution(id(event.header()),
-            isCorrected ? Execution.Kind.CORRECTED : Execution.Kind.BUSTED, corrected, order.terms().name(),
-            new Fill(orderCache.bust(event.orderId(), event.tradeId(), event.correctedPrice(), id(event.header())),
-                event.tradeId(), price, event.quantity(), Liquidity.NULL_VAL, 0), false));
+    }
+
+    @Override
+    public void onExtensionEvent(final ExtensionEventDecoder event) {
+        reports.add(id(event.header()), event);
     }
 
     private long id(final EventHeaderDecoder header) {
@@ -247,7 +257,8 @@ final class Executions implements EventListener {
         final Side side, final long price, final long leaves, final long executed) {
         final Order known = exchange.orderCache(header.session()).order(id);
         return known != null && known.terms().side() != Side.NULL_VAL ? known : unknown(
-            id, header.session(), exchange.symbols().of(instrument), name(clientId), side, price, leaves, executed);
+            id, header.session(), exchange.symbols().of(instrument), name(clientId), side, price, leaves, executed)
+            .withOrigin(0);
     }
 
     static Order unknown(
@@ -255,7 +266,7 @@ final class Executions implements EventListener {
         final long leaves, final long executed) {
         final OrderTerms terms = new OrderTerms(name, ClientIds.of(name), side,
             price == NONE ? OrderType.MARKET : OrderType.LIMIT, TimeInForce.GTC, false, price, NONE, NONE,
-            leaves + executed, 0, 0, Instructions.of(0, false, null), "");
+            leaves + executed, 0, 0, Instructions.of(0, false, null, StopTrigger.LAST), "");
         return new Order(id, session, symbol, terms, Order.Stage.WORKING, 0)
             .traded(leaves, executed, symbol.notional(price == NONE ? 0 : price, executed), 0);
     }

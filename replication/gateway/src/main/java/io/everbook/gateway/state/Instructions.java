@@ -1,9 +1,12 @@
 package io.everbook.gateway.state;
 
+import io.everbook.api.StopTrigger;
 import io.everbook.protocol.Contingency;
 import io.everbook.protocol.OrderInstructionsDecoder;
 import io.everbook.protocol.PegPrice;
 import io.everbook.protocol.SelfTradePrevention;
+
+import java.util.Objects;
 
 /**
  * The terms of an order that no amend can change, as they were entered.
@@ -15,10 +18,18 @@ import io.everbook.protocol.SelfTradePrevention;
  * @param peg                 null unless the order is pegged.
  * @param selfTradePrevention NULL_VAL if the session's mode applies.
  * @param contingency         the kind of the order's list; NULL_VAL if it is in none.
+ * @param participant         the holder of the account if an extension has requested the order; otherwise 0.
  */
 public record Instructions(
     int account, boolean isReduceOnly, long minQuantity, long quoteAmount, int trailingDelta, Peg peg,
-    SelfTradePrevention selfTradePrevention, Contingency contingency) {
+    SelfTradePrevention selfTradePrevention, Contingency contingency, StopTrigger trigger, Origin origin,
+    int participant) {
+
+    /** Supplies the values that an older checkpoint lacks. */
+    public Instructions {
+        trigger = Objects.requireNonNullElse(trigger, StopTrigger.LAST);
+        origin = Objects.requireNonNullElse(origin, Origin.CUSTOMER);
+    }
 
     /**
      * How a pegged order gets its price.
@@ -30,13 +41,18 @@ public record Instructions(
     public record Peg(PegPrice kind, long offset, long limit, boolean isFixed) {
     }
 
-    static Instructions of(final int account, final boolean isReduceOnly, final Peg peg) {
-        return new Instructions(
-            account, isReduceOnly, 0, OrderTerms.NONE, 0, peg, SelfTradePrevention.NULL_VAL, Contingency.NULL_VAL);
+    static Instructions of(final int account, final boolean isReduceOnly, final Peg peg, final StopTrigger trigger) {
+        return new Instructions(account, isReduceOnly, 0, OrderTerms.NONE, 0, peg, SelfTradePrevention.NULL_VAL,
+            Contingency.NULL_VAL, trigger, Origin.CUSTOMER, 0);
     }
 
     Instructions with(final OrderInstructionsDecoder event) {
         return new Instructions(account, isReduceOnly, event.minQuantity(), event.quoteAmount(), event.trailing(), peg,
-            event.selfTradePrevention(), event.contingency());
+            event.selfTradePrevention(), event.contingency(), trigger, origin, participant);
+    }
+
+    Instructions requested(final Origin by, final int holder) {
+        return new Instructions(account, isReduceOnly, minQuantity, quoteAmount, trailingDelta, peg,
+            selfTradePrevention, contingency, trigger, by, holder);
     }
 }

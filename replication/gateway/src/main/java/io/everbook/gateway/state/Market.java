@@ -7,6 +7,7 @@ import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -22,7 +23,10 @@ public final class Market {
     private final NavigableMap<Long, Level> asks = new TreeMap<>();
     private final Deque<Trade> trades = new ArrayDeque<>();
     private final Candles candles = new Candles();
+    /** The first id of each run of off-book trades among the kept trades, by its last id. */
+    private final NavigableMap<Long, Long> offBookRuns = new TreeMap<>();
     private final int instrument;
+    private long offBookTrades;
     private long changedAt;
     private long seeds;
 
@@ -34,8 +38,10 @@ public final class Market {
     public record Trade(long id, long timeNs, long price, long quantity, boolean isBuyerMaker) {
     }
 
-    /** The book is not saved, because the engine has it. */
-    record State(int instrument, long changedAt, List<Trade> trades, List<List<Candle>> candles) {
+    /** The book is not saved, because the engine has it. The runs are null in an older checkpoint. */
+    record State(
+        int instrument, long changedAt, List<Trade> trades, List<List<Candle>> candles, Map<Long, Long> offBookRuns,
+        long offBookTrades) {
     }
 
     Market(final int instrument) {
@@ -60,6 +66,17 @@ public final class Market {
     /** {@return a view of the last 1,000 trades, oldest first} */
     public Deque<Trade> trades() {
         return trades;
+    }
+
+    /** {@return the highest trade id up to the given one that is not known to be that of an off-book trade} */
+    public long publicIdUpTo(final long id) {
+        final Map.Entry<Long, Long> run = offBookRuns.ceilingEntry(id);
+        return run == null ? id : Math.min(id, run.getValue() - 1);
+    }
+
+    /** {@return the number of off-book trades read, which use trade ids but are in no list or candle} */
+    public long offBookTrades() {
+        return offBookTrades;
     }
 
     /** {@return the candles of all trades that the gateway has read} */
@@ -100,7 +117,7 @@ public final class Market {
         }
         Candle sum = stored;
         for (final Trade trade : trades) {
-            if (trade.id() == sum.lastId() + 1 && trade.id() <= own.lastId()) {
+            if (publicIdUpTo(trade.id() - 1) == sum.lastId() && trade.id() <= own.lastId()) {
                 sum = sum.and(Candle.of(trade, symbol), sum.openMs());
             }
         }
@@ -108,13 +125,16 @@ public final class Market {
     }
 
     State save() {
-        return new State(instrument, changedAt, List.copyOf(trades), candles.save());
+        return new State(
+            instrument, changedAt, List.copyOf(trades), candles.save(), new TreeMap<>(offBookRuns), offBookTrades);
     }
 
     void restore(final State state) {
         changedAt = state.changedAt();
         trades.addAll(state.trades());
         candles.restore(state.candles());
+        offBookRuns.putAll(Objects.requireNonNullElse(state.offBookRuns(), Map.of()));
+        offBookTrades = state.offBookTrades();
     }
 
     Level set(final long sequence, final Side side, final long price, final Level level) {
@@ -124,9 +144,14 @@ public final class Market {
 
     void add(final Trade trade, final Symbol symbol) {
         if (trades.size() == TRADES) {
-            trades.removeFirst();
+            offBookRuns.headMap(trades.removeFirst().id()).clear();
         }
         trades.addLast(trade);
         candles.add(trade, symbol);
+    }
+
+    void addOffBook(final long id) {
+        offBookRuns.put(id, Objects.requireNonNullElse(offBookRuns.remove(id - 1), id));
+        offBookTrades++;
     }
 }

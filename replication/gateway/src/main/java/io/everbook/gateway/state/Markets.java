@@ -75,6 +75,8 @@ final class Markets {
             final Market.Trade trade = new Market.Trade(fill.tradeId(), timeNs, fill.price(), fill.quantity(), !buys);
             market.add(trade, symbol);
             listeners.forEach(listener -> listener.onTrade(market, trade));
+        } else if (fill != null && fill.liquidity() == Liquidity.OFF_BOOK && buys) {
+            of(execution.order().symbol().id()).addOffBook(fill.tradeId());
         }
     }
 

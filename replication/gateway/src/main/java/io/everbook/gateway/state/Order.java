@@ -5,6 +5,7 @@ import io.everbook.protocol.OrderType;
 
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import java.util.Locale;
 
 /**
  * An order at one moment. Its quantities are the engine's, which include busted trades.
@@ -41,6 +42,16 @@ public record Order(
      */
     public record Busts(long quantity, BigDecimal notional, long whileLive) {
         static final Busts NONE = new Busts(0, BigDecimal.ZERO, 0);
+    }
+
+    /** {@return who has caused it} */
+    public Origin origin() {
+        return terms.instructions().origin();
+    }
+
+    /** Whether an extension has entered it. */
+    public boolean isRequested() {
+        return origin() != Origin.CUSTOMER;
     }
 
     /** Whether it can still trade. */
@@ -93,5 +104,20 @@ public record Order(
     Order withNamesOf(final Symbol current) {
         return current == null || !current.isNamed() ? this : new Order(id, session, symbol.withNamesOf(current), terms,
             leaves, executed, notional, stage, ended, enteredNs, changedNs, busts);
+    }
+
+    /** Marks and names the order if an extension has requested it. The record's memo is then somebody else's. */
+    Order withOrigin(final int holder) {
+        final Origin origin = Origin.of(session, terms.clientId());
+        if (origin == Origin.CUSTOMER) {
+            return this;
+        }
+        return with(terms.renamed(origin.name().toLowerCase(Locale.ROOT) + '-' + id, terms.clientId(), "")
+            .entered(terms.instructions().requested(origin, holder), 0), leaves, stage, changedNs);
+    }
+
+    Order inSession(final int other) {
+        return new Order(
+            id, other, symbol, terms, leaves, executed, notional, stage, ended, enteredNs, changedNs, busts);
     }
 }

@@ -128,9 +128,9 @@ public final class SessionOrderCache {
         return evictedTradeNs;
     }
 
-    /** Whether the number of the last event is the whole state. Names and trades come only with orders. */
+    /** Whether the number of the last event is the whole state. Names come only with orders. */
     boolean isUnused() {
-        return live.isEmpty() && ended.isEmpty() && !hasForgotten && massCancelled == 0;
+        return live.isEmpty() && ended.isEmpty() && trades.isEmpty() && !hasForgotten && massCancelled == 0;
     }
 
     void restoreUnused(final long lastEventNumber) {
@@ -233,7 +233,13 @@ public final class SessionOrderCache {
         if (trades.size() == KEPT) {
             evictedTradeNs = trades.removeFirst().order().changedNs();
         }
+        // Forwarded fills are added after the session's own fills of the same record.
+        final Deque<Execution> later = new ArrayDeque<>(0);
+        while (!trades.isEmpty() && trades.getLast().id() > trade.id()) {
+            later.addFirst(trades.removeLast());
+        }
         trades.addLast(trade);
+        trades.addAll(later);
     }
 
     /** Removes a busted trade or corrects its price. Returns the id of its last report; 0 if it is forgotten. */
@@ -250,7 +256,7 @@ public final class SessionOrderCache {
             if (correctedPrice != OrderTerms.NONE) {
                 trades.addLast(new Execution(trade.id(), trade.kind(), trade.order(), trade.before(),
                     new Fill(reportId, tradeId, correctedPrice, fill.quantity(), fill.liquidity(), fill.fee(),
-                        fill.isFeeInBase()),
+                        fill.isFeeInBase(), fill.profit()),
                     false));
             }
         }

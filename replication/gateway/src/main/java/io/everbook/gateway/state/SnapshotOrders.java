@@ -33,7 +33,8 @@ final class SnapshotOrders {
             symbol.notional(live.price() == OrderTerms.NONE ? 0 : live.price(), executed - base.executed());
         return new Order(live.orderId(), live.session(), symbol, completed(terms, base, stage), live.leaves(), executed,
             executed == base.executed() ? base.notional() : base.notional().add(unknown), stage, null,
-            base.enteredNs(), base.changedNs(), base.busts());
+            base.enteredNs(), base.changedNs(), base.busts())
+            .withOrigin(view.customers().holderOf(details.account()));
     }
 
     /** An order without an entry time was itself pieced together, so the engine's terms are the better ones. */
@@ -52,6 +53,6 @@ final class SnapshotOrders {
             details.isPostOnly(), live.price(), details.stopPrice(), details.displayQuantity(), live.quantity(),
             details.listId(), details.expireTimeNs(), new Instructions(details.account(), details.isReduceOnly(),
                 details.minQuantity(), details.quoteAmount(), details.trailing(), peg, details.selfTradePrevention(),
-                details.contingency()), "");
+                details.contingency(), details.trigger(), Origin.CUSTOMER, 0), "");
     }
 }

@@ -32,7 +32,8 @@ final class PausedEntry {
         sequence = first.sequence();
         timeNs = first.timeNs();
         for (final Execution each : first.executions()) {
-            if (each.kind() == Execution.Kind.ACCEPTED || latest.containsKey(each.order().id())) {
+            if (each.kind() == Execution.Kind.ACCEPTED && !each.order().isRequested()
+                || latest.containsKey(each.order().id())) {
                 latest.put(each.order().id(), each);
                 executions.add(each);
             } else if (each.order().ended() == EndReason.REPLACED) {
@@ -59,7 +60,7 @@ final class PausedEntry {
 
     void respond() {
         executions.addAll(latest.values().stream().filter(each -> !executions.contains(each)).toList());
-        callback.onDecided(new Decision(sequence, timeNs, executions, result));
+        callback.onDecided(new Decision(sequence, timeNs, executions, result, List.of(), Map.of()));
     }
 
     void abandon(final String reason) {

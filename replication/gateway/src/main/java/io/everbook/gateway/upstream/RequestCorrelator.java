@@ -118,7 +118,8 @@ public final class RequestCorrelator implements ExchangeViewListener {
             link.decided(request);
             decided++;
             if (request.callback().awaitsMatching() && exchange.isPaused(result.instrument())
-                && decision.executions().stream().anyMatch(each -> each.kind() == Execution.Kind.ACCEPTED)) {
+                && decision.executions().stream()
+                    .anyMatch(each -> each.kind() == Execution.Kind.ACCEPTED && !each.order().isRequested())) {
                 respondOrKeep(new PausedEntry(request.callback(), decision));
             } else {
                 request.callback().onDecided(decision);

@@ -13,12 +13,13 @@ import java.time.LocalDate;
 import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Reads the trades, balances and fees of a period that has ended. Later corrections and renames do not change them.
+ * Reads the results of a period that has ended. Later corrections and renames do not change them.
  * Each table begins with its column names, and rows are streamed. It is used by one thread.
  */
 public final class DayReport {
@@ -39,6 +40,12 @@ public final class DayReport {
     private static final String NEXT_BALANCE = "SELECT account, asset, " + BALANCE + ", " + BALANCE
         + " FROM (SELECT account, asset FROM postings WHERE book = 'ACCOUNT' AND (account, asset) >= (?, ?)"
         + " ORDER BY account, asset LIMIT 1) k";
+    private static final String NEXT_POSITION = "SELECT k.*, participant, size, cost, entry_price, margin_mode"
+        + " FROM (SELECT account, instrument FROM position_changes WHERE (account, instrument) >= (?, ?)"
+        + " ORDER BY account, instrument LIMIT 1) k LEFT JOIN position_changes p ON p.sequence = (SELECT sequence"
+        + " FROM position_changes WHERE account = k.account AND instrument = k.instrument AND sequence < ?"
+        + " ORDER BY sequence DESC LIMIT 1) AND p.account = k.account AND p.instrument = k.instrument"
+        + " ORDER BY p.ordinal DESC LIMIT 1";
 
     private final Map<String, String> names = new HashMap<>();
     private final Map<Integer, Integer> decimals = new HashMap<>();
@@ -132,6 +139,78 @@ public final class DayReport {
             row -> sink.row(row.getInt(1), name("ASSET", row.getInt(2)), row.getString(3),
                 name("INSTRUMENT", row.getInt(4)), amount(row.getInt(2), row.getLong(5))),
             sequenceAt("postings", fromNs), sequenceAt("postings", untilNs));
+    }
+
+    /** Whether any perpetual had a position or a funding rate by the end of the day. */
+    public boolean hasPerpetuals() throws SQLException {
+        return sequenceAt("position_changes", untilNs) > 0 || sequenceAt("funding_rates", untilNs) > 0;
+    }
+
+    /** Lists each position that is open at the end of the day or has traded during it, with that day's profit. */
+    public void positions(final Sink sink) throws SQLException {
+        sink.row("participant", "account", "instrument", "size", "cost", "entry_price", "margin_mode", "profit");
+        final long end = sequenceAt("position_changes", untilNs);
+        final Map<List<Integer>, BigDecimal> profits = new HashMap<>();
+        each("SELECT account, instrument, profit FROM position_changes WHERE sequence >= ? AND sequence < ?"
+            + " AND profit IS NOT NULL", row -> profits.merge(List.of(row.getInt(1), row.getInt(2)),
+                RowMappers.decimal(row, "profit"), BigDecimal::add), sequenceAt("position_changes", fromNs), end);
+        try (PreparedStatement next = prepare(NEXT_POSITION, 0, 0, end)) {
+            while (true) {
+                final int account;
+                final int instrument;
+                try (ResultSet row = next.executeQuery()) {
+                    if (!row.next()) {
+                        return;
+                    }
+                    account = row.getInt(1);
+                    instrument = row.getInt(2);
+                    final BigDecimal size = RowMappers.decimal(row, "size");
+                    final BigDecimal profit = profits.get(List.of(account, instrument));
+                    if (profit != null || size != null && size.signum() != 0) {
+                        sink.row(row.getInt("participant"), account, name("INSTRUMENT", instrument), size,
+                            RowMappers.decimal(row, "cost"), RowMappers.decimal(row, "entry_price"),
+                            row.getString("margin_mode"), profit);
+                    }
+                }
+                next.setLong(1, account);
+                next.setLong(2, instrument + 1L);
+            }
+        }
+    }
+
+    /** Lists the funding payments that were booked on the day. */
+    public void fundingPayments(final Sink sink) throws SQLException {
+        list(sink, "funding_payments", "sequence", "time", "instrument", "participant", "account", "size", "rate",
+            "amount");
+    }
+
+    /** Lists the funding rates that were fixed on the day. */
+    public void fundingRates(final Sink sink) throws SQLException {
+        list(sink, "funding_rates", "sequence", "funding_time", "instrument", "rate", "interval_ms", "rate_period_ms",
+            "mark_price", "index_price");
+    }
+
+    /** Lists the steps of the day's liquidations. */
+    public void liquidations(final Sink sink) throws SQLException {
+        list(sink, "liquidations", "sequence", "time", "instrument", "participant", "account", "kind", "trade_id",
+            "price", "quantity", "amount", "equity", "maintenance_margin");
+    }
+
+    private void list(final Sink sink, final String table, final String... columns) throws SQLException {
+        sink.row((Object[]) columns);
+        each("SELECT * FROM " + table + " WHERE sequence >= ? AND sequence < ? ORDER BY sequence, ordinal", row -> {
+            final Object[] cells = new Object[columns.length];
+            for (int i = 0; i < cells.length; i++) {
+                cells[i] = switch (columns[i]) {
+                    case "time" -> time(row.getLong("time_ns"));
+                    case "funding_time" -> time(row.getLong("funding_ns"));
+                    case "instrument" -> name("INSTRUMENT", row.getInt("instrument"));
+                    case "kind" -> row.getString("kind");
+                    default -> RowMappers.decimal(row, columns[i]);
+                };
+            }
+            sink.row(cells);
+        }, sequenceAt(table, fromNs), sequenceAt(table, untilNs));
     }
 
     /** Finds the sequence that divides a table's rows at a time, by binary search: time never decreases. */

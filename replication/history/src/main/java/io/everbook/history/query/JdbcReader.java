@@ -3,6 +3,7 @@ package io.everbook.history.query;
 import io.everbook.gateway.history.HistoryException;
 import io.everbook.gateway.history.HistoryReader;
 import io.everbook.gateway.history.Page;
+import io.everbook.gateway.history.PerpetualHistory;
 import io.everbook.gateway.state.Candles;
 import io.everbook.gateway.state.Execution;
 import io.everbook.gateway.state.Interval;
@@ -18,6 +19,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 
 /**
  * Answers a gateway's queries from PostgreSQL or SQLite. Each page is a range of one index. It is used by one thread.
@@ -63,7 +65,7 @@ final class JdbcReader implements HistoryReader {
                 session, symbol.id(), page.fromId(), page.startNs(), page.endNs(), page.limit())
             : sql.page(ORDERS + IN_TIME, BY_TIME, page.isForward(), mapper,
                 session, symbol.id(), page.startNs(), page.endNs(), page.limit());
-        return allOrders(page, rows, row -> row.order().enteredNs());
+        return complete(page, rows, row -> row.order().enteredNs());
     }
 
     @Override
@@ -81,7 +83,7 @@ final class JdbcReader implements HistoryReader {
                 session, page.fromId(), page.startNs(), page.endNs(), page.limit())
             : sql.page(LISTS + IN_TIME, BY_TIME, page.isForward(), mapper,
                 session, page.startNs(), page.endNs(), page.limit());
-        return allOrders(page, rows, ListRow::enteredNs);
+        return complete(page, rows, ListRow::enteredNs);
     }
 
     @Override
@@ -107,6 +109,28 @@ final class JdbcReader implements HistoryReader {
     public List<Execution> fills(final int session, final Symbol symbol, final long orderId, final Page page) {
         final long enteredNs = orderId == 0 ? 0 : sql.number(-1,
             "SELECT time_ns FROM orders WHERE instrument + 0 = ? AND " + OWN_ORDER, symbol.id(), session, orderId);
+        return fills(symbol, orderId, enteredNs, page, "session = ?", session);
+    }
+
+    @Override
+    public List<Execution> fills(
+        final PerpetualHistory.Holder holder, final Symbol symbol, final long orderId, final Page page) {
+        final long enteredNs = orderId == 0 ? 0 : sql.number(-1, "SELECT time_ns FROM orders WHERE order_id = ?"
+            + " AND instrument + 0 = ? AND account = ? AND participant = ?",
+            orderId, symbol.id(), holder.account(), holder.participant());
+        return fills(symbol, orderId, enteredNs, page, "account = ? AND participant = ? AND profit IS NOT NULL",
+            holder.account(), holder.participant());
+    }
+
+    @Override
+    public PerpetualHistory perpetuals() {
+        return new PerpetualQueries(sql, this);
+    }
+
+    /** The time of entry is negative if the order is not the owner's. */
+    private List<Execution> fills(
+        final Symbol symbol, final long orderId, final long enteredNs, final Page page, final String ofOwner,
+        final Object... owner) {
         final long base = sql.number(0, "SELECT base_asset FROM name_changes WHERE kind = 'INSTRUMENT' AND id = ?"
             + " AND base_asset <> 0 ORDER BY sequence DESC", symbol.id());
         final ReadConnection.Mapper<Execution> mapper = row -> RowMappers.fill(row, symbol, base);
@@ -114,8 +138,9 @@ final class JdbcReader implements HistoryReader {
         final long firstId = Math.max(page.fromId(), firstTradeId(symbol, page.startNs()));
         final long lastId = lastTradeId(symbol, page.endNs());
         final List<Execution> rows = page.cut(enteredNs < 0 ? List.of() : orderId == 0
-            ? sql.page(select + "session = ? AND instrument = ?", "trade_id, ordinal", page.isForward(), mapper,
-                firstId, lastId, session, symbol.id(), page.limit() + 1)
+            ? sql.page(select + ofOwner + " AND instrument = ?", "trade_id, ordinal", page.isForward(), mapper,
+                Stream.of(List.of(firstId, lastId), List.of(owner), List.of(symbol.id(), page.limit() + 1))
+                    .flatMap(List::stream).toArray())
             : sql.page(select + "order_id = ?", "trade_id", page.isForward(), mapper,
                 firstId, lastId, orderId, page.limit()), row -> row.fill().tradeId());
         requireTrades(symbol, page, Math.max(enteredNs, page.reachNs(rows, row -> row.order().changedNs())),
@@ -161,8 +186,8 @@ final class JdbcReader implements HistoryReader {
     @Override
     public List<Market.Trade> trades(final Symbol symbol, final Page page) {
         final List<Market.Trade> rows = sql.page("SELECT trade_id, time_ns, original_price, quantity, is_buyer_maker"
-            + " FROM trades WHERE instrument = ? AND trade_id BETWEEN ? AND ?", "trade_id", page.isForward(),
-            row -> RowMappers.trade(row, symbol), symbol.id(),
+            + " FROM trades WHERE instrument = ? AND trade_id BETWEEN ? AND ? AND NOT is_off_book", "trade_id",
+            page.isForward(), row -> RowMappers.trade(row, symbol), symbol.id(),
             Math.max(page.fromId(), firstTradeId(symbol, page.startNs())), lastTradeId(symbol, page.endNs()),
             page.limit());
         requireTrades(symbol, page, page.reachNs(rows, Market.Trade::timeNs), endNs(page, rows, Market.Trade::timeNs));
@@ -200,8 +225,8 @@ final class JdbcReader implements HistoryReader {
             || firstTradeId(symbol, gap.untilNs()) > Math.max(page.fromId(), lastTradeId(symbol, gap.fromNs()) + 1));
     }
 
-    /** Order ids do not increase with time, so a missing order of any age could belong on a page by id. */
-    private <T> List<T> allOrders(final Page page, final List<T> rows, final ToLongFunction<T> timeNs) {
+    /** Throws if a gap may have rows of the page. Order ids do not increase with time, so by id any gap may. */
+    <T> List<T> complete(final Page page, final List<T> rows, final ToLongFunction<T> timeNs) {
         require(Math.max(page.sinceNs(), page.reachNs(rows, timeNs)),
             page.isById() ? page.endNs() : endNs(page, rows, timeNs), gap -> true);
         return rows;

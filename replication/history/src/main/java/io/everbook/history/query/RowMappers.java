@@ -1,5 +1,6 @@
 package io.everbook.history.query;
 
+import io.everbook.api.StopTrigger;
 import io.everbook.gateway.history.HistoryReader;
 import io.everbook.gateway.state.Candles;
 import io.everbook.gateway.state.ClientIds;
@@ -10,6 +11,7 @@ import io.everbook.gateway.state.Instructions;
 import io.everbook.gateway.state.Market;
 import io.everbook.gateway.state.Order;
 import io.everbook.gateway.state.OrderTerms;
+import io.everbook.gateway.state.Origin;
 import io.everbook.gateway.state.Symbol;
 import io.everbook.protocol.Contingency;
 import io.everbook.protocol.Liquidity;
@@ -47,10 +49,11 @@ final class RowMappers {
         final String type = row.getString("type");
         final String status = row.getString("status");
         final PegPrice peg = word(row, "peg", PegPrice.NULL_VAL);
-        final Instructions instructions = new Instructions(row.getInt("account"), false, 0,
+        final Instructions instructions = new Instructions(row.getInt("account"), row.getBoolean("is_reduce_only"), 0,
             units(row, "quote_order_quantity", symbol.quoteUnits()), row.getInt("trailing_delta"),
             peg == PegPrice.NULL_VAL ? null : new Instructions.Peg(peg, 0, OrderTerms.NONE, false),
-            word(row, "self_trade_prevention", SelfTradePrevention.NULL_VAL), Contingency.NULL_VAL);
+            word(row, "self_trade_prevention", SelfTradePrevention.NULL_VAL), Contingency.NULL_VAL,
+            word(row, "stop_trigger", StopTrigger.LAST), word(row, "origin", Origin.CUSTOMER), 0);
         final OrderTerms terms = new OrderTerms(name, ClientIds.of(name), word(row, "side", Side.NULL_VAL), type(type),
             word(row, "time_in_force", TimeInForce.NULL_VAL), "LIMIT_MAKER".equals(type),
             units(row, "price", symbol.price()), units(row, "stop_price", symbol.price()),
@@ -91,7 +94,8 @@ final class RowMappers {
         final boolean isFeeInBase = baseAsset != 0 && row.getInt("fee_asset") == baseAsset;
         final Fill fill = new Fill(0, row.getLong("trade_id"), units(row, "price", symbol.price()),
             units(row, "quantity", symbol.quantity()), word(row, "liquidity", Liquidity.NULL_VAL),
-            units(row, "fee", isFeeInBase ? symbol.baseUnits() : symbol.quoteUnits()), isFeeInBase);
+            units(row, "fee", isFeeInBase ? symbol.baseUnits() : symbol.quoteUnits()), isFeeInBase,
+            row.getString("profit") == null ? 0 : units(row, "profit", symbol.quoteUnits()));
         final OrderTerms terms = new OrderTerms("", null, word(row, "side", Side.NULL_VAL), OrderType.NULL_VAL,
             TimeInForce.NULL_VAL, false, 0, 0, 0, 0, row.getLong("list_id"), 0, null, "");
         final Order order = new Order(row.getLong("order_id"), row.getInt("session"), symbol, terms, 0, 0,

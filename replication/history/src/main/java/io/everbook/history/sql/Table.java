@@ -7,13 +7,14 @@ public enum Table {
     GAPS("first_sequence, last_sequence, from_ns, until_ns, missing"),
     ORDERS("sequence, ordinal, time_ns, order_id, participant, session, account, instrument, side,"
         + " quote_order_quantity, trailing_delta, self_trade_prevention, list_id, list_client_order_id, contingency,"
-        + " peg, peg_offset, attributes", "order_id", "updated_ns, " + Table.ORDER_STATE),
+        + " peg, peg_offset, attributes, origin, is_reduce_only, stop_trigger", "order_id",
+        "updated_ns, " + Table.ORDER_STATE),
     EXECUTIONS("sequence, ordinal, time_ns, order_id, execution_id, kind, trade_id, previous_client_order_id, "
         + Table.ORDER_STATE),
     TRADES("sequence, ordinal, time_ns, instrument, trade_id, price, quantity, quote_quantity, status, original_price,"
-        + " is_buyer_maker, buy_order_id, sell_order_id"),
+        + " is_buyer_maker, buy_order_id, sell_order_id, is_off_book"),
     FILLS("sequence, ordinal, time_ns, instrument, trade_id, price, quantity, quote_quantity, status, order_id,"
-        + " list_id, participant, session, account, side, liquidity, fee, fee_asset"),
+        + " list_id, participant, session, account, side, liquidity, fee, fee_asset, profit"),
     TRADE_CORRECTIONS("sequence, time_ns, instrument, trade_id, status, price"),
     PREVENTED_MATCHES("sequence, ordinal, time_ns, instrument, match_id, session, order_id, other_order_id, liquidity,"
         + " mode, price, quantity"),
@@ -21,7 +22,15 @@ public enum Table {
         + " counterparty, request_id, external_reference"),
     CANDLES("instrument, length_ms, open_ms", "instrument, length_ms, open_ms", "open, high, low, close, volume,"
         + " quote_volume, taker_buy_volume, taker_buy_quote_volume, trades, first_trade_id, last_trade_id"),
-    NAME_CHANGES("sequence, time_ns, kind, id, name, decimals, base_asset, quote_asset");
+    NAME_CHANGES("sequence, time_ns, kind, id, name, decimals, base_asset, quote_asset"),
+    POSITION_CHANGES("sequence, ordinal, time_ns, execution_id, participant, account, instrument, cause, trade_id,"
+        + " price, quantity, profit, fee, size, cost, entry_price, mark_price, margin_mode, wallet"),
+    FUNDING_PAYMENTS("sequence, ordinal, time_ns, execution_id, participant, account, instrument, amount, size, rate,"
+        + " mark_price, wallet"),
+    FUNDING_RATES("sequence, ordinal, time_ns, instrument, funding_ns, rate, interval_ms, rate_period_ms, mark_price,"
+        + " index_price"),
+    LIQUIDATIONS("sequence, ordinal, time_ns, execution_id, participant, account, instrument, kind, trade_id, price,"
+        + " quantity, amount, equity, maintenance_margin");
 
     /** The columns of an order that change. Each execution has them too, so that a change can be undone. */
     public static final String ORDER_STATE = "client_order_id, type, time_in_force, price, stop_price,"

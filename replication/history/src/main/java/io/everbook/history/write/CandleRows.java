@@ -67,7 +67,8 @@ final class CandleRows {
             final long openMs = openMs(timeNs, lengthMs);
             final List<CandleColumns> parts = i == 0
                 ? sql.list(CandleColumns::readTrade, "SELECT * FROM trades WHERE instrument = ? AND time_ns >= ?"
-                    + " ORDER BY time_ns, trade_id", instrument, TimeUnit.MILLISECONDS.toNanos(openMs))
+                    + " AND NOT is_off_book ORDER BY time_ns, trade_id",
+                    instrument, TimeUnit.MILLISECONDS.toNanos(openMs))
                 : sql.list(CandleColumns::read, "SELECT *" + SINCE + " ORDER BY open_ms",
                     instrument, LENGTHS_MS[i - 1], openMs);
             sql.update("DELETE" + SINCE, instrument, lengthMs, openMs);

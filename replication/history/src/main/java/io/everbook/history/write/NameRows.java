@@ -2,6 +2,7 @@ package io.everbook.history.write;
 
 import io.everbook.engine.VenueView;
 import io.everbook.gateway.state.ExchangeView;
+import io.everbook.gateway.state.InternalAccounts;
 import io.everbook.gateway.state.Symbol;
 import io.everbook.history.sql.Sql;
 import io.everbook.history.sql.Table;
@@ -73,6 +74,14 @@ final class NameRows {
     void requireAsset(final int id) {
         if (!stored.containsKey(new Key(NameKind.ASSET, id))) {
             refresh(NameKind.ASSET, id);
+        }
+    }
+
+    /** Names an account if it is an extension's. */
+    void requireInternalAccount(final int id) {
+        final String name = InternalAccounts.name(id);
+        if (name != null) {
+            changed.put(new Key(NameKind.ACCOUNT, id), new Description(name, null, null, null));
         }
     }
 

@@ -1,5 +1,6 @@
 package io.everbook.history.write;
 
+import io.everbook.api.StopTrigger;
 import io.everbook.engine.VenueView;
 import io.everbook.gateway.json.OrderDescriptions;
 import io.everbook.gateway.state.ExchangeView;
@@ -107,7 +108,9 @@ final class OrderRows {
         final Instructions instructions = terms.instructions();
         final Instructions.Peg peg = instructions.peg();
         final VenueView.OrderDetails live = order.enteredNs() == 0 ? exchange.view().details(order.id()) : null;
-        final Owner owner = new Owner(exchange.orderCache(order.session()).participant(), order.session(),
+        final int participant =
+            order.isRequested() ? instructions.participant() : exchange.orderCache(order.session()).participant();
+        final Owner owner = new Owner(participant, order.session(),
             live == null ? instructions.account() : live.account(), RowBatch.unlessZero(terms.listId()));
         return new Row(new Object[] {batch.sequence(), batch.ordinal(Table.EXECUTIONS), order.enteredNs(), order.id(),
             owner.participant(), owner.session(), owner.account(), order.symbol().id(), OrderColumns.text(terms.side()),
@@ -116,7 +119,9 @@ final class OrderRows {
             owner.listId(), terms.listId() == order.id() ? OrderDescriptions.listName(order) : null,
             terms.listId() == 0 ? null : OrderColumns.text(instructions.contingency()),
             peg == null ? null : OrderColumns.text(peg.kind()), peg == null ? null : peg.offset(),
-            terms.attributes().isEmpty() ? null : terms.attributes()}, owner, 0, null);
+            terms.attributes().isEmpty() ? null : terms.attributes(),
+            order.isRequested() ? order.origin().name() : null, instructions.isReduceOnly(),
+            instructions.trigger() == StopTrigger.LAST ? null : instructions.trigger().name()}, owner, 0, null);
     }
 
     private Row find(final long id) {
@@ -129,7 +134,10 @@ final class OrderRows {
         for (int i = 0; i < fixed.length; i++) {
             fixed[i] = row.getObject(i + 1);
         }
-        return new Row(fixed, new Owner(row.getInt("participant"), row.getInt("session"), row.getInt("account"),
+        final Object[] added =
+            {row.getObject("origin"), row.getObject("is_reduce_only"), row.getObject("stop_trigger")};
+        return new Row(RowBatch.join(fixed, added),
+            new Owner(row.getInt("participant"), row.getInt("session"), row.getInt("account"),
             RowBatch.unlessZero(row.getLong("list_id"))), row.getLong("updated_ns"), OrderColumns.read(row));
     }
 

@@ -41,6 +41,7 @@ final class RecordRows implements EventListener {
     private final OrderRows orders;
     private final CandleRows candles;
     private final TradeRows trades;
+    private final PerpetualRows perpetuals;
     private long bustedPrice;
 
     RecordRows(final Sql sql, final ExchangeView exchange, final OrderDescriptions descriptions) {
@@ -51,6 +52,7 @@ final class RecordRows implements EventListener {
         orders = new OrderRows(sql, batch, exchange, descriptions);
         candles = new CandleRows(sql);
         trades = new TradeRows(batch, candles, names);
+        perpetuals = new PerpetualRows(batch, exchange);
         names.refreshAll();
     }
 
@@ -58,10 +60,11 @@ final class RecordRows implements EventListener {
         return batch;
     }
 
-    /** States the open orders and the balances at the end of a gap. All earlier rows must be committed. */
+    /** States the open orders, positions and balances at the end of a gap. All earlier rows must be committed. */
     void restate() {
         exchange.settle();
         orders.restate();
+        perpetuals.restate(sql);
         final Map<List<Integer>, Long> balances = new LinkedHashMap<>();
         // An account may have been emptied and closed in the gap.
         sql.list(row -> List.of(row.getInt(1), row.getInt(2)),
@@ -83,11 +86,12 @@ final class RecordRows implements EventListener {
         for (final Execution execution : decision.executions()) {
             final OrderRows.Owner owner = orders.onExecution(execution, bustedPrice);
             if (execution.kind() == Execution.Kind.TRADED) {
-                trades.onFill(execution, owner);
+                trades.onFill(execution, owner, exchange.isPerpetual(execution.order().symbol().id()));
             } else if (execution.fill() != null) {
                 trades.onCorrection(execution);
             }
         }
+        decision.events().forEach(perpetuals::onEvent);
         postings.drain(this::onPosting);
         names.flush(batch);
     }
@@ -95,6 +99,7 @@ final class RecordRows implements EventListener {
     private void onPosting(final Posting posting) {
         final Posting.Reference reference = posting.reference();
         names.requireAsset(posting.asset());
+        names.requireInternalAccount(posting.account());
         batch.addNumbered(Table.POSTINGS, posting.book().name(), posting.account(), posting.asset(), posting.amount(),
             posting.book() == Posting.Book.ACCOUNT ? posting.balance() : null, posting.kind().name(),
             RowBatch.unlessZero(reference.instrument()), RowBatch.unlessZero(reference.number()),

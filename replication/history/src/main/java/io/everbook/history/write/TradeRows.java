@@ -6,6 +6,7 @@ import io.everbook.gateway.state.Order;
 import io.everbook.gateway.state.Symbol;
 import io.everbook.history.sql.Sql;
 import io.everbook.history.sql.Table;
+import io.everbook.protocol.Liquidity;
 import io.everbook.protocol.Side;
 
 import java.math.BigDecimal;
@@ -20,7 +21,7 @@ final class TradeRows {
     private final RowBatch batch;
     private final CandleRows candles;
     private final NameRows names;
-    /** The taker's fill, or the buyer's in an auction, until the other side's follows. */
+    /** The taker's fill, or the buyer's in an auction or off the book, until the other side's follows. */
     private Execution firstSide;
 
     TradeRows(final RowBatch batch, final CandleRows candles, final NameRows names) {
@@ -29,7 +30,7 @@ final class TradeRows {
         this.names = names;
     }
 
-    void onFill(final Execution execution, final OrderRows.Owner owner) {
+    void onFill(final Execution execution, final OrderRows.Owner owner, final boolean isPerpetual) {
         final Order order = execution.order();
         final Symbol symbol = order.symbol();
         final Fill fill = execution.fill();
@@ -38,7 +39,8 @@ final class TradeRows {
         final BigDecimal notional = price.multiply(quantity);
         batch.addNumbered(Table.FILLS, symbol.id(), fill.tradeId(), price, quantity, notional, TRADED, order.id(),
             owner.listId(), owner.participant(), owner.session(), owner.account(), order.terms().side().name(),
-            fill.liquidity().name(), fill.commission(symbol), names.assetOf(symbol.id(), fill.isFeeInBase()));
+            fill.liquidity().name(), fill.commission(symbol), names.assetOf(symbol.id(), fill.isFeeInBase()),
+            isPerpetual ? symbol.quoteUnits().of(fill.profit()) : null);
         if (firstSide == null) {
             firstSide = execution;
         } else {
@@ -53,9 +55,12 @@ final class TradeRows {
         final BigDecimal price = symbol.price().of(fill.price());
         final BigDecimal quantity = symbol.quantity().of(fill.quantity());
         final boolean isBuyerMaker = taker.terms().side() == Side.SELL;
+        final boolean isOffBook = fill.liquidity() == Liquidity.OFF_BOOK;
         batch.addNumbered(Table.TRADES, symbol.id(), fill.tradeId(), price, quantity, price.multiply(quantity), TRADED,
-            price, isBuyerMaker, isBuyerMaker ? maker : taker.id(), isBuyerMaker ? taker.id() : maker);
-        candles.add(symbol.id(), batch.timeNs(), CandleColumns.of(fill.tradeId(), price, quantity, isBuyerMaker));
+            price, isBuyerMaker, isBuyerMaker ? maker : taker.id(), isBuyerMaker ? taker.id() : maker, isOffBook);
+        if (!isOffBook) {
+            candles.add(symbol.id(), batch.timeNs(), CandleColumns.of(fill.tradeId(), price, quantity, isBuyerMaker));
+        }
     }
 
     /** Takes the bust or correction of either side. */

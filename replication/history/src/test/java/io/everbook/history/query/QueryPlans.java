@@ -2,6 +2,7 @@ package io.everbook.history.query;
 
 import io.everbook.gateway.history.HistoryReader;
 import io.everbook.gateway.history.Page;
+import io.everbook.gateway.history.PerpetualHistory;
 import io.everbook.gateway.state.Decimals;
 import io.everbook.gateway.state.Interval;
 import io.everbook.gateway.state.Symbol;
@@ -12,6 +13,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
@@ -45,7 +47,7 @@ final class QueryPlans {
         }
         assertThat(plans).doesNotContainPattern("SCAN (?!gaps)|TEMP B-TREE|Seq Scan|Sort").contains("orders_by_id",
             "orders_by_time", "orders_by_name", "lists_by_id", "lists_by_time", "lists_by_name", "fills_by_session",
-            "fills_by_order", "trades_by_id", "trades_by_time");
+            "fills_by_order", "trades_by_id", "trades_by_time", "fills_by_account", "requested_orders_by_time");
     }
 
     private static Set<String> statements(final HistoryDatabase database) {
@@ -65,6 +67,12 @@ final class QueryPlans {
                 reader.preventedMatches(2, SYMBOL, list.id(), page);
                 reader.preventedMatches(2, SYMBOL, 0, page);
                 reader.trades(SYMBOL, page);
+                final PerpetualHistory.Holder holder = new PerpetualHistory.Holder(2, 2);
+                reader.fills(holder, SYMBOL, 0, page);
+                reader.perpetuals().income(holder, 1, null, page);
+                reader.perpetuals().fundingRates(0, page);
+                reader.perpetuals().fundingRates(1, page);
+                reader.perpetuals().forcedOrders(holder, Map.of(1, SYMBOL), null, page);
                 reader.candles(SYMBOL, Interval.of("1m", 0), page);
             }
             return new TreeSet<>(reader.statements());

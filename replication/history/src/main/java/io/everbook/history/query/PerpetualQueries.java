@@ -1,0 +1,87 @@
+package io.everbook.history.query;
+
+import io.everbook.gateway.history.HistoryReader;
+import io.everbook.gateway.history.Page;
+import io.everbook.gateway.history.PerpetualHistory;
+import io.everbook.gateway.state.Origin;
+import io.everbook.gateway.state.Symbol;
+import io.everbook.history.sql.Table;
+
+import java.math.BigDecimal;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+
+/** Answers a gateway's queries about perpetuals. Each reads a range of one index. It is used by one thread. */
+final class PerpetualQueries implements PerpetualHistory {
+    private static final String OF_HOLDER = " WHERE account = ? AND participant = ? AND time_ns BETWEEN ? AND ?";
+    private static final String BY_TIME = "time_ns, sequence, ordinal";
+
+    private final ReadConnection sql;
+    private final JdbcReader reader;
+
+    PerpetualQueries(final ReadConnection sql, final JdbcReader reader) {
+        this.sql = sql;
+        this.reader = reader;
+    }
+
+    @Override
+    public List<Income> income(final Holder holder, final int instrument, final IncomeKind kind, final Page page) {
+        final List<Income> rows = new ArrayList<>();
+        for (final IncomeKind each : kind == null ? List.of(IncomeKind.values()) : List.of(kind)) {
+            final String source = switch (each) {
+                case PROFIT -> nonZero("profit", "trade_id", Table.POSITION_CHANGES);
+                case FEE -> nonZero("fee", "trade_id", Table.POSITION_CHANGES);
+                case FUNDING -> nonZero("amount", "0", Table.FUNDING_PAYMENTS);
+                case INSURANCE -> nonZero("amount", "trade_id", Table.LIQUIDATIONS);
+            };
+            rows.addAll(sql.page(source, BY_TIME, page.isForward(), row -> income(row, each),
+                holder.account(), holder.participant(), page.startNs(), page.endNs(), instrument, page.limit()));
+        }
+        rows.sort(Comparator.comparingLong(Income::id));
+        return reader.complete(page, page.cut(rows, Income::id), Income::timeNs);
+    }
+
+    private static String nonZero(final String amount, final String tradeId, final Table table) {
+        return "SELECT execution_id, time_ns, instrument, " + amount + " AS amount, " + tradeId + " AS trade_id FROM "
+            + table + OF_HOLDER + " AND ? IN (0, instrument + 0) AND CAST(" + amount + " AS REAL) <> 0";
+    }
+
+    private static Income income(final ResultSet row, final IncomeKind kind) throws SQLException {
+        final BigDecimal amount = RowMappers.decimal(row, "amount");
+        return new Income(row.getLong("execution_id"), row.getLong("time_ns"), row.getInt("instrument"), kind,
+            kind == IncomeKind.FEE ? amount.negate() : amount, row.getLong("trade_id"));
+    }
+
+    @Override
+    public List<FundingRate> fundingRates(final int instrument, final Page page) {
+        final List<FundingRate> rows = sql.page("SELECT * FROM funding_rates WHERE "
+            + (instrument == 0 ? "instrument + 0 > ?" : "instrument = ?") + " AND funding_ns BETWEEN ? AND ?",
+            "funding_ns, sequence, ordinal", page.isForward(), PerpetualQueries::fundingRate,
+            instrument, page.startNs(), page.endNs(), page.limit());
+        return reader.complete(page, rows, FundingRate::timeNs);
+    }
+
+    private static FundingRate fundingRate(final ResultSet row) throws SQLException {
+        return new FundingRate(row.getInt("instrument"), row.getLong("funding_ns"), RowMappers.decimal(row, "rate"),
+            RowMappers.decimal(row, "mark_price"), row.getLong("interval_ms"), row.getLong("rate_period_ms"));
+    }
+
+    /** The instruments are passed as one text, so that any set of them uses the same prepared statement. */
+    @Override
+    public List<HistoryReader.OrderRow> forcedOrders(
+        final Holder holder, final Map<Integer, Symbol> symbols, final Origin origin, final Page page) {
+        final String ids = symbols.keySet().stream().map(String::valueOf).collect(Collectors.joining(",", ",", ","));
+        final List<HistoryReader.OrderRow> rows = sql.page("SELECT * FROM orders" + OF_HOLDER
+            + " AND origin IS NOT NULL AND ? IN ('', origin) AND ? LIKE ('%,' || instrument || ',%')",
+            BY_TIME, page.isForward(), row -> RowMappers.order(row, symbols.get(row.getInt("instrument"))),
+            holder.account(), holder.participant(), page.startNs(), page.endNs(), Objects.toString(origin, ""), ids,
+            page.limit());
+        return reader.complete(page, rows, row -> row.order().enteredNs());
+    }
+}
