@@ -87,6 +87,12 @@ final class ExportCommand implements Callable<Integer> {
             draft("trades", day, rows::trades);
             draft("balances", day, rows::balances);
             draft("fees", day, rows::fees);
+            if (rows.hasPerpetuals()) {
+                draft("positions", day, rows::positions);
+                draft("funding-payments", day, rows::fundingPayments);
+                draft("funding-rates", day, rows::fundingRates);
+                draft("liquidations", day, rows::liquidations);
+            }
             for (final Map.Entry<Path, Path> each : drafts.entrySet()) {
                 AtomicFiles.commit(each.getValue(), each.getKey());
                 report.line("Wrote %s", each.getKey());

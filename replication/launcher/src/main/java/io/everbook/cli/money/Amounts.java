@@ -3,6 +3,7 @@ package io.everbook.cli.money;
 import io.everbook.cli.support.VenueNames;
 import io.everbook.engine.MatchingEngine;
 import io.everbook.engine.MoneyView;
+import io.everbook.gateway.state.InternalAccounts;
 import io.everbook.protocol.NameKind;
 
 import java.math.BigDecimal;
@@ -22,6 +23,14 @@ final class Amounts {
         engine.venue().instruments().stream().flatMap(listing -> Stream.of(listing.base(), listing.quote()))
             .filter(asset -> asset.multiplier() != 0).forEach(asset -> decimals.put(asset.id(), asset.decimals()));
         final MoneyView money = engine.money();
+        if (!engine.extensions().list().isEmpty()) {
+            money.forEachBalance((account, asset, balance, reserved) -> {
+                final String name = InternalAccounts.name(account);
+                if (name != null) {
+                    names.put(NameKind.ACCOUNT, account, name);
+                }
+            });
+        }
         IntStream.of(money.assets()).filter(asset -> money.decimals(asset) >= 0)
             .forEach(asset -> decimals.put(asset, money.decimals(asset)));
     }

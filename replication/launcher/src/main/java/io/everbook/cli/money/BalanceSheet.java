@@ -1,17 +1,20 @@
 package io.everbook.cli.money;
 
 import io.everbook.api.Balances;
+import io.everbook.api.extension.ExtensionIds;
 import io.everbook.cli.support.Report;
 import io.everbook.engine.MatchingEngine;
 import io.everbook.engine.MoneyView;
 
 import java.math.BigInteger;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -21,10 +24,13 @@ final class BalanceSheet {
     private static final int CHECKED_SINCE = 7;
 
     /** The totals of an asset. The withdrawal states are parts of the balances. */
-    private enum Item { POSITIVE, NEGATIVE, FEES, SUSPENSE, INFLOW, HELD, COMMITTED, RELEASED, CLAIMED, REFUNDS }
+    private enum Item {
+        POSITIVE, NEGATIVE, FEES, SUSPENSE, EXTENSIONS, INFLOW, HELD, COMMITTED, RELEASED, CLAIMED, REFUNDS
+    }
 
     private final Map<Integer, Map<Item, BigInteger>> totals = new TreeMap<>();
     private final Section debts = new Section(">account", ">asset", ">balance", ">held");
+    private final Set<Integer> extensionAccounts = new TreeSet<>(Comparator.reverseOrder());
     private final MatchingEngine engine;
     private final MoneyView money;
     private final Amounts amounts;
@@ -47,15 +53,18 @@ final class BalanceSheet {
     }
 
     private void addBalance(final int account, final int asset, final long balance, final long reserved) {
+        final boolean isOfExtension = ExtensionIds.extensionOfAccount(account) != 0;
         final Item item = switch (account) {
             case Balances.FEE_ACCOUNT -> Item.FEES;
             case Balances.SUSPENSE_ACCOUNT -> Item.SUSPENSE;
-            default -> balance < 0 ? Item.NEGATIVE : Item.POSITIVE;
+            default -> isOfExtension ? Item.EXTENSIONS : balance < 0 ? Item.NEGATIVE : Item.POSITIVE;
         };
         add(asset, item, balance);
         balanceCount++;
         final long held = reserved == 0 ? 0 : money.held(account, asset);
-        if (balance < held && ++debtCount <= maxDebts) {
+        if (isOfExtension) {
+            extensionAccounts.add(account);
+        } else if (balance < held && ++debtCount <= maxDebts) {
             debts.row(amounts.account(account), amounts.asset(asset), amounts.text(asset, balance),
                 amounts.text(asset, held));
         }
@@ -104,7 +113,7 @@ final class BalanceSheet {
     }
 
     private BigInteger balances(final int asset) {
-        return sum(asset, Item.POSITIVE, Item.NEGATIVE, Item.FEES, Item.SUSPENSE);
+        return sum(asset, Item.POSITIVE, Item.NEGATIVE, Item.FEES, Item.SUSPENSE, Item.EXTENSIONS);
     }
 
     BigInteger outstanding(final int asset) {
@@ -124,6 +133,7 @@ final class BalanceSheet {
                 + " and cannot differ.", engine.logicVersion());
         }
         printAssets(report);
+        printExtensionAccounts(report);
         printWithdrawals(report);
         printChannels(report);
         debts.print(report.field("debtCount", debtCount), "debts",
@@ -146,6 +156,19 @@ final class BalanceSheet {
             }
         }
         section.print(report, "assets", "Balances");
+    }
+
+    private void printExtensionAccounts(final Report report) {
+        final Section section = new Section(">account", ">asset", ">balance");
+        for (final int asset : assets()) {
+            for (final int account : extensionAccounts) {
+                final long balance = engine.balance(account, asset);
+                if (balance != 0) {
+                    section.row(amounts.account(account), amounts.asset(asset), amounts.text(asset, balance));
+                }
+            }
+        }
+        section.print(report, "extensionAccounts", "Accounts of extensions, which are part of the outstanding amounts");
     }
 
     private void printWithdrawals(final Report report) {

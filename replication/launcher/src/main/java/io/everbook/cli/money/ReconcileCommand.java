@@ -64,6 +64,7 @@ public final class ReconcileCommand implements Callable<Integer> {
         report.field("sequence", engine.sequence()).field("time", time)
             .line("Balance sheet after sequence %d, %s", engine.sequence(), time);
         sheet.print(report);
+        new OpenPositions(engine, amounts).print(report, faults::add);
         if (wallets != null) {
             wallets.print(report, sheet);
         }

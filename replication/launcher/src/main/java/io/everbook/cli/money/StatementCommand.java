@@ -15,6 +15,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
@@ -53,7 +54,7 @@ public final class StatementCommand implements Callable<Integer> {
     private int account;
     private Integer onlyAsset;
 
-    private record Closing(Amounts amounts, Map<Integer, Long> balances) {
+    private record Closing(Amounts amounts, Map<Integer, Long> balances, List<Object[]> positions) {
     }
 
     /** Creates the command. */
@@ -99,7 +100,7 @@ public final class StatementCommand implements Callable<Integer> {
         }));
         sums.keySet().forEach(asset -> closing.balances().putIfAbsent(asset, 0L));
         closing.balances().forEach((asset, balance) -> writer.balance("CLOSING", last, asset, balance));
-        writer.end();
+        writer.end(last, closing.positions());
         if (sums.isEmpty()) {
             warn("Account " + accountOption + " has no balance and no posting"
                 + (onlyAsset == null ? "" : " of asset " + assetOption) + " in this period.");
@@ -115,7 +116,7 @@ public final class StatementCommand implements Callable<Integer> {
         final Amounts amounts = new Amounts(engine);
         account = id(amounts, NameKind.ACCOUNT, "account", accountOption);
         onlyAsset = assetOption == null ? null : id(amounts, NameKind.ASSET, "asset", assetOption);
-        return new Closing(amounts, balances(engine));
+        return new Closing(amounts, balances(engine), new OpenPositions(engine, amounts).of(account, onlyAsset));
     }
 
     private static int id(final Amounts amounts, final NameKind kind, final String option, final String value) {

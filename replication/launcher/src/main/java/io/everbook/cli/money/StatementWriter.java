@@ -10,8 +10,10 @@ import io.everbook.protocol.NameKind;
 
 import java.io.PrintWriter;
 import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Writes the lines of a statement as they arise, so that its length does not affect memory. */
@@ -54,11 +56,33 @@ final class StatementWriter {
             reference(posting), external(posting.reference().external()));
     }
 
-    void end() {
-        if (format == Format.JSON) {
-            out.println("]}");
+    /** Ends with the rows of {@link OpenPositions}. */
+    void end(final long sequence, final List<Object[]> positions) {
+        switch (format) {
+            case JSON -> out.println(positions.stream()
+                .map(cells -> Report.toJson(Section.object(OpenPositions.COLUMNS, cells)))
+                .collect(Collectors.joining(",", "],\"positions\":[", "]}")));
+            case CSV -> positions.forEach(
+                cells -> line(sequence, null, null, "POSITION", cells[0], null, null, describe(cells), null));
+            default -> printTable(positions);
         }
+        out.flush();
+    }
+
+    private void printTable(final List<Object[]> positions) {
         flush();
+        if (!positions.isEmpty()) {
+            final Table open = new Table(OpenPositions.COLUMNS);
+            positions.forEach(cells -> open.row(Table.Tone.PLAIN, cells));
+            out.printf("%nOpen positions%n");
+            open.take(Table.isTerminal()).forEach(out::println);
+        }
+    }
+
+    private static String describe(final Object[] position) {
+        return IntStream.range(1, position.length).filter(i -> position[i] != null)
+            .mapToObj(i -> OpenPositions.COLUMNS[i].replace(">", "") + ' ' + Section.plain(position[i]))
+            .collect(Collectors.joining(" "));
     }
 
     private Object label(final NameKind kind, final int id) {
@@ -68,8 +92,9 @@ final class StatementWriter {
     private String reference(final Posting posting) {
         final Posting.Reference cause = posting.reference();
         return switch (posting.kind()) {
-            case PROFIT, FUNDING, INSURANCE, MARGIN, EXTENSION, TRADE, FEE, BUST ->
-                "instrument " + label(NameKind.INSTRUMENT, cause.instrument()) + " trade " + cause.number();
+            case PROFIT, FUNDING, INSURANCE, MARGIN, EXTENSION, TRADE, FEE, BUST -> cause.instrument() == 0 ? null
+                : "instrument " + label(NameKind.INSTRUMENT, cause.instrument())
+                    + (cause.number() == 0 ? "" : " trade " + cause.number());
             case DEPOSIT, REVERSAL -> "channel " + cause.counterparty() + " deposit " + cause.number();
             case WITHDRAWAL, WITHDRAWAL_FEE -> "channel " + cause.counterparty() + " request " + cause.requestId();
             case TRANSFER -> "account " + label(NameKind.ACCOUNT, cause.counterparty()) + " request "
