@@ -11,9 +11,9 @@ import io.everbook.protocol.TimeInForce;
  * method that is used against its contract throws and changes nothing. No method allocates in steady state.
  *
  * <p><em>Requests</em> are allowed only in {@link Extension#onCommand} and {@link Extension#onTimer}. The engine
- * carries them out in order after the call has returned, so books never change during a call. An order or a trade is BUSY
- * after another request for its instrument, except a cancellation. To continue afterwards, schedule a timer for the
- * current time.
+ * carries them out in order after the call has returned, so books never change during a call. An order or a trade
+ * is BUSY after another request for its instrument, except a cancellation. To continue afterwards, schedule a timer for
+ * the current time.
  */
 public interface ExtensionHost {
     /** The time of a timer that is not set. */

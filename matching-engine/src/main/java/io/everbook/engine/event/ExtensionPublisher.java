@@ -5,18 +5,26 @@ import io.everbook.api.extension.ExtensionHost;
 import io.everbook.engine.partition.EngineState;
 import io.everbook.engine.risk.Accounts;
 import io.everbook.engine.session.Operator;
+import io.everbook.engine.state.Budget;
 import io.everbook.protocol.Audience;
 import io.everbook.protocol.ExtensionEventEncoder;
 import io.everbook.protocol.MessageHeaderEncoder;
 
 /** Holds the events of an extension's call until it commits, and then encodes them (EXT-2). */
 public final class ExtensionPublisher {
+    /** What an event costs beyond an ordinary one, which is a third shorter. */
+    private static final int SURCHARGE = Budget.EVENT / 2;
+    /** A call cannot be paused, so only this limit on further copies bounds the size of a record. */
+    private static final int MAX_COPIES_BEYOND_BUDGET = 1_024;
+
     private final EngineState state;
     private final EventFrame frame;
     private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();
     private final ExtensionEventEncoder encoder = new ExtensionEventEncoder();
     private final Draft[] drafts = new Draft[ExtensionHost.MAX_EVENTS];
     private int count;
+    private long overdrawnAt;
+    private int copiesBeyondBudget;
 
     /** Creates the publisher. */
     public ExtensionPublisher(final EngineState state, final EventFrame frame) {
@@ -43,26 +51,36 @@ public final class ExtensionPublisher {
         return draft;
     }
 
-    /** Drops the held events, and returns how many would have been published, with their copies. */
+    /** Drops the held events, and returns how much of the budget they would have cost. */
     public int discard() {
         int events = 0;
         while (count > 0) {
             events += Math.max(1, selectSessions(drafts[--count]));
         }
-        return events;
+        return events * (Budget.EVENT + SURCHARGE);
     }
 
     /** Publishes the held events. The operator receives those that no session of an account does. */
     public void flush() {
         for (int i = 0; i < count; i++) {
             final int sessions = selectSessions(drafts[i]);
-            for (int copy = 0; copy < Math.max(1, sessions); copy++) {
+            for (int copy = 0; copy == 0 || copy < sessions && admitsCopy(); copy++) {
+                state.budget().spend(SURCHARGE);
                 encode(drafts[i], copy);
                 frame.event(encoder.header(),
                     sessions == 0 ? state.sessions().find(Operator.SESSION) : state.sessions().selected(copy));
             }
         }
         count = 0;
+    }
+
+    private boolean admitsCopy() {
+        if (!state.budget().isSpent()) {
+            return true;
+        }
+        copiesBeyondBudget = overdrawnAt == state.sequence() ? copiesBeyondBudget + 1 : 1;
+        overdrawnAt = state.sequence();
+        return copiesBeyondBudget <= MAX_COPIES_BEYOND_BUDGET;
     }
 
     private int selectSessions(final Draft draft) {

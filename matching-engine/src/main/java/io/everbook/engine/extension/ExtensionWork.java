@@ -60,16 +60,21 @@ public final class ExtensionWork {
         return nextNs;
     }
 
-    /** Runs due timers in the first half of the budget. The command keeps its half even if the last call overdraws. */
+    /**
+     * Starts due timers in the first half of the budget. Their orders may use another quarter, so that few of them are
+     * paused. The command keeps its half in any case.
+     */
     public void beginRecord() {
         if (nextNs() <= state.timeNs() && !state.work().isBehind()) {
             final long kept = Math.min(budget.left(), budget.size() / 2);
+            final long withheld = budget.size() / 4;
+            budget.spend(withheld);
             int idle = 0;
-            for (long turn = state.sequence(); idle < hosts.count() && budget.left() > kept; turn++) {
+            for (long turn = state.sequence(); idle < hosts.count() && budget.left() > withheld; turn++) {
                 idle = advance(hosts.at((int) (turn % hosts.count()))) ? 0 : idle + 1;
             }
             pegs.follow();
-            budget.refund(Math.max(0, kept - budget.left()));
+            budget.refund(Math.max(withheld, kept - budget.left()));
         }
         reportFailures();
     }

@@ -98,7 +98,7 @@ final class TrialRun {
             } else {
                 continues = tryMatch((int) icebergs.take(), icebergs.take());
             }
-            cost += leftBefore - budget.left() + (long) clearing.transaction().events().discard() * Budget.EVENT;
+            cost += leftBefore - budget.left() + clearing.transaction().events().discard();
             continues &= filled < wanted && !isCutShort();
         }
         return continues;
