@@ -52,6 +52,7 @@ final class EngineRig {
     static final int CUSTODY = 16;
     static final int WITHDRAW = 32;
     static final int ENROL = 64;
+    static final int PRICES = 128;
 
     final UnsafeBuffer command = new UnsafeBuffer(new byte[4096]);
     final EventBuffer events = new EventBuffer();
@@ -109,7 +110,8 @@ final class EngineRig {
         send(OPERATOR, new DefineSession().newSession(session).participant(participant).window(window)
             .trader((roles & TRADER) != 0).risk((roles & RISK) != 0)
             .marketOps((roles & MARKET_OPS) != 0).system((roles & SYSTEM) != 0)
-            .custody((roles & CUSTODY) != 0).withdraw((roles & WITHDRAW) != 0).enrol((roles & ENROL) != 0));
+            .custody((roles & CUSTODY) != 0).withdraw((roles & WITHDRAW) != 0).enrol((roles & ENROL) != 0)
+            .prices((roles & PRICES) != 0));
         open(session, participant);
         logon(session, session);
     }

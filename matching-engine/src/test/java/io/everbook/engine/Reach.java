@@ -7,6 +7,7 @@ import io.everbook.api.Bytes32;
 import io.everbook.api.CancelWithdrawal;
 import io.everbook.api.ChangeInstrumentTerms;
 import io.everbook.api.ChangeLogicVersion;
+import io.everbook.api.ChangePolicy;
 import io.everbook.api.ClaimWithdrawal;
 import io.everbook.api.CloseAccount;
 import io.everbook.api.Command;
@@ -17,6 +18,7 @@ import io.everbook.api.DefineChannel;
 import io.everbook.api.DefineKey;
 import io.everbook.api.Deposit;
 import io.everbook.api.Explain;
+import io.everbook.api.ExtensionCommand;
 import io.everbook.api.QueryChannel;
 import io.everbook.api.RaiseLimits;
 import io.everbook.api.Remark;
@@ -36,11 +38,13 @@ import io.everbook.api.SteerReopening;
 import io.everbook.api.Transfer;
 import io.everbook.api.Withdrawal;
 import io.everbook.engine.SentCommands.Whom;
+import io.everbook.engine.policy.RegisteredPolicies;
 import io.everbook.engine.reference.CommandBytes;
 import io.everbook.protocol.ChangePolicyDecoder;
 import io.everbook.protocol.DecreeKind;
 import io.everbook.protocol.InstrumentState;
 import io.everbook.protocol.NameKind;
+import io.everbook.protocol.PolicyKind;
 import io.everbook.protocol.SafetyLevel;
 import io.everbook.protocol.Side;
 import io.everbook.protocol.Steering;
@@ -123,6 +127,8 @@ final class Reach {
                 yield isTaken(exchange.send(SENDER, new SetHolidays().calendar(1))) ? ALL : NOBODY;
             }
             case "AssignCalendar" -> passes(new AssignCalendar().instrument(SentCommands.INSTRUMENT)) ? ALL : NOBODY;
+            case "ExtensionCommand" -> ofExtension(ExtensionCommand.of(AnyRole.ID, role));
+            case "ExtensionAdminCommand" -> ofExtension(ExtensionCommand.administrative(AnyRole.ID, role));
             case "Explain" -> passes(new Explain().text("why")) ? OWN : NOBODY;
             case "ChangeLogicVersion" ->
                 passes(new ChangeLogicVersion().logicVersion(logicVersion + 1)) ? ALL : NOBODY;
@@ -130,6 +136,19 @@ final class Reach {
             case "TestRequest" -> isTaken(exchange().testRequest(SENDER, SENDER)) ? OWN : NOBODY;
             default -> ofMoney();
         };
+    }
+
+    private String ofExtension(final ExtensionCommand sent) {
+        final EngineRig exchange = exchange();
+        for (int member = 0; member < 3; member++) {
+            exchange.report(SITES, member, logicVersion + 1, RegisteredPolicies.hash(PolicyKind.EXTENSION, "ANY"));
+        }
+        exchange.send(OPERATOR, new ChangePolicy().extension("ANY"));
+        if (!isTaken(exchange.send(SENDER, sent.account(COLLEAGUE.account())))) {
+            return NOBODY;
+        }
+        final List<String> events = exchange.send(SENDER, sent.account(STRANGER.account()));
+        return events.get(events.size() - 1).endsWith("UNKNOWN_ACCOUNT") ? FIRM : ALL;
     }
 
     private boolean reachesCustomers() {
@@ -226,7 +245,7 @@ final class Reach {
     /** Each whom has an order, and there is a trade. */
     private EngineRig exchange() {
         final EngineConfig config = EngineConfig.builder().logicVersion(logicVersion).maxOrders(64).maxSessions(16)
-            .laterFees("LATER", (rate, notional) -> 0).conclude();
+            .laterFees("LATER", (rate, notional) -> 0).extension("ANY", new AnyRole()).conclude();
         final EngineRig rig = new EngineRig(VersionedEngine.create(
             template > ChangePolicyDecoder.TEMPLATE_ID ? config.amongSites() : config, logicVersion + 1))
             .readyToTrade();

@@ -4,7 +4,6 @@ import org.junit.jupiter.api.Test;
 import org.w3c.dom.Element;
 import org.w3c.dom.NodeList;
 
-import javax.xml.parsers.DocumentBuilderFactory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +13,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import javax.xml.parsers.DocumentBuilderFactory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -23,8 +23,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 class RightsTest {
     private static final Path ROOT = Path.of(System.getProperty("everbook.root"));
     private static final List<String> ROLES =
-        List.of("TRADER", "RISK", "MARKET_OPS", "SYSTEM", "CUSTODY", "WITHDRAW", "ENROL");
-    private static final List<String> SINCE_VERSION_7 = List.of("CUSTODY", "WITHDRAW", "ENROL");
+        List.of("TRADER", "RISK", "MARKET_OPS", "SYSTEM", "CUSTODY", "WITHDRAW", "ENROL", "PRICES");
+    private static final List<String> SINCE_VERSION_7 = List.of("CUSTODY", "WITHDRAW", "ENROL", "PRICES");
     private static final String TITLE = row("command", ROLES);
     /** A batch has no row, because its commands are checked individually. */
     private static final String BATCH = "CommandBatch";

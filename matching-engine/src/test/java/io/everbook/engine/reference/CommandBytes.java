@@ -102,6 +102,8 @@ public final class CommandBytes {
     static final int DEFINE_CALENDAR = 88;
     static final int SET_HOLIDAYS = 89;
     static final int ASSIGN_CALENDAR = 90;
+    static final int EXTENSION = 93;
+    static final int EXTENSION_ADMIN = 94;
 
     static final int SCHEMA = 17730;
     static final int VERSION = 2;

@@ -66,7 +66,7 @@ enum CommandTable {
     DISK_REPORT(CommandBytes.DISK_REPORT, "DiskReport", 64, 0),
     RECOVER_KEY(CommandBytes.RECOVER_KEY, "RecoverKey", 472, 0),
     AWAIT_SAFE(CommandBytes.AWAIT_SAFE, "AwaitSafe", 48,
-        TRADER | RISK | MARKET_OPS | SYSTEM | CUSTODY | WITHDRAW | ENROL),
+        TRADER | RISK | MARKET_OPS | SYSTEM | CUSTODY | WITHDRAW | ENROL | ReferenceSession.PRICES),
     DEFINE_CHANNEL(CommandBytes.DEFINE_CHANNEL, "DefineChannel", 64, SYSTEM),
     QUERY_CHANNEL(CommandBytes.QUERY_CHANNEL, "QueryChannel", 64, CUSTODY | SYSTEM),
     RESUME_CHANNEL(CommandBytes.RESUME_CHANNEL, "ResumeChannel", 64, CUSTODY),
@@ -82,7 +82,9 @@ enum CommandTable {
     SET_NAME(CommandBytes.SET_NAME, "SetName", 96, MARKET_OPS | SYSTEM),
     DEFINE_CALENDAR(CommandBytes.DEFINE_CALENDAR, "DefineCalendar", 496, MARKET_OPS),
     SET_HOLIDAYS(CommandBytes.SET_HOLIDAYS, "SetHolidays", 504, MARKET_OPS),
-    ASSIGN_CALENDAR(CommandBytes.ASSIGN_CALENDAR, "AssignCalendar", 56, MARKET_OPS);
+    ASSIGN_CALENDAR(CommandBytes.ASSIGN_CALENDAR, "AssignCalendar", 56, MARKET_OPS),
+    EXTENSION(CommandBytes.EXTENSION, "ExtensionCommand", 312, TRADER | RISK | WITHDRAW | ReferenceSession.PRICES),
+    EXTENSION_ADMIN(CommandBytes.EXTENSION_ADMIN, "ExtensionAdminCommand", 504, MARKET_OPS | SYSTEM);
 
     private static final Map<Integer, CommandTable> ROWS =
         Arrays.stream(values()).collect(Collectors.toMap(row -> row.template, row -> row));

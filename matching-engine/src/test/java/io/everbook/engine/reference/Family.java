@@ -51,8 +51,9 @@ enum Family {
 
     /** Work that spans several records. The reference does all work at once. */
     WORK("", "MatchingPaused MatchingResumed", "BUSY WORK_LIMIT"),
-    /** What policies of an integrator bring about, of which the reference has none. */
-    POLICIES("", "PolicyFailed", ""),
+    /** What policies and extensions of an integrator bring about, of which the reference has none. */
+    POLICIES("ExtensionCommand ExtensionAdminCommand", "PolicyFailed ExtensionEvent",
+        "POSITION_LIMIT UNKNOWN_EXTENSION EXTENSION_FAILED WITHDRAWALS_SUSPENDED LIQUIDATION EXTENSION"),
     /** Who comes in at the doors of sites, which the reference doesn't stand behind. */
     KEYS("RecoverKey", "", "AWAITS_APPROVAL UNKNOWN_KEY WOULD_LOCK_OUT"),
     /** Members that are short of disk space. It has its own run, because it rejects many orders. */

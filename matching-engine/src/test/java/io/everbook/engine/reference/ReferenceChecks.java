@@ -180,6 +180,7 @@ final class ReferenceChecks {
             || o.has(SLIDE) && !o.has(POST_ONLY)
             || o.has(REST_AT_PROTECTION) && (o.protection == NULL || atOnce)
             || o.has(ReferenceOrder.REDUCE_ONLY) && o.quoteAmount != NULL
+            || o.has(ReferenceOrder.ON_MARK_OR_INDEX)
             || o.has(ReferenceOrder.FOLLOWS) && !(pegged && resting);
     }
 

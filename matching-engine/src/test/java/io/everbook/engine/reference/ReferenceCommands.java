@@ -58,6 +58,7 @@ final class ReferenceCommands {
             case CommandBytes.DEFINE_CALENDAR -> parts.directory.defineCalendar(c);
             case CommandBytes.SET_HOLIDAYS -> parts.directory.setHolidays(c);
             case CommandBytes.ASSIGN_CALENDAR -> parts.directory.assignCalendar(c);
+            case CommandBytes.EXTENSION, CommandBytes.EXTENSION_ADMIN -> Outcome.rejected(Reason.UNKNOWN_EXTENSION);
             case CommandBytes.RAISE_LIMITS -> definitions.limits(c);
             default -> c.template() < CommandBytes.DEFINE_ACCOUNT ? ofInstrument(c) : ofAccount(sender, c);
         };

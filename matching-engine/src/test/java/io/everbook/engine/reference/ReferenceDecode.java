@@ -97,7 +97,8 @@ final class ReferenceDecode {
 
     private boolean isOrder(final CommandBytes c, final int at) {
         return SIDES.contains(c.u8(at)) && TYPES.contains(c.u8(at + 1)) && TIMES.contains(c.u8(at + 2))
-            && (c.u8(at + 3) & ~(state.hasVenueRules() ? VENUE_FLAGS : 0)) <= SPECIAL_FLAGS;
+            && (c.u8(at + 3) & ~(state.hasVenueRules() ? VENUE_FLAGS : 0)
+                & ~(state.isBounded() ? ReferenceOrder.ON_MARK_OR_INDEX : 0)) <= SPECIAL_FLAGS;
     }
 
     private static boolean isState(final int value) {

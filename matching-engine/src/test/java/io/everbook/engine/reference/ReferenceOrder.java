@@ -22,6 +22,7 @@ final class ReferenceOrder implements Cloneable {
     static final int SPECIAL = 8;
     static final int REDUCE_ONLY = 16;
     static final int FOLLOWS = 32;
+    static final int ON_MARK_OR_INDEX = 64 | 128;
 
     long id;
     int slot;
