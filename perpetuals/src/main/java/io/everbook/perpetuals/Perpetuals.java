@@ -42,7 +42,7 @@ public final class Perpetuals implements PolicyProvider, ExtensionFactory {
      * @return the view, or null if perpetuals are not active.
      */
     public static PerpetualsView view(final Extension extension) {
-        return extension instanceof PerpetualsView view ? view : null;
+        return extension instanceof PerpetualsExtension perpetuals ? perpetuals.view() : null;
     }
 
     @Override
@@ -67,6 +67,6 @@ public final class Perpetuals implements PolicyProvider, ExtensionFactory {
 
     @Override
     public Extension create(final ExtensionHost host) {
-        throw new UnsupportedOperationException("perpetuals cannot be activated yet");
+        return new PerpetualsExtension(host);
     }
 }

@@ -1,0 +1,61 @@
+package io.everbook.perpetuals.liquidation;
+
+import io.everbook.api.extension.ExtensionHost;
+import io.everbook.perpetuals.state.TableId;
+import io.everbook.perpetuals.state.Variables;
+
+/** Limits the work of one record (LIQ-2). */
+final class Budget {
+    /** What is counted, and its limit. */
+    enum Work {
+        /** Not work, but the record that the counts belong to. */
+        SEQUENCE(Long.MAX_VALUE),
+        UNITS(256),
+        FILLS(1_000),
+        SCORES(1_024),
+        /** Slots and instruments that are only passed over. */
+        SKIPS(16_384);
+
+        private final long limit;
+
+        Work(final long limit) {
+            this.limit = limit;
+        }
+    }
+
+    private static final Work[] ALL = Work.values();
+
+    private final ExtensionHost host;
+    private final Variables<Work> used;
+
+    Budget(final ExtensionHost host) {
+        this.host = host;
+        used = new Variables<>(host, TableId.BUDGET, ALL);
+    }
+
+    /** Resets the counts if this is a new record, and returns whether it is. */
+    boolean renew() {
+        if (used.get(Work.SEQUENCE) == host.sequence()) {
+            return false;
+        }
+        for (final Work work : ALL) {
+            used.set(work, work == Work.SEQUENCE ? host.sequence() : 0);
+        }
+        return true;
+    }
+
+    void spend(final Work work, final int amount) {
+        renew();
+        used.add(work, amount);
+    }
+
+    /** Returns whether more of some work fits into this record, and yields the record if not. */
+    boolean allows(final Work work) {
+        renew();
+        if (used.get(work) < work.limit) {
+            return true;
+        }
+        host.yieldRecord();
+        return false;
+    }
+}
