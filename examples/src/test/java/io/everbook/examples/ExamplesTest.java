@@ -3,6 +3,7 @@ package io.everbook.examples;
 import io.everbook.engine.EngineConfig;
 import io.everbook.gateway.sandbox.SandboxExchange;
 import io.everbook.gateway.sandbox.SandboxMarket;
+import io.everbook.perpetuals.PriceEntry;
 import io.everbook.publish.Readers;
 import io.everbook.publish.ReadersConfig;
 import io.everbook.site.ReaderKind;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -21,6 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.StandardOpenOption.APPEND;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** Runs the examples that need no cluster, and checks the output that the manual quotes. */
 @Timeout(120)
@@ -52,6 +55,15 @@ class ExamplesTest {
         Files.writeString(directory.resolve("bank/statement.csv"), "tx-1,5,1,1000\ntx-2,5,1,50\ntx-3,5,1,9", APPEND);
         assertThat(Output.of(WalletService::main, directory))
             .containsExactly("balance after the deposits: 745", "balance after the withdrawal: 745");
+    }
+
+    @Test
+    void shouldReadOnlyACompletePriceAndDateItByItsFile() throws Exception {
+        final FilePrices source = new FilePrices(directory.resolve("price"), 3, 1);
+        Files.setLastModifiedTime(Files.writeString(source.file(), "50000.26\r\n"), FileTime.fromMillis(7_000));
+        assertThat(source.latest()).containsExactly(new PriceEntry(3, 500_003, 0, 7_000_000_000L));
+        Files.writeString(source.file(), "50");
+        assertThatThrownBy(source::latest).hasMessageContaining("one complete line");
     }
 
     @Test

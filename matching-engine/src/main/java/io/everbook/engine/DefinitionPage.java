@@ -3,6 +3,7 @@ package io.everbook.engine;
 import io.everbook.api.DefineCalendar;
 import io.everbook.api.ParticipantKey;
 import io.everbook.api.Quota;
+import io.everbook.api.extension.InstrumentSection;
 import io.everbook.api.internal.Internal;
 import io.everbook.engine.book.Instrument;
 import io.everbook.engine.book.InstrumentRules;
@@ -18,6 +19,7 @@ import io.everbook.engine.state.Words;
 import io.everbook.protocol.ChannelState;
 import io.everbook.protocol.DisconnectPolicy;
 import io.everbook.protocol.NameKind;
+
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
@@ -44,6 +46,7 @@ public final class DefinitionPage {
 
     private final EngineState state;
     private final VenueView view;
+    private final ExtensionPages extensions;
     private final ByteBuffer page = ByteBuffer.allocate(60_000);
     private final long next;
     private int feesWritten;
@@ -72,12 +75,23 @@ public final class DefinitionPage {
         /** By id. */
         ASSETS,
         /** One row with the logic version, the limits and dual control. */
-        EXCHANGE
+        EXCHANGE,
+        /** By the instrument's slot. A reader ignores those of instruments that it has not seen. */
+        EXTENSION_SETTINGS,
+        /** Those that have a section, in the order of registration. */
+        EXTENSIONS
     }
 
-    DefinitionPage(final EngineState state, final long cursor) {
-        this.state = state;
+    /**
+     * Writes a page.
+     *
+     * @param engine the engine.
+     * @param cursor 0, or the previous page's {@link #next()}.
+     */
+    public DefinitionPage(final MatchingEngine engine, final long cursor) {
+        state = engine.money().state();
         view = new VenueView(state);
+        extensions = new ExtensionPages(engine);
         put(FORMAT);
         next = fill(cursor);
     }
@@ -123,6 +137,8 @@ public final class DefinitionPage {
             case FEES, ACCOUNTS -> state.accounts().count() + 1;
             case INSTRUMENTS -> state.instruments().count();
             case CALENDARS -> DefineCalendar.MAX_ID + 1;
+            case EXTENSION_SETTINGS -> extensions.registered().isEmpty() ? 0 : state.instruments().count();
+            case EXTENSIONS -> extensions.registered().size();
             default -> 1;
         };
     }
@@ -165,6 +181,8 @@ public final class DefinitionPage {
             case INSTRUMENTS -> instrument(state.instruments().at(index));
             case CALENDARS -> calendar(state.directory().calendars().find(index));
             case ASSETS -> asset(index);
+            case EXTENSION_SETTINGS -> extensionSettings(state.instruments().at(index));
+            case EXTENSIONS -> extension(extensions.registered().get(index));
             default -> exchange(state.limits());
         }
         return true;
@@ -263,6 +281,24 @@ public final class DefinitionPage {
         put(state.logicVersion(), state.areKeysState() ? 1 : 0, limits.orders(), limits.participants(),
             limits.sessions(), limits.connections(), limits.instruments(), limits.accounts());
         putList(state.access().approvals().required());
+    }
+
+    private void extensionSettings(final Instrument instrument) {
+        final long[] values = instrument.isRemoved() ? null : extensions.values(instrument.id());
+        if (values != null) {
+            start(Section.EXTENSION_SETTINGS, instrument.id(), null);
+            put(extensions.ownerOf(instrument.id()), values.length);
+            put(values);
+        }
+    }
+
+    private void extension(final String name) {
+        final InstrumentSection section = extensions.factory(name).section();
+        if (section != null) {
+            start(Section.EXTENSIONS, extensions.factory(name).id(), name);
+            Words.writeText(page::putLong, section.name());
+            put(extensions.activation(name) == null ? 0 : 1);
+        }
     }
 
     private void start(final Section section, final int id, final String name) {

@@ -67,6 +67,8 @@ public final class OperatorView {
             case "positions" -> positions(Integer.parseInt(argument), from);
             case "book" -> book(numbers(argument));
             case "channels" -> channels(from);
+            case "extensions" -> new ExtensionPages(engine).list(out);
+            case "extension-status" -> new ExtensionPages(engine).status(numbers(argument), out);
             case "order" -> new OrderPages(state, out).find(numbers(argument));
             case "orders" -> new OrderPages(state, out).list(numbers(argument), from, false);
             case "order-sessions" -> new OrderPages(state, out).list(numbers(argument), from, true);
@@ -102,6 +104,7 @@ public final class OperatorView {
             final InstrumentDecimals decimals = listing.decimals();
             named(NameKind.INSTRUMENT, id).put("state", listing.state())
                 .put("tick", listing.tickSize()).put("lot", listing.lotSize())
+                .put("maxPrice", listing.maxPrice()).put("extension", engine.extensions().ownerOf(id))
                 .put("priceDecimals", decimals.price()).put("quantityDecimals", decimals.quantity())
                 .put("base", listing.base().id()).put("baseDecimals", listing.base().decimals())
                 .put("quote", listing.quote().id()).put("quoteDecimals", listing.quote().decimals());

@@ -187,18 +187,6 @@ public final class VenueView {
     }
 
     /**
-     * Describes the definitions that a venue file covers.
-     *
-     * @param cursor 0, or the previous page's {@link DefinitionPage#next()}.
-     * @return one page.
-     * @hidden
-     */
-    @Internal
-    public DefinitionPage definitions(final long cursor) {
-        return new DefinitionPage(state, cursor);
-    }
-
-    /**
      * Looks up the terms of a session and its default account.
      *
      * @param session a session that exists.

@@ -2,8 +2,10 @@ package io.everbook.venue;
 
 import io.everbook.api.Command;
 import io.everbook.api.EverbookException;
+import io.everbook.api.RemoveInstrument;
 import io.everbook.protocol.Reason;
 import io.everbook.venue.VenueState.Session;
+
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Collections;
@@ -89,6 +91,7 @@ final class Applier {
             return outcome == null;
         }
         throw new EverbookException(describe(difference, step) + explain(outcome, difference.needsApproval(step))
+            + advice(difference, step, outcome)
             + "; " + executed + " commands were executed, and the next apply continues from there");
     }
 
@@ -110,6 +113,18 @@ final class Applier {
     private static String describe(final Difference difference, final Step step) {
         return difference.target.declared.get(step.subject()).place() + ": "
             + difference.target.wanted.title(step.subject()) + ": " + step.command().getClass().getSimpleName();
+    }
+
+    private static String advice(final Difference difference, final Step step, final Reason outcome) {
+        final Subject subject = step.subject();
+        if (subject.kind() == Subject.Kind.EXTENSION) {
+            return " (every site must be running with that name in engine.extensions)";
+        }
+        if (outcome == Reason.EXTENSION_FAILED) {
+            return " (see 'everbook extension activate')";
+        }
+        return step.command() instanceof RemoveInstrument && difference.target.live.sections.containsKey(subject.id())
+            ? " (its extension must first settle all positions)" : "";
     }
 
     private static String explain(final Reason outcome, final boolean needsApproval) {

@@ -1,6 +1,7 @@
 package io.everbook.venue;
 
 import io.everbook.api.AssignCalendar;
+import io.everbook.api.ChangePolicy;
 import io.everbook.api.Command;
 import io.everbook.api.DefineAccount;
 import io.everbook.api.DefineAsset;
@@ -23,6 +24,7 @@ import io.everbook.venue.VenueState.Calendar;
 import io.everbook.venue.VenueState.Listing;
 import io.everbook.venue.VenueState.Session;
 import io.everbook.venue.VenueState.SessionSettings;
+
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -63,6 +65,8 @@ final class Difference {
         name(subject);
         switch (subject.kind()) {
             case LIMITS -> change(Stage.LIMITS, subject, live.limits, wanted.limits, Commands::limits);
+            case EXTENSION -> change(Stage.ACTIVATIONS, subject, live.has(subject), true,
+                active -> new ChangePolicy().extension(live.extensions.get(id).name()));
             case ASSET -> asset(subject, live.assets.getOrDefault(id, Asset.UNDEFINED), wanted.assets.get(id));
             case CALENDAR -> calendar(subject, wanted.calendars.get(id));
             case INSTRUMENT -> instrument(subject, wanted.instruments.get(id));
@@ -123,6 +127,18 @@ final class Difference {
             next -> Commands.orderLimits(next).instrument(id));
         change(Stage.CALENDAR_ASSIGNMENTS, subject, from.calendar(), to.calendar(),
             next -> new AssignCalendar().calendar(next).instrument(id));
+        if (!Objects.equals(live.sections.get(id), wanted.sections.get(id))) {
+            // A lower highest price may be what allows the new values, and a higher one may need them.
+            if (from.isDraft() || to.filters().maxPrice() < filters.maxPrice()) {
+                final Filters early = from.isDraft() ? to.filtersForExtension() : to.filters();
+                change(Stage.FILTERS_BEFORE_SECTIONS, subject, filters, early,
+                    next -> Commands.filters(next).instrument(id));
+                filters = early;
+            }
+            final VenueState.Section section = wanted.sections.get(id);
+            add(Stage.SECTIONS, subject, live.extensions.get(section.extension()).code().get()
+                .command(section.array(), !live.sections.containsKey(id)).instrument(id));
+        }
         change(Stage.FILTERS, subject, filters, to.filters(), next -> Commands.filters(next).instrument(id));
     }
 

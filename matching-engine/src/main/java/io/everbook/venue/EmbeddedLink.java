@@ -4,21 +4,29 @@ import io.everbook.api.Command;
 import io.everbook.api.EventListener;
 import io.everbook.api.EverbookException;
 import io.everbook.api.TradingSession;
+import io.everbook.api.extension.ExtensionFactory;
 import io.everbook.embedded.EmbeddedExchange;
 import io.everbook.embedded.EngineAccess;
 import io.everbook.engine.DefinitionPage;
+import io.everbook.engine.ExtensionPages;
 import io.everbook.protocol.Reason;
+
 import java.util.ArrayList;
 import java.util.List;
 
 /** Links a venue to an embedded exchange, on the thread that may use the exchange. */
 record EmbeddedLink(EmbeddedExchange exchange, int session) implements VenueLink {
     @Override
+    public ExtensionFactory extension(final String name) {
+        return new ExtensionPages(EngineAccess.engine(exchange)).factory(name);
+    }
+
+    @Override
     public List<byte[]> pages() {
         final List<byte[]> pages = new ArrayList<>();
         long cursor = 0;
         do {
-            final DefinitionPage page = EngineAccess.engine(exchange).venue().definitions(cursor);
+            final DefinitionPage page = new DefinitionPage(EngineAccess.engine(exchange), cursor);
             pages.add(page.bytes());
             cursor = page.next();
         } while (cursor != 0);

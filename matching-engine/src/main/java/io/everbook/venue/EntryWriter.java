@@ -46,6 +46,7 @@ final class EntryWriter {
             writer.put(isKeyedById ? "name" : "id", isKeyedById ? state.names.get(subject) : id);
         }
         switch (subject.kind()) {
+            case EXTENSION -> writer.put("id", id);
             case ASSET -> writer.asset(state.assets.get(id));
             case CALENDAR -> writer.calendar(state.calendars.get(id));
             case FEES -> writer.settings.putAll(rates(state.fees.get(0L)));
@@ -101,6 +102,12 @@ final class EntryWriter {
         put("auction-prices", terms.prices(), CallPrices.LIMITS);
         put("auction-ties", terms.ties(), CallTies.ALL);
         put("order-limits", Notation.words(listing.orderLimits(), Notation.ORDER_LIMITS), List.of());
+        final VenueState.Section section = state.sections.get(subject.id());
+        if (section != null) {
+            final VenueState.Extension extension = state.extensions.get(section.extension());
+            put(extension.key(),
+                new SectionValues(listing).write(extension.code().get().settings(), section.values().iterator()));
+        }
     }
 
     private String assetName(final int id) {

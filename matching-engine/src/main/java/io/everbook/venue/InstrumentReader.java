@@ -56,7 +56,8 @@ final class InstrumentReader {
             remove(key);
             return;
         }
-        final Fields fields = new Fields(value, SETTINGS);
+        final SectionReader sections = new SectionReader(target);
+        final Fields fields = sections.fields(value, SETTINGS);
         final int known = target.idOf(Kind.INSTRUMENT, key, fields);
         fields.at("id").require(!target.live.removedInstruments.contains(known),
             "instrument " + known + " was removed, and its id cannot be used again");
@@ -65,6 +66,7 @@ final class InstrumentReader {
         drafts.remove(id);
         target.wanted.instruments.put(id, listing);
         fees.set(0, id, fields.get("fees", fees::rates, null));
+        sections.read(id, fields);
     }
 
     private void remove(final Value key) {

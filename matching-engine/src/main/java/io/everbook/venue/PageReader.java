@@ -4,6 +4,7 @@ import io.everbook.api.EverbookException;
 import io.everbook.api.ParticipantKey;
 import io.everbook.api.Quota;
 import io.everbook.api.TradingCalendar;
+import io.everbook.api.extension.InstrumentSection;
 import io.everbook.engine.DefinitionPage;
 import io.everbook.engine.book.Instrument.Filters;
 import io.everbook.engine.book.InstrumentRules;
@@ -27,6 +28,7 @@ import io.everbook.venue.VenueState.Listing;
 import io.everbook.venue.VenueState.Rates;
 import io.everbook.venue.VenueState.Session;
 import io.everbook.venue.VenueState.SessionSettings;
+
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -41,14 +43,18 @@ final class PageReader {
     private final VenueState state = new VenueState();
     /** The decimals that instruments give their assets, which need not be defined. */
     private final Map<Integer, Integer> impliedDecimals = new HashMap<>();
+    private final Map<String, InstrumentSection> loaded = new HashMap<>();
+    private final VenueLink link;
     private ByteBuffer page;
 
-    private PageReader() {
+    private PageReader(final VenueLink link) {
+        this.link = link;
     }
 
-    static VenueState read(final List<byte[]> pages) {
-        final PageReader reader = new PageReader();
-        pages.forEach(reader::page);
+    static VenueState read(final VenueLink link) {
+        final PageReader reader = new PageReader(link);
+        link.pages().forEach(reader::page);
+        reader.state.sections.keySet().retainAll(reader.state.instruments.keySet());
         reader.impliedDecimals.remove(0);
         reader.impliedDecimals.forEach((id, decimals) -> {
             final Asset asset = reader.state.assets.getOrDefault(id, Asset.UNDEFINED);
@@ -85,12 +91,27 @@ final class PageReader {
             case INSTRUMENTS -> instrument(named(Kind.INSTRUMENT, id, name));
             case CALENDARS -> state.calendars.put(named(Kind.CALENDAR, id, name), calendar());
             case ASSETS -> state.assets.put(named(Kind.ASSET, id, name), new Asset(number(), word()));
+            case EXTENSION_SETTINGS -> state.sections.put(id,
+                new VenueState.Section(number(), IntStream.range(0, number()).mapToObj(i -> word()).toList()));
+            case EXTENSIONS -> extension(id, name);
             default -> {
                 state.logicVersion = number();
                 state.hasKeys = word() == 1;
                 state.limits = new Limits(number(), number(), number(), number(), number(), number());
                 state.controlled.addAll(list());
             }
+        }
+    }
+
+    /** Keeps the active version of an extension, or else the last registered one. */
+    private void extension(final int id, final String name) {
+        final String key = text();
+        if (!state.activeExtensions.contains(id)) {
+            state.extensions.put(id, new VenueState.Extension(
+                name, key, () -> loaded.computeIfAbsent(name, absent -> link.extension(name).section())));
+        }
+        if (word() == 1) {
+            state.activeExtensions.add(id);
         }
     }
 

@@ -67,6 +67,11 @@ final class PlanWriter {
         final Map<String, Object> settings = EntryWriter.settings(state, subject);
         settings.remove("id");
         settings.remove("initial-state");
+        for (final VenueState.Extension extension : state.extensions.values()) {
+            if (subject.kind() == Kind.INSTRUMENT && settings.remove(extension.key()) instanceof Map<?, ?> section) {
+                section.forEach((name, value) -> settings.put(extension.key() + "." + name, value));
+            }
+        }
         settings.computeIfAbsent("name",
             none -> subject.kind() == Kind.KEY ? state.keys.get(subject).name() : state.names.get(subject));
         return settings;

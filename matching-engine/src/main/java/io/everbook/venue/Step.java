@@ -15,6 +15,7 @@ record Step(Subject subject, Command<?> command) {
      */
     enum Stage {
         REVOCATIONS(Role.SYSTEM),
+        ACTIVATIONS(Role.MARKET_OPS | Role.SYSTEM),
         LIMITS(Role.SYSTEM),
         ASSET_NAMES(Role.MARKET_OPS | Role.SYSTEM),
         ASSETS(Role.MARKET_OPS | Role.SYSTEM),
@@ -33,6 +34,8 @@ record Step(Subject subject, Command<?> command) {
         ORDER_LIMITS(Role.MARKET_OPS),
         FEES(Role.MARKET_OPS),
         CALENDAR_ASSIGNMENTS(Role.MARKET_OPS),
+        FILTERS_BEFORE_SECTIONS(Role.MARKET_OPS),
+        SECTIONS(Role.MARKET_OPS | Role.SYSTEM),
         FILTERS(Role.MARKET_OPS),
         SESSIONS(Role.SYSTEM),
         SESSION_SETTINGS(Role.SYSTEM),

@@ -14,6 +14,7 @@ record Subject(Kind kind, int id, String key) implements Comparable<Subject> {
 
     /** The kinds of entries, with the kind of their names in the engine. */
     enum Kind {
+        EXTENSION(null),
         LIMITS(null), ASSET(NameKind.ASSET), CALENDAR(NameKind.CALENDAR), FEES(null), INSTRUMENT(NameKind.INSTRUMENT),
         FIRM(NameKind.PARTICIPANT), ACCOUNT(NameKind.ACCOUNT), SESSION(null), KEY(null), CHANNEL(null);
 

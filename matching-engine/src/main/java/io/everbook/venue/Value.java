@@ -27,6 +27,7 @@ final class Value {
     private static final Pattern NUMBER =
         Pattern.compile("[+-]?(\\d[\\d_]{0,40}\\.?|\\.\\d)[\\d_]{0,80}([eE][+-]?\\d\\d?)?");
     private static final Pattern WITH_UNIT = Pattern.compile("(.*?) *([a-z%]*)");
+    private static final Map<String, Long> RATE_UNITS = Map.of("%", 10_000L, "bp", 100L, "bps", 100L);
     private static final Set<String> NULLS = Set.of("", "~", "null");
 
     private final String file;
@@ -227,8 +228,13 @@ final class Value {
 
     /** Returns millionths. */
     int rate() {
-        return (int) measure(Map.of("%", 10_000L, "bp", 100L, "bps", 100L), -FeeRates.WHOLE, FeeRates.WHOLE,
+        return (int) measure(RATE_UNITS, -FeeRates.WHOLE, FeeRates.WHOLE,
             "-100% to 100% in steps of 0.0001%, such as 0.05% or 5bps");
+    }
+
+    /** Returns millionths, which may exceed 100%. */
+    long anyRate() {
+        return measure(RATE_UNITS, Long.MIN_VALUE, Long.MAX_VALUE, "a rate in steps of 0.0001%, such as 0.05% or 5bps");
     }
 
     long durationNs(final long min) {

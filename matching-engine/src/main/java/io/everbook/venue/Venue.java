@@ -119,7 +119,7 @@ public final class Venue {
 
     /** {@return the text of a venue file with the exchange's definitions, which contains no private key or balance} */
     public String export() {
-        return new VenueWriter(PageReader.read(link.pages())).write();
+        return new VenueWriter(PageReader.read(link)).write();
     }
 
     private Difference compareAgain(final VenueFile file, final Instant now) {
@@ -132,7 +132,7 @@ public final class Venue {
     }
 
     private Difference compare(final VenueFile file, final Instant now) {
-        final Target target = new Target(PageReader.read(link.pages()), now);
+        final Target target = new Target(PageReader.read(link), now);
         if (target.live.logicVersion < LOGIC_VERSION) {
             throw new EverbookException("a venue file needs logic version " + LOGIC_VERSION + ", but the exchange runs"
                 + " version " + target.live.logicVersion + "; run 'everbook upgrade commit', or send ChangeLogicVersion"

@@ -3,6 +3,7 @@ package io.everbook.venue;
 import io.everbook.api.ParticipantKey;
 import io.everbook.api.Quota;
 import io.everbook.api.TradingHours;
+import io.everbook.api.extension.InstrumentSection;
 import io.everbook.engine.book.Instrument.Filters;
 import io.everbook.engine.book.InstrumentRules;
 import io.everbook.engine.partition.Limits;
@@ -11,6 +12,7 @@ import io.everbook.protocol.DisconnectPolicy;
 import io.everbook.protocol.InstrumentState;
 import io.everbook.protocol.SelfTradePrevention;
 import io.everbook.venue.Subject.Kind;
+
 import java.time.LocalDate;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -19,6 +21,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /** The definitions of a venue in the engine's units: those that are in force, or those that a file asks for. */
 final class VenueState {
@@ -33,6 +36,11 @@ final class VenueState {
     final Map<Integer, Channel> channels = new TreeMap<>();
     final NavigableMap<Long, Rates> fees = new TreeMap<>();
     final Map<Subject, String> names = new HashMap<>();
+    /** The registered extensions that have a section, by id. */
+    final Map<Integer, Extension> extensions = new TreeMap<>();
+    final Set<Integer> activeExtensions = new HashSet<>();
+    /** By instrument. */
+    final Map<Integer, Section> sections = new HashMap<>();
     /** The templates that need a second person. */
     final Set<Integer> controlled = new HashSet<>();
     /** The hashes of proofs that were revoked or replaced. */
@@ -63,8 +71,25 @@ final class VenueState {
                 Terms.NONE, InstrumentRules.NONE, 0, 0);
         }
 
+        /** Returns a draft's second filters, with the real lot and highest price, which an extension depends on. */
+        Filters filtersForExtension() {
+            return new Filters(filters.tickSize(), filters.lotSize(), filters.maxPrice(), filters.maxPrice(),
+                Long.MAX_VALUE, Long.MAX_VALUE);
+        }
+
         boolean isDraft() {
-            return filters.minQuantity() == Long.MAX_VALUE && filters.lotSize() % 2 == 0;
+            return filters.minQuantity() == Long.MAX_VALUE
+                && (filters.lotSize() % 2 == 0 || filters.minPrice() == filters.maxPrice());
+        }
+    }
+
+    /** An extension's code is loaded on demand, so that a file without its instruments needs no plug-in. */
+    record Extension(String name, String key, Supplier<InstrumentSection> code) {
+    }
+
+    record Section(int extension, List<Long> values) {
+        long[] array() {
+            return values.stream().mapToLong(Long::longValue).toArray();
         }
     }
 
@@ -114,6 +139,9 @@ final class VenueState {
         copy.channels.putAll(channels);
         copy.fees.putAll(fees);
         copy.names.putAll(names);
+        copy.extensions.putAll(extensions);
+        copy.activeExtensions.addAll(activeExtensions);
+        copy.sections.putAll(sections);
         copy.limits = limits;
         return copy;
     }
@@ -136,6 +164,7 @@ final class VenueState {
     boolean has(final Subject subject) {
         return switch (subject.kind()) {
             case LIMITS -> true;
+            case EXTENSION -> activeExtensions.contains(subject.id());
             case FEES -> fees.containsKey(0L);
             case KEY -> keys.containsKey(subject);
             case INSTRUMENT -> instruments.containsKey(subject.id()) && !instruments.get(subject.id()).isDraft();
@@ -154,6 +183,7 @@ final class VenueState {
     String title(final Subject subject) {
         return switch (subject.kind()) {
             case LIMITS -> "capacity limits";
+            case EXTENSION -> "extension " + extensions.get(subject.id()).name();
             case FEES -> "default fees";
             case KEY -> "key " + subject.key() + " of firm " + subject.id();
             case FIRM, ACCOUNT -> Notation.word(subject.kind()) + " " + subject.id();

@@ -70,6 +70,9 @@ final class VenueWriter {
         final String line = indent + Notation.inline(key) + ": " + Notation.inline(value);
         if (line.length() > WIDTH && value instanceof Map<?, ?> map) {
             block(indent, key, map);
+        } else if (value instanceof List<?> rows && !rows.isEmpty() && rows.get(0) instanceof Map) {
+            block(indent, key, Map.of());
+            rows.forEach(row -> text.append(indent).append("  - ").append(Notation.inline(row)).append('\n'));
         } else {
             text.append(line).append('\n');
         }

@@ -80,6 +80,21 @@ class KeysTest {
     }
 
     @Test
+    void shouldOpenAPriceFeedsSessionOnlyWithItsOwnRight() {
+        final DefineSession feed = new DefineSession().newSession(104).participant(10).trader(false).prices(true);
+        assertThat(send(1, feed)).last().asString().contains("INVALID_FIELD");
+        upgradeToVersion7();
+        assertThat(send(1, feed.trader(true))).last().asString().contains("INVALID_COMBINATION");
+        send(feed.trader(false));
+        send(key(10, "desk").rights(KeyRight.TRADER));
+        send(key(10, "feed").rights(KeyRight.PRICES));
+        rig.engine(SnapshotCopy.of(rig.engine(), CONFIG));
+
+        assertThat(opened(10, "desk")).containsExactly(101, 102);
+        assertThat(opened(10, "feed")).containsExactly(104);
+    }
+
+    @Test
     void shouldOpenSessionsThatMoveMoneyOnlyWithRightsGivenSinceLogicVersion7() {
         send(key(10, "early").rights(KeyRight.TRADER, KeyRight.CUSTODY, KeyRight.WITHDRAW));
         upgradeToVersion7();
@@ -331,7 +346,7 @@ class KeysTest {
         addEnroller();
         requireTwoForDeposits();
         final AccessView before = rig.engine().access();
-        final byte[] definitions = rig.engine().venue().definitions(0).bytes();
+        final byte[] definitions = new DefinitionPage(rig.engine(), 0).bytes();
         rig.send(ENROLLER, key(CUSTOMER, "api").memo(new byte[3]));
         assertThat(rig.engine().access()).isSameAs(before);
 
@@ -341,7 +356,7 @@ class KeysTest {
         assertThat(rig.engine().venue().session(CUSTOMER))
             .isEqualTo(new VenueView.SessionTerms(CUSTOMER, EngineRig.TRADER, CUSTOMER, false, -1, false));
         assertThat(rig.engine().access()).isEqualTo(before);
-        assertThat(rig.engine().venue().definitions(0).bytes()).isEqualTo(definitions);
+        assertThat(new DefinitionPage(rig.engine(), 0).bytes()).isEqualTo(definitions);
         rig.open(++connection, CUSTOMER, rig.engine().venue().key(CUSTOMER, "second").id());
         assertThat(rig.engine().isOpen(connection)).isFalse();
     }

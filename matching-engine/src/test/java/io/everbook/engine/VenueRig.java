@@ -70,7 +70,7 @@ public final class VenueRig {
     }
 
     private synchronized DefinitionPage page(final long cursor) {
-        return engine().venue().definitions(cursor);
+        return new DefinitionPage(engine(), cursor);
     }
 
     /**

@@ -17,8 +17,10 @@ import io.everbook.cli.cluster.SwitchoverCommand;
 import io.everbook.cli.daily.CancelCommand;
 import io.everbook.cli.daily.ChannelCommand;
 import io.everbook.cli.daily.DepositCommand;
+import io.everbook.cli.daily.ExtensionsCommand;
 import io.everbook.cli.daily.HaltCommand;
 import io.everbook.cli.daily.KillSwitchCommand;
+import io.everbook.cli.daily.PerpetualCommand;
 import io.everbook.cli.daily.ResumeCommand;
 import io.everbook.cli.daily.ShowCommand;
 import io.everbook.cli.daily.TradeCommand;
@@ -85,7 +87,7 @@ public final class Everbook implements Runnable {
         HistoryCommand.class,
         DoctorCommand.class, LimitsCommand.class, ReplaceCommand.class, ConfigCommand.class, InitCommand.class,
         ClassesCommand.class, ServeCommand.class, VenueCommand.class, SafetyCommand.class,
-        StatementCommand.class, ReconcileCommand.class);
+        StatementCommand.class, ReconcileCommand.class, ExtensionsCommand.class, PerpetualCommand.class);
 
     @Spec
     private CommandSpec spec;

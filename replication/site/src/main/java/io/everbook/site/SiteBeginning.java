@@ -2,10 +2,12 @@ package io.everbook.site;
 
 import io.everbook.api.Epoch;
 import io.everbook.api.EverbookException;
+import io.everbook.embedded.EngineFile;
 import io.everbook.engine.EngineConfig;
 import io.everbook.files.AtomicFiles;
 import io.everbook.journal.JournalConfig;
 import io.everbook.journal.JournalWriter;
+import io.everbook.protocol.PolicyKind;
 import io.everbook.site.generation.Generation;
 import io.everbook.site.state.Roster;
 import io.everbook.site.state.SiteDirectory;
@@ -13,6 +15,7 @@ import io.everbook.site.state.SiteDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 
 /**
@@ -52,8 +55,8 @@ public final class SiteBeginning {
         }
     }
 
-    private static void requireSameEngine(final EngineConfig own, final Path file) throws IOException {
-        final EngineConfig kept = EngineConfig.ofCanonical(Files.readString(file));
+    private static void requireSameEngine(final EngineConfig own, final Path file) {
+        final EngineConfig kept = EngineFile.read(file);
         if (!kept.isAmongSites()) {
             throw new EverbookException(file.getParent() + " was not written in the mode that sites require; use an"
                 + " exchange that 'everbook serve' created");
@@ -61,6 +64,11 @@ public final class SiteBeginning {
         if (!kept.canonical().equals(own.canonical())) {
             throw new EverbookException("the site's engine.* settings must match those in " + file + ":\n"
                 + kept.canonical());
+        }
+        final List<String> extensions = kept.laterPolicies(PolicyKind.EXTENSION);
+        if (!own.laterPolicies(PolicyKind.EXTENSION).containsAll(extensions)) {
+            throw new EverbookException("the exchange in " + file.getParent() + " has extensions that the site lacks;"
+                + " add this to the file of every site: engine.extensions=" + String.join(",", extensions));
         }
     }
 

@@ -12,9 +12,11 @@ import io.everbook.site.query.StateClient;
 import picocli.CommandLine.Mixin;
 
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /**
  * A mixin that logs on as an operator, sends admin commands one at a time and prints the outcome of each.
@@ -29,7 +31,8 @@ public final class AdminCommandRunner {
     @Mixin
     private Report report;
 
-    private final Map<String, Command<?>> steps = new LinkedHashMap<>();
+    private final Map<Reason, String> explanations = new EnumMap<>(Reason.class);
+    private final Map<String, Supplier<Command<?>>> steps = new LinkedHashMap<>();
 
     /** Creates an instance for the command-line parser. */
     public AdminCommandRunner() {
@@ -43,7 +46,30 @@ public final class AdminCommandRunner {
      * @return this runner.
      */
     public AdminCommandRunner step(final String what, final Command<?> command) {
+        return lateStep(what, () -> command);
+    }
+
+    /**
+     * Adds a command that is created after the logon, because it contains the time.
+     *
+     * @param what the description.
+     * @param command creates the command.
+     * @return this.
+     */
+    public AdminCommandRunner lateStep(final String what, final Supplier<Command<?>> command) {
         steps.put(what, command);
+        return this;
+    }
+
+    /**
+     * Replaces the usual explanation of a rejection.
+     *
+     * @param outcome the reject reason.
+     * @param text the explanation.
+     * @return this.
+     */
+    public AdminCommandRunner explain(final Reason outcome, final String text) {
+        explanations.put(outcome, outcome + ": " + text);
         return this;
     }
 
@@ -76,8 +102,8 @@ public final class AdminCommandRunner {
         final List<Map<String, String>> results = new ArrayList<>();
         boolean done = true;
         try (OperatorSession session = person.logOn(sites.client())) {
-            for (final Map.Entry<String, Command<?>> step : steps.entrySet()) {
-                final Reason outcome = send(session, step.getKey(), step.getValue());
+            for (final Map.Entry<String, Supplier<Command<?>>> step : steps.entrySet()) {
+                final Reason outcome = send(session, step.getKey(), step.getValue().get());
                 results.add(Map.of("step", step.getKey(), "outcome", outcome == Reason.NONE ? "DONE" : outcome.name()));
                 done &= outcome == Reason.NONE;
                 if (outcome != Reason.NONE && outcome != Reason.AWAITS_APPROVAL) {
@@ -95,7 +121,7 @@ public final class AdminCommandRunner {
     private Reason send(final OperatorSession session, final String what, final Command<?> command) {
         final long before = session.cancelled();
         final Reason outcome = command instanceof MassCancel cancel ? session.cancelAll(cancel) : session.send(command);
-        String result = OperatorSession.explain(outcome);
+        String result = explanations.getOrDefault(outcome, OperatorSession.explain(outcome));
         if (command instanceof MassCancel) {
             report.field("cancelled", session.cancelled());
             result += "; " + (session.cancelled() - before) + " cancelled";

@@ -181,6 +181,10 @@ public final class OperatorSession implements AutoCloseable, EventListener, Clie
                 + " the operator, and the operator must keep one SYSTEM key without expiry (two personal keys under"
                 + " dual control)";
             case ID_REUSED -> outcome + ": this id was used for another account, asset or amount; nothing was booked";
+            case EXTENSION_FAILED -> outcome + ": find the cause in the leader's log, then run 'everbook extension"
+                + " activate'";
+            case WITHDRAWALS_SUSPENDED -> outcome + ": an extension blocks this asset; see 'everbook extension list'"
+                + " and 'everbook perpetual show'";
             case UNKNOWN_TRADE -> outcome + ": the trade does not exist, is already busted, or has left the bust"
                 + " window";
             default -> outcome.name();

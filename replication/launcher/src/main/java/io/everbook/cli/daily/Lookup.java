@@ -2,6 +2,7 @@ package io.everbook.cli.daily;
 
 import io.everbook.api.Balances;
 import io.everbook.api.EverbookException;
+import io.everbook.perpetuals.Perpetuals;
 import io.everbook.site.query.Row;
 import io.everbook.site.query.StateClient;
 
@@ -16,7 +17,8 @@ final class Lookup implements AutoCloseable {
     static final String INSTRUMENT = "Symbol or id of the instrument.";
     static final String ACCOUNT = "Name or id of the account.";
     private static final Map<String, Integer> INTERNAL = Map.of("fees", Balances.FEE_ACCOUNT,
-        "suspense", Balances.SUSPENSE_ACCOUNT, "corrections", Balances.CORRECTIONS_ACCOUNT);
+        "suspense", Balances.SUSPENSE_ACCOUNT, "corrections", Balances.CORRECTIONS_ACCOUNT,
+        "insurance-fund", Perpetuals.FUND_ACCOUNT);
 
     private final Map<List<String>, List<Row>> known = new HashMap<>();
     private final StateClient state;
@@ -51,7 +53,8 @@ final class Lookup implements AutoCloseable {
                 return new Row(Map.of("id", id, "name", internal.getKey()));
             }
         }
-        return find("account", nameOrId);
+        // The accounts of other extensions have no names.
+        return nameOrId.matches("-[1-9]\\d{2,6}") ? new Row(Map.of("id", nameOrId)) : find("account", nameOrId);
     }
 
     /** An asset that is not defined has the decimals that its instruments give it, and none without an instrument. */

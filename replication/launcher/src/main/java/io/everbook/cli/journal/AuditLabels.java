@@ -10,6 +10,8 @@ import io.everbook.engine.MatchingEngine;
 import io.everbook.journal.JournalReader;
 import io.everbook.journal.RecordView;
 import io.everbook.logging.Log;
+import io.everbook.perpetuals.Perpetuals;
+import io.everbook.perpetuals.wire.CommandType;
 import io.everbook.protocol.NameChangedDecoder;
 import io.everbook.protocol.NameKind;
 
@@ -22,6 +24,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Explains the ids and amounts of admin commands, with the names and decimals that were in force at the time. */
 final class AuditLabels {
@@ -110,6 +113,10 @@ final class AuditLabels {
 
     private String label(final DecodedMessage command, final String path, final long value) {
         final String field = path.substring(path.indexOf('.') + 1);
+        if ("commandType".equals(path) && integer(command, "extension") == Perpetuals.ID) {
+            return Stream.of(CommandType.values()).filter(type -> type.code() == value).map(Enum::name).findFirst()
+                .orElse(null);
+        }
         if (KINDS.containsKey(field)) {
             return names.of(KINDS.get(field), (int) value).name();
         }

@@ -14,6 +14,8 @@ import io.everbook.gateway.sandbox.SandboxExchange;
 import io.everbook.gateway.sandbox.SandboxMarket;
 import io.everbook.history.HistoryConfig;
 import io.everbook.history.HistoryWriter;
+import io.everbook.perpetuals.Perpetuals;
+import io.everbook.protocol.PolicyKind;
 import io.everbook.site.access.NewKey;
 import org.agrona.CloseHelper;
 import picocli.CommandLine.Command;
@@ -40,8 +42,8 @@ import java.util.stream.Collectors;
  */
 @Command(
     name = "serve",
-    description = "Run a sandbox exchange in one process, with FIX and JSON on loopback, two instruments and two"
-        + " traders.")
+    description = "Run a sandbox exchange in one process, with FIX and JSON on loopback, two spot instruments, a"
+        + " perpetual and two traders.")
 public final class ServeCommand implements Callable<Integer> {
     private static final int TRADERS = 2;
     private static final int MAKER = SandboxMarket.FIRST_TRADER + TRADERS;
@@ -115,6 +117,9 @@ public final class ServeCommand implements Callable<Integer> {
             if (Files.notExists(keys())) {
                 addTraders(served);
             }
+            if (DemonstrationPrices.start(served, line -> report.line("%s", line))) {
+                SandboxPerpetual.quote(served, MAKER);
+            }
             printConnectionDetails(served, secrets);
             if (!rows.isEmpty()) {
                 MarketReplay.start(served.exchange().submitter(MAKER), rows, rate);
@@ -142,6 +147,7 @@ public final class ServeCommand implements Callable<Integer> {
             new SandboxExchange(directory, engine(), config, ServeCommand::warn, market::setUp);
             HistoryWriter writer = HistoryWriter.launch(history, served.exchange())) {
             onStarted(served, writer);
+            DemonstrationPrices.start(served, line -> report.line("%s", line));
             final Gateway gateway = served.gateway();
             report.line("%s: FIX 4.4 at 127.0.0.1:%d, JSON at http://127.0.0.1:%d", venue, gateway.fixPort(),
                 gateway.jsonPort());
@@ -168,11 +174,12 @@ public final class ServeCommand implements Callable<Integer> {
 
     private EngineConfig engine() {
         final Path recordedSettings = directory.resolve(EngineFile.NAME);
-        if (settings.isEmpty()) {
-            return Files.exists(recordedSettings) ? EngineFile.read(recordedSettings).amongSites()
-                : SandboxMarket.engine();
+        final EngineConfig kept = Files.exists(recordedSettings) ? EngineFile.read(recordedSettings) : null;
+        if (settings.isEmpty() && kept != null) {
+            return kept.amongSites();
         }
-        final Map<String, String> all = new TreeMap<>(Map.of("risk", "SPOT"));
+        final Map<String, String> all = new TreeMap<>(Map.of("risk", "SPOT", "extensions",
+            kept == null ? Perpetuals.NAME : String.join(",", kept.laterPolicies(PolicyKind.EXTENSION))));
         settings.forEach((key, value) -> all.put(key.replaceFirst("^engine\\.", ""), value));
         return EngineConfig.ofCanonical(all.entrySet().stream()
             .map(setting -> setting.getKey() + '=' + setting.getValue()).collect(
@@ -197,6 +204,13 @@ public final class ServeCommand implements Callable<Integer> {
             served.administer(SandboxMarket.key(id, SandboxMarket.PASSWORD, password));
         }
         SandboxMarket.trader(MAKER).forEach(served::administer);
+        if (served.exchange().config().engine().laterPolicies(PolicyKind.EXTENSION).contains(Perpetuals.NAME)) {
+            try {
+                SandboxPerpetual.define(served, MAKER);
+            } catch (final EverbookException ex) {
+                warn("the engine's settings do not allow the perpetual: " + ex.getMessage());
+            }
+        }
     }
 
     private void printConnectionDetails(final SandboxExchange served, final SandboxSecrets secrets) throws IOException {

@@ -23,7 +23,9 @@ public final class Topics {
 
     /** Whether a key may read a topic. The venue's definitions include the proofs of keys, so they need SYSTEM. */
     public static boolean allows(final ParticipantKey key, final String topic) {
-        return key.participant() == Genesis.OPERATOR_PARTICIPANT
+        // A price feed needs an instrument's id and decimals.
+        return key.has(KeyRight.PRICES) && key.id() != 0 && "instrument".equals(topic)
+            || key.participant() == Genesis.OPERATOR_PARTICIPANT
             && (key.has(KeyRight.SYSTEM) || key.has(KeyRight.MARKET_OPS) && !"venue".equals(topic));
     }
 
@@ -50,7 +52,7 @@ public final class Topics {
         final DataOutputStream out) throws IOException {
         return switch (topic) {
             case "venue" -> {
-                final DefinitionPage page = engine.venue().definitions(cursor);
+                final DefinitionPage page = new DefinitionPage(engine, cursor);
                 out.write(page.bytes());
                 yield page.next();
             }
