@@ -103,7 +103,7 @@ public final class PerpetualCommand {
         final Row instrument = find(runner, symbol);
         return runner.step("start settling " + Lookup.label(instrument) + " at " + price,
             PerpetualCommands.settleFinally(instrument.integer("id"), parsePrice("PRICE", price, instrument)))
-            .explain(Reason.ILLEGAL_TRANSITION, "it must be halted first, and can be settled only once").run();
+            .explain(Reason.WRONG_STATE, "it must be halted first, and can be settled only once").run();
     }
 
     private static Row find(final AdminCommandRunner runner, final String symbol) {
