@@ -67,6 +67,15 @@ public interface ExtensionHost {
      */
     long available(int account, int asset);
 
+    /**
+     * Reads a whole balance, to which the limit of {@link #post} applies.
+     *
+     * @param account the account id.
+     * @param asset the asset id.
+     * @return the amount, including what is reserved or held.
+     */
+    long balance(int account, int asset);
+
     /** {@return whether a wallet channel has neither resumed nor been suspended since a promotion (rule RES-1)} */
     boolean awaitsChannels();
 

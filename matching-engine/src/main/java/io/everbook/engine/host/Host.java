@@ -143,6 +143,11 @@ public final class Host implements ExtensionHost {
     }
 
     @Override
+    public long balance(final int account, final int asset) {
+        return asset > 0 ? state.ledger().balances().balance(account, asset) : 0;
+    }
+
+    @Override
     public boolean awaitsChannels() {
         return state.ledger().custody().closedChannels() > 0;
     }

@@ -32,6 +32,8 @@ class RuleTest {
             .flatMap(type -> type.getMethods().stream()).filter(method -> method.isAnnotatedWith(Rule.class))
             .filter(method -> isTest(method)).forEach(method ->
                 tested.addAll(Set.of(method.getAnnotationOfType(Rule.class).value())));
+        // The module of perpetuals has a test like this one for its own page.
+        tested.addAll(ids(RULES.resolve("perpetuals.md"), "#"));
         assertThat(tested).isEqualTo(indexed()).hasSizeGreaterThan(50);
     }
 

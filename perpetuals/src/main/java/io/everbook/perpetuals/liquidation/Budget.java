@@ -49,10 +49,13 @@ final class Budget {
         used.add(work, amount);
     }
 
+    boolean isSpent(final Work work) {
+        return used.get(work) >= work.limit && used.get(Work.SEQUENCE) == host.sequence();
+    }
+
     /** Returns whether more of some work fits into this record, and yields the record if not. */
     boolean allows(final Work work) {
-        renew();
-        if (used.get(work) < work.limit) {
+        if (!isSpent(work)) {
             return true;
         }
         host.yieldRecord();

@@ -57,15 +57,15 @@ public final class Clearing {
         rates.catchUp(market);
         final int buyer = positions.fill(market, trade, Side.BUY);
         final int seller = positions.fill(market, trade, Side.SELL);
-        if (tag == Ids.LIQUIDATION) {
-            liquidation.afterFill(market, trade, toFund);
-        } else if (tag == Ids.DELEVERAGING) {
-            liquidation.afterDeleveragingFill(market, trade);
-        }
         if (tag != 0) {
             budget.spend(Budget.Work.FILLS, 1);
         } else if (trade.kind() != TradeView.Kind.MATCH) {
             market.requestSweep();
+        }
+        if (tag == Ids.LIQUIDATION) {
+            liquidation.afterFill(market, trade, toFund);
+        } else if (tag == Ids.DELEVERAGING) {
+            liquidation.afterDeleveragingFill(market, trade);
         }
         afterFill(market, buyer, trade.kind());
         if (seller != buyer) {

@@ -31,6 +31,10 @@ final class ClosingOrder {
         holdings.attempt(holding, state.get(Name.ATTEMPT));
     }
 
+    void retry(final int holding) {
+        holdings.attempt(holding, 0);
+    }
+
     /** Returns the first holding that has not been tried, or NONE. */
     int next(final Unit unit) {
         int best = Table.NONE;

@@ -34,7 +34,9 @@ final class Liquidation {
         /** The instrument of the last request, or 0. */
         REQUESTED,
         /** The last record in which the current order was entered or traded. */
-        ORDER_SEQUENCE
+        ORDER_SEQUENCE,
+        /** The quantity that the current order has not filled. */
+        UNFILLED
     }
 
     private static final Phase[] PHASES = Phase.values();
@@ -108,7 +110,7 @@ final class Liquidation {
         final int holding = store.holdings().find(trade.account(side), market);
         unit.load(trade.account(side), market, holding);
         final boolean resumes = state.get(Name.ORDER_SEQUENCE) != store.host().sequence();
-        if (!unit.mayBeLiquidated() || resumes && !unit.isUnsafe()
+        if (!unit.mayBeLiquidated() || resumes && !unit.isUnsafe() || budget.isSpent(Budget.Work.FILLS)
             || !Sides.reduces(store.holdings().size(holding), Sides.sign(side) * market.lots(trade.quantity()))) {
             return Verdict.REFUSED;
         }
@@ -124,6 +126,10 @@ final class Liquidation {
         state.set(Name.ORDER_SEQUENCE, store.host().sequence());
         fund.settle(unit.load(trade.account(trade.takerSide()), market), market, toFund, trade.tradeId());
         store.events().liquidationTraded(market, trade, trade.takerSide());
+        state.add(Name.UNFILLED, -trade.quantity());
+        if (state.get(Name.UNFILLED) > 0 && budget.isSpent(Budget.Work.FILLS)) {
+            order.retry(store.holdings().find(unit.account(), market));
+        }
     }
 
     void afterDeleveragingFill(final Market market, final TradeView trade) {
@@ -187,6 +193,7 @@ final class Liquidation {
         final boolean slices = market.get(Setting.SLICE) > 0 && unit.equity() >= 0
             && market.value(market.mark(), lots) > market.get(Setting.SLICE_ABOVE);
         final long quantity = market.quantity(slices ? exact.ceil(lots, market.get(Setting.SLICE), MILLION) : lots);
+        state.set(Name.UNFILLED, quantity);
         return store.host()
             .enterOrder(unit.account(), market.id(), side, limit, quantity, TimeInForce.IOC, Ids.LIQUIDATION);
     }

@@ -22,6 +22,9 @@ public final class Market {
     private final int row;
     private final int id;
     private final Listing listing;
+    private final int asset;
+    private final long lotSize;
+    private final long lotValue;
     private final Table slots;
 
     Market(final ExtensionHost host, final Table table, final int row) {
@@ -30,6 +33,9 @@ public final class Market {
         this.row = row;
         id = (int) table.key(row);
         listing = host.listing(id);
+        asset = listing.quoteAsset();
+        lotSize = listing.lotSize();
+        lotValue = listing.lotValue();
         slots = TableId.SLOTS.open(host, id, 1);
     }
 
@@ -45,7 +51,7 @@ public final class Market {
 
     /** Returns the settlement asset. */
     public int asset() {
-        return listing.quoteAsset();
+        return asset;
     }
 
     /** Reads a setting by its index in a command. */
@@ -110,17 +116,17 @@ public final class Market {
 
     /** Returns the signed value of some lots at a price (NUM-2). */
     public long value(final long price, final long lots) {
-        return Exact.product(Exact.product(price, lots), listing.lotValue());
+        return Exact.product(Exact.product(price, lots), lotValue);
     }
 
     /** Converts quantity units to lots. */
     public long lots(final long quantity) {
-        return quantity / listing.lotSize();
+        return quantity / lotSize;
     }
 
     /** Converts lots to quantity units. */
     public long quantity(final long lots) {
-        return Exact.product(lots, listing.lotSize());
+        return Exact.product(lots, lotSize);
     }
 
     /** Returns the position limit. */
@@ -135,7 +141,7 @@ public final class Market {
 
     /** Returns the largest size that NUM-4 allows. */
     public long capacity() {
-        return Math.min(MAX_VALUE / priceBound() / listing.lotValue(), lots(MAX_QUANTITY));
+        return Math.min(MAX_VALUE / priceBound() / lotValue, lots(MAX_QUANTITY));
     }
 
     /** Records a size and a price as in use, so that no later setting can make their values overflow. */

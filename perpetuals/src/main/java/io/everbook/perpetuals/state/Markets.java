@@ -25,8 +25,7 @@ public final class Markets {
         if (row == Table.NONE) {
             return null;
         }
-        // A rejected definition leaves a handle behind, whose row may go to another instrument.
-        if (handles[row] == null || handles[row].id() != instrument) {
+        if (handles[row] == null) {
             handles[row] = new Market(host, table, row);
         }
         return handles[row];
@@ -50,7 +49,8 @@ public final class Markets {
             before = after;
             after = next(after);
         }
-        table.findOrAdd(instrument);
+        // A rejected definition may have left a handle behind.
+        handles[table.findOrAdd(instrument)] = null;
         final Market market = find(instrument);
         market.set(Field.NEXT_INSTRUMENT, after == null ? 0 : after.id());
         if (before == null) {

@@ -10,7 +10,7 @@ import io.everbook.perpetuals.wire.Ids;
  * balance too, so that the account's statement shows them.
  */
 public final class Wallets {
-    private static final long MAX_BALANCE = 1L << 62;
+    private static final long MAX_BALANCE = (1L << 62) - 1;
     /** Leaves room for the profit, funding and fees of any one trade. */
     private static final long MAX_TRADING_BALANCE = MAX_BALANCE - 16 * Market.MAX_VALUE;
 
@@ -46,7 +46,7 @@ public final class Wallets {
 
     /** Returns whether a balance is so close to the ledger's limit that a trade might not be paid in full. */
     public boolean isNearLimit(final int account, final Market market) {
-        return Math.abs(host.available(account, market.asset())) > MAX_TRADING_BALANCE;
+        return Math.abs(host.balance(account, market.asset())) > MAX_TRADING_BALANCE;
     }
 
     /** Posts as much of a signed amount as the ledger's limit allows, and returns that. */
@@ -55,7 +55,7 @@ public final class Wallets {
             return amount == 0 ? 0 : -move(to, from, market, -amount, why);
         }
         final int asset = market.asset();
-        final long room = Exact.sum(MAX_BALANCE, Math.min(host.available(from, asset), -host.available(to, asset)));
+        final long room = Exact.sum(MAX_BALANCE, Math.min(host.balance(from, asset), -host.balance(to, asset)));
         final long moved = Math.max(0, Math.min(Math.min(amount, MAX_BALANCE), room));
         host.post(from, to, asset, moved, why, market.id());
         return moved;
