@@ -107,6 +107,7 @@
                 <source>../../matching-engine/src/testFixtures/java</source>
                 <source>../client/src/testFixtures/java</source>
                 <source>../site/src/testFixtures/java</source>
+                <source>../gateway/src/testFixtures/java</source>
               </sources>
             </configuration>
           </execution>

@@ -3,7 +3,6 @@ package io.everbook.history;
 import io.everbook.api.BustTrade;
 import io.everbook.api.CancelOrder;
 import io.everbook.api.DefineParticipant;
-import io.everbook.api.Epoch;
 import io.everbook.api.NewOrder;
 import io.everbook.api.NewOrderList;
 import io.everbook.api.OrderLeg;
@@ -27,7 +26,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** What the writer does in any database. */
-abstract class WriterContract extends WriterFixture {
+abstract class WriterContract extends PerpetualsContract {
     static final Path SCHEMA_PAGE = Path.of(System.getProperty("everbook.root"), "docs/reference/history-schema.md");
 
     final Random random = new Random(1);
@@ -243,11 +242,5 @@ abstract class WriterContract extends WriterFixture {
         write();
 
         assertThat(contents(database)).containsExactlyElementsOf(expected);
-    }
-
-    private void promote(final long kept, final int count) throws IOException {
-        exchange.close();
-        JournalCuts.promote(home(), kept, count * Epoch.SITES);
-        open();
     }
 }

@@ -4,6 +4,7 @@ import io.everbook.api.AmendOrder;
 import io.everbook.api.BustTrade;
 import io.everbook.api.CancelOrder;
 import io.everbook.api.Command;
+import io.everbook.api.Epoch;
 import io.everbook.api.EventListener;
 import io.everbook.api.NewOrder;
 import io.everbook.api.SetFees;
@@ -12,6 +13,8 @@ import io.everbook.api.SetOrderLimits;
 import io.everbook.api.TradingSession;
 import io.everbook.embedded.EmbeddedConfig;
 import io.everbook.embedded.EmbeddedExchange;
+import io.everbook.gateway.sandbox.JournalCuts;
+import io.everbook.gateway.sandbox.PerpetualScript;
 import io.everbook.gateway.sandbox.SandboxMarket;
 import io.everbook.history.sql.Table;
 import io.everbook.protocol.NameKind;
@@ -21,6 +24,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -81,8 +85,8 @@ abstract class WriterFixture {
 
     void open() {
         sessions.clear();
-        exchange = EmbeddedExchange.open(EmbeddedConfig.builder().directory(home()).engine(SandboxMarket.engine())
-            .clock(() -> nowNs).messages(message -> { }).conclude());
+        exchange = EmbeddedExchange.open(EmbeddedConfig.builder().directory(home()).clock(() -> nowNs)
+            .engine(PerpetualScript.engine().conclude().amongSites()).messages(message -> { }).conclude());
     }
 
     void submit(final int session, final Command<?> command) {
@@ -131,6 +135,12 @@ abstract class WriterFixture {
         return writer;
     }
 
+    void promote(final long kept, final int count) throws IOException {
+        exchange.close();
+        JournalCuts.promote(home(), kept, count * Epoch.SITES);
+        open();
+    }
+
     void write() {
         caughtUp(launch(config("writer"))).close();
     }
@@ -160,7 +170,7 @@ abstract class WriterFixture {
         return rows(database, List.of(query));
     }
 
-    private static List<String> rows(final HistoryDatabase of, final List<String> statements) {
+    static List<String> rows(final HistoryDatabase of, final List<String> statements) {
         try (Connection connection = of.connect(); Statement statement = connection.createStatement()) {
             final List<String> rows = new ArrayList<>();
             for (final String text : statements) {

@@ -22,6 +22,7 @@ import io.everbook.cli.Commands;
 import io.everbook.embedded.EmbeddedConfig;
 import io.everbook.embedded.EmbeddedExchange;
 import io.everbook.engine.EngineConfig;
+import io.everbook.gateway.sandbox.PerpetualScript;
 import io.everbook.history.HistoryConfig;
 import io.everbook.history.HistoryDatabase;
 import io.everbook.history.HistoryWriter;
@@ -112,6 +113,10 @@ final class Books implements AutoCloseable, EventListener {
 
     Path snapshot() {
         return exchange.snapshot().join();
+    }
+
+    PerpetualScript perpetual() {
+        return new PerpetualScript(this::send, ns -> nowNs += ns).define();
     }
 
     void nextDay() {
