@@ -27,7 +27,8 @@ final class SampleMessage {
     private static final String OFFSET = "EncodingOffset";
     private static final String HEADER_LENGTH = "HeaderLength";
     /** Added since the bytes were kept, which stay as they are. */
-    private static final List<String> LATER_CHOICES = List.of("reduceOnly", "follows", "custody", "withdraw", "enrol");
+    private static final List<String> LATER_CHOICES =
+        List.of("reduceOnly", "follows", "custody", "withdraw", "enrol", "onMark", "onIndex", "prices");
 
     private SampleMessage() {
     }
