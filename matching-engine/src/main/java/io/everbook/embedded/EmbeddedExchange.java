@@ -8,6 +8,7 @@ import io.everbook.api.JvmFlags;
 import io.everbook.api.RiskPolicy;
 import io.everbook.api.TradingSession;
 import io.everbook.engine.BookView;
+import io.everbook.engine.ExtensionsView;
 import io.everbook.engine.MatchingEngine;
 import io.everbook.engine.MoneyView;
 import io.everbook.journal.JournalWriter;
@@ -396,6 +397,11 @@ public final class EmbeddedExchange implements AutoCloseable {
         return readable().money();
     }
 
+    /** {@return a live view of the extensions, for the exchange's thread only} */
+    public ExtensionsView extensions() {
+        return readable().extensions();
+    }
+
     MatchingEngine readable() {
         guard.requireNotElsewhere();
         return core.engine();
@@ -411,11 +417,7 @@ public final class EmbeddedExchange implements AutoCloseable {
         return core.chain();
     }
 
-    /**
-     * Returns the custom risk policy. Read its state only on the exchange's thread.
-     *
-     * @return the policy, or null if the exchange has a built-in policy or none.
-     */
+    /** {@return the custom risk policy, or null if there is none; read its state only on the exchange's thread} */
     public RiskPolicy riskPolicy() {
         return readable().riskPolicy();
     }

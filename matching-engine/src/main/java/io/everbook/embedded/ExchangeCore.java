@@ -25,6 +25,9 @@ import java.util.concurrent.CompletableFuture;
  * durable. Call {@link #throwIfAnyListenerThrew} after each operation. It is used on the exchange's thread.
  */
 final class ExchangeCore implements AutoCloseable {
+    /** An extension can keep creating work, so a command waits for no more records than this if one is active. */
+    private static final int MAX_RECORDS_BEFORE_COMMAND = 16;
+
     private final EmbeddedConfig config;
     private final JournalWriter journal;
     private final MatchingEngine engine;
@@ -125,7 +128,10 @@ final class ExchangeCore implements AutoCloseable {
             config.engine().requirePolicy(change.policy(), change.name());
         }
         final int instrument = commandHeader.wrap(buffer, MessageHeaderDecoder.ENCODED_LENGTH).instrument();
-        while (engine.mayBeBusy(timeNs, header.templateId(), instrument)) {
+        for (long records = 0; engine.mayBeBusy(timeNs, header.templateId(), instrument); records++) {
+            if (records == MAX_RECORDS_BEFORE_COMMAND && !engine.extensions().list().isEmpty()) {
+                break;
+            }
             process(timeNs, 0, timeAdvanced, timeAdvancedLength);
         }
         pipeline.process(timeNs, 0, session.connection(), buffer, 0, length);

@@ -14,6 +14,7 @@ import io.everbook.protocol.CommandRejectedDecoder;
 import io.everbook.protocol.DeadMansSwitchSetDecoder;
 import io.everbook.protocol.EntryAppliedDecoder;
 import io.everbook.protocol.EventHeaderDecoder;
+import io.everbook.protocol.ExtensionEventDecoder;
 import io.everbook.protocol.FeesSetDecoder;
 import io.everbook.protocol.FillSettledDecoder;
 import io.everbook.protocol.IndicativePriceDecoder;
@@ -306,6 +307,11 @@ public abstract class EventTap implements EventListener {
 
     @Override
     public void onBalanceChanged(final BalanceChangedDecoder event) {
+        see(event.header(), 0, 0, 0);
+    }
+
+    @Override
+    public void onExtensionEvent(final ExtensionEventDecoder event) {
         see(event.header(), 0, 0, 0);
     }
 
