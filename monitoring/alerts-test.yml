@@ -269,6 +269,23 @@ tests:
         eval_time: 30m
         exp_samples: [{labels: '{alertname="EverbookLimitNear"}', value: 1}]
 
+  - name: one extension has failed and one perpetual is unpriced
+    interval: 1m
+    input_series:
+      - {series: 'everbook_leader_present', values: '1x40'}
+      - {series: 'everbook_site_leader{site="a"}', values: '1x40'}
+      - {series: 'everbook_extension_failed{site="a",extension="100"}', values: '1x40'}
+      - {series: 'everbook_extension_failed{site="a",extension="1"}', values: '0x40'}
+      - {series: 'everbook_extension_failed{site="behind",extension="1"}', values: '1x40'}
+      - {series: 'everbook_perpetual_priced{instrument="BTC-PERP"}', values: '0x40'}
+      - {series: 'everbook_perpetual_priced{instrument="ETH-PERP"}', values: '1x40'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 30m
+        exp_samples:
+          - {labels: '{alertname="EverbookExtensionFailed"}', value: 1}
+          - {labels: '{alertname="EverbookInstrumentUnpriced"}', value: 1}
+
   - name: no console
     interval: 1m
     input_series:

@@ -204,6 +204,29 @@ groups:
             diff DIR DIR'. Restore the site with 'everbook site --config FILE --seed-from PEER'.
           runbook: docs/operate/troubleshooting.md#a-site-has-diverged
 
+      - alert: EverbookExtensionFailed
+        expr: max by (extension) (everbook_extension_failed and on (site) everbook_site_leader == 1) > 0
+        labels:
+          severity: critical
+        annotations:
+          summary: >-
+            Extension {{ $labels.extension }} has failed, and its instruments are halted.
+          action: >-
+            Find the exception in a site's output. Activate a repaired version, and then resume the instruments.
+          runbook: docs/operate/monitor.md#extensions-and-perpetuals
+
+      - alert: EverbookInstrumentUnpriced
+        expr: max by (instrument) (everbook_perpetual_priced) == 0
+        for: 15s
+        labels:
+          severity: critical
+        annotations:
+          summary: >-
+            {{ $labels.instrument }} has no index price, so positions can be neither opened nor liquidated.
+          action: >-
+            Check that enough price feeds are running, and that their sources and clocks are current.
+          runbook: docs/operate/monitor.md#extensions-and-perpetuals
+
       - alert: EverbookUnwatched
         expr: absent(everbook_leader_present)
         for: 1m

@@ -67,7 +67,7 @@ class ModulesTest {
         .whereLayer("site").mayOnlyBeAccessedByLayers("publish", "standby", "gateway", "history", "console", "cli")
         .whereLayer("feed").mayOnlyBeAccessedByLayers("publish", "gateway", "history", "console", "cli")
         .whereLayer("outcome").mayOnlyBeAccessedByLayers("publish", "cli")
-        .whereLayer("embedded").mayOnlyBeAccessedByLayers("site", "standby", "gateway", "history", "cli")
+        .whereLayer("embedded").mayOnlyBeAccessedByLayers("site", "standby", "gateway", "history", "console", "cli")
         .whereLayer("engine")
         .mayOnlyBeAccessedByLayers("embedded", "publish", "site", "standby", "gateway", "history", "console", "cli")
         .whereLayer("journal")

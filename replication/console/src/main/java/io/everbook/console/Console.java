@@ -20,12 +20,14 @@ public final class Console implements AutoCloseable {
     private final StatusPoller poller;
     private final Books books;
     private final GatewayPoller gateways;
+    private final PerpetualsFollower perpetuals;
     private MetricsServer server;
 
     private Console(final ConsoleConfig config) {
         poller =
             new StatusPoller(config.sites.get(0), Objects.requireNonNullElse(config.host, config.sites.get(0).host()));
         books = new Books(config.sites, poller::cluster);
+        perpetuals = new PerpetualsFollower(config.sites, poller::cluster, config.perpetuals);
         gateways = new GatewayPoller(config.gateways);
     }
 
@@ -54,7 +56,8 @@ public final class Console implements AutoCloseable {
         final List<SiteConfig> local = List.copyOf(config.sites);
         new SiteMetrics(config.registry, poller::cluster).register();
         new MachineMetrics(config.registry, local).register();
-        final Page page = new Page(poller, gateways, books, local);
+        new PerpetualMetrics(config.registry, perpetuals::panel).register();
+        final Page page = new Page(poller, gateways, books, perpetuals, local);
         server = new MetricsServer(config.address, config.registry, () -> poller.cluster().notReady(local),
             Map.of("/", page::file, "/state", page::state));
     }
@@ -66,6 +69,6 @@ public final class Console implements AutoCloseable {
 
     @Override
     public void close() {
-        CloseHelper.quietCloseAll(server, gateways, books, poller);
+        CloseHelper.quietCloseAll(server, gateways, books, perpetuals, poller);
     }
 }

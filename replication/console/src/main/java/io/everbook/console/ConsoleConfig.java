@@ -23,6 +23,7 @@ public final class ConsoleConfig {
     final Set<InetSocketAddress> gateways = new LinkedHashSet<>();
     InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), PORT);
     PrometheusRegistry registry = new PrometheusRegistry();
+    PerpetualsDetail perpetuals = PerpetualsDetail.MARKETS;
     String host;
 
     /** Creates a configuration without sites that listens on {@link #PORT} of the loopback address. */
@@ -91,6 +92,18 @@ public final class ConsoleConfig {
      */
     public ConsoleConfig registry(final PrometheusRegistry own) {
         registry = Objects.requireNonNull(own);
+        return this;
+    }
+
+    /**
+     * Sets how much the console shows of perpetual futures. While they are active, it replays a local site's journal in
+     * an engine of its own, unless the detail is OFF.
+     *
+     * @param detail the detail; MARKETS is the default.
+     * @return this.
+     */
+    public ConsoleConfig perpetuals(final PerpetualsDetail detail) {
+        perpetuals = Objects.requireNonNull(detail);
         return this;
     }
 }

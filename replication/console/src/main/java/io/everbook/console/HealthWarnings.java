@@ -3,6 +3,7 @@ package io.everbook.console;
 import io.everbook.site.MoneyStatus;
 import io.everbook.site.PeerStatus;
 import io.everbook.site.SiteConfig;
+import io.everbook.site.state.ExtensionMetrics;
 
 import java.io.File;
 import java.util.ArrayList;
@@ -32,6 +33,7 @@ final class HealthWarnings {
             () -> concerns.add(site.name() + " does not respond.", "Start it on its host: ./everbook site --config"
                 + " FILE")));
         cluster.leader().map(PeerStatus::money).ifPresent(concerns::ofMoney);
+        cluster.leader().ifPresent(leader -> ExtensionMetrics.decode(leader.figures()).forEach(concerns::ofExtension));
         local.forEach(concerns::ofDisk);
         return concerns.found;
     }
@@ -74,6 +76,13 @@ final class HealthWarnings {
         if (money.closedChannels() > 0) {
             add("A channel has not resumed since the promotion, so no withdrawal can be committed.",
                 "Start its wallet service, or suspend the channel.");
+        }
+    }
+
+    private void ofExtension(final int id, final boolean hasFailed) {
+        if (hasFailed) {
+            add("Extension " + id + " has failed, and its instruments are halted.",
+                "Find the exception in a site's output, then activate a repaired version.");
         }
     }
 

@@ -7,6 +7,7 @@ import io.everbook.feed.FeedBook;
 import io.everbook.feed.FollowedInstrument;
 import io.everbook.feed.InstrumentFacts;
 import io.everbook.feed.MarketDataListener;
+import io.everbook.feed.TradeFlags;
 import io.everbook.protocol.FeedInstrumentDecoder;
 import io.everbook.protocol.FeedInstrumentRemovedDecoder;
 import io.everbook.protocol.FeedTradeBustedDecoder;
@@ -96,6 +97,9 @@ final class MarketView implements MarketDataListener {
 
     @Override
     public void onTrade(final FollowedInstrument instrument, final FeedTradeDecoder trade) {
+        if (TradeFlags.isOffBook(trade)) {
+            return;
+        }
         final Deque<List<String>> last = trades.computeIfAbsent(instrument.facts().id(), id -> new ArrayDeque<>());
         if (last.size() == TRADES) {
             last.removeLast();

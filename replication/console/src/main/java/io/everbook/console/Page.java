@@ -24,19 +24,24 @@ import java.util.stream.Stream;
  * Serves the status page and the JSON state that the page polls. Called on the HTTP server's threads.
  */
 final class Page {
-    private static final Pattern QUERY = Pattern.compile("(?:instrument=([\\w./-]{1,40}))?");
+    private static final Pattern QUERY =
+        Pattern.compile("(?:instrument=([\\w./-]{1,40}))?(?:(?:^|&)account=([ -~]{1,40}))?");
     private static final Gson JSON = new Gson();
 
     private final Reply file = read();
     private final StatusPoller poller;
     private final GatewayPoller gateways;
     private final Books books;
+    private final PerpetualsFollower perpetuals;
     private final List<SiteConfig> local;
 
-    Page(final StatusPoller poller, final GatewayPoller gateways, final Books books, final List<SiteConfig> local) {
+    Page(
+        final StatusPoller poller, final GatewayPoller gateways, final Books books,
+        final PerpetualsFollower perpetuals, final List<SiteConfig> local) {
         this.poller = poller;
         this.gateways = gateways;
         this.books = books;
+        this.perpetuals = perpetuals;
         this.local = local;
     }
 
@@ -47,12 +52,16 @@ final class Page {
     Reply state(final String query) {
         final Matcher asked = QUERY.matcher(query);
         if (!asked.matches()) {
-            return Reply.text(400, "invalid query; the only parameter is instrument=NUMBER or instrument=SYMBOL");
+            return Reply.text(400, "invalid query; the parameters are instrument=NUMBER or instrument=SYMBOL, and then"
+                + " account=NUMBER or account=NAME");
         }
         final ClusterView cluster = poller.cluster();
+        final PerpetualsPanel panel = perpetuals.panel();
         return new Reply(200, "application/json", Reply.NOTHING, JSON.toJson(Map.of(
             "leader", cluster.leader().map(PeerStatus::name).orElse(""), "spare", cluster.spare(),
-            "concerns", Stream.concat(HealthWarnings.of(cluster, local).stream(), gateways.concerns()).toList(),
+            "concerns", Stream.of(HealthWarnings.of(cluster, local).stream(), gateways.concerns(), panel.concerns())
+                .flatMap(concerns -> concerns).toList(),
+            "perpetuals", new PerpetualsState(panel, perpetuals.positions(Objects.toString(asked.group(2), ""))),
             "gateways", gateways.statuses(),
             "recovery", RecoveryView.of(cluster),
             "sites", cluster.sites().stream().map(site -> describe(cluster, site)).toList(),
@@ -78,6 +87,9 @@ final class Page {
     private record Host(
         Long diskFreeBytes, Long snapshotAgeMs, Long snapshotSequence, String build, int logicVersion,
         int maxLogicVersion) {
+    }
+
+    private record PerpetualsState(PerpetualsPanel panel, List<PerpetualsReplica.Position> positions) {
     }
 
     /** Loads the page, with a content security policy that allows only its own script and style. */

@@ -6,6 +6,7 @@ import io.everbook.site.CommandStage;
 import io.everbook.site.MoneyStatus;
 import io.everbook.site.PeerStatus;
 import io.everbook.site.StandbyStatus;
+import io.everbook.site.state.ExtensionMetrics;
 import io.prometheus.metrics.model.registry.Collector;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.prometheus.metrics.model.snapshots.ClassicHistogramBuckets;
@@ -41,6 +42,7 @@ final class SiteMetrics {
         ofStandbys();
         ofBackups();
         ofMoney();
+        ofExtensions();
         ofNetwork();
         ofJvm();
         registry.register((Collector) this::stages);
@@ -120,6 +122,12 @@ final class SiteMetrics {
                 }
             }
         });
+    }
+
+    private void ofExtensions() {
+        new MetricFamily(registry, "site", "extension").add("extension_failed", "1 if the extension has failed.",
+            to -> cluster.get().answers().values().forEach(status -> ExtensionMetrics.decode(status.figures())
+                .forEach((id, hasFailed) -> to.add(hasFailed ? 1 : 0, status.name(), id.toString()))));
     }
 
     private void ofNetwork() {

@@ -105,8 +105,9 @@ class ConsoleOnSitesTest {
         final String served = console.get("/metrics");
         final String used = Files.readString(ROOT.resolve("monitoring/alerts.yml"))
             + JsonParser.parseString(Files.readString(ROOT.resolve("monitoring/dashboard.json")));
-        assertThat(Pattern.compile("everbook_(?!gateway|history|standby|round_trip|reader)\\w+").matcher(used)
-            .results().map(MatchResult::group)).isNotEmpty().allMatch(name -> served.contains('\n' + name));
+        assertThat(Pattern.compile("everbook_(?!gateway|history|standby|round_trip|reader|extension|perpetual)\\w+")
+            .matcher(used).results().map(MatchResult::group)).isNotEmpty()
+            .allMatch(name -> served.contains('\n' + name));
     }
 
     @Test

@@ -38,7 +38,7 @@ class MoneyHealthTest {
         }
     }
 
-    private static List<Double> values(final PrometheusRegistry registry, final String name) {
+    static List<Double> values(final PrometheusRegistry registry, final String name) {
         return registry.scrape().stream().filter(metric -> metric.getMetadata().getName().equals(name))
             .flatMap(metric -> ((GaugeSnapshot) metric).getDataPoints().stream())
             .map(GaugeSnapshot.GaugeDataPointSnapshot::getValue).toList();

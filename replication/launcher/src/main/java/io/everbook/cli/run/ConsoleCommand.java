@@ -5,6 +5,7 @@ import io.everbook.cli.support.ListenAddress;
 import io.everbook.cli.support.Report;
 import io.everbook.console.Console;
 import io.everbook.console.ConsoleConfig;
+import io.everbook.console.PerpetualsDetail;
 import io.everbook.site.SiteConfig;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -39,6 +40,11 @@ public final class ConsoleCommand implements Callable<Integer> {
         description = "The --metrics address of a gateway to show on the page. Repeat the option for each gateway.")
     private List<InetSocketAddress> gateways = new ArrayList<>();
 
+    @Option(names = "--perpetuals", paramLabel = "DETAIL", defaultValue = "MARKETS",
+        description = "What to show of perpetual futures: OFF, MARKETS, or POSITIONS to add any account's positions"
+            + " (default: ${DEFAULT-VALUE}).")
+    private PerpetualsDetail perpetuals;
+
     @Mixin
     private Report report;
 
@@ -48,7 +54,7 @@ public final class ConsoleCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        final ConsoleConfig config = new ConsoleConfig().listen(listen).host(host);
+        final ConsoleConfig config = new ConsoleConfig().listen(listen).host(host).perpetuals(perpetuals);
         configs.forEach(file -> config.site(SiteConfig.load(file)));
         gateways.forEach(config::gateway);
         try (Console console = Console.launch(config)) {

@@ -6,6 +6,7 @@ import io.everbook.protocol.DiskReportDecoder;
 import io.everbook.protocol.GenerationStartedDecoder;
 import io.everbook.site.PeerStatus;
 import io.everbook.site.protocol.GenerationState;
+import io.everbook.site.state.ExtensionMetrics;
 import io.everbook.site.state.MoneyMetrics;
 import io.everbook.site.state.SiteState;
 import org.agrona.DirectBuffer;
@@ -24,6 +25,7 @@ public final class SiteStateUpdater {
     private final GenerationState standing;
     private final OutageView view;
     private final MoneyMetrics money;
+    private final ExtensionMetrics extensions;
     private long reopeningChanges = -1;
     private EngineLimits limits;
 
@@ -34,6 +36,7 @@ public final class SiteStateUpdater {
         standing = state.standing();
         view = records.engine().outage();
         money = new MoneyMetrics(records.engine().money(), state.figures());
+        extensions = new ExtensionMetrics(records.engine(), state.figures());
         standing.onEngine(records.engine(), records.chain());
         state.disk().onEngine(view);
     }
@@ -43,6 +46,7 @@ public final class SiteStateUpdater {
         standing.onRecord(records.engine(), records.chain(), command, offset);
         final int template = records.engine().templateTaken();
         money.onRecord(template);
+        extensions.onRecord(template);
         if (template == DiskReportDecoder.TEMPLATE_ID || template == GenerationStartedDecoder.TEMPLATE_ID) {
             state.disk().onEngine(view);
         }

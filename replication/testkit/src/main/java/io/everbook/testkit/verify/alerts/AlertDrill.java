@@ -41,7 +41,8 @@ public final class AlertDrill {
     private static final Set<String> NOT_CAUSED =
         Set.of("EverbookLimitNear",
             "EverbookBackupOld", "EverbookWithdrawalsWaiting", "EverbookChannelClosed", "EverbookDiskShort",
-            "EverbookOrdersRefused", "EverbookLogicOutdated", "EverbookHistoryLagging");
+            "EverbookOrdersRefused", "EverbookLogicOutdated", "EverbookHistoryLagging",
+        "EverbookExtensionFailed", "EverbookInstrumentUnpriced");
     private static final long PATIENCE_MS = 45_000;
     private static final long AFTER_MS = 3_000;
     private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(250);
