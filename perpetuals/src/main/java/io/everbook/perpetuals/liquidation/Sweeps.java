@@ -3,6 +3,7 @@ package io.everbook.perpetuals.liquidation;
 import io.everbook.api.extension.Table;
 import io.everbook.perpetuals.margin.FundingPayments;
 import io.everbook.perpetuals.margin.Unit;
+import io.everbook.perpetuals.market.FundingRates;
 import io.everbook.perpetuals.state.Field;
 import io.everbook.perpetuals.state.Market;
 import io.everbook.perpetuals.state.Store;
@@ -29,6 +30,7 @@ public final class Sweeps {
     private final Liquidation liquidation;
     private final Rankings rankings;
     private final FundingPayments funding;
+    private final FundingRates rates;
     private final Unit unit;
 
     /** Creates the rules over a store. */
@@ -40,6 +42,7 @@ public final class Sweeps {
         liquidation = new Liquidation(store);
         rankings = new Rankings(store);
         funding = new FundingPayments(store);
+        rates = new FundingRates(store);
         unit = new Unit(store);
     }
 
@@ -142,8 +145,9 @@ public final class Sweeps {
 
     private void end(final Market market) {
         market.set(Field.SWEEPING, false);
-        if (!market.is(Field.SWEEP_SAW_STEP)) {
+        if (!market.is(Field.SWEEP_SAW_STEP) && market.get(Field.POOL) > 0) {
             funding.emptyPool(market);
+            store.events().marketUpdated(market, rates.runningRate(market));
         }
         if (!market.is(Field.SWEEP_SAW_PAUSE) && !FinalSettlement.isRunning(market)) {
             store.assets().awaitSweep(market, false);

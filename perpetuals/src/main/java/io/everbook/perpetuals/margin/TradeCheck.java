@@ -90,8 +90,7 @@ public final class TradeCheck {
     }
 
     private boolean mayReduce(final Market market, final long size, final long lots, final long equity) {
-        final long maintenance =
-            unit.maintenance() - margins.maintenance(market, size) + margins.maintenance(market, size + lots);
+        final long maintenance = maintenanceAfter(market, size, lots);
         return equity >= maintenance
             || equity >= 0 && exact.isProductAtLeast(equity, unit.maintenance(), unit.equity(), maintenance);
     }
@@ -99,8 +98,13 @@ public final class TradeCheck {
     private boolean mayEnlarge(final Market market, final int holding, final long lots, final long equity) {
         final long size = holdings.size(holding);
         final long leverage = holdings.leverage(holding);
-        return equity >= unit.positionMargin()
+        // A position can drift into a tier in which it needs more maintenance margin than initial margin.
+        return equity >= maintenanceAfter(market, size, lots) && equity >= unit.positionMargin()
             - Margins.position(market, size, leverage) + Margins.position(market, size + lots, leverage);
+    }
+
+    private long maintenanceAfter(final Market market, final long size, final long lots) {
+        return unit.maintenance() - margins.maintenance(market, size) + margins.maintenance(market, size + lots);
     }
 
     /** The position stays as it is, and the unit pays both fees. */
@@ -109,7 +113,8 @@ public final class TradeCheck {
             return Verdict.TAKER_OVER_LIMIT;
         }
         unit.load(trade.account(Side.BUY), market);
-        if (Exact.sum(unit.equity(), -trade.fee(Side.BUY) - trade.fee(Side.SELL)) < unit.positionMargin()) {
+        final long needed = Math.max(unit.positionMargin(), unit.maintenance());
+        if (Exact.sum(unit.equity(), -trade.fee(Side.BUY) - trade.fee(Side.SELL)) < needed) {
             return Verdict.TAKER_UNFUNDED;
         }
         return market.isPriced() ? Verdict.TRADE : Verdict.UNPRICED;
