@@ -23,7 +23,7 @@ import java.math.BigInteger;
  * @param fundingIndex the sum of all funding steps, in millionths of a unit of money for each lot.
  * @param active whether it is priced and trades continuously.
  * @param negativeEquity the sum of the known deficits of all units in the asset, at least 0.
- * @param withdrawalsSuspended whether rule ADL-5 suspends withdrawals and transfers in the asset.
+ * @param withdrawalsSuspended whether rule ADL-5 suspends withdrawals in the asset.
  * @param sweepPending whether a sweep, a liquidation or final settlement is under way.
  * @param positions the number of open positions.
  * @param settlementPrice the price of final settlement, or 0 if it has not begun.

@@ -110,7 +110,7 @@ public final class PerpetualCommands {
     }
 
     /**
-     * Allows withdrawals and transfers that rule ADL-5 would suspend.
+     * Allows withdrawals that rule ADL-5 would suspend.
      *
      * @param asset the id of the settlement asset.
      * @param allowed true to override the rule until this command is sent with false.
