@@ -4,6 +4,8 @@ import io.everbook.api.NewOrder;
 import io.everbook.engine.EngineConfig;
 import io.everbook.gateway.sandbox.SandboxExchange;
 import io.everbook.gateway.sandbox.SandboxMarket;
+import io.everbook.site.SiteBeginning;
+import io.everbook.site.SiteConfig;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -12,10 +14,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 class SandboxPerpetualTest {
     @Test
-    void shouldFillAnOrderAtOnceAtEachStart(@TempDir final Path directory) {
+    void shouldFillAnOrderAtOnceAtEachStartAndNeedTheExtensionOnSites(@TempDir final Path directory) {
         final EngineConfig engine =
             EngineConfig.ofCanonical("maxOrders=64\nrisk=SPOT\nextensions=PERPETUALS").amongSites();
         for (int start = 1; start <= 2; start++) {
@@ -38,5 +41,8 @@ class SandboxPerpetualTest {
                     .isEqualTo(start * 100_000L);
             }
         }
+        assertThatThrownBy(() -> SiteBeginning.prepare(
+            new SiteConfig().engine(EngineConfig.ofCanonical("maxOrders=64\nrisk=SPOT")), directory))
+            .hasMessageEndingWith("engine.extensions=PERPETUALS");
     }
 }
