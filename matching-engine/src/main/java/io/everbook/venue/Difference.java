@@ -136,8 +136,8 @@ final class Difference {
                 filters = early;
             }
             final VenueState.Section section = wanted.sections.get(id);
-            add(Stage.SECTIONS, subject, live.extensions.get(section.extension()).code().get()
-                .command(section.array(), !live.sections.containsKey(id)).instrument(id));
+            add(Stage.SECTIONS, subject, section.command(
+                live.extensions.get(section.extension()).code().get(), !live.sections.containsKey(id)).instrument(id));
         }
         change(Stage.FILTERS, subject, filters, to.filters(), next -> Commands.filters(next).instrument(id));
     }

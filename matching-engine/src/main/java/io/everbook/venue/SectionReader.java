@@ -73,7 +73,7 @@ final class SectionReader {
         }
         where.checked(() -> {
             code.check(section.array(), listing.filters().lotSize(), lotValue(listing), listing.filters().maxPrice());
-            return code.command(section.array(), !target.live.sections.containsKey(instrument));
+            return section.command(code, !target.live.sections.containsKey(instrument));
         });
         if (!fields.has(extension.key())) {
             target.notes.add(target.wanted.title(Kind.INSTRUMENT.of(instrument)) + " keeps its section '"

@@ -1,5 +1,6 @@
 package io.everbook.venue;
 
+import io.everbook.api.ExtensionCommand;
 import io.everbook.api.ParticipantKey;
 import io.everbook.api.Quota;
 import io.everbook.api.TradingHours;
@@ -88,6 +89,10 @@ final class VenueState {
     }
 
     record Section(int extension, List<Long> values) {
+        ExtensionCommand command(final InstrumentSection code, final boolean isNew) {
+            return ExtensionCommand.administrative(extension, code.commandType(isNew)).values(code.encode(array()));
+        }
+
         long[] array() {
             return values.stream().mapToLong(Long::longValue).toArray();
         }

@@ -2,7 +2,6 @@ package io.everbook.venue;
 
 import io.everbook.api.ChangePolicy;
 import io.everbook.api.EventListener;
-import io.everbook.api.ExtensionCommand;
 import io.everbook.api.extension.CommandView;
 import io.everbook.api.extension.Extension;
 import io.everbook.api.extension.ExtensionFactory;
@@ -106,8 +105,8 @@ class ExtensionSectionTest {
         }
 
         @Override
-        public ExtensionCommand command(final long[] values, final boolean isNew) {
-            return ExtensionCommand.administrative(id(), isNew ? 1 : 2).values(values);
+        public int commandType(final boolean isNew) {
+            return isNew ? 1 : 2;
         }
     }
 }

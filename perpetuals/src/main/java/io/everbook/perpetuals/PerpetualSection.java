@@ -1,11 +1,11 @@
 package io.everbook.perpetuals;
 
 import io.everbook.api.EverbookException;
-import io.everbook.api.ExtensionCommand;
 import io.everbook.api.extension.Extension;
 import io.everbook.api.extension.InstrumentSection;
 import io.everbook.api.extension.Setting;
 import io.everbook.api.extension.Setting.Kind;
+import io.everbook.perpetuals.wire.CommandType;
 
 import java.util.Arrays;
 import java.util.List;
@@ -96,9 +96,13 @@ final class PerpetualSection implements InstrumentSection {
     }
 
     @Override
-    public ExtensionCommand command(final long[] values, final boolean isNew) {
-        return isNew ? PerpetualCommands.definePerpetual(0, decode(values))
-            : PerpetualCommands.changePerpetual(0, decode(values));
+    public int commandType(final boolean isNew) {
+        return (isNew ? CommandType.DEFINE_PERPETUAL : CommandType.CHANGE_PERPETUAL).code();
+    }
+
+    @Override
+    public long[] encode(final long[] values) {
+        return decode(values).encode();
     }
 
     @Override

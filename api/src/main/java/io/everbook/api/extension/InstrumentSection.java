@@ -1,7 +1,5 @@
 package io.everbook.api.extension;
 
-import io.everbook.api.ExtensionCommand;
-
 import java.util.List;
 import java.util.Map;
 
@@ -24,7 +22,7 @@ public interface InstrumentSection {
     boolean clears();
 
     /**
-     * Reads the values in force. After a {@link #command}, they must equal that command's values.
+     * Reads the values in force. After a command, they must equal those given to {@link #encode}.
      *
      * @param extension the running instance.
      * @param instrument an instrument that it owns.
@@ -33,13 +31,20 @@ public interface InstrumentSection {
     long[] values(Extension extension, int instrument);
 
     /**
-     * Creates the administrative command that puts values in force. The caller sets its instrument.
+     * {@return the type of the administrative command that puts an instrument's values in force}
      *
-     * @param values the values, each within its range.
      * @param isNew whether the extension has yet to own the instrument.
-     * @return a new command.
      */
-    ExtensionCommand command(long[] values, boolean isNew);
+    int commandType(boolean isNew);
+
+    /**
+     * {@return the values of that command, of which there can be 56}
+     *
+     * @param values the section's values, which {@link #check} has accepted.
+     */
+    default long[] encode(final long[] values) {
+        return values;
+    }
 
     /**
      * Checks that values fit together, so that a plan fails before an apply has changed anything.
