@@ -59,6 +59,9 @@ public interface Extension {
     /**
      * Checks both sides before a taker trades with a maker. Fees have not been charged yet. Read-only.
      *
+     * <p>The trial of a fill-or-kill order updates tables and balances, but not the book or the sums of
+     * {@link Listing}. If the result depends on those, such an order can fill in part.
+     *
      * @param trade the proposed trade.
      * @return whether they trade, or which of them is cancelled.
      */

@@ -14,7 +14,7 @@ import io.everbook.engine.store.ExtensionState;
 /** Makes an extension's postings. Each has two equal sides, so an extension cannot create or destroy money (EXT-9). */
 final class ExtensionPostings {
     /** Leaves room for the whole outstanding amount, so that spot settlement cannot be made to overflow. */
-    private static final long MAX_BALANCE = (1L << 62) - 1;
+    static final long MAX_BALANCE = (1L << 62) - 1;
 
     private final EngineState state;
     private final ExtensionState stored;

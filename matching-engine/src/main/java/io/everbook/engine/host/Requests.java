@@ -189,7 +189,19 @@ public final class Requests {
         if (state.accounts().keyOf(account) == Accounts.NONE) {
             return Reason.UNKNOWN_ACCOUNT;
         }
-        return instrument.isCleared() ? Reason.NONE : funds.fault(instrument, account, side.value(), price, quantity);
+        if (instrument.isCleared()) {
+            return Reason.NONE;
+        }
+        final Reason reason = funds.fault(instrument, account, side.value(), price, quantity);
+        final boolean fits = fits(account, instrument.rules().baseAsset(), instrument.terms().base().units(1, quantity))
+            && fits(account, instrument.rules().quoteAsset(), instrument.terms().quote().units(price, quantity));
+        return reason != Reason.NONE || fits ? reason : Reason.AMOUNT_OVERFLOW;
+    }
+
+    /** No range limits a request, and a balance near 63 bits would make trades in other instruments overflow. */
+    private boolean fits(final int account, final int asset, final long amount) {
+        return asset == 0 || Math.abs(state.ledger().balances().balance(account, asset))
+            <= ExtensionPostings.MAX_BALANCE - Math.abs(amount);
     }
 
     /** Whether an earlier request may leave the instrument frozen, in another state or with another owner. */

@@ -21,7 +21,7 @@ public final class ExtensionTimers {
         if (timeNs != DueTimes.NEVER) {
             final int row = times.findOrAdd(key);
             changed.add(key);
-            times.set(row, 0, timeNs);
+            times.set(row, 0, DueTimes.NEVER - timeNs);
         } else if (times.find(key) != StoredTable.NONE) {
             times.remove(times.find(key));
             changed.add(key);
@@ -33,7 +33,7 @@ public final class ExtensionTimers {
         while (!changed.isEmpty()) {
             final long key = changed.take();
             final int row = times.find(key);
-            heap.set(key, row == StoredTable.NONE ? DueTimes.NEVER : times.get(row, 0));
+            heap.set(key, dueNs(row));
         }
     }
 
@@ -47,6 +47,11 @@ public final class ExtensionTimers {
         return heap.firstKey();
     }
 
+    /** A row holds the distance from NEVER, so that one whose write was refused sets no timer. */
+    private long dueNs(final int row) {
+        return DueTimes.NEVER - times.get(row, 0);
+    }
+
     void write(final LongConsumer out) {
         times.write(out);
     }
@@ -55,7 +60,7 @@ public final class ExtensionTimers {
         times.read(in);
         for (int row = 0; row < times.limit(); row++) {
             if (times.exists(row)) {
-                heap.set(times.key(row), times.get(row, 0));
+                heap.set(times.key(row), dueNs(row));
             }
         }
     }
