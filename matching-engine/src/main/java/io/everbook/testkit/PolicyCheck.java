@@ -2,16 +2,13 @@ package io.everbook.testkit;
 
 import io.everbook.api.ChangePolicy;
 import io.everbook.api.Command;
-import io.everbook.api.EverbookException;
 import io.everbook.engine.EngineConfig;
 import io.everbook.engine.MatchingEngine;
+import io.everbook.protocol.Allocation;
 import io.everbook.protocol.PolicyKind;
-import org.agrona.LangUtil;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 
 /**
  * Checks that the policies of a configuration are deterministic and survive snapshots. Call {@link #run()} from a test
@@ -26,8 +23,6 @@ import java.util.concurrent.CompletionException;
  */
 public final class PolicyCheck {
     private static final int SNAPSHOTS = 8;
-    private static final int MIN_COMMANDS = 100;
-    private static final int MAX_COMMANDS = 1_000_000;
 
     private final EngineConfig config;
     private final List<Command<?>> setup = new ArrayList<>();
@@ -84,10 +79,7 @@ public final class PolicyCheck {
      * @return this.
      */
     public PolicyCheck commands(final int commands) {
-        if (commands < MIN_COMMANDS || commands > MAX_COMMANDS) {
-            throw new EverbookException("commands=" + commands + " must be in " + MIN_COMMANDS + ".." + MAX_COMMANDS);
-        }
-        this.commands = commands;
+        this.commands = RandomFlow.validLength(commands);
         return this;
     }
 
@@ -98,9 +90,9 @@ public final class PolicyCheck {
      * @throws AssertionError naming the fault, its sequence and the seed; also if nothing traded.
      */
     public long run() {
-        final RecordedRun recorded = new RecordedRun(config, seed);
+        final RecordedRun recorded = new RecordedRun(config, seed, Subject.POLICIES);
         final RandomFlow flow = new RandomFlow(recorded, market, seed);
-        flow.defineMarket();
+        flow.defineMarket(Allocation.PRO_RATA);
         setup.forEach(recorded::administer);
         final List<ChangePolicy> changes = changes();
         final int commandsPerSnapshot = Math.max(1, commands / SNAPSHOTS / (changes.size() + 1));
@@ -115,7 +107,7 @@ public final class PolicyCheck {
         }
         recorded.snapshot();
         recorded.requireTrades();
-        onAnotherThread(recorded::repeat);
+        recorded.repeatOnAnotherThread();
         recorded.continueFromSnapshots();
         return recorded.executions();
     }
@@ -126,13 +118,5 @@ public final class PolicyCheck {
         config.laterPolicies(PolicyKind.FEES).forEach(name -> changes.add(new ChangePolicy().fees(name)));
         config.laterPolicies(PolicyKind.ALLOCATION).forEach(name -> changes.add(new ChangePolicy().allocation(name)));
         return changes;
-    }
-
-    private static void onAnotherThread(final Runnable task) {
-        try {
-            CompletableFuture.runAsync(task, work -> new Thread(work, "policy-check").start()).join();
-        } catch (final CompletionException ex) {
-            LangUtil.rethrowUnchecked(ex.getCause());
-        }
     }
 }

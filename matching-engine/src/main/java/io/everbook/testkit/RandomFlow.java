@@ -10,6 +10,7 @@ import io.everbook.api.DefineAccount;
 import io.everbook.api.DefineInstrument;
 import io.everbook.api.DefineParticipant;
 import io.everbook.api.DefineSession;
+import io.everbook.api.EverbookException;
 import io.everbook.api.MassCancel;
 import io.everbook.api.NewOrder;
 import io.everbook.api.SetFees;
@@ -22,9 +23,12 @@ import io.everbook.protocol.TimeInForce;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** Generates the commands of a {@link PolicyCheck} from a seed. One thread. */
+/** Generates the market and the orders of a check from a seed. One thread. */
 final class RandomFlow {
-    private static final int ACCOUNTS = 8;
+    static final int ACCOUNTS = 8;
+
+    private static final int MIN_COMMANDS = 100;
+    private static final int MAX_COMMANDS = 1_000_000;
     private static final int TICKS = 5;
     private static final int RECENT_ORDERS = 10;
     private static final int AUCTION_INTERVAL = 500;
@@ -44,11 +48,18 @@ final class RandomFlow {
         random = new SplittableRandom(seed);
     }
 
-    void defineMarket() {
+    static int validLength(final int commands) {
+        if (commands < MIN_COMMANDS || commands > MAX_COMMANDS) {
+            throw new EverbookException("commands=" + commands + " must be in " + MIN_COMMANDS + ".." + MAX_COMMANDS);
+        }
+        return commands;
+    }
+
+    void defineMarket(final Allocation allocation) {
         run.logon(Genesis.OPERATOR_SESSION, Genesis.OPERATOR_PARTICIPANT);
         run.administer(new DefineInstrument().instrument(market.instrument()).tickSize(1).lotSize(1));
         run.administer(new ChangeInstrumentRules().instrument(market.instrument())
-            .assets(market.baseAsset(), market.quoteAsset()).allocation(Allocation.PRO_RATA, 1));
+            .assets(market.baseAsset(), market.quoteAsset()).allocation(allocation, 1));
         for (int account = 1; account <= ACCOUNTS; account++) {
             final int trader = traderOf(account);
             run.administer(new DefineParticipant().participant(trader));
@@ -71,9 +82,14 @@ final class RandomFlow {
             } else if (step == 0) {
                 enter(InstrumentState.CONTINUOUS);
             }
-            final int account = 1 + random.nextInt(ACCOUNTS);
-            run.submit(traderOf(account), next(account).instrument(market.instrument()));
+            submitOrder();
         }
+    }
+
+    /** Enters, amends or cancels. */
+    void submitOrder() {
+        final int account = 1 + random.nextInt(ACCOUNTS);
+        run.submit(traderOf(account), next(account).instrument(market.instrument()));
     }
 
     private void enter(final InstrumentState state) {
@@ -113,7 +129,7 @@ final class RandomFlow {
     }
 
     /** The id of both the participant and the session of an account. */
-    private static int traderOf(final int account) {
+    static int traderOf(final int account) {
         return Genesis.OPERATOR_SESSION + account;
     }
 }

@@ -1,8 +1,8 @@
 package io.everbook.testkit;
 
 /**
- * The market in which a {@link PolicyCheck} trades: one instrument with pro-rata allocation, a tick and a lot of 1, and
- * the accounts 1 to 8, which pay fees. Immutable.
+ * The market in which a check trades: one instrument with a tick and a lot of 1, and the accounts 1 to 8, which pay
+ * fees. Allocation is pro rata in a {@link PolicyCheck} and FIFO in an {@link ExtensionCheck}. Immutable.
  *
  * @param instrument  the instrument's id.
  * @param baseAsset   the asset that is traded.

@@ -1,2 +1,2 @@
-/** Checks an integrator's policies before they run in an exchange. Needs no test framework. */
+/** Checks an integrator's policies and extensions before they run in an exchange. Needs no test framework. */
 package io.everbook.testkit;
