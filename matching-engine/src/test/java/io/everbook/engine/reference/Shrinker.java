@@ -8,11 +8,19 @@ import java.util.function.Predicate;
  * Delta debugging (ddmin of Zeller and Hildebrandt, "Simplifying and isolating failure-inducing input", 2002): from a
  * list that fails, one that still fails and from which no single element can be left out.
  */
-final class Shrinker {
+public final class Shrinker {
     private Shrinker() {
     }
 
-    static <T> List<T> shrink(final List<T> failing, final Predicate<List<T>> fails) {
+    /**
+     * Shrinks a list.
+     *
+     * @param <T> the type of the steps.
+     * @param failing steps that fail.
+     * @param fails plays some of them.
+     * @return the shortest list found that still fails.
+     */
+    public static <T> List<T> shrink(final List<T> failing, final Predicate<List<T>> fails) {
         List<T> current = List.copyOf(failing);
         int parts = Math.min(2, current.size());
         while (current.size() > 1) {
