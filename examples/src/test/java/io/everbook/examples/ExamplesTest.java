@@ -48,6 +48,13 @@ class ExamplesTest {
     }
 
     @Test
+    void shouldCheckTheExtensionAndBookABlockTrade() throws Exception {
+        assertQuoted("integrate/extensions.md", Output.of(BlockTradeExchange::main, directory),
+            "proposed: account 2 buys 500 at 1002", "accepted: account 2 buys 500 at 1002",
+            "account 2 has 500 gold and 499000 USD");
+    }
+
+    @Test
     void shouldCreditAndPayOnceAcrossRestarts() throws Exception {
         assertQuoted("integrate/wallet.md", Output.of(WalletService::main, directory),
             "balance after the deposits: 1000", "paid 300 to alice-at-her-bank", "balance after the withdrawal: 695");
