@@ -264,6 +264,16 @@ class ExtensionTradeTest extends ExtensionFixture {
 
     @Test
     @Rule("EXT-6")
+    void shouldTrimReduceOnlyOrdersAfterABust() {
+        trade(10);
+        trade(20);
+        accept(ALICE, special(SELL, 30).limit(200).reduceOnly());
+        accept(new BustTrade().instrument(FUTURE).bust(2));
+        assertThat(engine().book(FUTURE).quantity(SELL, 0)).isEqualTo(10);
+    }
+
+    @Test
+    @Rule("EXT-6")
     void shouldReportWhenTheLastOrderOfAnAccountHasEnded() {
         script = new Script() {
             @Override
