@@ -9,6 +9,7 @@ import org.agrona.concurrent.Agent;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
@@ -30,6 +31,7 @@ public final class DiskReserve implements Agent {
     private final long size;
     private final DiskState state;
     private final LongSupplier freeBytes;
+    private CompletableFuture<Void> first = CompletableFuture.completedFuture(null);
     private long nextNs = System.nanoTime();
     private boolean isHeld;
 
@@ -41,10 +43,23 @@ public final class DiskReserve implements Agent {
         size = (long) sizeMb << 20;
     }
 
+    /**
+     * The first reserve loads a native library. On a busy machine that can take longer than the timeout of the inquiry
+     * thread's Aeron clients, so another thread does it.
+     */
+    @Override
+    public void onStart() {
+        first = CompletableFuture.runAsync(this::measure, task -> new Thread(task, FILE).start())
+            .exceptionally(failure -> {
+                LOGGER.warn("cannot reserve disk space for cancels: " + failure.getCause());
+                return null;
+            });
+    }
+
     @Override
     public int doWork() {
         final long nowNs = System.nanoTime();
-        if (nowNs - nextNs >= 0) {
+        if (nowNs - nextNs >= 0 && first.isDone()) {
             nextNs = nowNs + INTERVAL_NS;
             measure();
         }
@@ -94,6 +109,7 @@ public final class DiskReserve implements Agent {
 
     @Override
     public void onClose() {
+        first.join();
         IoUtil.delete(directory.resolve(FILE).toFile(), true);
     }
 

@@ -4,6 +4,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -39,6 +41,21 @@ class DiskReserveTest {
     void shouldHoldNothingIfDisabledOrShortFromTheStart() {
         assertThat(missingMb(new DiskReserve(directory, 0, state, () -> freeMb << 20), 0)).isZero();
         assertThat(missingMb(new DiskReserve(directory, 16, state, () -> freeMb << 20), 31)).isEqualTo(9);
+        assertThat(directory).isEmptyDirectory();
+    }
+
+    @Test
+    void shouldNotTakeTheFirstReserveOnTheInquiryThread() {
+        final List<Thread> threads = new CopyOnWriteArrayList<>();
+        final DiskReserve reserve = new DiskReserve(directory, 16, state, () -> {
+            threads.add(Thread.currentThread());
+            return Long.MAX_VALUE;
+        });
+        reserve.onStart();
+        reserve.doWork();
+        reserve.onClose();
+
+        assertThat(threads).first().isNotSameAs(Thread.currentThread());
         assertThat(directory).isEmptyDirectory();
     }
 
