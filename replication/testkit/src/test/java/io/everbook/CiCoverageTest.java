@@ -1,6 +1,7 @@
 package io.everbook;
 
 import io.everbook.testkit.verify.alerts.AlertDrill;
+import io.everbook.testkit.verify.cascade.CascadeScenario;
 import io.everbook.testkit.verify.gateway.GatewayFailover;
 import io.everbook.testkit.verify.money.HistoryScenario;
 import io.everbook.testkit.verify.money.RestoreScenario;
@@ -42,6 +43,7 @@ class CiCoverageTest {
     @Test
     void shouldPlayEveryScenarioAndPlantedBugEachNight() throws IOException {
         assertThat(nightly()).contains("verify --scenario all --seed", "verify --planted all",
+            "verify --scenario " + CascadeScenario.NAME,
             "for name in " + String.join(" ", GatewayFailover.NAMES) + " " + AlertDrill.NAME + " "
                 + WithdrawalScenario.NAME + " " + RestoreScenario.NAME + " " + HistoryScenario.NAME + "; do");
     }

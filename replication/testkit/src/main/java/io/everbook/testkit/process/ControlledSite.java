@@ -21,6 +21,7 @@ import java.util.concurrent.TimeUnit;
  * <pre>
  * status       print SITE name sequence=n gapMs=n
  * arm POINT    stop, all matching, at that point: prints STOPPED POINT sequence=n
+ * arm POINT N  the same, but not before sequence N
  * clock MS     set the machine's clock, as the site sees it, off by so many milliseconds
  * (its end)    the other process is gone, however it went: end at once, and remove what Aeron keeps in memory
  * </pre>
@@ -120,7 +121,8 @@ public final class ControlledSite {
                     + " " + GAP_MS + "=" + TimeUnit.NANOSECONDS.toMillis(site.promisedGapNs()));
             }
         } else if (line.startsWith(ARM)) {
-            gate.arm(StopPoint.valueOf(line.substring(ARM.length()).trim()));
+            final String[] words = line.split(" ");
+            gate.arm(StopPoint.valueOf(words[1]), words.length > 2 ? Long.parseLong(words[2]) : 0);
         } else if (line.startsWith(CLOCK)) {
             clock.offset(Long.parseLong(line.substring(CLOCK.length()).trim()));
         }

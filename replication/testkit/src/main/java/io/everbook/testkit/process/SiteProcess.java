@@ -1,6 +1,7 @@
 package io.everbook.testkit.process;
 
 import io.everbook.cli.support.SystemCommand;
+import io.everbook.embedded.StopPoint;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -143,6 +144,16 @@ public final class SiteProcess implements AutoCloseable {
      */
     public void arm(final String point) {
         process.say(ControlledSite.ARM + " " + point);
+    }
+
+    /**
+     * Suspends matching when the site reaches a stop point at or after a sequence.
+     *
+     * @param point    where to stop.
+     * @param sequence the lowest sequence at which to stop.
+     */
+    public void arm(final StopPoint point, final long sequence) {
+        arm(point + " " + sequence);
     }
 
     /** {@return whether the site is suspended at the armed stop point} */

@@ -13,6 +13,7 @@ import java.util.concurrent.locks.LockSupport;
 final class StopGate implements StopPoints {
     private final PrintStream out;
     private volatile StopPoint armed;
+    private volatile long firstSequence;
 
     /**
      * Creates a gate with no armed stop point.
@@ -27,14 +28,16 @@ final class StopGate implements StopPoints {
      * Arms a stop point. Any thread may call this.
      *
      * @param point where to stop next.
+     * @param from  the lowest sequence at which to stop.
      */
-    void arm(final StopPoint point) {
+    void arm(final StopPoint point, final long from) {
+        firstSequence = from;
         armed = point;
     }
 
     @Override
     public void reached(final StopPoint point, final long sequence) {
-        if (point == armed) {
+        if (point == armed && sequence >= firstSequence) {
             out.println(ControlledSite.STOPPED + " " + point + " sequence=" + sequence);
             out.flush();
             while (point == armed) {

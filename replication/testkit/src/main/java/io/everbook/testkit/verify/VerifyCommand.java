@@ -9,6 +9,7 @@ import io.everbook.testkit.process.Cleanup;
 import io.everbook.testkit.process.RunComponents;
 import io.everbook.testkit.process.Workspace;
 import io.everbook.testkit.verify.alerts.AlertDrill;
+import io.everbook.testkit.verify.cascade.CascadeScenario;
 import io.everbook.testkit.verify.fault.FaultKind;
 import io.everbook.testkit.verify.gateway.GatewayFailover;
 import io.everbook.testkit.verify.journal.CrashVerification;
@@ -93,6 +94,16 @@ public final class VerifyCommand implements Callable<Integer> {
         description = "Number of promotions in the scenario withdrawals (default: ${DEFAULT-VALUE}).")
     private int promotions;
 
+    @Option(names = "--positions", paramLabel = "N", defaultValue = "100000",
+        description = "Number of positions on the sites in the scenario liquidation-cascade (default:"
+            + " ${DEFAULT-VALUE}).")
+    private int positions;
+
+    @Option(names = "--scale-rounds", paramLabel = "N", defaultValue = "3",
+        description = "How often the scenario liquidation-cascade times an engine with 100,000 and with 1,000,000"
+            + " positions; 0 skips this (default: ${DEFAULT-VALUE}).")
+    private int scaleRounds;
+
     @Option(names = "--journal",
         description = "Test the journal of an embedded exchange with process kills, power cuts, a full disk, bit flips"
             + " and forged records.")
@@ -169,6 +180,9 @@ public final class VerifyCommand implements Callable<Integer> {
         if (RestoreScenario.NAME.equals(scenario)) {
             return new RestoreScenario(chosenSeed(), directory, spec.commandLine().getErr()).run(keep, report);
         }
+        if (CascadeScenario.NAME.equals(scenario)) {
+            return verifyCascade();
+        }
         if (HistoryScenario.NAME.equals(scenario)) {
             return new HistoryScenario(chosenSeed(), directory, spec.commandLine().getErr()).run(keep, report);
         }
@@ -205,6 +219,16 @@ public final class VerifyCommand implements Callable<Integer> {
 
     private boolean isGiven(final String option) {
         return spec.commandLine().getParseResult().hasMatchedOption(option);
+    }
+
+    private int verifyCascade() {
+        OptionRange.within(spec, CascadeScenario.MIN_POSITIONS, CascadeScenario.MAX_POSITIONS, "--positions");
+        OptionRange.within(spec, 0, 100, "--scale-rounds");
+        if (positions % 2 != 0) {
+            throw new ParameterException(spec.commandLine(), "--positions must be even, not " + positions);
+        }
+        return new CascadeScenario(chosenSeed(), positions, spec.commandLine().getErr())
+            .run(scaleRounds, directory, keep, report);
     }
 
     private int verifyJournal() {
@@ -251,7 +275,7 @@ public final class VerifyCommand implements Callable<Integer> {
             throw new ParameterException(spec.commandLine(), "--scenario is '" + scenario + "'; expected all, or one"
                 + " of " + Stream.of(Scenario.values()).map(Scenario::label).toList() + ", " + GatewayFailover.NAMES
                 + ", " + WithdrawalScenario.NAME + ", " + RestoreScenario.NAME + ", " + HistoryScenario.NAME
-                + " and " + AlertDrill.NAME);
+                + ", " + CascadeScenario.NAME + " and " + AlertDrill.NAME);
         }
     }
 

@@ -1,6 +1,7 @@
 package io.everbook.testkit.verify;
 
 import io.everbook.testkit.verify.alerts.AlertDrill;
+import io.everbook.testkit.verify.cascade.CascadeScenario;
 import io.everbook.testkit.verify.check.Invariant;
 import io.everbook.testkit.verify.fault.FaultKind;
 import io.everbook.testkit.verify.gateway.GatewayFailover;
@@ -39,6 +40,7 @@ class TestingPageTest {
         names.add(RestoreScenario.NAME);
         names.add(HistoryScenario.NAME);
         names.add(WithdrawalScenario.NAME);
+        names.add(CascadeScenario.NAME);
         names.add(AlertDrill.NAME);
         Stream.of(Scenario.values()).map(Scenario::label).forEach(names::add);
 
