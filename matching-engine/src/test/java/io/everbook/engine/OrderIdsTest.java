@@ -53,12 +53,12 @@ class OrderIdsTest {
     void shouldGrowUpToItsBound() {
         final OrderSlab slab = new OrderSlab(3_000, OrderId.MAX_GENERATION);
         for (int i = 0; i < 3_000; i++) {
-            assertThat(slab.hasRoom()).isTrue();
+            assertThat(slab.hasRoomFor(1)).isTrue();
             assertThat(slab.allocate()).isEqualTo(i);
         }
-        assertThat(slab.hasRoom()).isFalse();
+        assertThat(slab.hasRoomFor(1)).isFalse();
         slab.free(17);
-        assertThat(slab.hasRoom()).isTrue();
+        assertThat(slab.hasRoomFor(1)).isTrue();
         assertThat(slab.allocate()).isEqualTo(17);
         assertThat(slab.generation(17)).isEqualTo(2);
     }

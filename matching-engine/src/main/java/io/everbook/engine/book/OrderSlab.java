@@ -40,15 +40,6 @@ public final class OrderSlab extends OrderRows {
     }
 
     /**
-     * Returns whether a slot can be allocated.
-     *
-     * @return whether there is a free one, or a fresh one within the bound.
-     */
-    public boolean hasRoom() {
-        return freeTop != NONE || used < bound;
-    }
-
-    /**
      * Returns whether several slots can be allocated.
      *
      * @param count how many.

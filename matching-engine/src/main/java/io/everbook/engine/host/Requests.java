@@ -125,9 +125,8 @@ public final class Requests {
         if (reason == Reason.NONE) {
             reason = accountFault(instrument, account, side, price, quantity);
         }
-        if (reason == Reason.NONE && timeInForce == TimeInForce.GTC
-            && state.ledger().allPositions().isFull(account, instrument.id())) {
-            reason = Reason.TOO_MANY_OPEN_ORDERS;
+        if (reason == Reason.NONE && timeInForce == TimeInForce.GTC) {
+            reason = restingFault(instrument, account);
         }
         if (reason == Reason.NONE) {
             final Request request = add(Kind.ORDER, instrument, account, price, quantity, tag);
@@ -142,6 +141,18 @@ public final class Requests {
             return Reason.WRONG_STATE;
         }
         return instrument.tickFault(price) == Reason.NONE ? instrument.priceFault(price) : Reason.PRICE_OFF_TICK;
+    }
+
+    private Reason restingFault(final Instrument instrument, final int account) {
+        if (state.ledger().allPositions().isFull(account, instrument.id())) {
+            return Reason.TOO_MANY_OPEN_ORDERS;
+        }
+        return hasRoomFor(1) ? Reason.NONE : Reason.TOO_MANY;
+    }
+
+    /** Earlier orders of the call may rest or be paused. The orders of a trade end at once. */
+    private boolean hasRoomFor(final int resting) {
+        return state.slab().hasRoomFor(count(Kind.ORDER) + resting + state.extensions().spareOrders());
     }
 
     Reason bookTrade(
@@ -177,7 +188,7 @@ public final class Requests {
         if (quantity < 1 || tag < 1 || price == InstrumentRules.NO_PRICE) {
             return Reason.INVALID_FIELD;
         }
-        if (!state.slab().hasRoomFor(count(Kind.ORDER) + 2 * count(Kind.TRADE) + 2)) {
+        if (!hasRoomFor(0)) {
             return Reason.TOO_MANY;
         }
         return instrument.lotFault(quantity) == Reason.NONE

@@ -68,6 +68,10 @@ public final class EntryCheck {
         cover.confirm(instrument);
     }
 
+    boolean hasRoomFor(final int count) {
+        return slab.hasRoomFor(count + state.extensions().spareOrders());
+    }
+
     /** Whether a NewOrder is a valid limit order to which no optional check applies. If not, the full checks decide. */
     boolean passesAtOnce(final Session session, final Instrument instrument, final OrderTerms terms) {
         final InstrumentRules rules = instrument.rules();
@@ -81,7 +85,7 @@ public final class EntryCheck {
             && instrument.tickFault(terms.price) == Reason.NONE
             && instrument.notionalFault(terms.price, terms.quantity) == Reason.NONE
             && accountFault(session, terms) == Reason.NONE
-            && clientIdFault(session, instrument, terms) == Reason.NONE && slab.hasRoom()
+            && clientIdFault(session, instrument, terms) == Reason.NONE && hasRoomFor(1)
             && !disks.refusesOrders();
     }
 
@@ -298,7 +302,7 @@ public final class EntryCheck {
     }
 
     private Reason bookFault(final Instrument instrument, final OrderTerms terms) {
-        if (!slab.hasRoom()) {
+        if (!hasRoomFor(1)) {
             return Reason.TOO_MANY;
         }
         if (terms.isStop()) {

@@ -100,7 +100,7 @@ public final class ListEntry {
         if (hasTwins()) {
             return Reason.DUPLICATE_CLIENT_ORDER_ID;
         }
-        return state.slab().hasRoomFor(count) ? Reason.NONE : Reason.TOO_MANY;
+        return check.hasRoomFor(count) ? Reason.NONE : Reason.TOO_MANY;
     }
 
     private boolean isBuiltRight(final Contingency contingency) {

@@ -110,7 +110,7 @@ public final class QuoteEntry {
                 return reason;
             }
         }
-        return state.slab().hasRoomFor(orders) ? Reason.NONE : Reason.TOO_MANY;
+        return orders == 0 || check.hasRoomFor(orders) ? Reason.NONE : Reason.TOO_MANY;
     }
 
     /** Neither the trading state nor market-maker protection prevents the cancellation of a quote. */

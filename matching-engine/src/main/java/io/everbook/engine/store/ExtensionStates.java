@@ -25,6 +25,11 @@ public final class ExtensionStates {
         return count;
     }
 
+    /** {@return the number of order slots that no resting order may take, which are those of one trade (EXT-7)} */
+    public int spareOrders() {
+        return count == 0 ? 0 : 2;
+    }
+
     /** {@return the extension at a place, from 0} */
     public ExtensionState at(final int place) {
         return all[place];

@@ -16,6 +16,7 @@ import io.everbook.protocol.EndReason;
 import io.everbook.protocol.InstrumentState;
 import io.everbook.protocol.Reason;
 import io.everbook.protocol.TimeInForce;
+import io.everbook.testkit.bench.support.Script;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
@@ -85,6 +86,20 @@ class ExtensionRequestTest extends ExtensionFixture {
         request(() -> host.enterOrder(BOB, FUTURE, SELL, 500, 10, TimeInForce.IOC, 4));
         assertThat(seen).containsExactly("BUY 9 0 0 1", "SELL 9 4 0 0");
         assertThat(host.listing(FUTURE).openQuantity(ALICE, BUY)).isEqualTo(4_980);
+    }
+
+    @Test
+    @Rule("EXT-7")
+    void shouldKeepRoomForRequestsWhenCustomersHaveUsedAllOrders() {
+        open(config().maxOrders(8).conclude(), Budget.EVENTS_PER_RECORD);
+        IntStream.range(0, 6).forEach(i -> accept(BOB, limit(BUY, 100, 20)));
+
+        assertThat(send(BOB, limit(BUY, 100, 10).instrument(SPOT))).isEqualTo(Reason.TOO_MANY);
+        assertThat(decide(() -> host.enterOrder(ALICE, FUTURE, BUY, 95, 10, TimeInForce.GTC, 1)))
+            .isEqualTo(Reason.TOO_MANY);
+        request(() -> host.enterOrder(ALICE, FUTURE, SELL, 100, 10, TimeInForce.IOC, 1));
+        request(() -> host.bookTrade(CAROL, ALICE, FUTURE, 100, 10, 1));
+        assertThat(engine().position(ALICE, FUTURE)).isEqualTo(-20);
     }
 
     @Test
