@@ -1,0 +1,137 @@
+package io.everbook.perpetuals.reference;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.everbook.testing.Suite;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/**
+ * Compares the engine with the model over seeded random episodes: more than 10 million commands in the full suite. A
+ * failure names its seed and prints a shrunk case. These invariants hold after every record:
+ *
+ * <ul>
+ * <li>F1: the sizes in an instrument sum to 0, and the long ones to the open interest.
+ * <li>F2: wallets less costs, fees, the fund, the funding pools and held money sum to the outstanding amount.
+ * <li>F3: a position without size has no cost.
+ * <li>F4: outside auctions, a unit's own trade never makes it unsafe.
+ * <li>F5: no liquidation takes a unit's equity below 0, and no deleveraging takes a counterparty's below 0.
+ * <li>F6: no unit is liquidated while it is safe, or at a stale mark.
+ * <li>F7: the visits, fills and events of a record are bounded.
+ * </ul>
+ */
+class ReferenceModelTest {
+    /** Each line has a path and the outcomes that every run must reach. */
+    private static final String PATHS = """
+        order: NONE, INSUFFICIENT_BALANCE, POSITION_LIMIT, NO_REFERENCE
+        market: NONE, INSUFFICIENT_BALANCE, POSITION_LIMIT, NO_REFERENCE
+        amend: NONE, INSUFFICIENT_BALANCE, POSITION_LIMIT, NO_REFERENCE
+        replace: NONE, INSUFFICIENT_BALANCE, POSITION_LIMIT, NO_REFERENCE
+        list: NONE, INSUFFICIENT_BALANCE, POSITION_LIMIT, NO_REFERENCE
+        quote: NONE, INSUFFICIENT_BALANCE, POSITION_LIMIT, NO_REFERENCE
+        activation: NONE, INSUFFICIENT_BALANCE, POSITION_LIMIT
+        peg: NONE, INSUFFICIENT_BALANCE
+        trigger: LAST, MARK, INDEX, leg
+        run: after a trial, refreshes an iceberg
+        trade: TAKER, AUCTION, OFF_BOOK, with oneself
+        RED-1: trimmed, WOULD_NOT_REDUCE
+        FEE-1: fee, rebate
+        CROSS: TRADE, LIQUIDATION, DELEVERAGING, FINAL_SETTLEMENT, BUST, CORRECTION
+        ISOLATED: TRADE, LIQUIDATION, DELEVERAGING, FINAL_SETTLEMENT, BUST, CORRECTION
+        MGN-5: isolated wallet funded, isolated wallet returned, market order in a call
+        MGN-7: TAKER_UNFUNDED, MAKER_UNFUNDED, TAKER_OVER_LIMIT, UNPRICED, FILL_OR_KILL, MINIMUM_QUANTITY
+        MGN-8: cancelled
+        leverage: NONE, INSUFFICIENT_BALANCE, POSITION_LIMIT
+        mode: NONE, OPEN_POSITIONS, ACCOUNT_IN_USE
+        margin in: NONE, INSUFFICIENT_BALANCE
+        margin out: NONE, INSUFFICIENT_BALANCE
+        spot: NONE, INSUFFICIENT_BALANCE
+        transfer: NONE, INSUFFICIENT_BALANCE
+        withdrawal: NONE, INSUFFICIENT_BALANCE, WITHDRAWALS_SUSPENDED
+        price: passed over, without a quorum
+        mark: INDEX, GIVEN, BASIS
+        premium: IMPACT, MARK
+        FND-3: longs pay, shorts pay, capped
+        FND-4: in a sweep
+        FND-5: fund receives
+        LIQ-3: first, further, slice, LIQUIDATION, EXECUTION_BAND, CIRCUIT_BREAKER
+        LIQ-4: fund pays, fund receives, TAKER_UNFUNDED, MAKER_UNFUNDED
+        ADL-1: fund pays, fundLimit reached
+        ADL-2: ranked
+        ADL-3: at a loss, at the mark
+        ADL-4: fund pays, fund receives
+        PAU-1: after an outage, after a gap, ends after the grace, ended by the operator
+        state: CIRCUIT_BREAKER, SCHEDULED, BAND, OUTAGE, REOPENING
+        restart: at random
+        """;
+    private static final String RARE_PATHS = """
+        activation: NO_REFERENCE
+        peg: POSITION_LIMIT, NO_REFERENCE
+        MGN-7: MAKER_OVER_LIMIT
+        FND-4: at a fill
+        ADL-3: limited by equity, no counterparty
+        ADL-4: fundLimit reached
+        """;
+
+    private final Map<String, Long> reached = new TreeMap<>();
+
+    @Test
+    @Timeout(1_800)
+    void shouldAgreeWithTheModelAfterEveryRecord() {
+        final int episodes = Suite.size(12, 2_500);
+
+        final long commands = play(episodes, 4_200, 3, 5, 6, 8, 10);
+
+        assertThat(commands).isGreaterThanOrEqualTo(Suite.size(40_000, 10_000_000));
+        assertReached(episodes > 100 ? PATHS + RARE_PATHS : PATHS);
+    }
+
+    @Test
+    @Timeout(1_800)
+    void shouldAgreeWithTheModelWhenSweepsTakeSeveralRecords() {
+        play(Suite.size(1, 24), 600, 250, 250, 200, 400);
+
+        assertReached("restart: during a sweep, during a run\nF7: many payments");
+    }
+
+    /** Episodes share nothing, so the result does not depend on the threads. Returns the number of commands. */
+    private long play(final int episodes, final int length, final int... accountCounts) {
+        final long first = Suite.seed();
+        final AtomicLong commands = new AtomicLong();
+        LongStream.range(first, first + episodes).parallel().<Supplier<AssertionError>>mapToObj(seed -> {
+            final int accounts = accountCounts[Math.floorMod(seed, accountCounts.length)];
+            final List<Long> steps = new SplittableRandom(seed).longs(length).boxed().toList();
+            final Tally tally = new Tally();
+            try {
+                commands.addAndGet(new Episode(seed, accounts, tally, null).play(steps));
+            } catch (final AssertionError | RuntimeException e) {
+                return () -> new Shrinker(seed, accounts).explain(steps, e);
+            }
+            count(tally);
+            return null;
+        }).filter(Objects::nonNull).findFirst().ifPresent(failure -> {
+            throw failure.get();
+        });
+        System.out.println("seed " + first + ", " + commands + " commands: " + reached);
+        return commands.get();
+    }
+
+    private synchronized void count(final Tally tally) {
+        tally.byName().forEach((name, count) -> reached.merge(name, count, Long::sum));
+    }
+
+    private void assertReached(final String paths) {
+        final Stream<String> names = paths.lines().map(line -> line.split(": "))
+            .flatMap(parts -> Stream.of(parts[1].split(", ")).map(outcome -> parts[0] + " " + outcome));
+        assertThat(names.filter(name -> !reached.containsKey(name))).as("paths that were not reached").isEmpty();
+    }
+}
