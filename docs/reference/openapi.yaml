@@ -19,6 +19,7 @@ tags:
   - {name: Market data, description: Public requests.}
   - {name: Trading, description: Signed requests that need a trading key.}
   - {name: Account, description: 'Signed queries, which a read-only key may also send.'}
+  - {name: Futures, description: 'Perpetuals, as in the USD-M API. See integrate/json-futures.md.'}
   - {name: Status, description: These fail with status 503 while the gateway is not ready.}
   - {name: Other markets, description: 'Client libraries ask for these lists, which are empty.'}
 paths:
@@ -1188,11 +1189,211 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/Health'}
         default: {$ref: '#/components/responses/Error'}
+  /fapi/v1/ping:
+    get:
+      operationId: futuresPing
+      summary: Test the connection
+      tags: [Futures]
+      x-weight: 1
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema: {type: object}
+        default: {$ref: '#/components/responses/Error'}
+  /fapi/v1/time:
+    get:
+      operationId: futuresTime
+      summary: Get the gateway's time
+      tags: [Futures]
+      x-weight: 1
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ServerTime'}
+        default: {$ref: '#/components/responses/Error'}
+  /fapi/v1/depth:
+    get:
+      operationId: futuresDepth
+      summary: Get the order book
+      tags: [Futures]
+      x-weight: 25
+      parameters:
+        - $ref: '#/components/parameters/symbolRequired'
+        - $ref: '#/components/parameters/limit'
+        - $ref: '#/components/parameters/symbolStatus'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Depth'}
+        default: {$ref: '#/components/responses/Error'}
+  /fapi/v1/trades:
+    get:
+      operationId: futuresTradesRecent
+      summary: List the latest trades
+      tags: [Futures]
+      x-weight: 25
+      parameters:
+        - $ref: '#/components/parameters/symbolRequired'
+        - $ref: '#/components/parameters/limit'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema: {type: array, items: {$ref: '#/components/schemas/Trade'}}
+        default: {$ref: '#/components/responses/Error'}
+  /fapi/v1/historicalTrades:
+    get:
+      operationId: futuresTradesHistorical
+      summary: List trades by id
+      tags: [Futures]
+      x-weight: 25
+      parameters:
+        - $ref: '#/components/parameters/symbolRequired'
+        - $ref: '#/components/parameters/fromId'
+        - $ref: '#/components/parameters/limit'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema: {type: array, items: {$ref: '#/components/schemas/Trade'}}
+        default: {$ref: '#/components/responses/Error'}
+  /fapi/v1/aggTrades:
+    get:
+      operationId: futuresTradesAggregate
+      summary: List trades by id or time
+      tags: [Futures]
+      x-weight: 4
+      parameters:
+        - $ref: '#/components/parameters/symbolRequired'
+        - $ref: '#/components/parameters/fromId'
+        - $ref: '#/components/parameters/startTime'
+        - $ref: '#/components/parameters/endTime'
+        - $ref: '#/components/parameters/limit'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema: {type: array, items: {$ref: '#/components/schemas/AggregateTrade'}}
+        default: {$ref: '#/components/responses/Error'}
+  /fapi/v1/klines:
+    get:
+      operationId: futuresKlines
+      summary: List candles
+      tags: [Futures]
+      x-weight: 4
+      parameters:
+        - $ref: '#/components/parameters/symbolRequired'
+        - $ref: '#/components/parameters/interval'
+        - $ref: '#/components/parameters/timeZone'
+        - $ref: '#/components/parameters/startTime'
+        - $ref: '#/components/parameters/endTime'
+        - $ref: '#/components/parameters/limit'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema: {type: array, items: {$ref: '#/components/schemas/Candle'}}
+        default: {$ref: '#/components/responses/Error'}
+  /fapi/v1/ticker/24hr:
+    get:
+      operationId: futuresTicker24hr
+      summary: Get the statistics of 24 hours
+      tags: [Futures]
+      x-weight: 2
+      x-weight-max: 40
+      parameters:
+        - $ref: '#/components/parameters/symbol'
+        - $ref: '#/components/parameters/symbols'
+        - $ref: '#/components/parameters/symbolStatus'
+        - $ref: '#/components/parameters/tickerType'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema:
+                oneOf:
+                  - {$ref: '#/components/schemas/Ticker'}
+                  - {type: array, items: {$ref: '#/components/schemas/Ticker'}}
+        default: {$ref: '#/components/responses/Error'}
+  /fapi/v1/ticker/bookTicker:
+    get:
+      operationId: futuresTickerBook
+      summary: Get the best bid and offer
+      tags: [Futures]
+      x-weight: 2
+      x-weight-max: 4
+      parameters:
+        - $ref: '#/components/parameters/symbol'
+        - $ref: '#/components/parameters/symbols'
+        - $ref: '#/components/parameters/symbolStatus'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema:
+                oneOf:
+                  - {$ref: '#/components/schemas/BookTicker'}
+                  - {type: array, items: {$ref: '#/components/schemas/BookTicker'}}
+        default: {$ref: '#/components/responses/Error'}
+  /fapi/v1/ticker/price:
+    get:
+      operationId: futuresTickerPrice
+      summary: Get the last price
+      tags: [Futures]
+      x-weight: 2
+      x-weight-max: 4
+      parameters:
+        - $ref: '#/components/parameters/symbol'
+        - $ref: '#/components/parameters/symbols'
+        - $ref: '#/components/parameters/symbolStatus'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema:
+                oneOf:
+                  - {$ref: '#/components/schemas/Price'}
+                  - {type: array, items: {$ref: '#/components/schemas/Price'}}
+        default: {$ref: '#/components/responses/Error'}
+  /fapi/v2/ticker/price:
+    get:
+      operationId: futuresTickerPriceV2
+      summary: Get the last price
+      tags: [Futures]
+      x-weight: 2
+      x-weight-max: 4
+      parameters:
+        - $ref: '#/components/parameters/symbol'
+        - $ref: '#/components/parameters/symbols'
+        - $ref: '#/components/parameters/symbolStatus'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema:
+                oneOf:
+                  - {$ref: '#/components/schemas/Price'}
+                  - {type: array, items: {$ref: '#/components/schemas/Price'}}
+        default: {$ref: '#/components/responses/Error'}
   /fapi/v1/exchangeInfo:
     get:
       operationId: linearFutures
-      summary: List linear futures
-      tags: [Other markets]
+      summary: List perpetuals
+      tags: [Futures]
       x-weight: 1
       x-ignores-parameters: true
       responses:
@@ -1200,7 +1401,767 @@ paths:
           description: Success
           content:
             application/json:
-              schema: {$ref: '#/components/schemas/NoSymbols'}
+              schema: {$ref: '#/components/schemas/FuturesInfo'}
+        default: {$ref: '#/components/responses/Error'}
+  /fapi/v1/premiumIndex:
+    get:
+      operationId: futuresPremiumIndex
+      summary: Get mark prices and current funding rates
+      tags: [Futures]
+      x-weight: 2
+      parameters:
+        - $ref: '#/components/parameters/symbol'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema:
+                oneOf:
+                  - {$ref: '#/components/schemas/PremiumIndex'}
+                  - {type: array, items: {$ref: '#/components/schemas/PremiumIndex'}}
+        default: {$ref: '#/components/responses/Error'}
+  /fapi/v1/fundingInfo:
+    get:
+      operationId: futuresFundingInfo
+      summary: List funding intervals and caps
+      tags: [Futures]
+      x-weight: 2
+      parameters:
+        - $ref: '#/components/parameters/symbol'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema: {type: array, items: {$ref: '#/components/schemas/FundingInfo'}}
+        default: {$ref: '#/components/responses/Error'}
+  /fapi/v1/fundingRate:
+    get:
+      operationId: futuresFundingRates
+      summary: List past funding rates
+      tags: [Futures]
+      x-weight: 20
+      parameters:
+        - $ref: '#/components/parameters/symbol'
+        - $ref: '#/components/parameters/startTime'
+        - $ref: '#/components/parameters/endTime'
+        - $ref: '#/components/parameters/limit'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema: {type: array, items: {$ref: '#/components/schemas/FundingRate'}}
+        default: {$ref: '#/components/responses/Error'}
+  /fapi/v1/openInterest:
+    get:
+      operationId: futuresOpenInterest
+      summary: Get the open interest
+      tags: [Futures]
+      x-weight: 1
+      parameters:
+        - $ref: '#/components/parameters/symbolRequired'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/OpenInterest'}
+        default: {$ref: '#/components/responses/Error'}
+  /fapi/v1/leverageBracket:
+    get:
+      operationId: futuresBrackets
+      summary: List margin tiers
+      tags: [Futures]
+      x-weight: 2
+      security: [{apiKey: []}]
+      parameters:
+        - $ref: '#/components/parameters/symbol'
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema: {type: array, items: {$ref: '#/components/schemas/Brackets'}}
+        default: {$ref: '#/components/responses/Error'}
+  /fapi/v1/commissionRate:
+    get:
+      operationId: futuresCommission
+      summary: Get fee rates
+      tags: [Futures]
+      x-weight: 20
+      security: [{apiKey: []}]
+      parameters:
+        - $ref: '#/components/parameters/symbolRequired'
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/FuturesCommission'}
+        default: {$ref: '#/components/responses/Error'}
+  /fapi/v1/order:
+    post:
+      operationId: futuresOrderPlace
+      summary: Place an order
+      tags: [Futures]
+      x-weight: 1
+      security: [{apiKey: []}]
+      parameters:
+        - $ref: '#/components/parameters/symbolRequired'
+        - $ref: '#/components/parameters/side'
+        - $ref: '#/components/parameters/quantityRequired'
+        - $ref: '#/components/parameters/price'
+        - name: timeInForce
+          in: query
+          schema: {type: string, enum: [GTC, IOC, FOK, GTX]}
+        - $ref: '#/components/parameters/reduceOnly'
+        - name: workingType
+          in: query
+          schema: {type: string, enum: [CONTRACT_PRICE, MARK_PRICE]}
+        - name: positionSide
+          in: query
+          schema: {type: string, enum: [BOTH]}
+        - name: closePosition
+          in: query
+          schema: {type: boolean, const: false}
+        - name: priceProtect
+          in: query
+          schema: {type: boolean, const: false}
+        - $ref: '#/components/parameters/selfTradePreventionMode'
+        - name: newOrderRespType
+          in: query
+          schema: {type: string, enum: [RESULT, ACK]}
+        - name: type
+          in: query
+          required: true
+          schema: {type: string, enum: [LIMIT, MARKET]}
+        - $ref: '#/components/parameters/newClientOrderId'
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/FuturesOrder'}
+        default: {$ref: '#/components/responses/Error'}
+    put:
+      operationId: futuresOrderAmend
+      summary: Amend an order
+      tags: [Futures]
+      x-weight: 1
+      security: [{apiKey: []}]
+      parameters:
+        - $ref: '#/components/parameters/symbolRequired'
+        - $ref: '#/components/parameters/orderId'
+        - $ref: '#/components/parameters/origClientOrderId'
+        - $ref: '#/components/parameters/side'
+        - $ref: '#/components/parameters/priceRequired'
+        - $ref: '#/components/parameters/quantityRequired'
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/FuturesOrder'}
+        default: {$ref: '#/components/responses/Error'}
+    delete:
+      operationId: futuresOrderCancel
+      summary: Cancel an order
+      tags: [Futures]
+      x-weight: 1
+      security: [{apiKey: []}]
+      parameters:
+        - $ref: '#/components/parameters/symbolRequired'
+        - $ref: '#/components/parameters/orderId'
+        - $ref: '#/components/parameters/origClientOrderId'
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/FuturesOrder'}
+        default: {$ref: '#/components/responses/Error'}
+    get:
+      operationId: futuresOrderStatus
+      summary: Get an order
+      tags: [Futures]
+      x-weight: 4
+      security: [{apiKey: []}]
+      parameters:
+        - $ref: '#/components/parameters/symbolRequired'
+        - $ref: '#/components/parameters/orderId'
+        - $ref: '#/components/parameters/origClientOrderId'
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/FuturesOrder'}
+        default: {$ref: '#/components/responses/Error'}
+  /fapi/v1/allOpenOrders:
+    delete:
+      operationId: futuresCancelAll
+      summary: Cancel all orders except conditional ones
+      tags: [Futures]
+      x-weight: 1
+      security: [{apiKey: []}]
+      parameters:
+        - $ref: '#/components/parameters/symbolRequired'
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Done'}
+        default: {$ref: '#/components/responses/Error'}
+  /fapi/v1/openOrders:
+    get:
+      operationId: futuresOpenOrders
+      summary: List open orders
+      tags: [Futures]
+      x-weight: 6
+      security: [{apiKey: []}]
+      parameters:
+        - $ref: '#/components/parameters/symbol'
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema: {type: array, items: {$ref: '#/components/schemas/FuturesOrder'}}
+        default: {$ref: '#/components/responses/Error'}
+  /fapi/v1/allOrders:
+    get:
+      operationId: futuresAllOrders
+      summary: List orders
+      tags: [Futures]
+      x-weight: 20
+      security: [{apiKey: []}]
+      parameters:
+        - $ref: '#/components/parameters/symbolRequired'
+        - $ref: '#/components/parameters/orderId'
+        - $ref: '#/components/parameters/startTime'
+        - $ref: '#/components/parameters/endTime'
+        - $ref: '#/components/parameters/limit'
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema: {type: array, items: {$ref: '#/components/schemas/FuturesOrder'}}
+        default: {$ref: '#/components/responses/Error'}
+  /fapi/v1/algoOrder:
+    post:
+      operationId: futuresAlgoOrderPlace
+      summary: Place a conditional order
+      tags: [Futures]
+      x-weight: 1
+      security: [{apiKey: []}]
+      parameters:
+        - $ref: '#/components/parameters/symbolRequired'
+        - $ref: '#/components/parameters/side'
+        - $ref: '#/components/parameters/quantityRequired'
+        - $ref: '#/components/parameters/price'
+        - name: timeInForce
+          in: query
+          schema: {type: string, enum: [GTC, IOC, FOK, GTX]}
+        - $ref: '#/components/parameters/reduceOnly'
+        - name: workingType
+          in: query
+          schema: {type: string, enum: [CONTRACT_PRICE, MARK_PRICE]}
+        - name: positionSide
+          in: query
+          schema: {type: string, enum: [BOTH]}
+        - name: closePosition
+          in: query
+          schema: {type: boolean, const: false}
+        - name: priceProtect
+          in: query
+          schema: {type: boolean, const: false}
+        - $ref: '#/components/parameters/selfTradePreventionMode'
+        - name: newOrderRespType
+          in: query
+          schema: {type: string, enum: [RESULT, ACK]}
+        - name: algoType
+          in: query
+          required: true
+          schema: {type: string, enum: [CONDITIONAL]}
+        - name: type
+          in: query
+          required: true
+          schema: {type: string, enum: [STOP, STOP_MARKET, TAKE_PROFIT, TAKE_PROFIT_MARKET]}
+        - name: triggerPrice
+          in: query
+          required: true
+          schema: {$ref: '#/components/schemas/Decimal'}
+        - name: clientAlgoId
+          in: query
+          schema: {$ref: '#/components/schemas/ClientId'}
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/AlgoOrder'}
+        default: {$ref: '#/components/responses/Error'}
+    delete:
+      operationId: futuresAlgoOrderCancel
+      summary: Cancel a conditional order
+      tags: [Futures]
+      x-weight: 1
+      security: [{apiKey: []}]
+      parameters:
+        - $ref: '#/components/parameters/symbolRequired'
+        - name: algoId
+          in: query
+          schema: {$ref: '#/components/schemas/Id'}
+        - name: clientAlgoId
+          in: query
+          schema: {$ref: '#/components/schemas/ClientId'}
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/AlgoOrder'}
+        default: {$ref: '#/components/responses/Error'}
+    get:
+      operationId: futuresAlgoOrderStatus
+      summary: Get a conditional order
+      tags: [Futures]
+      x-weight: 4
+      security: [{apiKey: []}]
+      parameters:
+        - $ref: '#/components/parameters/symbolRequired'
+        - name: algoId
+          in: query
+          schema: {$ref: '#/components/schemas/Id'}
+        - name: clientAlgoId
+          in: query
+          schema: {$ref: '#/components/schemas/ClientId'}
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/AlgoOrder'}
+        default: {$ref: '#/components/responses/Error'}
+  /fapi/v1/algoOpenOrders:
+    delete:
+      operationId: futuresAlgoCancelAll
+      summary: Cancel all conditional orders
+      tags: [Futures]
+      x-weight: 1
+      security: [{apiKey: []}]
+      parameters:
+        - $ref: '#/components/parameters/symbolRequired'
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Done'}
+        default: {$ref: '#/components/responses/Error'}
+  /fapi/v1/openAlgoOrders:
+    get:
+      operationId: futuresOpenAlgoOrders
+      summary: List open conditional orders
+      tags: [Futures]
+      x-weight: 6
+      security: [{apiKey: []}]
+      parameters:
+        - $ref: '#/components/parameters/symbol'
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema: {type: array, items: {$ref: '#/components/schemas/AlgoOrder'}}
+        default: {$ref: '#/components/responses/Error'}
+  /fapi/v1/allAlgoOrders:
+    get:
+      operationId: futuresAllAlgoOrders
+      summary: List conditional orders
+      tags: [Futures]
+      x-weight: 20
+      security: [{apiKey: []}]
+      parameters:
+        - $ref: '#/components/parameters/symbolRequired'
+        - name: algoId
+          in: query
+          schema: {$ref: '#/components/schemas/Id'}
+        - $ref: '#/components/parameters/startTime'
+        - $ref: '#/components/parameters/endTime'
+        - $ref: '#/components/parameters/limit'
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema: {type: array, items: {$ref: '#/components/schemas/AlgoOrder'}}
+        default: {$ref: '#/components/responses/Error'}
+  /fapi/v2/account:
+    get:
+      operationId: futuresAccountV2
+      summary: Get wallets and all positions
+      tags: [Futures]
+      x-weight: 5
+      security: [{apiKey: []}]
+      parameters:
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/FuturesAccount'}
+        default: {$ref: '#/components/responses/Error'}
+  /fapi/v3/account:
+    get:
+      operationId: futuresAccountV3
+      summary: Get wallets and the positions in use
+      tags: [Futures]
+      x-weight: 5
+      security: [{apiKey: []}]
+      parameters:
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/FuturesAccount'}
+        default: {$ref: '#/components/responses/Error'}
+  /fapi/v2/balance:
+    get:
+      operationId: futuresBalanceV2
+      summary: List wallets
+      tags: [Futures]
+      x-weight: 5
+      security: [{apiKey: []}]
+      parameters:
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema: {type: array, items: {$ref: '#/components/schemas/Wallet'}}
+        default: {$ref: '#/components/responses/Error'}
+  /fapi/v3/balance:
+    get:
+      operationId: futuresBalanceV3
+      summary: List wallets
+      tags: [Futures]
+      x-weight: 5
+      security: [{apiKey: []}]
+      parameters:
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema: {type: array, items: {$ref: '#/components/schemas/Wallet'}}
+        default: {$ref: '#/components/responses/Error'}
+  /fapi/v2/positionRisk:
+    get:
+      operationId: futuresPositionsV2
+      summary: List all positions
+      tags: [Futures]
+      x-weight: 5
+      security: [{apiKey: []}]
+      parameters:
+        - $ref: '#/components/parameters/symbol'
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema: {type: array, items: {$ref: '#/components/schemas/Position'}}
+        default: {$ref: '#/components/responses/Error'}
+  /fapi/v3/positionRisk:
+    get:
+      operationId: futuresPositionsV3
+      summary: List the positions in use
+      tags: [Futures]
+      x-weight: 5
+      security: [{apiKey: []}]
+      parameters:
+        - $ref: '#/components/parameters/symbol'
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema: {type: array, items: {$ref: '#/components/schemas/Position'}}
+        default: {$ref: '#/components/responses/Error'}
+  /fapi/v1/symbolConfig:
+    get:
+      operationId: futuresSymbolConfig
+      summary: List leverage and margin types
+      tags: [Futures]
+      x-weight: 5
+      security: [{apiKey: []}]
+      parameters:
+        - $ref: '#/components/parameters/symbol'
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema: {type: array, items: {$ref: '#/components/schemas/SymbolConfig'}}
+        default: {$ref: '#/components/responses/Error'}
+  /fapi/v1/positionSide/dual:
+    get:
+      operationId: futuresPositionMode
+      summary: Get the position mode
+      tags: [Futures]
+      x-weight: 1
+      security: [{apiKey: []}]
+      parameters:
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/PositionMode'}
+        default: {$ref: '#/components/responses/Error'}
+    post:
+      operationId: futuresSetPositionMode
+      summary: Confirm one-way mode
+      tags: [Futures]
+      x-weight: 1
+      security: [{apiKey: []}]
+      parameters:
+        - name: dualSidePosition
+          in: query
+          schema: {type: boolean, const: false}
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Done'}
+        default: {$ref: '#/components/responses/Error'}
+  /fapi/v1/leverage:
+    post:
+      operationId: futuresSetLeverage
+      summary: Set the leverage
+      tags: [Futures]
+      x-weight: 1
+      security: [{apiKey: []}]
+      parameters:
+        - $ref: '#/components/parameters/symbolRequired'
+        - name: leverage
+          in: query
+          required: true
+          schema: {type: integer}
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Leverage'}
+        default: {$ref: '#/components/responses/Error'}
+  /fapi/v1/marginType:
+    post:
+      operationId: futuresSetMarginType
+      summary: Set the margin type
+      tags: [Futures]
+      x-weight: 1
+      security: [{apiKey: []}]
+      parameters:
+        - $ref: '#/components/parameters/symbolRequired'
+        - name: marginType
+          in: query
+          required: true
+          schema: {type: string, enum: [ISOLATED, CROSSED]}
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Done'}
+        default: {$ref: '#/components/responses/Error'}
+  /fapi/v1/positionMargin:
+    post:
+      operationId: futuresMoveMargin
+      summary: Add (1) or remove (2) isolated margin
+      tags: [Futures]
+      x-weight: 1
+      security: [{apiKey: []}]
+      parameters:
+        - $ref: '#/components/parameters/symbolRequired'
+        - name: type
+          in: query
+          required: true
+          schema: {type: string, enum: ['1', '2']}
+        - name: amount
+          in: query
+          required: true
+          schema: {$ref: '#/components/schemas/Decimal'}
+        - name: positionSide
+          in: query
+          schema: {type: string, enum: [BOTH]}
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/MarginMoved'}
+        default: {$ref: '#/components/responses/Error'}
+  /fapi/v1/userTrades:
+    get:
+      operationId: futuresUserTrades
+      summary: List own trades
+      tags: [Futures]
+      x-weight: 20
+      security: [{apiKey: []}]
+      parameters:
+        - $ref: '#/components/parameters/symbolRequired'
+        - $ref: '#/components/parameters/orderId'
+        - $ref: '#/components/parameters/fromId'
+        - $ref: '#/components/parameters/startTime'
+        - $ref: '#/components/parameters/endTime'
+        - $ref: '#/components/parameters/limit'
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema: {type: array, items: {$ref: '#/components/schemas/FuturesTrade'}}
+        default: {$ref: '#/components/responses/Error'}
+  /fapi/v1/income:
+    get:
+      operationId: futuresIncome
+      summary: List changes of wallets
+      tags: [Futures]
+      x-weight: 30
+      security: [{apiKey: []}]
+      parameters:
+        - $ref: '#/components/parameters/symbol'
+        - name: incomeType
+          in: query
+          schema: {type: string, enum: [REALIZED_PNL, COMMISSION, FUNDING_FEE, INSURANCE_CLEAR]}
+        - $ref: '#/components/parameters/startTime'
+        - $ref: '#/components/parameters/endTime'
+        - $ref: '#/components/parameters/limit'
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema: {type: array, items: {$ref: '#/components/schemas/Income'}}
+        default: {$ref: '#/components/responses/Error'}
+  /fapi/v1/forceOrders:
+    get:
+      operationId: futuresForceOrders
+      summary: List liquidation and deleveraging orders
+      tags: [Futures]
+      x-weight: 20
+      security: [{apiKey: []}]
+      parameters:
+        - $ref: '#/components/parameters/symbol'
+        - name: autoCloseType
+          in: query
+          schema: {type: string, enum: [LIQUIDATION, ADL]}
+        - $ref: '#/components/parameters/startTime'
+        - $ref: '#/components/parameters/endTime'
+        - $ref: '#/components/parameters/limit'
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema: {type: array, items: {$ref: '#/components/schemas/FuturesOrder'}}
         default: {$ref: '#/components/responses/Error'}
   /dapi/v1/exchangeInfo:
     get:
@@ -1742,6 +2703,7 @@ components:
         minQty: {$ref: '#/components/schemas/Decimal'}
         maxQty: {$ref: '#/components/schemas/Decimal'}
         stepSize: {$ref: '#/components/schemas/Decimal'}
+        notional: {$ref: '#/components/schemas/Decimal'}
         minNotional: {$ref: '#/components/schemas/Decimal'}
         maxNotional: {$ref: '#/components/schemas/Decimal'}
         multiplierUp: {$ref: '#/components/schemas/Decimal'}
@@ -2205,3 +3167,266 @@ components:
         enableInternalTransfer: {type: boolean}
         enableMargin: {type: boolean}
         enableFutures: {type: boolean}
+    Done:
+      type: object
+      required: [code, msg]
+      properties:
+        code: {type: integer}
+        msg: {type: string}
+    FuturesInfo:
+      type: object
+      required: [timezone, serverTime, rateLimits, symbols]
+      properties:
+        timezone: {type: string}
+        serverTime: {$ref: '#/components/schemas/Time'}
+        rateLimits: {type: array, items: {$ref: '#/components/schemas/RateLimit'}}
+        symbols: {type: array, items: {$ref: '#/components/schemas/Perpetual'}}
+    Perpetual:
+      type: object
+      required: [symbol, pair, contractType, deliveryDate, status, state, baseAsset, quoteAsset, marginAsset,
+        pricePrecision, quantityPrecision, baseAssetPrecision, quotePrecision, liquidationFee, orderTypes,
+        timeInForce, filters]
+      properties:
+        symbol: {type: string}
+        pair: {type: string}
+        contractType: {type: string, enum: [PERPETUAL]}
+        deliveryDate: {$ref: '#/components/schemas/Time'}
+        status: {$ref: '#/components/schemas/SymbolStatus'}
+        state: {type: string}
+        baseAsset: {type: string}
+        quoteAsset: {type: string}
+        marginAsset: {type: string}
+        pricePrecision: {type: integer}
+        quantityPrecision: {type: integer}
+        baseAssetPrecision: {type: integer}
+        quotePrecision: {type: integer}
+        liquidationFee: {$ref: '#/components/schemas/Decimal'}
+        orderTypes: {type: array, items: {type: string}}
+        timeInForce: {type: array, items: {type: string}}
+        filters: {type: array, items: {$ref: '#/components/schemas/Filter'}}
+    PremiumIndex:
+      type: object
+      required: [symbol, markPrice, indexPrice, priced, lastFundingRate, interestRate, nextFundingTime, time]
+      properties:
+        symbol: {type: string}
+        markPrice: {$ref: '#/components/schemas/Decimal'}
+        indexPrice: {$ref: '#/components/schemas/Decimal'}
+        priced: {type: boolean}
+        lastFundingRate: {$ref: '#/components/schemas/Decimal'}
+        interestRate: {$ref: '#/components/schemas/Decimal'}
+        nextFundingTime: {$ref: '#/components/schemas/Time'}
+        time: {$ref: '#/components/schemas/Time'}
+    FundingInfo:
+      type: object
+      required: [symbol, adjustedFundingRateCap, adjustedFundingRateFloor, fundingIntervalHours]
+      properties:
+        symbol: {type: string}
+        adjustedFundingRateCap: {$ref: '#/components/schemas/Decimal'}
+        adjustedFundingRateFloor: {$ref: '#/components/schemas/Decimal'}
+        fundingIntervalHours: {type: [integer, number]}
+    FundingRate:
+      type: object
+      required: [symbol, fundingTime, fundingRate, markPrice]
+      properties:
+        symbol: {type: string}
+        fundingTime: {$ref: '#/components/schemas/Time'}
+        fundingRate: {$ref: '#/components/schemas/Decimal'}
+        markPrice: {$ref: '#/components/schemas/Decimal'}
+    OpenInterest:
+      type: object
+      required: [symbol, openInterest, time]
+      properties:
+        symbol: {type: string}
+        openInterest: {$ref: '#/components/schemas/Decimal'}
+        time: {$ref: '#/components/schemas/Time'}
+    Brackets:
+      type: object
+      required: [symbol, brackets]
+      properties:
+        symbol: {type: string}
+        brackets: {type: array, items: {$ref: '#/components/schemas/Bracket'}}
+    Bracket:
+      type: object
+      required: [bracket, initialLeverage, notionalFloor, notionalCap, maintMarginRatio, cum]
+      properties:
+        bracket: {type: integer}
+        initialLeverage: {type: integer}
+        notionalFloor: {$ref: '#/components/schemas/Decimal'}
+        notionalCap: {$ref: '#/components/schemas/Decimal'}
+        maintMarginRatio: {$ref: '#/components/schemas/Decimal'}
+        cum: {$ref: '#/components/schemas/Decimal'}
+    FuturesCommission:
+      type: object
+      required: [symbol, makerCommissionRate, takerCommissionRate]
+      properties:
+        symbol: {type: string}
+        makerCommissionRate: {$ref: '#/components/schemas/Decimal'}
+        takerCommissionRate: {$ref: '#/components/schemas/Decimal'}
+    FuturesOrder:
+      type: object
+      required: [orderId, clientOrderId, status, type, origType, origQty, stopPrice, time, symbol, side, positionSide,
+        price, avgPrice, executedQty, cumQuote, timeInForce, reduceOnly, closePosition, priceProtect, workingType,
+        updateTime]
+      properties:
+        orderId: {$ref: '#/components/schemas/Id'}
+        clientOrderId: {$ref: '#/components/schemas/ClientId'}
+        status: {$ref: '#/components/schemas/OrderStatus'}
+        type: {type: string}
+        origType: {type: string}
+        origQty: {$ref: '#/components/schemas/Decimal'}
+        stopPrice: {$ref: '#/components/schemas/Decimal'}
+        time: {$ref: '#/components/schemas/Time'}
+        symbol: {type: string}
+        side: {$ref: '#/components/schemas/Side'}
+        positionSide: {type: string, enum: [BOTH]}
+        price: {$ref: '#/components/schemas/Decimal'}
+        avgPrice: {$ref: '#/components/schemas/Decimal'}
+        executedQty: {$ref: '#/components/schemas/Decimal'}
+        cumQuote: {$ref: '#/components/schemas/Decimal'}
+        timeInForce: {type: string}
+        reduceOnly: {type: boolean}
+        closePosition: {type: boolean}
+        priceProtect: {type: boolean}
+        workingType: {type: string, enum: [CONTRACT_PRICE, MARK_PRICE, INDEX_PRICE]}
+        updateTime: {$ref: '#/components/schemas/Time'}
+    AlgoOrder:
+      type: object
+      required: [algoId, clientAlgoId, algoType, algoStatus, orderType, quantity, triggerPrice, actualOrderId,
+        createTime, symbol, side, positionSide, price, avgPrice, executedQty, cumQuote, timeInForce, reduceOnly,
+        closePosition, priceProtect, workingType, updateTime]
+      properties:
+        algoId: {$ref: '#/components/schemas/Id'}
+        clientAlgoId: {$ref: '#/components/schemas/ClientId'}
+        algoType: {type: string, enum: [CONDITIONAL]}
+        algoStatus: {type: string, enum: [NEW, TRIGGERED, FINISHED, CANCELED, EXPIRED, UNKNOWN]}
+        orderType: {type: string}
+        quantity: {$ref: '#/components/schemas/Decimal'}
+        triggerPrice: {$ref: '#/components/schemas/Decimal'}
+        actualOrderId: {type: string}
+        createTime: {$ref: '#/components/schemas/Time'}
+        symbol: {type: string}
+        side: {$ref: '#/components/schemas/Side'}
+        positionSide: {type: string, enum: [BOTH]}
+        price: {$ref: '#/components/schemas/Decimal'}
+        avgPrice: {$ref: '#/components/schemas/Decimal'}
+        executedQty: {$ref: '#/components/schemas/Decimal'}
+        cumQuote: {$ref: '#/components/schemas/Decimal'}
+        timeInForce: {type: string}
+        reduceOnly: {type: boolean}
+        closePosition: {type: boolean}
+        priceProtect: {type: boolean}
+        workingType: {type: string, enum: [CONTRACT_PRICE, MARK_PRICE, INDEX_PRICE]}
+        updateTime: {$ref: '#/components/schemas/Time'}
+    FuturesAccount:
+      type: object
+      required: [canTrade, multiAssetsMargin, assets, positions]
+      properties:
+        canTrade: {type: boolean}
+        multiAssetsMargin: {type: boolean}
+        assets: {type: array, items: {$ref: '#/components/schemas/Wallet'}}
+        positions: {type: array, items: {$ref: '#/components/schemas/Position'}}
+    Wallet:
+      type: object
+      required: [asset, balance, walletBalance, unrealizedProfit, marginBalance, maintMargin, initialMargin,
+        positionInitialMargin, openOrderInitialMargin, crossWalletBalance, crossUnPnl, availableBalance,
+        maxWithdrawAmount, updateTime]
+      properties:
+        asset: {type: string}
+        balance: {$ref: '#/components/schemas/Decimal'}
+        walletBalance: {$ref: '#/components/schemas/Decimal'}
+        unrealizedProfit: {$ref: '#/components/schemas/Decimal'}
+        marginBalance: {$ref: '#/components/schemas/Decimal'}
+        maintMargin: {$ref: '#/components/schemas/Decimal'}
+        initialMargin: {$ref: '#/components/schemas/Decimal'}
+        positionInitialMargin: {$ref: '#/components/schemas/Decimal'}
+        openOrderInitialMargin: {$ref: '#/components/schemas/Decimal'}
+        crossWalletBalance: {$ref: '#/components/schemas/Decimal'}
+        crossUnPnl: {$ref: '#/components/schemas/Decimal'}
+        availableBalance: {$ref: '#/components/schemas/Decimal'}
+        maxWithdrawAmount: {$ref: '#/components/schemas/Decimal'}
+        updateTime: {$ref: '#/components/schemas/Time'}
+    Position:
+      type: object
+      required: [symbol, positionSide, positionAmt, entryPrice, markPrice, notional, unRealizedProfit,
+        unrealizedProfit, liquidationPrice, leverage, marginAsset, marginType, isolated, isolatedWallet,
+        isolatedMargin, initialMargin, maintMargin, positionInitialMargin, openOrderInitialMargin, updateTime]
+      properties:
+        symbol: {type: string}
+        positionSide: {type: string, enum: [BOTH]}
+        positionAmt: {$ref: '#/components/schemas/Decimal'}
+        entryPrice: {$ref: '#/components/schemas/Decimal'}
+        markPrice: {$ref: '#/components/schemas/Decimal'}
+        notional: {$ref: '#/components/schemas/Decimal'}
+        unRealizedProfit: {$ref: '#/components/schemas/Decimal'}
+        unrealizedProfit: {$ref: '#/components/schemas/Decimal'}
+        liquidationPrice: {$ref: '#/components/schemas/Decimal'}
+        leverage: {$ref: '#/components/schemas/Decimal'}
+        marginAsset: {type: string}
+        marginType: {type: string, enum: [cross, isolated]}
+        isolated: {type: boolean}
+        isolatedWallet: {$ref: '#/components/schemas/Decimal'}
+        isolatedMargin: {$ref: '#/components/schemas/Decimal'}
+        initialMargin: {$ref: '#/components/schemas/Decimal'}
+        maintMargin: {$ref: '#/components/schemas/Decimal'}
+        positionInitialMargin: {$ref: '#/components/schemas/Decimal'}
+        openOrderInitialMargin: {$ref: '#/components/schemas/Decimal'}
+        updateTime: {$ref: '#/components/schemas/Time'}
+    SymbolConfig:
+      type: object
+      required: [symbol, marginType, isAutoAddMargin, leverage, maxNotionalValue]
+      properties:
+        symbol: {type: string}
+        marginType: {type: string, enum: [CROSSED, ISOLATED]}
+        isAutoAddMargin: {type: boolean}
+        leverage: {type: integer}
+        maxNotionalValue: {$ref: '#/components/schemas/Decimal'}
+    PositionMode:
+      type: object
+      required: [dualSidePosition]
+      properties:
+        dualSidePosition: {type: boolean}
+    Leverage:
+      type: object
+      required: [symbol, leverage, maxNotionalValue]
+      properties:
+        symbol: {type: string}
+        leverage: {type: integer}
+        maxNotionalValue: {$ref: '#/components/schemas/Decimal'}
+    MarginMoved:
+      type: object
+      required: [code, msg, amount, type]
+      properties:
+        code: {type: integer}
+        msg: {type: string}
+        amount: {$ref: '#/components/schemas/Decimal'}
+        type: {type: integer}
+    FuturesTrade:
+      type: object
+      required: [symbol, id, orderId, side, positionSide, price, qty, quoteQty, realizedPnl, commission,
+        commissionAsset, time, buyer, maker]
+      properties:
+        symbol: {type: string}
+        id: {$ref: '#/components/schemas/Id'}
+        orderId: {$ref: '#/components/schemas/Id'}
+        side: {$ref: '#/components/schemas/Side'}
+        positionSide: {type: string, enum: [BOTH]}
+        price: {$ref: '#/components/schemas/Decimal'}
+        qty: {$ref: '#/components/schemas/Decimal'}
+        quoteQty: {$ref: '#/components/schemas/Decimal'}
+        realizedPnl: {$ref: '#/components/schemas/Decimal'}
+        commission: {$ref: '#/components/schemas/Decimal'}
+        commissionAsset: {type: string}
+        time: {$ref: '#/components/schemas/Time'}
+        buyer: {type: boolean}
+        maker: {type: boolean}
+    Income:
+      type: object
+      required: [symbol, incomeType, income, asset, time, tranId, tradeId]
+      properties:
+        symbol: {type: string}
+        incomeType: {type: string}
+        income: {$ref: '#/components/schemas/Decimal'}
+        asset: {type: string}
+        time: {$ref: '#/components/schemas/Time'}
+        tranId: {$ref: '#/components/schemas/Id'}
+        tradeId: {type: string}

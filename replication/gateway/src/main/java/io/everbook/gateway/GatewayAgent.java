@@ -7,6 +7,7 @@ import io.everbook.gateway.admin.CapacityWatch;
 import io.everbook.gateway.checkpoint.CheckpointWriter;
 import io.everbook.gateway.checkpoint.Recovery;
 import io.everbook.gateway.fix.FixAcceptor;
+import io.everbook.gateway.futures.FuturesRoutes;
 import io.everbook.gateway.history.HistoryQueries;
 import io.everbook.gateway.history.MarketSeeder;
 import io.everbook.gateway.json.JsonServer;
@@ -111,8 +112,9 @@ final class GatewayAgent implements AutoCloseable {
             fixServer.close();
         }
         if (config.json != null) {
-            jsonPort =
-                open(config.json, previousJsonPort, new JsonServer(gateway, config.jsonSettings(), queries));
+            final JsonServer json = new JsonServer(gateway, config.jsonSettings(), queries);
+            FuturesRoutes.add(json.shared(), gateway, queries);
+            jsonPort = open(config.json, previousJsonPort, json);
         }
         if (config.admin != null) {
             adminPort =

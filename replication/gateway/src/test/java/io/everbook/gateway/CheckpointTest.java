@@ -8,6 +8,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -49,6 +51,22 @@ class CheckpointTest extends GatewayFixture {
 
         assertThat(status()).isEqualTo(status);
         assertThat(get("ticker/price?symbol=BTCUSDT")).contains("'100.00'");
+    }
+
+    @Test
+    void shouldResumeACheckpointFromBeforePerpetuals() throws IOException {
+        restartWithoutOldRecords(0);
+        served.close();
+        try (Stream<Path> files = Files.list(directory.resolve("gateway/checkpoints"))) {
+            for (final Path file : files.toList()) {
+                try (FileSystem zip = FileSystems.newFileSystem(file)) {
+                    Files.delete(zip.getPath("futures.payments.json"));
+                }
+            }
+        }
+        restart(gatewayConfig());
+
+        assertThat(call(BOB, "GET", "allOrders", "symbol=BTCUSDT")).contains("FILLED");
     }
 
     @Test

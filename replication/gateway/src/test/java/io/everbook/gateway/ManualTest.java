@@ -31,6 +31,8 @@ class ManualTest {
             + "(?:open|signed|put)\\(\"([a-z][\\w.]+)\"; `%s`",
         "json/Api.java; integrate/json.md integrate/json-market-data.md; V3 \\+ \"([\\w/]+)\"; /%s`",
         "json/ApiError.java; integrate/json.md; \\d, (-\\d+)\\); | %s |",
+        "futures/FuturesRoutes.java; integrate/json-futures.md; \"\\w+ /fapi(/[\\w/]+)\"; %s`",
+        "futures/FuturesError.java; integrate/json-futures.md; \\((-\\d+)\\); | %s |",
         "fix/Tags.java; integrate/fix.md integrate/fix-orders.md; "
             + "(?:_ID|_PX|_QTY|PRICE|INST|TIME|TYPE|ECT) = (\\d+)\\W; %s",
         "GatewayProperties.java; operate/gateways.md; (?:required|optional|number)\\(\"([\\w.]+)\"; `%s`"})

@@ -96,7 +96,8 @@ public final class Recovery {
         try {
             if (isUsable || !hasSalvaged) {
                 final CheckpointFile.Content content = file.read(exchange, isUsable ? config : null);
-                if (content.engine() != null && content.parts().size() == exchange.parts().size()) {
+                if (content.engine() != null && exchange.parts().stream()
+                    .allMatch(part -> part.isOptional() || content.parts().containsKey(part.name()))) {
                     return content;
                 }
                 salvage(content);

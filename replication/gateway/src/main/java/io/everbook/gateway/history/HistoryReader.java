@@ -61,7 +61,7 @@ public interface HistoryReader extends AutoCloseable {
     long sequence();
 
     /** Returns orders by id if the page begins at an id, and otherwise by time of entry. */
-    List<OrderRow> orders(int session, Symbol symbol, Page page);
+    List<OrderRow> orders(int session, Symbol symbol, OrderFilter filter, Page page);
 
     /** Returns the order with the id or, if that is 0, the newest with the name; null if there is none. */
     OrderRow order(int session, Symbol symbol, long id, String name);

@@ -3,6 +3,7 @@ package io.everbook.gateway.history;
 import io.everbook.gateway.state.ExchangeView;
 import io.everbook.gateway.state.Execution;
 import io.everbook.gateway.state.Order;
+import io.everbook.gateway.state.Origin;
 import io.everbook.gateway.state.SessionOrderCache;
 import io.everbook.gateway.state.Symbol;
 
@@ -36,8 +37,9 @@ public final class RecentOrders {
     }
 
     /** Returns orders by id if the page begins at an id, and otherwise by time of entry. */
-    public List<Order> orders(final Symbol symbol, final Page page) {
-        return select(order -> order.symbol().id() == symbol.id(), page);
+    public List<Order> orders(final Symbol symbol, final OrderFilter filter, final Page page) {
+        return select(
+            filter.and(order -> order.symbol().id() == symbol.id() && order.origin() == Origin.CUSTOMER), page);
     }
 
     /** Returns the legs of each list, beginning with its first order. */
@@ -49,7 +51,8 @@ public final class RecentOrders {
             .map(first -> legs.get(first.id())).toList();
     }
 
-    private List<Order> select(final Predicate<Order> filter, final Page page) {
+    /** Returns the orders that pass a filter, including those that an extension has requested. */
+    public List<Order> select(final Predicate<Order> filter, final Page page) {
         final List<Order> rows = page.of(orders.stream().filter(filter)
             .sorted(Comparator.comparingLong(page.isById() ? Order::id : Order::enteredNs)),
             Order::id, Order::enteredNs);

@@ -42,14 +42,18 @@ final class AccountApi {
 
     void order(final ApiRequest call) {
         final Symbol symbol = call.params.symbol(exchange);
-        final Target target = new Target(call.params, "orderId", "origClientOrderId");
+        order(call, symbol, new Target(call.params, "orderId", "origClientOrderId"), OrderJsonEncoder::status);
+    }
+
+    void order(final ApiRequest call, final Symbol symbol, final Target target, final OrderFormat format) {
         lookUp(call, () -> {
             final Order order = Optional.ofNullable(target.in(orderCache(call), symbol))
                 .orElseThrow(() -> checks.notFound(call.session(), target, symbol));
+            final JsonObject result = encoder.encode(order, format);
             // For an order known only from a snapshot, the gateway has a digest, and the request supplies the name.
-            return target.name == null || !order.terms().hasName(target.name) ? encoder.status(order)
-                : Json.with(encoder.status(order), "clientOrderId", target.name);
-        }, error -> history.oldOrder(call, symbol, target, error));
+            return target.name == null || !order.terms().hasName(target.name) ? result
+                : Json.with(result, result.has("clientAlgoId") ? "clientAlgoId" : "clientOrderId", target.name);
+        }, error -> history.oldOrder(call, symbol, target, format, error));
     }
 
     void list(final ApiRequest call) {
@@ -78,7 +82,8 @@ final class AccountApi {
 
     void openLists(final ApiRequest call) {
         reply(call, Json.array(lists.live(call.session()).stream()
-            .filter(list -> exchange.symbols().of(list.instrument()).isNamed()).map(encoder::list)));
+            .filter(list -> MarketParams.isSpot(exchange, exchange.symbols().of(list.instrument())))
+            .map(encoder::list)));
     }
 
     void voidedReports(final ApiRequest call) {
@@ -98,7 +103,7 @@ final class AccountApi {
     void openOrders(final ApiRequest call) {
         final int only = call.params.has("symbol") ? call.params.symbol(exchange).id() : 0;
         reply(call, Json.array(orderCache(call).liveOrders().stream()
-            .filter(order -> only == 0 ? order.symbol().isNamed() : order.symbol().id() == only)
+            .filter(order -> only == 0 ? MarketParams.isSpot(exchange, order.symbol()) : order.symbol().id() == only)
             .map(encoder::status)));
     }
 
@@ -124,8 +129,10 @@ final class AccountApi {
         for (final Symbol symbol : symbols) {
             final VenueView.Listing listing = exchange.view().instrument(symbol.id());
             if (account != 0 && listing != null) {
-                balances.put(listing.base().id(),
-                    balance(exchange, account, listing.base().id(), symbol.base(), symbol.baseUnits()));
+                if (!exchange.isPerpetual(symbol.id())) {
+                    balances.put(listing.base().id(),
+                        balance(exchange, account, listing.base().id(), symbol.base(), symbol.baseUnits()));
+                }
                 balances.put(listing.quote().id(),
                     balance(exchange, account, listing.quote().id(), symbol.quote(), symbol.quoteUnits()));
             }

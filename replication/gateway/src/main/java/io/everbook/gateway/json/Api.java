@@ -10,6 +10,7 @@ import io.netty.channel.Channel;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -22,9 +23,9 @@ import java.util.function.IntUnaryOperator;
  */
 final class Api {
     private static final String V3 = " /api/v3/";
-    /** The cancels, and the logon that precedes them on a WebSocket. */
-    private static final Set<String> PROTECTED = Set.of("order.cancel", "DELETE" + V3 + "order", "orderList.cancel",
-        "DELETE" + V3 + "orderList", "openOrders.cancelAll", "DELETE" + V3 + "openOrders", "session.logon");
+    /** A WebSocket's cancels, and the logon that precedes them. Over HTTP, every DELETE route is a cancel. */
+    private static final Set<String> PROTECTED =
+        Set.of("order.cancel", "orderList.cancel", "openOrders.cancelAll", "session.logon");
 
     private final Map<String, Method> methods = new LinkedHashMap<>();
     private final RequestWeights weights;
@@ -55,9 +56,8 @@ final class Api {
         open("ping", "GET" + V3 + "ping", 1, params -> new JsonObject());
         open("time", "GET" + V3 + "time", 1, params -> Json.object("serverTime", Json.now()));
         open("depth", "GET" + V3 + "depth", 25, markets::depth);
-        // Libraries ask for every kind of market before they trade. There are no futures or margin markets.
-        for (final String route : List.of("GET /fapi/v1/exchangeInfo", "GET /dapi/v1/exchangeInfo",
-            "GET /sapi/v1/equity/market/exchangeInfo")) {
+        // Libraries ask for every kind of market before they trade. There are no inverse or margin markets.
+        for (final String route : List.of("GET /dapi/v1/exchangeInfo", "GET /sapi/v1/equity/market/exchangeInfo")) {
             methods.put(route, new Method(1, false, 0, call -> call.reply(Json.object("symbols", Json.array()))));
         }
         for (final String route : List.of("GET /sapi/v1/margin/allPairs", "GET /sapi/v1/margin/isolated/allPairs")) {
@@ -118,7 +118,7 @@ final class Api {
             call -> Json.array(Json.with(orders.terms(), "count", orders.used(call.session()))));
         query("GET /sapi/v1/asset/tradeFee", null, 1, terms::tradeFees);
         query("GET /sapi/v1/asset/assetDetail", null, 1, terms::assets);
-        query("GET /sapi/v1/account/apiRestrictions", null, 1, TermsApi::keyRights);
+        query("GET /sapi/v1/account/apiRestrictions", null, 1, terms::keyRights);
         // A gateway that is not ready refuses this request like any other.
         open("GET /sapi/v1/system/status", null, 1, params -> Json.object("status", 0, "msg", "normal"));
     }
@@ -145,7 +145,11 @@ final class Api {
         unsigned("uiKlines", "GET" + V3 + "uiKlines", 4, markets::klines);
     }
 
-    private void unsigned(final String name, final String route, final int weight, final Consumer<ApiRequest> handler) {
+    void alias(final String route, final String name) {
+        methods.put(route, Objects.requireNonNull(methods.get(name), name));
+    }
+
+    void unsigned(final String name, final String route, final int weight, final Consumer<ApiRequest> handler) {
         add(name, route, new Method(weight, false, 0, handler));
     }
 
@@ -183,7 +187,7 @@ final class Api {
         }));
     }
 
-    private void signed(
+    void signed(
         final String name, final String route, final int weight, final int count, final Consumer<ApiRequest> handler) {
         add(name, route, new Method(weight, true, count, handler));
     }
@@ -207,7 +211,8 @@ final class Api {
     /** Handles a request. The response may be sent immediately or later. */
     void take(final String name, final ApiRequest call) {
         final Method method = methods.get(name);
-        call.isProtected = PROTECTED.contains(name);
+        call.isProtected = PROTECTED.contains(name) || method != null && name.startsWith("DELETE ");
+        call.params.isForFutures = name.contains(" /fapi/");
         if (!call.isProtected) {
             requireWithinLimit(call.connection);
             weigh(call.address, method == null ? 1 : method.weight());

@@ -3,7 +3,7 @@ package io.everbook.gateway.json;
 /**
  * The errors of the JSON API, each with its HTTP status and Binance's error code.
  */
-enum ApiError {
+public enum ApiError {
     UNAVAILABLE(503, -1001),
     TOO_MANY_REQUESTS(429, -1003),
     IN_DOUBT(503, -1007),
@@ -49,11 +49,13 @@ enum ApiError {
         return status;
     }
 
-    int code() {
+    /** {@return Binance's error code} */
+    public int code() {
         return code;
     }
 
-    ApiException of(final String message) {
+    /** Returns this error with a message. */
+    public ApiException of(final String message) {
         return new ApiException(this, message, null);
     }
 
@@ -64,7 +66,8 @@ enum ApiError {
             Json.object("serverTime", Json.timeMs(nowMs), "retryAfter", Json.timeMs(nowMs + delayMs)));
     }
 
-    void unless(final boolean holds, final String message) {
+    /** Throws this error unless the condition holds. */
+    public void unless(final boolean holds, final String message) {
         if (!holds) {
             throw of(message);
         }

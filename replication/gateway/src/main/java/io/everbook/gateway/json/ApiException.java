@@ -6,15 +6,21 @@ import io.everbook.protocol.Reason;
 /**
  * Thrown to end a JSON request with an error response.
  */
-final class ApiException extends RuntimeException {
+public final class ApiException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
     private final ApiError fault;
+    private final int code;
     private final transient JsonObject data;
 
     ApiException(final ApiError fault, final String message, final JsonObject data) {
+        this(fault, fault.code(), message, data);
+    }
+
+    private ApiException(final ApiError fault, final int code, final String message, final JsonObject data) {
         super(message, null, false, false);
         this.fault = fault;
+        this.code = code;
         this.data = data;
     }
 
@@ -22,7 +28,7 @@ final class ApiException extends RuntimeException {
      * Translates the engine's reason into Binance's wording, on which client libraries match. Another session's order
      * looks exactly like one that does not exist.
      */
-    static ApiException rejected(final ApiError otherwise, final Reason reason, final JsonObject order) {
+    public static ApiException rejected(final ApiError otherwise, final Reason reason, final JsonObject order) {
         final JsonObject data =
             Json.object("reason", (reason == Reason.NOT_OWNER ? Reason.UNKNOWN_ORDER : reason).name());
         final ApiException translated = switch (reason) {
@@ -55,10 +61,22 @@ final class ApiException extends RuntimeException {
 
     /** Returns the same error with one more field in its data. */
     ApiException with(final String name, final Object value) {
-        return new ApiException(fault, getMessage(), Json.with(data == null ? new JsonObject() : data, name, value));
+        return new ApiException(
+            fault, code, getMessage(), Json.with(data == null ? new JsonObject() : data, name, value));
     }
 
-    ApiError fault() {
+    /** Returns the same HTTP status and data with another code and message. */
+    public ApiException as(final int newCode, final String message) {
+        return new ApiException(fault, newCode, message, data);
+    }
+
+    /** {@return the engine's reason, or NONE} */
+    public Reason reason() {
+        return data == null || !data.has("reason") ? Reason.NONE : Reason.valueOf(data.get("reason").getAsString());
+    }
+
+    /** {@return the kind of error} */
+    public ApiError fault() {
         return fault;
     }
 
@@ -67,7 +85,7 @@ final class ApiException extends RuntimeException {
     }
 
     JsonObject json() {
-        final JsonObject error = Json.object("code", fault.code(), "msg", getMessage());
+        final JsonObject error = Json.object("code", code, "msg", getMessage());
         return data == null ? error : Json.with(error, "data", data);
     }
 }

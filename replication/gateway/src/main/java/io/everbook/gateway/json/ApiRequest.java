@@ -5,11 +5,13 @@ import io.everbook.api.KeyRight;
 import io.everbook.api.ParticipantKey;
 import io.netty.channel.Channel;
 
+import java.util.function.UnaryOperator;
+
 /**
  * The state of one HTTP or WebSocket request until its response is sent. It is used only by the gateway's thread.
  */
-abstract class ApiRequest {
-    final Params params = new Params();
+public abstract class ApiRequest {
+    public final Params params = new Params();
     final Channel connection;
     final String address;
     /** The sender; null until it is authenticated. */
@@ -20,6 +22,7 @@ abstract class ApiRequest {
     boolean isPartlyDone;
     /** Whether it is a cancel or a logon, which the traffic of other customers must not get refused. */
     boolean isProtected;
+    private UnaryOperator<ApiException> errors = UnaryOperator.identity();
 
     /** A trading session and the key that authenticated it. */
     record Customer(int session, ParticipantKey key) {
@@ -37,7 +40,8 @@ abstract class ApiRequest {
         this.address = address;
     }
 
-    final int session() {
+    /** {@return the session of a signed request} */
+    public final int session() {
         return customer.session();
     }
 
@@ -66,11 +70,23 @@ abstract class ApiRequest {
         try {
             step.run();
         } catch (final ApiException ex) {
-            respond(ex.status(), ex.json());
+            fail(ex);
         }
     }
 
-    final void reply(final JsonElement result) {
+    /** Sets a translation for the errors of all further steps. */
+    public final void translateErrors(final UnaryOperator<ApiException> translation) {
+        errors = translation;
+    }
+
+    /** Sends an error response. */
+    public final void fail(final ApiException cause) {
+        final ApiException error = errors.apply(cause);
+        respond(error.status(), error.json());
+    }
+
+    /** Sends a successful response. */
+    public final void reply(final JsonElement result) {
         respond(200, result);
     }
 }

@@ -3,6 +3,7 @@ package io.everbook.gateway.json;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.everbook.gateway.history.HistoryReader;
+import io.everbook.gateway.history.OrderFilter;
 import io.everbook.gateway.history.Page;
 import io.everbook.gateway.history.RecentOrders;
 import io.everbook.gateway.state.ExchangeView;
@@ -46,19 +47,28 @@ final class HistoryApi {
     }
 
     void orders(final ApiRequest call) {
+        orders(call, "orderId", OrderFilter.ALL, OrderJsonEncoder::status);
+    }
+
+    void orders(final ApiRequest call, final String fromId, final OrderFilter filter, final OrderFormat format) {
         final int session = call.session();
         final Symbol symbol = call.params.symbol(exchange);
-        final Page page = replies.page(call.params, "orderId", true);
+        final Page page = replies.page(call.params, fromId, true);
         if (replies.hasDatabase()) {
-            replies.fromDatabase(call, reader -> Json.array(reader.orders(session, symbol, page).stream()
-                .map(row -> OrderJsonEncoder.status(row.order(), row.status()))));
+            replies.fromDatabase(call, reader -> Json.array(reader.orders(session, symbol, filter, page).stream()
+                .map(row -> format.encode(row.order(), row.status()))));
         } else {
-            remembered(call, recent -> {
-                final Function<Order, OrderStatus> status = statuses.copy(session);
-                replies.fromMemory(call, () -> Json.array(recent.orders(symbol, page).stream()
-                    .map(order -> OrderJsonEncoder.status(order, status.apply(order).name()))));
-            });
+            recentOrders(call, recent -> recent.orders(symbol, filter, page), format);
         }
+    }
+
+    void recentOrders(
+        final ApiRequest call, final Function<RecentOrders, List<Order>> select, final OrderFormat format) {
+        remembered(call, recent -> {
+            final Function<Order, OrderStatus> status = statuses.copy(call.session());
+            replies.fromMemory(call, () -> Json.array(
+                select.apply(recent).stream().map(order -> format.encode(order, status.apply(order).name()))));
+        });
     }
 
     /** The rows show the time of entry, by which they are paged. */
@@ -118,7 +128,9 @@ final class HistoryApi {
     }
 
     /** Looks up an order that memory lacks. If the database cannot decide, the error from memory still holds. */
-    void oldOrder(final ApiRequest call, final Symbol symbol, final Target target, final ApiException ofMemory) {
+    void oldOrder(
+        final ApiRequest call, final Symbol symbol, final Target target, final OrderFormat format,
+        final ApiException ofMemory) {
         final int session = call.session();
         // The summary of a recent order has its id even if the request gives an earlier name.
         final long id = ofMemory.json().get("data") instanceof JsonObject data
@@ -127,7 +139,7 @@ final class HistoryApi {
             final HistoryReader.OrderRow row = reader.order(session, symbol, id, target.name);
             ApiError.NO_SUCH_ORDER.unless(row != null, "Order does not exist.");
             target.requireName(row.order().terms()::hasName);
-            return OrderJsonEncoder.status(row.order(), row.status());
+            return format.encode(row.order(), row.status());
         });
     }
 
@@ -151,7 +163,7 @@ final class HistoryApi {
     }
 
     /** One event of a session shows whether it had any in the records that the gateway has not read. */
-    private void remembered(final ApiRequest call, final Consumer<RecentOrders> then) {
+    void remembered(final ApiRequest call, final Consumer<RecentOrders> then) {
         final Runnable step = () -> then.accept(new RecentOrders(exchange, call.session()));
         if (exchange.knowsAll() || exchange.orderCache(call.session()).lastEvent() >= 0) {
             step.run();

@@ -14,22 +14,24 @@ import java.util.function.Supplier;
  * Reads the paging parameters of history requests, and has their results computed and encoded on query threads. The
  * functions that it is given run there, so they may use only immutable values. It is used by the gateway's thread.
  */
-final class HistoryReplies {
+public final class HistoryReplies {
     private static final int ROWS = 500;
     private static final int ROWS_MAX = 1_000;
 
     private final HistoryQueries queries;
 
-    HistoryReplies(final HistoryQueries queries) {
+    /** Creates an instance, which has no state of its own. */
+    public HistoryReplies(final HistoryQueries queries) {
         this.queries = queries;
     }
 
-    boolean hasDatabase() {
+    /** Whether the gateway has a history database. */
+    public boolean hasDatabase() {
         return queries.hasDatabase();
     }
 
     /** Reads the limit, and the id parameter unless it is null. They must be the last parameters that are read. */
-    Page page(final Params params, final String fromId, final boolean hasTimes) {
+    public Page page(final Params params, final String fromId, final boolean hasTimes) {
         final long start = hasTimes ? params.whole("startTime", Page.NONE) : Page.NONE;
         final Page page = new Page(fromId == null ? Page.NONE : params.whole(fromId, Page.NONE),
             start == Page.NONE ? Page.NONE : Params.nanos(start), hasTimes ? params.lastNs("endTime") : Long.MAX_VALUE,
@@ -41,13 +43,15 @@ final class HistoryReplies {
         return page;
     }
 
-    void fromMemory(final ApiRequest call, final Supplier<JsonElement> result) {
+    /** Replies with a result that needs no database. */
+    public void fromMemory(final ApiRequest call, final Supplier<JsonElement> result) {
         final boolean usesMicros = call.usesMicros();
         queries.compute(caller(call), () -> encode(call, result, usesMicros), Runnable::run,
             failure -> refuse(call, error(failure)));
     }
 
-    void fromDatabase(final ApiRequest call, final Function<HistoryReader, JsonElement> result) {
+    /** Replies with a result from the database. */
+    public void fromDatabase(final ApiRequest call, final Function<HistoryReader, JsonElement> result) {
         fromDatabase(call, result, HistoryReplies::error);
     }
 

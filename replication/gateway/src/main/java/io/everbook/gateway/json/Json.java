@@ -16,15 +16,17 @@ import java.util.stream.Stream;
  * Builds JSON from names and values. Decimals and integers beyond 2^53 are written as strings, so that clients do not
  * lose precision. This class is stateless.
  */
-final class Json {
+public final class Json {
     private Json() {
     }
 
-    static JsonObject object(final Object... namesAndValues) {
+    /** Builds an object. */
+    public static JsonObject object(final Object... namesAndValues) {
         return with(new JsonObject(), namesAndValues);
     }
 
-    static JsonObject with(final JsonObject object, final Object... namesAndValues) {
+    /** Adds fields to an object, and returns it. */
+    public static JsonObject with(final JsonObject object, final Object... namesAndValues) {
         for (int i = 0; i < namesAndValues.length; i += 2) {
             object.add((String) namesAndValues[i], of(namesAndValues[i + 1]));
         }
@@ -35,21 +37,25 @@ final class Json {
         return array(Arrays.stream(values));
     }
 
-    static JsonArray array(final Stream<?> values) {
+    /** Builds an array. */
+    public static JsonArray array(final Stream<?> values) {
         final JsonArray array = new JsonArray();
         values.forEachOrdered(value -> array.add(of(value)));
         return array;
     }
 
-    static Timestamp time(final long timeNs) {
+    /** Returns a time that is written in the unit that the client has chosen. */
+    public static Timestamp time(final long timeNs) {
         return new Timestamp(TimeUnit.NANOSECONDS.toMicros(timeNs));
     }
 
-    static Timestamp timeMs(final long timeMs) {
+    /** Returns such a time from milliseconds. */
+    public static Timestamp timeMs(final long timeMs) {
         return new Timestamp(TimeUnit.MILLISECONDS.toMicros(timeMs));
     }
 
-    static Timestamp now() {
+    /** Returns the gateway's time. */
+    public static Timestamp now() {
         return timeMs(System.currentTimeMillis());
     }
 

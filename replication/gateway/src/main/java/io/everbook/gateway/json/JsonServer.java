@@ -36,6 +36,7 @@ public final class JsonServer implements ProtocolServer {
     private final RecentNames names;
     private final UserStreams users;
     private final Api api;
+    private final SharedHandlers shared;
     private final Cors cors;
     private boolean isDrainAnnounced;
 
@@ -55,9 +56,16 @@ public final class JsonServer implements ProtocolServer {
         users = new UserStreams(exchange, encoder, keys);
         final HistoryReplies replies = new HistoryReplies(queries);
         final HistoryApi history = new HistoryApi(gateway, replies, statuses);
-        api = new Api(gateway, new TradingApi(gateway, checks, lists, encoder),
-            new AccountApi(gateway, checks, lists, encoder, history), users, settings);
+        final TradingApi trading = new TradingApi(gateway, checks, lists, encoder);
+        final AccountApi account = new AccountApi(gateway, checks, lists, encoder, history);
+        api = new Api(gateway, trading, account, users, settings);
         api.addHistory(history, new MarketHistoryApi(exchange, replies));
+        shared = new SharedHandlers(api, trading, account, history, encoder);
+    }
+
+    /** {@return the means to add further routes} */
+    public SharedHandlers shared() {
+        return shared;
     }
 
     UserStreams users() {

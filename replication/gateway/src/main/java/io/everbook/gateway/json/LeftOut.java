@@ -10,7 +10,10 @@ final class LeftOut {
         Pattern.compile("[bB]lockTrades"), "The exchange has no block trades.",
         Pattern.compile("userDataStream($|\\.(start|ping|stop))"),
         "There are no listen keys; use userDataStream.subscribe.signature at /ws-api/v3.",
-        Pattern.compile(" /[sfdep]api/"), "The gateway offers spot trading only: no wallet, margin or derivatives.");
+        Pattern.compile(" /fapi/"),
+        "The futures API has no batches, streams, multi-asset margin, statistics or mark price candles.",
+        Pattern.compile(" /[sdep]api/"),
+        "The gateway offers spot trading and linear perpetuals only: no wallet, loans or other derivatives.");
     private static final Map<Pattern, String> PARAMETERS = Map.of(
         Pattern.compile("^pegOffset"), "An order can be pegged only to the best price.",
         Pattern.compile("IcebergQty|TrailingDelta|Peg|Strategy"),

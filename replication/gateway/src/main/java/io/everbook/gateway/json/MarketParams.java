@@ -8,7 +8,6 @@ import io.everbook.gateway.state.Symbol;
 import io.everbook.protocol.InstrumentState;
 
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -78,8 +77,8 @@ final class MarketParams {
             return List.of(symbol(params, exchange));
         }
         final List<Symbol> symbols = params.has("symbols")
-            ? list(params.text("symbols")).stream().map(exchange.symbols()::find).toList() : exchange.symbols().all();
-        ApiError.UNKNOWN_SYMBOL.unless(symbols.stream().allMatch(Objects::nonNull), "Invalid symbol.");
+            ? list(params.text("symbols")).stream().map(name -> params.find(exchange, name)).toList()
+            : params.symbolOrAll(exchange);
         return symbols.stream().filter(statusFilter(params, exchange)).toList();
     }
 
@@ -87,6 +86,11 @@ final class MarketParams {
         final boolean isGiven = params.has("symbolStatus");
         final String status = params.word("symbolStatus", "TRADING", "HALT", "BREAK");
         return symbol -> !isGiven || status(exchange.view().instrument(symbol.id()).state()).equals(status);
+    }
+
+    /** Whether the spot API shows a symbol. */
+    static boolean isSpot(final ExchangeView exchange, final Symbol symbol) {
+        return symbol.isNamed() && !exchange.isPerpetual(symbol.id());
     }
 
     static String status(final InstrumentState state) {

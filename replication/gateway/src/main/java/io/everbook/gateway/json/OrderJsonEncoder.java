@@ -48,7 +48,11 @@ final class OrderJsonEncoder {
     }
 
     JsonObject status(final Order order) {
-        return status(order, statuses.of(order).name());
+        return encode(order, OrderJsonEncoder::status);
+    }
+
+    JsonObject encode(final Order order, final OrderFormat format) {
+        return format.encode(order, statuses.of(order).name());
     }
 
     static JsonObject status(final Order order, final String name) {

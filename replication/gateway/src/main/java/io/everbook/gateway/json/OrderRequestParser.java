@@ -79,6 +79,11 @@ final class OrderRequestParser {
         return PREVENTIONS[mode == SelfTradePrevention.NULL_VAL ? 0 : mode.ordinal()];
     }
 
+    static SelfTradePrevention prevention(final Params params) {
+        return SelfTradePrevention.values()[
+            List.of(PREVENTIONS).indexOf(params.word("selfTradePreventionMode", PREVENTIONS))];
+    }
+
     /** The names that the client chose. A generated name cannot be a retry. */
     List<String> chosenNames() {
         return chosenNames;
@@ -134,8 +139,7 @@ final class OrderRequestParser {
             order.iceberg(shown == 0 ? OrderTerms.NONE : shown);
         }
         if (params.has("selfTradePreventionMode")) {
-            order.selfTradePrevention(SelfTradePrevention.values()[
-                List.of(PREVENTIONS).indexOf(params.word("selfTradePreventionMode", PREVENTIONS))]);
+            order.selfTradePrevention(prevention(params));
         }
         return params.flag("reduceOnly", false) ? order.reduceOnly() : order;
     }

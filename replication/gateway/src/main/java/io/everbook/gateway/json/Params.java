@@ -7,6 +7,7 @@ import io.everbook.gateway.state.Memo;
 import io.everbook.gateway.state.Symbol;
 
 import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
@@ -18,10 +19,13 @@ import java.util.stream.Collectors;
 /**
  * The parameters of a request. One that no handler reads is an error, so that nothing is ignored.
  */
-final class Params {
+public final class Params {
     static final Pattern WHOLE = Pattern.compile("\\d{1,18}");
     /** Larger times are microseconds: this is the year 5138 in milliseconds, and 1973 in microseconds. */
     private static final long MILLIS_MAX = 100_000_000_000_000L;
+
+    /** Whether the request can name only perpetuals, instead of only spot symbols. */
+    boolean isForFutures;
 
     private final Map<String, String> unread = new TreeMap<>();
 
@@ -37,12 +41,13 @@ final class Params {
             .map(each -> each.getKey() + '=' + each.getValue()).collect(Collectors.joining("&"));
     }
 
-    boolean has(final String name) {
+    /** Whether a parameter has a value that has not been read. */
+    public boolean has(final String name) {
         return !peek(name).isEmpty();
     }
 
     /** Returns a value without marking it as read; empty if it was not sent. */
-    String peek(final String name) {
+    public String peek(final String name) {
         return unread.getOrDefault(name, "");
     }
 
@@ -59,7 +64,7 @@ final class Params {
     }
 
     /** Reads a parameter that must have one of the given values. The first value is the default. */
-    String word(final String name, final String... words) {
+    public String word(final String name, final String... words) {
         final String word = text(name, words[0]);
         if (!Arrays.asList(words).contains(word)) {
             throw malformed(name, "must be one of " + String.join(", ", words));
@@ -67,12 +72,14 @@ final class Params {
         return word;
     }
 
-    String requiredWord(final String name, final String... words) {
+    /** Reads a mandatory parameter that must have one of the given values. */
+    public String requiredWord(final String name, final String... words) {
         put(name, text(name));
         return word(name, words);
     }
 
-    long whole(final String name) {
+    /** Reads a mandatory integer of at least 0. */
+    public long whole(final String name) {
         final String text = text(name);
         if (!WHOLE.matcher(text).matches()) {
             throw malformed(name, "is not an integer");
@@ -80,7 +87,8 @@ final class Params {
         return Long.parseLong(text);
     }
 
-    long whole(final String name, final long otherwise) {
+    /** Reads an optional integer of at least 0. */
+    public long whole(final String name, final long otherwise) {
         if (has(name)) {
             return whole(name);
         }
@@ -102,7 +110,8 @@ final class Params {
         return (time > MILLIS_MAX ? TimeUnit.MICROSECONDS : TimeUnit.MILLISECONDS).toNanos(time);
     }
 
-    boolean flag(final String name, final boolean otherwise) {
+    /** Reads true or false, in any case. */
+    public boolean flag(final String name, final boolean otherwise) {
         put(name, text(name, String.valueOf(otherwise)).toLowerCase(Locale.ROOT));
         return "true".equals(word(name, "true", "false"));
     }
@@ -111,7 +120,8 @@ final class Params {
         return (int) Math.min(most, whole("limit", otherwise));
     }
 
-    long decimal(final String name, final Decimals decimals) {
+    /** Reads a mandatory decimal as a number of units. */
+    public long decimal(final String name, final Decimals decimals) {
         try {
             return decimals.parse(text(name));
         } catch (final NumberFormatException ex) {
@@ -122,7 +132,7 @@ final class Params {
     }
 
     /** Reads a client order id, or uses the supplier if the parameter is absent. */
-    String name(final String name, final Supplier<String> otherwise) {
+    public String name(final String name, final Supplier<String> otherwise) {
         final String id = text(name, null);
         if (id != null && !ClientIds.isName(id)) {
             throw malformed(name, "is not " + ClientIds.FORM);
@@ -130,13 +140,28 @@ final class Params {
         return id == null ? otherwise.get() : id;
     }
 
-    Symbol symbol(final ExchangeView exchange) {
-        final Symbol symbol = exchange.symbols().find(text("symbol"));
+    /** Reads the mandatory symbol. */
+    public Symbol symbol(final ExchangeView exchange) {
+        return find(exchange, text("symbol"));
+    }
+
+    /** Reads an optional symbol. The default is all symbols that the request could name. */
+    public List<Symbol> symbolOrAll(final ExchangeView exchange) {
+        return has("symbol") ? List.of(symbol(exchange))
+            : exchange.symbols().all().stream().filter(each -> exchange.isPerpetual(each.id()) == isForFutures)
+                .toList();
+    }
+
+    Symbol find(final ExchangeView exchange, final String name) {
+        final Symbol symbol = exchange.symbols().find(name);
         ApiError.UNKNOWN_SYMBOL.unless(symbol != null, "Invalid symbol.");
+        ApiError.UNKNOWN_SYMBOL.unless(exchange.isPerpetual(symbol.id()) == isForFutures, isForFutures
+            ? "Invalid symbol. It is a spot symbol; use /api/v3." : "Invalid symbol. It is a perpetual; use /fapi.");
         return symbol;
     }
 
-    void requireAllRead() {
+    /** Throws if a parameter has not been read. */
+    public void requireAllRead() {
         if (!unread.isEmpty()) {
             throw ApiError.UNREAD.of(
                 "Not all sent parameters were read: " + Memo.printable(unread.keySet().toString())
@@ -144,7 +169,8 @@ final class Params {
         }
     }
 
-    static ApiException malformed(final String name, final String what) {
+    /** Returns the error for an invalid value. */
+    public static ApiException malformed(final String name, final String what) {
         return ApiError.MALFORMED.of("Parameter '" + name + "' " + what + ".");
     }
 }

@@ -102,6 +102,8 @@ final class Streams implements ExchangeViewListener {
         final String pair = StreamName.of(name).pair();
         final Symbol symbol = pair == null ? null : exchange.symbols().find(pair);
         ApiError.UNKNOWN_SYMBOL.unless(pair == null || symbol != null, "Invalid symbol.");
+        ApiError.UNKNOWN_SYMBOL.unless(symbol == null || MarketParams.isSpot(exchange, symbol),
+            "Invalid symbol. Perpetuals have no streams.");
         return symbol;
     }
 
@@ -190,7 +192,8 @@ final class Streams implements ExchangeViewListener {
         ofAll.forEach((kind, stream) -> {
             if (isDue(kind.hashCode(), nowMs)) {
                 final JsonArray events = new JsonArray();
-                exchange.symbols().all().forEach(symbol -> sample(stream, symbol, nowMs, events::add));
+                exchange.symbols().all().stream().filter(symbol -> MarketParams.isSpot(exchange, symbol))
+                    .forEach(symbol -> sample(stream, symbol, nowMs, events::add));
                 if (!events.isEmpty()) {
                     stream.publish(events);
                 }

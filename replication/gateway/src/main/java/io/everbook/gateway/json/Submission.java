@@ -127,6 +127,6 @@ final class Submission implements RequestCallback {
             ? ApiError.IN_DOUBT.of("Execution status unknown: " + reason + ". Send it again within 5 minutes with the"
                 + " same client order id, to any gateway: it is carried out once.")
             : ApiError.UNAVAILABLE.of("Not submitted: " + reason + ".");
-        call.respond(error.status(), error.json());
+        call.fail(error);
     }
 }

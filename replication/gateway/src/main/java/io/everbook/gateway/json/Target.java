@@ -1,5 +1,7 @@
 package io.everbook.gateway.json;
 
+import io.everbook.api.CancelOrder;
+import io.everbook.gateway.state.ClientIds;
 import io.everbook.gateway.state.Memo;
 import io.everbook.gateway.state.Order;
 import io.everbook.gateway.state.SessionOrderCache;
@@ -10,11 +12,12 @@ import java.util.function.Predicate;
 /**
  * The order or list that a request names by the exchange's id, the client's id, or both.
  */
-final class Target {
+public final class Target {
     final long id;
     final String name;
 
-    Target(final Params params, final String idParameter, final String nameParameter) {
+    /** Reads the two parameters, of which at least one must be sent. */
+    public Target(final Params params, final String idParameter, final String nameParameter) {
         id = params.whole(idParameter, 0);
         name = params.name(nameParameter, () -> null);
         if (id == 0 && name == null) {
@@ -47,6 +50,11 @@ final class Target {
     void requireName(final Predicate<String> isCurrent) {
         ApiError.WRONG_CLIENT_ID.unless(!hasBoth() || isCurrent.test(name),
             "Client order ID is not correct for this order ID.");
+    }
+
+    CancelOrder cancel(final Symbol symbol) {
+        return (id == 0 ? new CancelOrder().clientOrderId(ClientIds.of(name)) : new CancelOrder().orderId(id))
+            .instrument(symbol.id());
     }
 
     Memo memo() {

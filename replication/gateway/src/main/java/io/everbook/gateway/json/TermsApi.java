@@ -47,8 +47,7 @@ final class TermsApi {
     }
 
     JsonElement tradeFees(final ApiRequest call) {
-        final List<Symbol> symbols =
-            call.params.has("symbol") ? List.of(call.params.symbol(exchange)) : exchange.symbols().all();
+        final List<Symbol> symbols = call.params.symbolOrAll(exchange);
         return Json.array(symbols.stream().map(symbol -> Json.object("symbol", symbol.pair(),
             "makerCommission", rate(terms(call, symbol).makerRate()),
             "takerCommission", rate(terms(call, symbol).takerRate()))));
@@ -63,17 +62,19 @@ final class TermsApi {
     JsonElement assets(final ApiRequest call) {
         final String only = call.params.text("asset", null);
         final JsonObject assets = new JsonObject();
-        exchange.symbols().all().stream().flatMap(symbol -> Stream.of(symbol.base(), symbol.quote()))
+        exchange.symbols().all().stream().flatMap(symbol ->
+            exchange.isPerpetual(symbol.id()) ? Stream.of(symbol.quote()) : Stream.of(symbol.base(), symbol.quote()))
             .filter(asset -> only == null || only.equals(asset)).forEach(asset -> assets.add(asset, Json.object(
                 "depositStatus", false, "withdrawStatus", false, "minWithdrawAmount", "0", "withdrawFee", "0")));
         return assets;
     }
 
-    static JsonElement keyRights(final ApiRequest call) {
+    JsonElement keyRights(final ApiRequest call) {
         final ParticipantKey key = call.customer.key();
         return Json.object("ipRestrict", !key.networks().isEmpty(), "enableReading", true,
             "enableSpotAndMarginTrading", key.has(KeyRight.TRADER), "enableWithdrawals", false,
-            "enableInternalTransfer", false, "enableMargin", false, "enableFutures", false);
+            "enableInternalTransfer", false, "enableMargin", false,
+            "enableFutures", key.has(KeyRight.TRADER) && exchange.perpetuals() != null);
     }
 
     private TradingTerms terms(final ApiRequest call, final Symbol symbol) {

@@ -5,7 +5,7 @@ import java.util.concurrent.TimeUnit;
 /**
  * A time in a JSON tree. It prints as milliseconds and keeps its microseconds for clients that ask for them.
  */
-final class Timestamp extends Number {
+public final class Timestamp extends Number {
     private static final long serialVersionUID = 1;
 
     private final long micros;

@@ -28,6 +28,7 @@ import java.math.BigDecimal;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -62,6 +63,24 @@ final class TradingApi {
         final OrderRequestParser form = new OrderRequestParser(call.params, symbol, memo);
         submit(call, form.order().instrument(symbol.id()), memo, submission -> checkNew(submission, form),
             decision -> placed(accepted(decision, ApiError.ORDER_REJECTED), detail));
+    }
+
+    /** Enters an order that the caller has parsed. The name is null if the client has chosen none. */
+    void place(
+        final ApiRequest call, final String chosen, final Function<UUID, Command<?>> order,
+        final Function<Order, JsonElement> result) {
+        final String name = chosen == null ? OrderRequestParser.newName() : chosen;
+        submit(call, order.apply(ClientIds.of(name)), new Memo().add(Memo.CL_ORD_ID, name),
+            submission -> checks.requireNew(submission, Stream.ofNullable(chosen).toList(), ApiError.ORDER_REJECTED),
+            decision -> result.apply(entered(accepted(decision, ApiError.ORDER_REJECTED))));
+    }
+
+    void submitAlone(
+        final ApiRequest call, final Command<?> command, final Runnable check, final Consumer<Decision> then) {
+        Submission.send(correlator, call, command, new Memo(), submission -> {
+            submission.awaitAll();
+            check.run();
+        }, then);
     }
 
     private void submit(
@@ -112,8 +131,7 @@ final class TradingApi {
     }
 
     private JsonObject placed(final Decision decision, final String detail) {
-        final long id = own(decision, Execution.Kind.ACCEPTED).findFirst().orElseThrow().order().id();
-        final Order order = latest(decision, id);
+        final Order order = entered(decision);
         if ("ACK".equals(detail)) {
             return OrderJsonEncoder.ack(order, decision.timeNs());
         }
@@ -122,7 +140,7 @@ final class TradingApi {
             return result;
         }
         final List<Execution> fills =
-            own(decision, Execution.Kind.TRADED).filter(trade -> trade.order().id() == id).toList();
+            own(decision, Execution.Kind.TRADED).filter(trade -> trade.order().id() == order.id()).toList();
         if (fills.stream().mapToLong(trade -> trade.fill().quantity()).sum() < order.executed()) {
             result.addProperty("fillsTruncated", true);
         }
@@ -134,12 +152,16 @@ final class TradingApi {
         final Target target = new Target(call.params, "orderId", "origClientOrderId");
         final String request = call.params.name("newClientOrderId", OrderRequestParser::newName);
         final boolean needsFill = needsFill(call.params);
-        final CancelOrder cancel = target.id == 0 ? new CancelOrder().clientOrderId(ClientIds.of(target.name))
-            : new CancelOrder().orderId(target.id);
-        submit(call, cancel.instrument(symbol.id()), target.memo().add(Memo.CL_ORD_ID, request),
+        submit(call, target.cancel(symbol), target.memo().add(Memo.CL_ORD_ID, request),
             submission -> checkCancel(submission, target, symbol, needsFill),
             decision -> encoder.cancelled(answering(accepted(decision, ApiError.CANCEL_REJECTED)).order(), request,
                 decision.timeNs()));
+    }
+
+    void cancel(
+        final ApiRequest call, final Symbol symbol, final Target target, final Function<Order, JsonElement> result) {
+        submit(call, target.cancel(symbol), target.memo(), submission -> checkCancel(submission, target, symbol, false),
+            decision -> result.apply(answering(accepted(decision, ApiError.CANCEL_REJECTED)).order()));
     }
 
     void cancelAll(final ApiRequest call) {
@@ -181,11 +203,7 @@ final class TradingApi {
         final AmendOrder amend = (target.id == 0 ? new AmendOrder().clientOrderId(ClientIds.of(target.name))
             : new AmendOrder().orderId(target.id)).quantity(quantity).instrument(symbol.id());
         submit(call, amend, target.memo().add(Memo.CL_ORD_ID, name), submission -> {
-            final Order order = checks.resolve(submission, target, symbol);
-            if (order == null || !order.isLive()) {
-                throw ApiException.rejected(
-                    ApiError.AMEND_REJECTED, Reason.UNKNOWN_ORDER, order == null ? null : encoder.status(order));
-            }
+            final Order order = liveOrder(submission, target, symbol);
             ApiError.AMEND_REJECTED.unless(quantity <= order.terms().quantity(),
                 "Order amend (quantity increase) is not supported.");
             ApiError.AMEND_REJECTED.unless(quantity < order.terms().quantity(),
@@ -196,6 +214,26 @@ final class TradingApi {
                 amend.newClientOrderId(ClientIds.of(name));
             }
         }, this::amended);
+    }
+
+    void amend(
+        final ApiRequest call, final Symbol symbol, final Target target, final AmendOrder amend,
+        final Consumer<Order> check, final Function<Order, JsonElement> result) {
+        submit(call, amend.instrument(symbol.id()), target.memo(), submission -> {
+            final Order order = liveOrder(submission, target, symbol);
+            check.accept(order);
+            amend.orderId(order.id());
+        }, decision ->
+            result.apply(latest(decision, answering(accepted(decision, ApiError.AMEND_REJECTED)).order().id())));
+    }
+
+    private Order liveOrder(final Submission submission, final Target target, final Symbol symbol) {
+        final Order order = checks.resolve(submission, target, symbol);
+        if (order == null || !order.isLive()) {
+            throw ApiException.rejected(
+                ApiError.AMEND_REJECTED, Reason.UNKNOWN_ORDER, order == null ? null : encoder.status(order));
+        }
+        return order;
     }
 
     private JsonObject amended(final Decision decision) {
@@ -377,6 +415,10 @@ final class TradingApi {
     private static Stream<Execution> own(final Decision decision, final Execution.Kind kind) {
         return decision.executions().stream()
             .filter(each -> each.kind() == kind && each.order().session() == decision.result().session());
+    }
+
+    private static Order entered(final Decision decision) {
+        return latest(decision, own(decision, Execution.Kind.ACCEPTED).findFirst().orElseThrow().order().id());
     }
 
     private static Execution answering(final Decision decision) {

@@ -120,9 +120,7 @@ final class UserStreams {
         final Map<Integer, Set<Symbol>> touched = new HashMap<>();
         for (final Execution execution : decision.executions()) {
             final Order order = execution.order();
-            if (bySession.containsKey(order.session()) && order.symbol().isNamed()) {
-                encoder.reports(execution, decision).forEach(report -> send(bySession, order.session(), report));
-            }
+            report(execution, decision);
             final int own = order.terms().instructions().account();
             final int account = own > 0 ? own : exchange.view().session(order.session()).account();
             if (byAccount.containsKey(account)) {
@@ -130,14 +128,31 @@ final class UserStreams {
                     .addAll(order.symbol().isNamed() ? List.of(order.symbol()) : exchange.symbols().all());
             }
         }
+        // An extension's postings, such as funding, change balances without an execution.
+        decision.events().stream().filter(report -> byAccount.containsKey(report.account())).forEach(report -> {
+            final Symbol symbol = report.event() == null ? null : exchange.symbols().of(report.event().instrument());
+            touched.computeIfAbsent(report.account(), id -> new HashSet<>())
+                .addAll(symbol != null && symbol.isNamed() ? List.of(symbol) : exchange.symbols().all());
+        });
+        for (final Execution copy : decision.copies()) {
+            report(copy, decision);
+        }
         for (final OrderLists.OrderList list : changedLists) {
-            if (bySession.containsKey(list.session()) && exchange.symbols().of(list.instrument()).isNamed()) {
+            if (bySession.containsKey(list.session())
+                && MarketParams.isSpot(exchange, exchange.symbols().of(list.instrument()))) {
                 send(bySession, list.session(), encoder.listEvent(list,
                     decision.result() != null && decision.result().template() == NewOrderListDecoder.TEMPLATE_ID));
             }
         }
         touched.forEach((account, symbols) ->
             sendPosition(account, AccountApi.balances(exchange, account, symbols), decision.timeNs()));
+    }
+
+    private void report(final Execution execution, final Decision decision) {
+        final Order order = execution.order();
+        if (bySession.containsKey(order.session()) && MarketParams.isSpot(exchange, order.symbol())) {
+            encoder.reports(execution, decision).forEach(report -> send(bySession, order.session(), report));
+        }
     }
 
     /** Follows changes of a balance outside trading, and changes of a session's account. */

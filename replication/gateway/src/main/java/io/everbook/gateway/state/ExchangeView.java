@@ -337,7 +337,7 @@ public final class ExchangeView {
 
     /** Whether an instrument is a perpetual future. */
     public boolean isPerpetual(final int instrument) {
-        return engine.extensions().ownerOf(instrument) == Perpetuals.ID;
+        return engine.extensions().ownerOf(instrument) == Perpetuals.ID && perpetuals() != null;
     }
 
     /** {@return the sequence of the last record} */

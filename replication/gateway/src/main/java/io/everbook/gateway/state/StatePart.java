@@ -14,11 +14,22 @@ import java.util.function.Supplier;
  * @param save    copies the current state.
  * @param restore sets the state, before the first record is read.
  * @param salvage receives the state of a checkpoint that cannot be resumed, before any other is restored.
+ * @param isOptional whether a checkpoint without this part can be resumed.
  */
-public record StatePart<T>(String name, Class<T> type, Supplier<T> save, Consumer<T> restore, Consumer<T> salvage) {
+public record StatePart<T>(
+    String name, Class<T> type, Supplier<T> save, Consumer<T> restore, Consumer<T> salvage, boolean isOptional) {
+    /** Creates a part that a checkpoint must have. */
+    public StatePart(
+        final String name, final Class<T> type, final Supplier<T> save, final Consumer<T> restore,
+        final Consumer<T> salvage) {
+        this(name, type, save, restore, salvage, false);
+    }
+
     /** Restores this part from the parts of a checkpoint. */
     public void restoreFrom(final Map<String, Object> parts) {
-        restore.accept(type.cast(parts.get(name)));
+        if (parts.containsKey(name)) {
+            restore.accept(type.cast(parts.get(name)));
+        }
     }
 
     /** Offers this part of a checkpoint for salvage, if the checkpoint has it. */

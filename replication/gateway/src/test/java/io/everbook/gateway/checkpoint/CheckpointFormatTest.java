@@ -1,6 +1,8 @@
 package io.everbook.gateway.checkpoint;
 
 import io.everbook.gateway.fix.FixAcceptor;
+import io.everbook.gateway.futures.FuturesRoutes;
+import io.everbook.gateway.history.HistoryQueries;
 import io.everbook.gateway.json.JsonServer;
 import io.everbook.gateway.json.JsonSettings;
 import io.everbook.gateway.proxy.Cors;
@@ -37,7 +39,10 @@ class CheckpointFormatTest {
         final ExchangeView venue = new ExchangeView(Map.of(), 1);
         final GatewayContext gateway = new GatewayContext(venue, null, null, () -> null, text -> { });
         new FixAcceptor(gateway, null, null, directory, 1).close();
-        new JsonServer(gateway, new JsonSettings(0, 0, 0, new Cors(List.of()), () -> 0), null);
+        try (HistoryQueries queries = new HistoryQueries(venue, null, null, text -> { })) {
+            final JsonSettings settings = new JsonSettings(0, 0, 0, new Cors(List.of()), () -> 0);
+            FuturesRoutes.add(new JsonServer(gateway, settings, queries).shared(), gateway, queries);
+        }
         venue.parts().forEach(part -> describe(part.name(), part.type()));
         final Path actual = Files.write(Path.of("target", "checkpoint-keys.txt"), lines);
 

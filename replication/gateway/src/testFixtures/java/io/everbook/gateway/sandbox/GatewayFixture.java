@@ -1,5 +1,6 @@
 package io.everbook.gateway.sandbox;
 
+import io.everbook.engine.EngineConfig;
 import io.everbook.gateway.GatewayConfig;
 import io.everbook.testing.FreePorts;
 import org.junit.jupiter.api.AfterEach;
@@ -76,7 +77,7 @@ public abstract class GatewayFixture {
     @BeforeEach
     void open() {
         WARNINGS.clear();
-        served = new SandboxExchange(directory, gatewayConfig(), GatewayFixture::warn);
+        served = new SandboxExchange(directory, engineConfig(), gatewayConfig(), GatewayFixture::warn);
         IntStream.of(ANN, BOB).forEach(id -> signers.put(id, served.addTrader(id)));
     }
 
@@ -84,6 +85,10 @@ public abstract class GatewayFixture {
     void close() {
         lines.forEach(SocketClient::close);
         served.close();
+    }
+
+    protected EngineConfig engineConfig() {
+        return SandboxMarket.engine();
     }
 
     protected GatewayConfig gatewayConfig() {
@@ -103,7 +108,7 @@ public abstract class GatewayFixture {
     /** Another gateway, which knows nothing but the journal. */
     protected void restart(final GatewayConfig config) {
         close();
-        served = new SandboxExchange(directory, config, GatewayFixture::warn);
+        served = new SandboxExchange(directory, engineConfig(), config, GatewayFixture::warn);
     }
 
     protected <T extends SocketClient> T closedLater(final T line) {
@@ -163,7 +168,7 @@ public abstract class GatewayFixture {
 
     /** The status, and the body with single quotes. */
     protected String call(final int trader, final String method, final String path, final String params) {
-        final String window = params.contains("recvWindow") ? "" : "&recvWindow=60000";
+        final String window = params.contains("recvWindow") ? "" : (params.isEmpty() ? "" : "&") + "recvWindow=60000";
         final String query =
             params.contains("timestamp") ? params : params + window + "&timestamp=" + System.currentTimeMillis();
         return text(send(request(path + '?' + query + "&signature="
@@ -179,8 +184,10 @@ public abstract class GatewayFixture {
         return text(send(request(path)));
     }
 
+    /** A path without a leading slash is one of the spot API. */
     protected HttpRequest.Builder request(final String path) {
-        return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + served.gateway().jsonPort() + "/api/v3/" + path))
+        final String absolute = path.startsWith("/") ? path : "/api/v3/" + path;
+        return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + served.gateway().jsonPort() + absolute))
             .timeout(Duration.ofSeconds(15));
     }
 

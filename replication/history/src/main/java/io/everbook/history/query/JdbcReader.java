@@ -2,6 +2,7 @@ package io.everbook.history.query;
 
 import io.everbook.gateway.history.HistoryException;
 import io.everbook.gateway.history.HistoryReader;
+import io.everbook.gateway.history.OrderFilter;
 import io.everbook.gateway.history.Page;
 import io.everbook.gateway.history.PerpetualHistory;
 import io.everbook.gateway.state.Candles;
@@ -58,12 +59,17 @@ final class JdbcReader implements HistoryReader {
     }
 
     @Override
-    public List<OrderRow> orders(final int session, final Symbol symbol, final Page page) {
+    public List<OrderRow> orders(final int session, final Symbol symbol, final OrderFilter filter, final Page page) {
+        final String selected = ORDERS + switch (filter) {
+            case ALL -> "";
+            case WORKING -> " AND is_working";
+            case CONDITIONAL -> " AND NOT (is_working AND type IN ('LIMIT', 'LIMIT_MAKER', 'MARKET'))";
+        };
         final ReadConnection.Mapper<OrderRow> mapper = row -> RowMappers.order(row, symbol);
         final List<OrderRow> rows = page.isById()
-            ? sql.page(ORDERS + FROM_ID, "order_id + 0", true, mapper,
+            ? sql.page(selected + FROM_ID, "order_id + 0", true, mapper,
                 session, symbol.id(), page.fromId(), page.startNs(), page.endNs(), page.limit())
-            : sql.page(ORDERS + IN_TIME, BY_TIME, page.isForward(), mapper,
+            : sql.page(selected + IN_TIME, BY_TIME, page.isForward(), mapper,
                 session, symbol.id(), page.startNs(), page.endNs(), page.limit());
         return complete(page, rows, row -> row.order().enteredNs());
     }

@@ -6,7 +6,7 @@ import com.google.gson.JsonParser;
 import io.everbook.gateway.GatewayConfig;
 import io.everbook.gateway.HistorySettings;
 import io.everbook.gateway.keys.MasterKey;
-import io.everbook.gateway.sandbox.GatewayFixture;
+import io.everbook.gateway.sandbox.FuturesFixture;
 import io.everbook.gateway.sandbox.JsonClient;
 import io.everbook.gateway.sandbox.SandboxMarket;
 import io.everbook.gateway.sandbox.Signer;
@@ -40,9 +40,10 @@ import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Holds docs/reference/openapi.yaml against a real gateway. It is in this module because routes need a database. */
-class OpenApiTest extends GatewayFixture {
+class OpenApiTest extends FuturesFixture {
     private static final Path ROOT = Path.of(System.getProperty("everbook.root"));
     private static final Path SOURCES = ROOT.resolve("replication/gateway/src/main/java/io/everbook/gateway/json");
+    private static final Path FUTURES = SOURCES.resolveSibling("futures");
     private static final Set<String> SIGNING = Set.of("timestamp", "recvWindow", "signature", "apiKey");
     /** An unknown parameter, which makes a request fail after all others have been read. */
     private static final String UNKNOWN = "zz";
@@ -83,7 +84,11 @@ class OpenApiTest extends GatewayFixture {
             assertThat(writer.awaitSequence(1, Duration.ofMinutes(1))).isTrue();
             // The response follows the key's record, so the gateway knows the key afterwards.
             call(BOB, "DELETE", "openOrders", "symbol=BTCUSDT&recvWindow=60000");
-            final List<Example> examples = examples();
+            if (usesHttp) {
+                payFundingAndLiquidate();
+            }
+            final List<Example> examples =
+                examples().stream().filter(each -> usesHttp || !isFutures(each.operation())).toList();
             for (final Example example : examples) {
                 final boolean hasMethod = example.operation().text("x-websocket-method") != null;
                 final JsonElement body = usesHttp || !hasMethod ? http(example) : webSocket(socket, example);
@@ -101,7 +106,7 @@ class OpenApiTest extends GatewayFixture {
 
     private void checkRoutes() {
         final String source = read(SOURCES.resolve("Api.java")).replace("\" + V3 + \"", " /api/v3/")
-            + read(SOURCES.resolve("HttpConnection.java"));
+            + read(SOURCES.resolve("HttpConnection.java")) + read(FUTURES.resolve("FuturesRoutes.java"));
         assertThat(api.operations.values().stream().map(Object::toString))
             .hasSameElementsAs(find("\"((?:GET|POST|PUT|DELETE) /[^\"]+)", source).toList());
     }
@@ -109,7 +114,7 @@ class OpenApiTest extends GatewayFixture {
     private void checkRequests(final List<Example> examples) throws IOException {
         final Set<String> names = new TreeSet<>();
         api.operations.values().forEach(operation -> names.addAll(operation.parameters().keySet()));
-        try (Stream<Path> files = Files.list(SOURCES)) {
+        try (Stream<Path> files = Stream.concat(Files.list(SOURCES), Files.list(FUTURES))) {
             files.map(OpenApiTest::read)
                 .flatMap(source -> find("(?:params\\.\\w+\\(|params, |\\b(?:id|price|quantity)\\()\"(\\w+)\"", source))
                 .forEach(names::add);
@@ -159,7 +164,8 @@ class OpenApiTest extends GatewayFixture {
 
     private void checkWeight(final Example probe) {
         final OpenApi.Operation operation = probe.operation();
-        assertThat(weight(probe.with("symbol", "BTCUSDT"))).as("%s", operation).isEqualTo(operation.text("x-weight"));
+        assertThat(weight(probe.with("symbol", symbol(operation)))).as("%s", operation)
+            .isEqualTo(operation.text("x-weight"));
         assertThat(weight(probe.with("symbol", ""))).as("%s", operation)
             .isEqualTo(Objects.requireNonNullElse(operation.text("x-weight-max"), operation.text("x-weight")));
     }
@@ -192,8 +198,16 @@ class OpenApiTest extends GatewayFixture {
                 assertThat(operation.parameters()).containsKey(words[i]);
                 example = example.with(words[i], words[i + 1]);
             }
-            return operation.requires("symbol") ? example.with("symbol", "BTCUSDT") : example;
+            return operation.requires("symbol") ? example.with("symbol", symbol(operation)) : example;
         }).toList();
+    }
+
+    private static boolean isFutures(final OpenApi.Operation operation) {
+        return operation.path().startsWith("/fapi/");
+    }
+
+    private static String symbol(final OpenApi.Operation operation) {
+        return isFutures(operation) ? PERPETUAL : "BTCUSDT";
     }
 
     private JsonElement http(final Example example) {

@@ -1,6 +1,7 @@
 package io.everbook.history.query;
 
 import io.everbook.gateway.history.HistoryReader;
+import io.everbook.gateway.history.OrderFilter;
 import io.everbook.gateway.history.Page;
 import io.everbook.gateway.history.PerpetualHistory;
 import io.everbook.gateway.state.Decimals;
@@ -60,7 +61,9 @@ final class QueryPlans {
                 assertThat(reader.order(2, SYMBOL, list.id(), null)).isNotNull()
                     .isEqualTo(reader.order(2, SYMBOL, 0, list.legs().get(0).name()));
                 assertThat(reader.order(3, SYMBOL, list.id(), null)).isNull();
-                reader.orders(2, SYMBOL, page);
+                for (final OrderFilter filter : OrderFilter.values()) {
+                    reader.orders(2, SYMBOL, filter, page);
+                }
                 reader.fills(2, SYMBOL, 0, page);
                 reader.fills(2, SYMBOL, list.id(), page);
                 reader.amendments(2, SYMBOL, list.id(), page);

@@ -2,6 +2,7 @@ package io.everbook.testkit.bench.history;
 
 import io.everbook.api.EverbookException;
 import io.everbook.gateway.history.HistoryReader;
+import io.everbook.gateway.history.OrderFilter;
 import io.everbook.gateway.history.Page;
 import io.everbook.gateway.state.Decimals;
 import io.everbook.gateway.state.Symbol;
@@ -86,8 +87,8 @@ final class PageTimes {
             case FILLS_BY_ID -> reader.fills(customer, SYMBOL, 0, page(order / 2, Page.NONE));
             case FILLS_BY_TIME -> reader.fills(customer, SYMBOL, 0, byTime);
             case LATEST_FILLS -> reader.fills(customer, SYMBOL, 0, page(Page.NONE, Page.NONE));
-            case ORDERS_BY_ID -> reader.orders(customer, SYMBOL, page(order, Page.NONE));
-            case ORDERS_BY_TIME -> reader.orders(customer, SYMBOL, byTime);
+            case ORDERS_BY_ID -> reader.orders(customer, SYMBOL, OrderFilter.ALL, page(order, Page.NONE));
+            case ORDERS_BY_TIME -> reader.orders(customer, SYMBOL, OrderFilter.ALL, byTime);
             case TRADES_BY_ID -> reader.trades(SYMBOL, page(order / 2, Page.NONE));
         };
         reader.end();

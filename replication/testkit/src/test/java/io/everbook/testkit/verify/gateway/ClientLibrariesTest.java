@@ -27,7 +27,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -80,15 +79,18 @@ class ClientLibrariesTest {
     void shouldServeEverySpotCallOfTheNodeLibraries(final String signature) throws IOException {
         Tools.assumeInstalled("node", "npm");
         final Path scripts = NodeLibraries.install();
-        try (Stream<Path> all =
-            Files.list(Path.of("src/test/resources/io/everbook/testkit/verify/gateway/libraries"))) {
-            for (final Path script : all.toList()) {
-                Files.write(scripts.resolve(script.getFileName()), Files.readAllBytes(script));
-            }
-        }
+
         assertThat(run(List.of("node", scripts.resolve("main.mjs").toString(), port, keys, signature)))
             .contains("ccxt: 79 work, 0 left out", "binance: 101 work, 12 left out",
                 "binance-spot: 109 work, 8 left out", "binance-api-node: 43 work, 3 left out");
+    }
+
+    @Test
+    void shouldLetCcxtTradeThePerpetual() throws IOException {
+        Tools.assumeInstalled("node", "npm");
+        final Path script = NodeLibraries.install().resolve("ccxt-futures.mjs");
+
+        assertThat(run(List.of("node", script.toString(), port, keys, "Ed25519", "trading"))).contains("DONE");
     }
 
     /** With an empty hosts file, the JVM resolves no name. */

@@ -9,26 +9,43 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.stream.Stream;
 
-/** Installs fixed versions of the Binance client libraries for Node.js. */
+/**
+ * Installs the Binance client libraries for Node.js, with all versions from package-lock.json. Update that file with
+ * {@code npm install --package-lock-only --omit-lockfile-registry-resolved}, so that it names no registry.
+ */
 final class NodeLibraries {
-    private static final String PACKAGES = "ccxt@4.5.92 binance@3.6.5 @binance/spot@32.0.4 binance-api-node@0.13.10";
+    private static final Path SOURCES = Path.of("src/test/resources/io/everbook/testkit/verify/gateway/libraries");
 
     private NodeLibraries() {
     }
 
-    /** Returns a directory in which scripts can import the libraries. */
+    /** Returns a directory with the libraries and the scripts that use them. */
     static synchronized Path install() throws IOException {
         final Path place = Files.createDirectories(Path.of("target", "clients").toAbsolutePath());
         final Path installed = place.resolve("installed");
         try (FileChannel shared =
             FileChannel.open(place.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
             shared.lock();
-            if (Files.notExists(installed) || !PACKAGES.equals(Files.readString(installed))) {
-                Tools.run(Stream.concat(Stream.of("npm", "install", "--prefix", place.toString(), "--ignore-scripts",
-                    "--omit=optional", "--no-audit"), Stream.of(PACKAGES.split(" "))).toArray(String[]::new));
-                Files.writeString(installed, PACKAGES);
+            copySources(place);
+            final String versions = Files.readString(SOURCES.resolve("package-lock.json"));
+            if (Files.notExists(installed) || !versions.equals(Files.readString(installed))) {
+                Tools.run("npm", "ci", "--prefix", place.toString(), "--ignore-scripts", "--omit=optional",
+                    "--no-audit");
+                Files.writeString(installed, versions);
             }
         }
         return place;
+    }
+
+    /** An unchanged script is not rewritten, because another test may be reading it. */
+    private static void copySources(final Path place) throws IOException {
+        try (Stream<Path> all = Files.list(SOURCES)) {
+            for (final Path source : all.toList()) {
+                final Path copy = place.resolve(source.getFileName());
+                if (Files.notExists(copy) || Files.mismatch(source, copy) >= 0) {
+                    Files.write(copy, Files.readAllBytes(source));
+                }
+            }
+        }
     }
 }

@@ -10,7 +10,7 @@ exchange.urls.api = JSON.parse(JSON.stringify(exchange.urls.api).replace(/(http|
 await exchange.loadHttpProxyAgent();
 
 const markets = await exchange.loadMarkets();
-assert.deepEqual(Object.keys(markets).sort(), ['BTC/USDT', symbol]);
+assert.deepEqual(Object.keys(markets).filter(name => markets[name].spot).sort(), ['BTC/USDT', symbol]);
 assert.equal(markets[symbol].precision.price, 0.01);
 
 // A hole in the depth stream, or a closed socket, ends the program here.

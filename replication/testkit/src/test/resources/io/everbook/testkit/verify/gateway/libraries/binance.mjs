@@ -12,7 +12,7 @@ export async function requests(tally) {
     await run(tally, { column: 'binance', client });
     // The library sends this request to a futures path.
     await tally.checkLeftOut('amendOrderKeepPriority',
-        () => client.amendOrderKeepPriority({ symbol, orderId: 1, newQty: 1 }), /spot trading only/);
+        () => client.amendOrderKeepPriority({ symbol, orderId: 1, newQty: 1 }), /futures API has no/);
     tally.requireAll('', client, (name, source) => /\bapi\/v3/.test(source));
 
     await run(tally, { column: 'binance.ws', client: api, unwrap: response => response.result, needsTimestamp: true });

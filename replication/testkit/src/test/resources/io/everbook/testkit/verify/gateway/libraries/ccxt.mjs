@@ -75,7 +75,7 @@ async function queries(ask, price) {
     const ticker = { last: price, vwap: price, baseVolume: 7, percentage: 0 };
     await ask('fetchTime', [], recent);
     await ask('fetchStatus', [], { status: 'ok' });
-    await ask('fetchMarkets', [], [{ symbol: pair }, { symbol: 'ETH/USDT' }]);
+    await ask('fetchMarkets', [], [{ symbol: pair }, { symbol: 'ETH/USDT' }, { symbol: 'BTC/USDT:USDT' }]);
     await ask('fetchCurrencies', [], { BTC: { code: 'BTC' } });
     await ask('fetchOrderBook', [pair], { bids: [[90, 5]], asks: [[120, 7]] });
     await ask('fetchL2OrderBook', [pair], { bids: [[90, 5]], asks: [[120, 7]] });

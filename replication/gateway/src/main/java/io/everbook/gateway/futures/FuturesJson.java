@@ -1,0 +1,106 @@
+package io.everbook.gateway.futures;
+
+import com.google.gson.JsonObject;
+import io.everbook.gateway.json.Json;
+import io.everbook.gateway.state.Execution;
+import io.everbook.gateway.state.Fill;
+import io.everbook.gateway.state.Order;
+import io.everbook.gateway.state.OrderTerms;
+import io.everbook.gateway.state.Symbol;
+import io.everbook.protocol.Liquidity;
+import io.everbook.protocol.Side;
+
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+
+/** Encodes orders, trades and rates in Binance's futures formats. This class is stateless. */
+final class FuturesJson {
+    private static final int MILLIONTHS = 6;
+    private static final int RATE_PLACES = 10;
+
+    private FuturesJson() {
+    }
+
+    static JsonObject done(final String message) {
+        return Json.object("code", 200, "msg", message);
+    }
+
+    static JsonObject order(final Order order, final String status) {
+        final OrderTerms terms = order.terms();
+        return Json.with(common(order), "orderId", order.id(), "clientOrderId", terms.name(),
+            "status", "PENDING_NEW".equals(status) ? "NEW" : status, "type", type(terms), "origType", type(terms),
+            "origQty", order.symbol().quantity().of(terms.quantity()), "stopPrice", price(order, terms.stopPrice()),
+            "time", Json.time(order.enteredNs()));
+    }
+
+    static JsonObject algoOrder(final Order order, final String status) {
+        final OrderTerms terms = order.terms();
+        return Json.with(common(order), "algoId", order.id(), "clientAlgoId", terms.name(), "algoType", "CONDITIONAL",
+            "algoStatus", algoStatus(order, status), "orderType", type(terms),
+            "quantity", order.symbol().quantity().of(terms.quantity()), "triggerPrice", price(order, terms.stopPrice()),
+            "actualOrderId", order.isWorking() ? Long.toString(order.id()) : "",
+            "createTime", Json.time(order.enteredNs()));
+    }
+
+    private static String algoStatus(final Order order, final String status) {
+        return switch (status) {
+            case "PENDING_NEW", "NEW", "PARTIALLY_FILLED" -> order.isWorking() ? "TRIGGERED" : "NEW";
+            case "FILLED" -> "FINISHED";
+            case "EXPIRED_IN_MATCH" -> "EXPIRED";
+            default -> status;
+        };
+    }
+
+    private static JsonObject common(final Order order) {
+        final OrderTerms terms = order.terms();
+        final String trigger = switch (terms.instructions().trigger()) {
+            case LAST -> "CONTRACT_PRICE";
+            case MARK -> "MARK_PRICE";
+            case INDEX -> "INDEX_PRICE";
+        };
+        return Json.object("symbol", order.symbol().pair(), "side", terms.side().name(), "positionSide", "BOTH",
+            "price", price(order, terms.price()), "avgPrice", order.averagePrice(),
+            "executedQty", order.symbol().quantity().of(order.executed()), "cumQuote", order.notional(),
+            "timeInForce", terms.isPostOnly() ? "GTX" : terms.timeInForce().name(),
+            "reduceOnly", terms.instructions().isReduceOnly(), "closePosition", false, "priceProtect", false,
+            "workingType", trigger, "updateTime", Json.time(order.changedNs()));
+    }
+
+    private static String type(final OrderTerms terms) {
+        return switch (terms.type()) {
+            case MARKET -> "MARKET";
+            case STOP -> "STOP_MARKET";
+            case STOP_LIMIT, TRAILING_STOP_LIMIT -> "STOP";
+            case MARKET_IF_TOUCHED -> "TAKE_PROFIT_MARKET";
+            case LIMIT_IF_TOUCHED -> "TAKE_PROFIT";
+            case TRAILING_STOP -> "TRAILING_STOP_MARKET";
+            default -> "LIMIT";
+        };
+    }
+
+    private static BigDecimal price(final Order order, final long units) {
+        return order.symbol().price().of(units == OrderTerms.NONE ? 0 : units);
+    }
+
+    static JsonObject trade(final Execution trade) {
+        final Order order = trade.order();
+        final Symbol symbol = order.symbol();
+        final Fill fill = trade.fill();
+        return Json.object("symbol", symbol.pair(), "id", fill.tradeId(), "orderId", order.id(),
+            "side", order.terms().side().name(), "positionSide", "BOTH", "price", symbol.price().of(fill.price()),
+            "qty", symbol.quantity().of(fill.quantity()), "quoteQty", symbol.notional(fill.price(), fill.quantity()),
+            "realizedPnl", symbol.quoteUnits().of(fill.profit()), "commission", fill.commission(symbol),
+            "commissionAsset", symbol.quote(), "time", Json.time(order.changedNs()),
+            "buyer", order.terms().side() == Side.BUY, "maker", fill.liquidity() == Liquidity.MAKER);
+    }
+
+    static BigDecimal fraction(final long millionths) {
+        return BigDecimal.valueOf(millionths, MILLIONTHS);
+    }
+
+    /** The engine states a funding rate for the rate period, and Binance for one payment. */
+    static BigDecimal perInterval(final BigDecimal rate, final long intervalMs, final long ratePeriodMs) {
+        return rate.multiply(BigDecimal.valueOf(intervalMs))
+            .divide(BigDecimal.valueOf(ratePeriodMs), RATE_PLACES, RoundingMode.HALF_EVEN);
+    }
+}

@@ -1,0 +1,88 @@
+package io.everbook.gateway.futures;
+
+import com.google.gson.JsonElement;
+import io.everbook.api.AmendOrder;
+import io.everbook.api.Remark;
+import io.everbook.gateway.json.ApiError;
+import io.everbook.gateway.json.ApiException;
+import io.everbook.gateway.json.ApiRequest;
+import io.everbook.gateway.json.Json;
+import io.everbook.gateway.json.Params;
+import io.everbook.gateway.json.SharedHandlers;
+import io.everbook.gateway.state.ExchangeView;
+import io.everbook.gateway.state.Order;
+import io.everbook.gateway.state.Symbol;
+import io.everbook.gateway.transport.GatewayContext;
+import io.everbook.protocol.Reason;
+import io.everbook.protocol.Side;
+
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Handles the requests that enter, amend, cancel and list orders. It is used only by the gateway's thread. */
+final class FuturesOrderApi {
+    private final GatewayContext gateway;
+    private final ExchangeView exchange;
+    private final SharedHandlers shared;
+
+    FuturesOrderApi(final GatewayContext gateway, final SharedHandlers shared) {
+        this.gateway = gateway;
+        exchange = gateway.exchange();
+        this.shared = shared;
+    }
+
+    void place(final ApiRequest call, final OrderKind kind) {
+        call.translateErrors(FuturesError::ofOrder);
+        shared.place(call, call.params.name(kind.newNameParameter, () -> null),
+            FuturesOrderParser.parse(call.params, call.params.symbol(exchange), kind), kind.format);
+    }
+
+    void amend(final ApiRequest call) {
+        final Symbol symbol = call.params.symbol(exchange);
+        final Side side = FuturesOrderParser.side(call.params);
+        final AmendOrder amend = new AmendOrder().price(call.params.decimal("price", symbol.price()))
+            .quantity(call.params.decimal("quantity", symbol.quantity()));
+        call.translateErrors(FuturesError::ofOrder);
+        shared.amend(call, symbol, OrderKind.PLAIN.target(call.params), amend, order -> {
+            if (order.terms().side() != side) {
+                throw Params.malformed("side", "is " + side + ", but the order's side is " + order.terms().side());
+            }
+        }, FuturesJson::order);
+    }
+
+    void cancel(final ApiRequest call, final OrderKind kind) {
+        shared.cancel(call, call.params.symbol(exchange), kind.target(call.params), kind.format);
+    }
+
+    /** After the remark, the gateway knows every order that was sent before this request. */
+    void cancelAll(final ApiRequest call, final OrderKind kind) {
+        final Symbol symbol = call.params.symbol(exchange);
+        shared.submit(call, new Remark(), () -> { }, decision -> {
+            if (decision.result().reason() == Reason.STALE) {
+                throw ApiException.rejected(ApiError.CANCEL_REJECTED, Reason.STALE, null);
+            }
+            new CancelAll(gateway, call, kind, open(call, kind, List.of(symbol)).toList()).sendBatch();
+        });
+    }
+
+    void order(final ApiRequest call, final OrderKind kind) {
+        shared.order(call, call.params.symbol(exchange), kind.target(call.params), kind.format);
+    }
+
+    void all(final ApiRequest call, final OrderKind kind) {
+        shared.orders(call, kind.idParameter, kind.filter, kind.format);
+    }
+
+    JsonElement open(final ApiRequest call, final OrderKind kind) {
+        return Json.array(
+            open(call, kind, call.params.symbolOrAll(exchange)).map(order -> shared.encode(order, kind.format)));
+    }
+
+    private Stream<Order> open(final ApiRequest call, final OrderKind kind, final List<Symbol> symbols) {
+        final Set<Integer> ids = symbols.stream().map(Symbol::id).collect(Collectors.toSet());
+        return exchange.orderCache(call.session()).liveOrders().stream()
+            .filter(order -> kind.isOpen(order) && ids.contains(order.symbol().id()));
+    }
+}

@@ -1,0 +1,163 @@
+package io.everbook.gateway.futures;
+
+import io.everbook.api.KeyRight;
+import io.everbook.api.NewOrder;
+import io.everbook.embedded.Submitter;
+import io.everbook.gateway.sandbox.FuturesFixture;
+import io.everbook.gateway.sandbox.JsonClient;
+import io.everbook.gateway.sandbox.SandboxMarket;
+import io.everbook.gateway.sandbox.Signer;
+import io.everbook.protocol.Reason;
+import io.everbook.protocol.Side;
+import io.everbook.site.access.NewKey;
+import org.junit.jupiter.api.Test;
+
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+class FuturesApiTest extends FuturesFixture {
+    private static final String BID = "POST v1/order side=BUY&type=LIMIT&price=99&quantity=1";
+    private static final String STOP =
+        "POST v1/algoOrder algoType=CONDITIONAL&type=STOP&side=SELL&quantity=1&price=120&triggerPrice=95";
+
+    @Test
+    void shouldKeepPerpetualsAndSpotSymbolsApart() {
+        final JsonClient stream = userStream();
+        accepted(ANN, BID + "&newClientOrderId=future");
+        order(ANN, "side=BUY&type=LIMIT&price=99&quantity=1&newClientOrderId=spot");
+
+        assertThat(Stream.generate(() -> next(stream)).filter(event -> event.contains("executionReport")).findFirst()
+            .orElseThrow()).contains("'c':'spot'");
+        assertThat(List.of(get("exchangeInfo"), get("ticker/24hr"), call(ANN, "GET", "openOrders", ""),
+            call(ANN, "GET", "/sapi/v1/asset/tradeFee", ""), call(ANN, "GET", "/sapi/v1/asset/assetDetail", ""),
+            call(ANN, "GET", "account", "")))
+            .allSatisfy(response -> assertThat(response).startsWith("200 ").doesNotContain(PERPETUAL));
+        assertThat(List.of(get("/fapi/v1/exchangeInfo"), get("/fapi/v1/ticker/24hr"),
+            call(ANN, "GET", "/fapi/v1/openOrders", "")))
+            .allSatisfy(response -> assertThat(values("symbol", response)).containsExactly(PERPETUAL));
+        assertThat(List.of(get("depth?symbol=" + PERPETUAL), get("ticker/price?symbols=" + PERPETUAL),
+            get("/fapi/v1/depth?symbol=BTCUSDT"),
+            call(ANN, "POST", "order", "side=BUY&type=MARKET&quantity=1&symbol=" + PERPETUAL),
+            call(ANN, "POST", "/fapi/v1/order", "side=BUY&type=MARKET&quantity=1&symbol=BTCUSDT")))
+            .allSatisfy(response -> assertThat(response).contains("-1121"));
+        refused("DELETE v1/order origClientOrderId=spot", "-2011");
+        assertThat(call(ANN, "DELETE", "order", "symbol=BTCUSDT&origClientOrderId=future")).contains("-2011");
+        assertThat(get("/fapi/v1/exchangeInfo")).contains("'baseAsset':'BTC','quoteAsset':'USDC'");
+
+        final JsonClient market = socket("/ws/btcusdt@trade");
+        market.send("{\"id\":1,\"method\":\"SUBSCRIBE\",\"params\":[\"btcusdc-perp@trade\"]}", true);
+        assertThat(next(market)).contains("Perpetuals have no streams");
+    }
+
+    @Test
+    void shouldEnterAnOrderOnceAndReportItsPosition() {
+        accepted(BOB, "POST v1/order side=SELL&type=LIMIT&price=100&quantity=2");
+        assertThat(accepted(ANN, "POST v1/leverage leverage=20")).contains("'maxNotionalValue':'5000.000000'");
+        accepted(ANN, BID + "&newClientOrderId=a");
+        refused("PUT v1/order origClientOrderId=a&side=SELL&price=100&quantity=3", "side is BUY");
+        assertThat(accepted(ANN, "PUT v1/order origClientOrderId=a&side=BUY&price=100&quantity=3"))
+            .contains("PARTIALLY_FILLED", "'avgPrice':'100'", "'executedQty':'2.00000000'");
+        assertThat(accepted(ANN, "DELETE v1/order origClientOrderId=a")).contains("CANCELED");
+        refused(BID + "&newClientOrderId=a", "Duplicate order sent");
+        refused("PUT v1/order origClientOrderId=a&side=BUY&price=100&quantity=3", "-2013");
+        mark(110);
+
+        assertThat(accepted(BOB, "GET v3/positionRisk")).contains("'positionAmt':'-2.00000000','entryPrice':'100'",
+            "'notional':'-220.000000','unRealizedProfit':'-20.000000'", "'maintMargin':'5.5'");
+        assertThat(call(ANN, "GET", "/fapi/v3/balance", "")).contains("'walletBalance':'1000.000000'",
+            "'marginBalance':'1020.000000'", "'availableBalance':'1009.000000','maxWithdrawAmount':'1000.000000'");
+        assertThat(values("cum", futures(ANN, "GET v1/leverageBracket"))).containsExactly("0", "125");
+    }
+
+    @Test
+    void shouldCancelPlainAndConditionalOrdersSeparately() {
+        accepted(ANN, STOP + "&clientAlgoId=mark&workingType=MARK_PRICE");
+        accepted(ANN, STOP + "&clientAlgoId=last");
+        final Submitter ann = served.exchange().submitter(ANN);
+        IntStream.rangeClosed(0, CancelAll.BATCH).mapToObj(i -> ann.submit(new NewOrder().instrument(INSTRUMENT)
+            .clientOrderId("n" + i).side(Side.BUY).limit(5_000).quantity(100_000))).toList()
+            .forEach(result -> assertThat(result.join().reason()).isEqualTo(Reason.NONE));
+
+        accepted(ANN, "DELETE v1/allOpenOrders");
+        assertThat(futures(ANN, "GET v1/openOrders")).isEqualTo("200 []");
+        assertThat(values("workingType", futures(ANN, "GET v1/openAlgoOrders")))
+            .containsExactly("MARK_PRICE", "CONTRACT_PRICE");
+
+        mark(95);
+        accepted(ANN, "DELETE v1/algoOpenOrders");
+        assertThat(values("clientOrderId", futures(ANN, "GET v1/openOrders"))).containsExactly("mark");
+        assertThat(values("algoStatus", futures(ANN, "GET v1/allAlgoOrders limit=2")))
+            .containsExactlyInAnyOrder("TRIGGERED", "CANCELED");
+    }
+
+    @Test
+    void shouldRefuseOrdersWithBinancesCodes() {
+        accepted(BOB, "POST v1/order side=SELL&type=LIMIT&price=99&quantity=1");
+        refused(BID + "&timeInForce=GTX", "-5022");
+        refused(BID + "&reduceOnly=true", "ReduceOnly Order is rejected");
+        refused(BID + "&positionSide=LONG", "-4061");
+        refused(BID + "&priceMatch=QUEUE", "-1104");
+        refused(BID.replace("quantity=1", "quantity=20"), "-2019");
+        refused(BID.replace("quantity=1", "quantity=2000"), "-2027");
+        refused(BID.replace("LIMIT", "STOP"), "-4120");
+        refused(STOP + "&closePosition=true", "send a quantity with reduceOnly");
+        refused(STOP.replace("SELL", "BUY") + "&workingType=MARK_PRICE", "-2021");
+        assertThat(call(ANN, "POST", "/fapi/v1/positionSide/dual", "dualSidePosition=true")).contains("Hedge mode");
+        assertThat(futures(ANN, "GET v1/allOrders")).isEqualTo("200 []");
+    }
+
+    @Test
+    void shouldChangeMarginOnlyAsTheRulesAllow() {
+        refused("POST v1/leverage leverage=21", "-4028");
+        refused("POST v1/leverage leverage=4294967297", "-4028");
+        refused("POST v1/marginType marginType=CROSSED", "-4046");
+        refused("POST v1/positionMargin type=1&amount=5", "-4049");
+        accepted(ANN, "POST v1/marginType marginType=ISOLATED");
+        accepted(ANN, "POST v1/leverage leverage=10");
+        refused("POST v1/positionMargin type=1&amount=5", "-4054");
+        accepted(ANN, BID.replace("99", "100"));
+        refused("POST v1/marginType marginType=CROSSED", "-4047");
+        accepted(BOB, "POST v1/order side=SELL&type=MARKET&quantity=1");
+        refused("POST v1/marginType marginType=CROSSED", "-4048");
+        refused("POST v1/leverage leverage=1", "-2028");
+        refused("POST v1/positionMargin type=1&amount=-5", "-4055");
+        refused("POST v1/positionMargin type=1&amount=991", "-4050");
+        accepted(ANN, "POST v1/positionMargin type=1&amount=5");
+        refused("POST v1/positionMargin type=2&amount=6", "-4051");
+        final JsonClient stream = userStream();
+        accepted(ANN, "POST v1/positionMargin type=2&amount=2");
+
+        assertThat(next(stream)).contains("outboundAccountPosition", "'a':'USDC','f':'987.000000'");
+        assertThat(call(ANN, "GET", "/fapi/v3/account", "")).contains("'walletBalance':'1000.000000'",
+            "'crossWalletBalance':'987.000000'", "'isolatedWallet':'13.000000'");
+    }
+
+    @Test
+    void shouldLetAReadOnlyKeyChangeNothing() {
+        final NewKey key = NewKey.pair();
+        signers.put(ANN, new Signer(key));
+        served.administer(SandboxMarket.key(ANN, SandboxMarket.KEY, key).rights(KeyRight.DROP_COPY));
+        mark(101);
+
+        Stream.of(BID, STOP, "PUT v1/order", "DELETE v1/order", "DELETE v1/algoOrder", "DELETE v1/allOpenOrders",
+            "DELETE v1/algoOpenOrders", "POST v1/leverage", "POST v1/marginType", "POST v1/positionMargin")
+            .forEach(request -> refused(request, "read-only"));
+        Stream.of("GET v2/positionRisk", "GET v1/income", "GET v1/forceOrders").forEach(query -> accepted(ANN, query));
+    }
+
+    private JsonClient userStream() {
+        final JsonClient stream = socket("/ws-api/v3");
+        final String params = "apiKey=" + ANN + ".api&recvWindow=60000&timestamp=" + System.currentTimeMillis();
+        stream.send(JsonClient.request("1", "userDataStream.subscribe.signature",
+            params + "&signature=" + signers.get(ANN).sign(params)), true);
+        assertThat(next(stream)).contains("subscriptionId");
+        return stream;
+    }
+
+    private void refused(final String request, final String text) {
+        assertThat(futures(ANN, request)).as(request).startsWith("4").contains(text);
+    }
+}

@@ -1,0 +1,53 @@
+package io.everbook.history.api;
+
+import io.everbook.gateway.HistorySettings;
+import io.everbook.gateway.sandbox.FuturesFixture;
+import io.everbook.history.HistoryConfig;
+import io.everbook.history.HistoryDatabase;
+import io.everbook.history.HistoryWriter;
+import org.junit.jupiter.api.Test;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+class FuturesHistoryTest extends FuturesFixture {
+    @Test
+    void shouldGiveTheSamePagesFromMemoryFromACheckpointAndFromTheDatabase() {
+        payFundingAndLiquidate();
+        accepted(ANN, "POST v1/algoOrder algoType=CONDITIONAL&type=STOP_MARKET&side=SELL&quantity=1&triggerPrice=50"
+            + "&workingType=MARK_PRICE&reduceOnly=true");
+        final String funding = futures(ANN, "GET v1/income incomeType=FUNDING_FEE");
+        final String endTime = values("fundingTime", get("/fapi/v1/fundingRate?limit=1")).get(0);
+
+        assertThat(values("income", funding)).isNotEmpty().allMatch(amount -> amount.startsWith("-0."));
+        assertThat(values("income", futures(BOB, "GET v1/income incomeType=REALIZED_PNL")))
+            .containsExactly("18.000000");
+        assertThat(values("realizedPnl", futures(ANN, "GET v1/userTrades"))).containsExactly("0.000000", "-18.000000");
+        assertThat(values("avgPrice", futures(ANN, "GET v1/forceOrders autoCloseType=LIQUIDATION")))
+            .containsExactly("91");
+        assertThat(futures(ANN, "GET v1/forceOrders autoCloseType=ADL")).isEqualTo("200 []");
+        assertThat(values("fundingRate", get("/fapi/v1/fundingRate?limit=1"))).containsExactly("0.0000100000");
+        assertThat(values("type", futures(ANN, "GET v1/allOrders limit=1"))).containsExactly("MARKET");
+        final List<String> pages = pages(endTime);
+
+        restart(gatewayConfig());
+        assertThat(pages(endTime)).isEqualTo(pages);
+
+        final String database = "jdbc:sqlite:" + directory.resolve("history.db");
+        restart(gatewayConfig().history(new HistorySettings(database).timeoutMs(60_000)));
+        try (HistoryWriter writer = HistoryWriter.launch(new HistoryConfig().directory(directory.resolve("writer"))
+            .database(HistoryDatabase.of(database)), served.exchange())) {
+            assertThat(writer.awaitSequence(1, Duration.ofMinutes(1))).isTrue();
+            assertThat(pages(endTime)).isEqualTo(pages);
+        }
+    }
+
+    private List<String> pages(final String endTime) {
+        final Stream<String> own = Stream.of("income", "userTrades", "forceOrders", "allOrders", "allAlgoOrders")
+            .map(route -> accepted(ANN, "GET v1/" + route));
+        return Stream.concat(own, Stream.of(get("/fapi/v1/fundingRate?endTime=" + endTime))).toList();
+    }
+}
