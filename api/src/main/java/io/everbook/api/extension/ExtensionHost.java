@@ -107,6 +107,14 @@ public interface ExtensionHost {
     void yieldRecord();
 
     /**
+     * Tells {@link Extension#onTimer} whether this record exists only for due work. Such records alternate with all
+     * waiting commands, so long work should do little in the others, where it delays each command.
+     *
+     * @return true if the record's command is TimeAdvanced.
+     */
+    boolean isTimerRecord();
+
+    /**
      * Adds an event. The events of {@link Extension#onTrade} follow the fills.
      *
      * @param audience who receives it.

@@ -13,9 +13,12 @@ import io.everbook.protocol.NewOrderDecoder;
 import io.everbook.protocol.NewOrderListDecoder;
 import io.everbook.protocol.NewSpecialOrderDecoder;
 import io.everbook.protocol.Reason;
+import io.everbook.protocol.TimeAdvancedDecoder;
 import org.agrona.BufferUtil;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+
+import java.nio.ByteOrder;
 
 /**
  * The command being applied: its bytes, its header fields and the results of the checks so far. It never reads beyond
@@ -67,6 +70,13 @@ public final class IncomingCommand {
     private long copied() {
         copy.putBytes(0, buffer, offset, length);
         return copy.addressOffset();
+    }
+
+    /** {@return whether this is the log's own TimeAdvanced; the command need not have been checked} */
+    public boolean isTimeAdvanced() {
+        return connection == 0 && length >= MessageHeaderDecoder.ENCODED_LENGTH
+            && buffer.getShort(offset + MessageHeaderDecoder.templateIdEncodingOffset(), ByteOrder.LITTLE_ENDIAN)
+            == TimeAdvancedDecoder.TEMPLATE_ID;
     }
 
     /** Reads the message header. The caller has checked that the command is long enough. */

@@ -64,7 +64,10 @@ public final class ExtensionWork {
      * Starts due timers in the first half of the budget. Their orders may use another quarter, so that few of them are
      * paused. The command keeps its half in any case.
      */
-    public void beginRecord() {
+    public void beginRecord(final boolean isTimerRecord) {
+        for (int place = 0; isTimerRecord && place < hosts.count(); place++) {
+            hosts.at(place).onTimerRecord();
+        }
         if (nextNs() <= state.timeNs() && !state.work().isBehind()) {
             final long kept = Math.min(budget.left(), budget.size() / 2);
             final long withheld = budget.size() / 4;

@@ -38,6 +38,7 @@ public final class Host implements ExtensionHost {
     private EverbookException failure;
     private boolean isInstalled;
     private long yieldedAt;
+    private long timerRecord;
 
     Host(
         final EngineState state,
@@ -168,6 +169,16 @@ public final class Host implements ExtensionHost {
     public void schedule(final long key, final long timeNs) {
         transaction.require(this, Transaction.Access.TABLES);
         stored.timers().set(key, Math.max(timeNs, timeNs()));
+    }
+
+    /** Notes that the current record's command is TimeAdvanced. */
+    public void onTimerRecord() {
+        timerRecord = state.sequence();
+    }
+
+    @Override
+    public boolean isTimerRecord() {
+        return timerRecord == state.sequence();
     }
 
     @Override

@@ -25,6 +25,9 @@ final class Budget {
 
     private static final Work[] ALL = Work.values();
 
+    /** If each command carried a full share of a long sweep, commands would queue up until its end. */
+    private static final int COMMAND_DIVISOR = 32;
+
     private final ExtensionHost host;
     private final Variables<Work> used;
 
@@ -38,10 +41,22 @@ final class Budget {
         if (used.get(Work.SEQUENCE) == host.sequence()) {
             return false;
         }
+        final boolean isShort = !host.isTimerRecord() && hasBacklog();
         for (final Work work : ALL) {
-            used.set(work, work == Work.SEQUENCE ? host.sequence() : 0);
+            used.set(work, isShort && work != Work.FILLS ? work.limit - work.limit / COMMAND_DIVISOR : 0);
         }
+        used.set(Work.SEQUENCE, host.sequence());
         return true;
+    }
+
+    /** Returns whether the previous record did much work. The engine's budget may have ended it below a limit. */
+    private boolean hasBacklog() {
+        for (final Work work : ALL) {
+            if (used.get(work) >= work.limit / 4) {
+                return used.get(Work.SEQUENCE) == host.sequence() - 1;
+            }
+        }
+        return false;
     }
 
     void spend(final Work work, final int amount) {

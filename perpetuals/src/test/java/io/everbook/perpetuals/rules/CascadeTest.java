@@ -42,6 +42,7 @@ class CascadeTest extends Venue {
                 ? trader(new CancelOrder().instrument(BTC).orderId(orders[record]))
                 : report(0, BTC, 700 - record % 2, 0);
             assertThat(all(LiquidationStarted.class, events)).hasSizeLessThanOrEqualTo(256);
+            exchange.tick();
             if (record == 0 || record == 5) {
                 exchange.restart();
             }
@@ -53,11 +54,27 @@ class CascadeTest extends Venue {
     }
 
     @Test
+    @Rule("LIQ-2")
+    void shouldLeaveMostOfALongSweepToTheRecordsOfTheTimer() {
+        openPairs(1_000);
+        final long[] orders = IntStream.range(0, 4).mapToLong(i -> rest(MAKER, -1, 2_000)).toArray();
+        report(0, BTC, 700, 0);
+        exchange.tick();
+        exchange.tick();
+        for (final long order : orders) {
+            assertThat(all(LiquidationStarted.class, trader(new CancelOrder().instrument(BTC).orderId(order))))
+                .hasSizeBetween(1, 8);
+        }
+
+        assertThat(all(LiquidationStarted.class, exchange.tick())).hasSizeGreaterThan(100);
+    }
+
+    @Test
     @Rule("ADL-2")
     void shouldFinishARankingAlthoughTheMarkChangesInEveryRecord() {
         openPairs(600);
 
-        IntStream.range(0, 30).forEach(record -> report(0, BTC, 700 + record, 0));
+        IntStream.range(0, 200).forEach(record -> report(0, BTC, 700 + record % 30, 0));
 
         assertThat(market().positions()).isZero();
     }

@@ -102,10 +102,10 @@ final class ClusterCascade implements AutoCloseable {
         clients.awaitPrices();
         final SiteProcess leader = sites.leader().orElseThrow(() -> new EverbookException("there is no leader"));
         leader.arm(StopPoint.AFTER_COMMIT_BEFORE_EGRESS,
-            clients.progress.sequence() + market.positions() / UNITS_PER_RECORD / 2);
+            clients.progress.sequence() + market.positions() / UNITS_PER_RECORD * 3 / 4);
         clients.prices.fall();
         clients.sendPrices();
-        cancelUntil("the leader to reach the middle of the sweep", leader::isStopped);
+        cancelUntil("the leader to reach its stop point", leader::isStopped);
         return leader;
     }
 
