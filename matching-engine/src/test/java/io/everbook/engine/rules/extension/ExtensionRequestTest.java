@@ -16,7 +16,6 @@ import io.everbook.protocol.EndReason;
 import io.everbook.protocol.InstrumentState;
 import io.everbook.protocol.Reason;
 import io.everbook.protocol.TimeInForce;
-import io.everbook.testkit.bench.support.Script;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
