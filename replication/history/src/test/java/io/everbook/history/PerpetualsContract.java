@@ -107,8 +107,6 @@ abstract class PerpetualsContract extends WriterFixture {
     void shouldVoidLostSettlementsLiquidationsAndFunding() throws IOException {
         script.define().open();
         final long opened = exchange.sequence();
-        // The promotion takes the time of the first lost record, at which no work may be due.
-        submit(OPERATOR, new DefineParticipant().participant(99));
         script.payFunding().crash();
         final long crashed = exchange.sequence();
         write();

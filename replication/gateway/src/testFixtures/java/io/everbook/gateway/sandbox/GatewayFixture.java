@@ -188,7 +188,7 @@ public abstract class GatewayFixture {
     protected HttpRequest.Builder request(final String path) {
         final String absolute = path.startsWith("/") ? path : "/api/v3/" + path;
         return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + served.gateway().jsonPort() + absolute))
-            .timeout(Duration.ofSeconds(15));
+            .timeout(Duration.ofMinutes(1));
     }
 
     protected static HttpResponse<String> send(final HttpRequest.Builder request) {

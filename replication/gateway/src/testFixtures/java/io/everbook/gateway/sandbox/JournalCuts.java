@@ -38,12 +38,12 @@ public final class JournalCuts {
         throws IOException {
         IoUtil.delete(directory.resolve("snapshots").toFile(), true);
         try (JournalReader reader = moveAside(directory); JournalWriter writer = create(directory)) {
-            copy(reader, writer, keptSequence);
+            final long keptNs = copy(reader, writer, keptSequence);
             final JournalRecord record = reader.next();
             final int length = MessageHeaderEncoder.ENCODED_LENGTH + GenerationStartedEncoder.BLOCK_LENGTH;
             final UnsafeBuffer buffer = new UnsafeBuffer(new byte[1_024]);
             new RecordHeaderEncoder().wrap(buffer, 0).sequence(record.sequence()).epoch(Epoch.of(generation, 0))
-                .timeNs(record.timeNs()).firstExecutionId(record.firstExecutionId()).commandLength(length);
+                .timeNs(keptNs).firstExecutionId(record.firstExecutionId()).commandLength(length);
             new GenerationStartedEncoder()
                 .wrapAndApplyHeader(buffer, RecordLayout.HEADER_LENGTH, new MessageHeaderEncoder())
                 .generation(generation).members(1).header().partition(1);
@@ -68,12 +68,16 @@ public final class JournalCuts {
         return JournalWriter.open(JournalConfig.builder().directory(directory.resolve("journal")).conclude());
     }
 
-    private static void copy(final JournalReader reader, final JournalWriter writer, final long last) {
+    /** Returns the time of the last record that was copied. */
+    private static long copy(final JournalReader reader, final JournalWriter writer, final long last) {
         final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
+        long timeNs = 0;
         while (reader.nextSequence() <= last) {
             final JournalRecord record = reader.next();
             buffer.putBytes(0, record.buffer(), record.offset(), record.length());
             writer.append(buffer, 0, record.length() - RecordLayout.CHECKSUM_LENGTH);
+            timeNs = record.timeNs();
         }
+        return timeNs;
     }
 }

@@ -6,6 +6,7 @@ import io.everbook.gateway.sandbox.SandboxExchange;
 import io.everbook.gateway.sandbox.SandboxMarket;
 import io.everbook.site.SiteBeginning;
 import io.everbook.site.SiteConfig;
+import io.everbook.testing.FreePorts;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -21,9 +22,10 @@ class SandboxPerpetualTest {
     void shouldFillAnOrderAtOnceAtEachStartAndNeedTheExtensionOnSites(@TempDir final Path directory) {
         final EngineConfig engine =
             EngineConfig.ofCanonical("maxOrders=64\nrisk=SPOT\nextensions=PERPETUALS").amongSites();
+        final int fixPort = FreePorts.reserve(2) + 1;
         for (int start = 1; start <= 2; start++) {
             try (SandboxExchange served = new SandboxExchange(directory, engine,
-                SandboxMarket.gatewayConfig(directory.resolve("gateway"), 0, 0), System.err::println)) {
+                SandboxMarket.gatewayConfig(directory.resolve("gateway"), fixPort, 0), System.err::println)) {
                 final List<String> lines = new ArrayList<>();
                 if (start == 1) {
                     assertThat(DemonstrationPrices.start(served, lines::add)).isFalse();

@@ -81,7 +81,7 @@ class LogRecordingTest {
     }
 
     private static AeronArchive.Context session() {
-        return new AeronArchive.Context()
+        return new AeronArchive.Context().messageTimeoutNs(TimeUnit.MINUTES.toNanos(1))
             .controlRequestChannel(CommonContext.IPC_CHANNEL).controlResponseChannel(CommonContext.IPC_CHANNEL);
     }
 

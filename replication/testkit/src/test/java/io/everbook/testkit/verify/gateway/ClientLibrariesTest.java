@@ -1,6 +1,7 @@
 package io.everbook.testkit.verify.gateway;
 
 import io.everbook.cli.Everbook;
+import io.everbook.testing.FreePorts;
 import io.everbook.testing.Suite;
 import io.everbook.testing.Tools;
 import io.everbook.testkit.process.ChildProcess;
@@ -45,8 +46,9 @@ class ClientLibrariesTest {
     void start() throws Exception {
         final CompletableFuture<String> ready = new CompletableFuture<>();
         final Pattern address = Pattern.compile("JSON at http://127.0.0.1:(\\d+)");
+        final String fixPort = Integer.toString(FreePorts.reserve(2) + 1);
         serve = ChildProcess.start("serve", java().of(Everbook.class.getName(), "serve", "--dir",
-            directory.resolve("venue").toString(), "--fix-port", "0", "--json-port", "0"), directory,
+            directory.resolve("venue").toString(), "--fix-port", fixPort, "--json-port", "0"), directory,
             line -> address.matcher(line).results().forEach(found -> ready.complete(found.group(1))));
         port = ready.get(TIMEOUT_MS, TimeUnit.MILLISECONDS);
         keys = directory.resolve("venue/keys").toString();
