@@ -21,7 +21,9 @@ import io.everbook.api.Withdrawal;
 import io.everbook.cli.Commands;
 import io.everbook.embedded.EmbeddedConfig;
 import io.everbook.embedded.EmbeddedExchange;
+import io.everbook.embedded.EngineAccess;
 import io.everbook.engine.EngineConfig;
+import io.everbook.engine.MatchingEngine;
 import io.everbook.gateway.sandbox.PerpetualScript;
 import io.everbook.history.HistoryConfig;
 import io.everbook.history.HistoryDatabase;
@@ -109,6 +111,10 @@ final class Books implements AutoCloseable, EventListener {
             assertThat(writer.awaitSequence(exchange.sequence(), Duration.ofMinutes(1))).isTrue();
         }
         return database.url();
+    }
+
+    MatchingEngine engine() {
+        return EngineAccess.engine(exchange);
     }
 
     Path snapshot() {
