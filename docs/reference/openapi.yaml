@@ -2138,6 +2138,24 @@ paths:
             application/json:
               schema: {type: array, items: {$ref: '#/components/schemas/Income'}}
         default: {$ref: '#/components/responses/Error'}
+  /fapi/v1/voidedReports:
+    get:
+      operationId: futuresVoidedReports
+      summary: List the reports that promotions have voided
+      tags: [Futures]
+      x-weight: 20
+      security: [{apiKey: []}]
+      parameters:
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema: {type: array, items: {$ref: '#/components/schemas/VoidedReports'}}
+        default: {$ref: '#/components/responses/Error'}
   /fapi/v1/forceOrders:
     get:
       operationId: futuresForceOrders

@@ -90,6 +90,7 @@ public final class FuturesRoutes {
         shared.signed("GET /fapi/v1/userTrades", 20, 0, history::trades);
         shared.signed("GET /fapi/v1/income", 30, 0, history::income);
         shared.signed("GET /fapi/v1/forceOrders", 20, 0, history::forcedOrders);
+        shared.alias("GET /fapi/v1/voidedReports", "voidedReports");
     }
 
     private void query(final String route, final int weight, final Function<ApiRequest, JsonElement> get) {

@@ -1,12 +1,12 @@
 package io.everbook.gateway.futures;
 
 import com.google.gson.JsonElement;
-import io.everbook.api.Command;
 import io.everbook.gateway.json.ApiError;
 import io.everbook.gateway.json.ApiException;
 import io.everbook.gateway.json.ApiRequest;
 import io.everbook.gateway.json.Json;
 import io.everbook.gateway.json.SharedHandlers;
+import io.everbook.gateway.state.Decision;
 import io.everbook.gateway.state.ExchangeView;
 import io.everbook.gateway.state.Symbol;
 import io.everbook.perpetuals.MarginMode;
@@ -14,6 +14,7 @@ import io.everbook.perpetuals.PerpetualCommands;
 import io.everbook.perpetuals.PositionStatus;
 import io.everbook.protocol.Reason;
 
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /** Handles the requests that change leverage and margin. It is used only by the gateway's thread. */
@@ -38,11 +39,11 @@ final class MarginApi {
         final Brackets brackets = new Brackets(exchange, symbol);
         FuturesError.INVALID_LEVERAGE.unless(leverage >= 1 && leverage <= brackets.maxLeverage(),
             "Leverage " + leverage + " is not valid; it must be from 1 to " + brackets.maxLeverage() + ".");
-        submit(call, PerpetualCommands.setLeverage(account, symbol.id(), (int) leverage), () -> { },
-            error -> error.reason() != Reason.INSUFFICIENT_BALANCE ? FuturesError.ofOrder(error)
+        shared.submit(call, PerpetualCommands.setLeverage(account, symbol.id(), (int) leverage), () -> { },
+            responder(call, error -> error.reason() != Reason.INSUFFICIENT_BALANCE ? FuturesError.ofOrder(error)
                 : FuturesError.LEVERAGE_TOO_LOW.from(error, error.getMessage()),
             Json.object("symbol", symbol.pair(), "leverage", leverage,
-                "maxNotionalValue", brackets.maxNotional((int) leverage)));
+                "maxNotionalValue", brackets.maxNotional((int) leverage))));
     }
 
     void setMode(final ApiRequest call) {
@@ -50,9 +51,10 @@ final class MarginApi {
         final int account = PositionApi.accountOf(exchange, call);
         final MarginMode mode = "ISOLATED".equals(call.params.requiredWord("marginType", "ISOLATED", "CROSSED"))
             ? MarginMode.ISOLATED : MarginMode.CROSS;
-        submit(call, PerpetualCommands.setMarginMode(account, instrument, mode), () -> FuturesError.SAME_MARGIN_TYPE
-            .unless(position(account, instrument).mode() != mode, "No need to change margin type."),
-            FuturesError::ofMarginType, FuturesJson.done("success"));
+        shared.submit(call, PerpetualCommands.setMarginMode(account, instrument, mode),
+            () -> FuturesError.SAME_MARGIN_TYPE.unless(position(account, instrument).mode() != mode,
+                "No need to change margin type."),
+            responder(call, FuturesError::ofMarginType, FuturesJson.done("success")));
     }
 
     void move(final ApiRequest call) {
@@ -63,12 +65,12 @@ final class MarginApi {
         final long amount = call.params.decimal("amount", symbol.quoteUnits());
         FuturesError.AMOUNT_NOT_POSITIVE.unless(amount > 0,
             "Parameter 'amount' is " + symbol.quoteUnits().format(amount) + ", but must be positive.");
-        submit(call, PerpetualCommands.moveMargin(account, symbol.id(), adds ? amount : -amount),
+        shared.submitOnce(call, PerpetualCommands.moveMargin(account, symbol.id(), adds ? amount : -amount),
             () -> FuturesError.NOT_ISOLATED.unless(position(account, symbol.id()).mode() == MarginMode.ISOLATED,
                 "Margin can be added to or removed from an isolated position only."),
-            error -> FuturesError.ofMarginMove(error, adds),
+            responder(call, error -> FuturesError.ofMarginMove(error, adds),
             Json.with(FuturesJson.done("Successfully modify position margin."),
-                "amount", symbol.quoteUnits().of(amount), "type", adds ? 1 : 2));
+                "amount", symbol.quoteUnits().of(amount), "type", adds ? 1 : 2)));
     }
 
     /** The instrument may have been removed while the request waited. */
@@ -78,17 +80,17 @@ final class MarginApi {
         return exchange.perpetuals().position(account, instrument);
     }
 
-    /** These commands have no client id, so a repeat is not recognised. */
-    private void submit(
-        final ApiRequest call, final Command<?> command, final Runnable check, final UnaryOperator<ApiException> errors,
-        final JsonElement result) {
+    /** These commands have no client id, so a repeat with a new timestamp is not recognised. */
+    private static Consumer<Decision> responder(
+        final ApiRequest call, final UnaryOperator<ApiException> errors, final JsonElement result) {
         call.translateErrors(error -> error.fault() != ApiError.IN_DOUBT ? errors.apply(error)
-            : ApiError.IN_DOUBT.of("Execution status unknown. Query the position before you send it again."));
-        shared.submit(call, command, check, decision -> {
+            : ApiError.IN_DOUBT.of("Execution status unknown. Send the same signed request again, or query the"
+                + " position once its recvWindow has passed."));
+        return decision -> {
             if (decision.result().reason() != Reason.NONE) {
                 throw ApiException.rejected(ApiError.ORDER_REJECTED, decision.result().reason(), null);
             }
             call.reply(result);
-        });
+        };
     }
 }

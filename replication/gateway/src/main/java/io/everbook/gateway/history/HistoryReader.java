@@ -10,6 +10,7 @@ import io.everbook.protocol.SelfTradePrevention;
 
 import java.math.BigDecimal;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /**
@@ -67,7 +68,7 @@ public interface HistoryReader extends AutoCloseable {
     OrderRow order(int session, Symbol symbol, long id, String name);
 
     /** Returns order lists, sorted like orders. */
-    List<ListRow> lists(int session, Page page);
+    List<ListRow> lists(int session, Set<Integer> omittedInstruments, Page page);
 
     /** Returns the list with the id or, if that is 0, the newest with the name; null if there is none. */
     ListRow list(int session, long id, String name);

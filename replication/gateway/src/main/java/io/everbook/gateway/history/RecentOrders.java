@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -43,11 +44,12 @@ public final class RecentOrders {
     }
 
     /** Returns the legs of each list, beginning with its first order. */
-    public List<List<Order>> lists(final Page page) {
+    public List<List<Order>> lists(final Set<Integer> omittedInstruments, final Page page) {
         final Map<Long, List<Order>> legs = orders.stream()
             .sorted(Comparator.comparing(order -> order.id() != order.terms().listId()))
             .collect(Collectors.groupingBy(order -> order.terms().listId()));
-        return select(order -> order.id() == order.terms().listId(), page).stream()
+        final Predicate<Order> isFirst = order -> order.id() == order.terms().listId();
+        return select(isFirst.and(order -> !omittedInstruments.contains(order.symbol().id())), page).stream()
             .map(first -> legs.get(first.id())).toList();
     }
 

@@ -58,9 +58,12 @@ final class AccountApi {
 
     void list(final ApiRequest call) {
         final Target target = new Target(call.params, "orderListId", "origClientOrderId");
-        lookUp(call, () -> encoder.list(Optional.ofNullable(target.in(lists, call.session()))
-            .orElseThrow(() -> checks.listNotFound(call.session(), target))),
-            error -> history.oldList(call, target, error));
+        lookUp(call, () -> {
+            final OrderLists.OrderList list = Optional.ofNullable(target.in(lists, call.session()))
+                .orElseThrow(() -> checks.listNotFound(call.session(), target));
+            ApiError.NO_SUCH_ORDER.unless(!exchange.isPerpetual(list.instrument()), "Order list does not exist.");
+            return encoder.list(list);
+        }, error -> history.oldList(call, target, error));
     }
 
     /** A failed lookup is repeated after a fence, because the order may be in flight here or at another gateway. */

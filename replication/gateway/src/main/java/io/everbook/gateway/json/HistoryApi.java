@@ -10,10 +10,13 @@ import io.everbook.gateway.state.ExchangeView;
 import io.everbook.gateway.state.Order;
 import io.everbook.gateway.state.Symbol;
 import io.everbook.gateway.transport.GatewayContext;
+import io.everbook.perpetuals.MarketStatus;
 
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * Handles the requests for a session's past orders and trades: from the database if there is one, and otherwise from
@@ -75,13 +78,14 @@ final class HistoryApi {
     void lists(final ApiRequest call) {
         final int session = call.session();
         final Page page = replies.page(call.params, "fromId", true);
+        final Set<Integer> omitted = perpetuals();
         if (replies.hasDatabase()) {
             final List<Symbol> symbols = exchange.symbols().all();
-            replies.fromDatabase(call, reader -> Json.array(
-                reader.lists(session, page).stream().map(row -> list(row, session, symbols, row.enteredNs()))));
+            replies.fromDatabase(call, reader -> Json.array(reader.lists(session, omitted, page).stream()
+                .map(row -> list(row, session, symbols, row.enteredNs()))));
         } else {
-            remembered(call, recent ->
-                replies.fromMemory(call, () -> Json.array(recent.lists(page).stream().map(HistoryApi::list))));
+            remembered(call, recent -> replies.fromMemory(
+                call, () -> Json.array(recent.lists(omitted, page).stream().map(HistoryApi::list))));
         }
     }
 
@@ -146,12 +150,19 @@ final class HistoryApi {
     void oldList(final ApiRequest call, final Target target, final ApiException ofMemory) {
         final int session = call.session();
         final List<Symbol> symbols = exchange.symbols().all();
+        final Set<Integer> omitted = perpetuals();
         lookUp(call, ofMemory, reader -> {
             final HistoryReader.ListRow row = reader.list(session, target.id, target.name);
-            ApiError.NO_SUCH_ORDER.unless(row != null, "Order list does not exist.");
+            ApiError.NO_SUCH_ORDER.unless(
+                row != null && !omitted.contains(row.instrument()), "Order list does not exist.");
             target.requireName(row.name()::equals);
             return list(row, session, symbols, row.changedNs());
         });
+    }
+
+    private Set<Integer> perpetuals() {
+        return exchange.perpetuals() == null ? Set.of()
+            : exchange.perpetuals().markets().stream().map(MarketStatus::instrument).collect(Collectors.toSet());
     }
 
     private void lookUp(

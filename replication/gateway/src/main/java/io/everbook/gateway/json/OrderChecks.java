@@ -87,6 +87,14 @@ final class OrderChecks {
         requireKnown(!mayHaveUnreadNames(submission));
     }
 
+    /** Refuses a signed request that has been carried out. Its signature expires before its key is forgotten. */
+    void requireNewRequest(final Submission submission, final long key) {
+        ApiError.ORDER_REJECTED.unless(names.of(submission.session()).find(key) == null,
+            "Duplicate request sent: one with the same parameters and timestamp has been carried out.");
+        requireKnown(!mayHaveUnreadNames(submission));
+        names.requireRoom(submission.session());
+    }
+
     private boolean mayHaveUnreadNames(final Submission submission) {
         final boolean may = names.hasGap() && exchange.orderCache(submission.session()).hasForgotten();
         if (may) {

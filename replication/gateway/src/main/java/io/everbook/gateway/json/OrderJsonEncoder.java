@@ -121,10 +121,10 @@ final class OrderJsonEncoder {
         return Json.with(to, "generation", loss.generation(),
             "startTime", Json.time(loss.keptNs()), "endTime", Json.time(loss.timeNs()),
             "firstExecutionId", loss.firstVoidId(), "lastExecutionId", loss.lastVoidId(),
-            "orders", Json.array(loss.orders().stream().filter(order -> order.session() == session)
+            "orders", Json.array(loss.ordersOf(session)
                 .map(order -> Json.object(
                     "symbol", order.symbol().pair(), "orderId", order.id(), "clientOrderId", order.terms().name()))),
-            "trades", Json.array(loss.trades().stream().filter(each -> each.order().session() == session)
+            "trades", Json.array(loss.tradesOf(session)
                 .map(each -> Json.with(trade(each), "executionId", each.id()))));
     }
 

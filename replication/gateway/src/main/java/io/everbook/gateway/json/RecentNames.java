@@ -7,6 +7,8 @@ import io.everbook.gateway.state.Execution;
 import io.everbook.gateway.state.Memo;
 import io.everbook.gateway.state.Order;
 import io.everbook.gateway.transport.Deadlines;
+import io.everbook.protocol.ExtensionCommandDecoder;
+import io.everbook.protocol.Reason;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -15,6 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 /**
  * The client ids that JSON requests have used in the last five minutes. The engine remembers a number of ids, which one
@@ -62,6 +65,12 @@ final class RecentNames {
         return ~orderKey(name);
     }
 
+    /** Returns the key of a request's signed text. It is positive, and short enough for a number in a memo. */
+    static long requestKey(final String signed) {
+        final byte[] bytes = signed.getBytes(UTF_8);
+        return 1 + (Xxh64.hash(new UnsafeBuffer(bytes), 0, bytes.length, 0) >>> 5);
+    }
+
     State save() {
         return new State(sequence, timeNs, gapNs,
             windows.keySet().stream().sorted().map(session -> windows.get(session).save(session)).toList());
@@ -86,6 +95,7 @@ final class RecentNames {
         }
         sequence = decision.sequence();
         timeNs = decision.timeNs();
+        onResult(decision.result());
         for (final Execution each : decision.executions()) {
             final Order order = each.order();
             if (each.kind() == Execution.Kind.ACCEPTED || !each.before().equals(order.terms().name())) {
@@ -94,6 +104,13 @@ final class RecentNames {
                 of(order.session())
                     .close(orderKey(order.terms().name()), order.id(), statuses.of(order), order.executed());
             }
+        }
+    }
+
+    private void onResult(final CommandResult result) {
+        if (result != null && result.template() == ExtensionCommandDecoder.TEMPLATE_ID
+            && result.reason() == Reason.NONE && result.memo().number(Memo.REQUEST_DIGEST) != 0) {
+            add(result.session(), result.memo().number(Memo.REQUEST_DIGEST), 0, 0);
         }
     }
 
@@ -106,15 +123,15 @@ final class RecentNames {
             return;
         }
         if (execution.kind() == Execution.Kind.ACCEPTED && order.terms().listId() == order.id()) {
-            add(listKey(OrderLists.nameOf(order)), order);
+            add(order.session(), listKey(OrderLists.nameOf(order)), order.id(), order.symbol().id());
         }
-        add(orderKey(order.terms().name()), order);
+        add(order.session(), orderKey(order.terms().name()), order.id(), order.symbol().id());
     }
 
     /** Only imitated memos overflow a window. It then stays full, and refuses, until the dropped ids are too old. */
-    private void add(final long key, final Order order) {
-        final NameWindow window = of(order.session());
-        window.add(key, timeNs, order.id(), order.symbol().id());
+    private void add(final int session, final long key, final long orderId, final int instrument) {
+        final NameWindow window = of(session);
+        window.add(key, timeNs, orderId, instrument);
         total++;
         trim(window, 0);
         if (window.size() == 1) {

@@ -4,6 +4,7 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import io.everbook.api.AmendOrder;
 import io.everbook.api.Command;
+import io.everbook.api.ExtensionCommand;
 import io.everbook.gateway.history.OrderFilter;
 import io.everbook.gateway.history.RecentOrders;
 import io.everbook.gateway.state.Decision;
@@ -98,6 +99,12 @@ public final class SharedHandlers {
     public void submit(
         final ApiRequest call, final Command<?> command, final Runnable check, final Consumer<Decision> then) {
         trading.submitAlone(call, command, check, then);
+    }
+
+    /** Submits a command likewise, unless the same signed request has been carried out through any gateway. */
+    public void submitOnce(
+        final ApiRequest call, final ExtensionCommand command, final Runnable check, final Consumer<Decision> then) {
+        trading.submitOnce(call, command, check, then);
     }
 
     /** Replies with one order of the session. */

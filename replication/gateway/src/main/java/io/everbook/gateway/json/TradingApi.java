@@ -7,6 +7,7 @@ import io.everbook.api.AmendOrder;
 import io.everbook.api.CancelOrder;
 import io.everbook.api.CancelReplace;
 import io.everbook.api.Command;
+import io.everbook.api.ExtensionCommand;
 import io.everbook.api.MassCancel;
 import io.everbook.api.NewOrderList;
 import io.everbook.engine.TradingTerms;
@@ -79,6 +80,17 @@ final class TradingApi {
         final ApiRequest call, final Command<?> command, final Runnable check, final Consumer<Decision> then) {
         Submission.send(correlator, call, command, new Memo(), submission -> {
             submission.awaitAll();
+            check.run();
+        }, then);
+    }
+
+    void submitOnce(
+        final ApiRequest call, final ExtensionCommand command, final Runnable check, final Consumer<Decision> then) {
+        final long key = RecentNames.requestKey(call.signed());
+        checks.prepare(call);
+        Submission.send(correlator, call, command, new Memo().add(Memo.REQUEST_DIGEST, key), submission -> {
+            submission.awaitAll();
+            checks.requireNewRequest(submission, key);
             check.run();
         }, then);
     }

@@ -1,6 +1,8 @@
 package io.everbook.gateway.state;
 
 import java.util.List;
+import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
 
 /**
  * An unplanned promotion, after which reports that customers have received may be void. The range of ids is the same
@@ -25,6 +27,30 @@ public record LostRecords(
 
     LostRecords at(final long promotedNs) {
         return new LostRecords(generation, keptNs, promotedNs, firstVoidId, lastVoidId, trades, orders);
+    }
+
+    /** Returns a session's void trades. */
+    public Stream<Execution> tradesOf(final int session) {
+        return ofSession(trades, trade -> trade.order().session(), session);
+    }
+
+    /** Returns a session's orders that have a void report. */
+    public Stream<Order> ordersOf(final int session) {
+        return ofSession(orders, Order::session, session);
+    }
+
+    /** The rows are sorted by session. Every subscriber asks, and lost liquidations can leave a row for each. */
+    private static <T> Stream<T> ofSession(final List<T> rows, final ToIntFunction<T> sessionOf, final int session) {
+        int low = 0;
+        for (int high = rows.size(); low < high;) {
+            final int middle = (low + high) / 2;
+            if (sessionOf.applyAsInt(rows.get(middle)) < session) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        return rows.subList(low, rows.size()).stream().takeWhile(row -> sessionOf.applyAsInt(row) == session);
     }
 
     /** Whether an execution id belongs to a lost record. */

@@ -26,6 +26,8 @@ public final class Memo {
     public static final int PART_OF = 9040;
     /** How many orders the parts of a completed mass cancel have cancelled. */
     public static final int CANCELLED = 9041;
+    /** The digest of a signed JSON request that has no client id, and must not be carried out twice. */
+    public static final int REQUEST_DIGEST = 9042;
     /** An attribute of an order: its FIX parties. */
     public static final int PARTIES = 9060;
     /** An attribute of an order: its FIX sub-ids and other routing fields. */

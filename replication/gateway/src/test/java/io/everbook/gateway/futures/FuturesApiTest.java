@@ -1,9 +1,12 @@
 package io.everbook.gateway.futures;
 
+import io.everbook.api.Epoch;
 import io.everbook.api.KeyRight;
 import io.everbook.api.NewOrder;
+import io.everbook.embedded.EmbeddedExchange;
 import io.everbook.embedded.Submitter;
 import io.everbook.gateway.sandbox.FuturesFixture;
+import io.everbook.gateway.sandbox.JournalCuts;
 import io.everbook.gateway.sandbox.JsonClient;
 import io.everbook.gateway.sandbox.SandboxMarket;
 import io.everbook.gateway.sandbox.Signer;
@@ -12,6 +15,7 @@ import io.everbook.protocol.Side;
 import io.everbook.site.access.NewKey;
 import org.junit.jupiter.api.Test;
 
+import java.io.IOException;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -146,6 +150,49 @@ class FuturesApiTest extends FuturesFixture {
             "DELETE v1/algoOpenOrders", "POST v1/leverage", "POST v1/marginType", "POST v1/positionMargin")
             .forEach(request -> refused(request, "read-only"));
         Stream.of("GET v2/positionRisk", "GET v1/income", "GET v1/forceOrders").forEach(query -> accepted(ANN, query));
+    }
+
+    @Test
+    void shouldMoveMarginOnceForARequestThatIsRepeatedAtAnyGateway() {
+        final long sentMs = System.currentTimeMillis();
+        final String move = "POST v1/positionMargin type=1&amount=5&recvWindow=60000&timestamp=";
+        accepted(ANN, "POST v1/marginType marginType=ISOLATED");
+        refused(move + sentMs, "-4054");
+        accepted(ANN, BID);
+
+        accepted(ANN, move + sentMs);
+        refused(move + sentMs, "Duplicate request");
+        accepted(ANN, move + (sentMs - 1));
+        for (final String gateway : List.of("gateway", "other")) {
+            restart(gatewayConfig().directory(directory.resolve(gateway)));
+            refused(move + sentMs, "Duplicate request");
+        }
+        assertThat(values("isolatedWallet", futures(ANN, "GET v3/positionRisk"))).containsExactly("109.000000");
+    }
+
+    @Test
+    void shouldListVoidReportsAndSettleOrdersInDoubtAfterAPromotion() throws IOException {
+        accepted(BOB, "POST v1/order side=BUY&type=LIMIT&price=50&quantity=1&newClientOrderId=kept");
+        accepted(BOB, STOP + "&clientAlgoId=stop");
+        accepted(BOB, "DELETE v1/algoOrder clientAlgoId=stop");
+        final long kept = served.exchange().call(EmbeddedExchange::sequence).join();
+        payFundingAndLiquidate();
+        accepted(ANN, BID + "&newClientOrderId=lost");
+        served.close();
+        JournalCuts.promote(directory, kept, Epoch.SITES);
+        restart(gatewayConfig());
+
+        assertThat(futures(BOB, BID + "&newClientOrderId=kept")).contains("Duplicate order sent", "'price':'50.00'");
+        assertThat(futures(BOB, STOP + "&clientAlgoId=stop")).contains("Duplicate order sent", "CANCELED");
+        refused("GET v1/order origClientOrderId=lost", "-2013");
+        Stream.of("GET v1/income", "GET v1/forceOrders", "GET v1/userTrades", "GET v3/positionRisk")
+            .forEach(query -> assertThat(futures(ANN, query)).as(query).isEqualTo("200 []"));
+        final String voided = call(ANN, "GET", "/fapi/v1/voidedReports", "");
+        assertThat(values("clientOrderId", voided)).hasSize(3).contains("lost")
+            .anyMatch(name -> name.startsWith("liquidation-"));
+        assertThat(values("price", voided)).containsExactly("100.00", "91.00");
+        assertThat(values("clientOrderId", call(BOB, "GET", "/fapi/v1/voidedReports", ""))).hasSize(2)
+            .doesNotContainAnyElementsOf(values("clientOrderId", voided));
     }
 
     private JsonClient userStream() {

@@ -20,12 +20,16 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * Answers a gateway's queries from PostgreSQL or SQLite. Each page is a range of one index. It is used by one thread.
  */
 final class JdbcReader implements HistoryReader {
+    /** Takes the text from {@link #instruments}, so that any set of them uses the same prepared statement. */
+    static final String IN_INSTRUMENTS = "? LIKE ('%,' || instrument || ',%')";
+
     private static final String ORDERS = "SELECT * FROM orders WHERE session = ? AND instrument = ?";
     private static final String LISTS = "SELECT * FROM orders WHERE session = ? AND list_id = order_id";
     /** Adding 0 to a column rules out its plain indexes, so that the planner has only one choice. */
@@ -82,13 +86,15 @@ final class JdbcReader implements HistoryReader {
     }
 
     @Override
-    public List<ListRow> lists(final int session, final Page page) {
+    public List<ListRow> lists(final int session, final Set<Integer> omittedInstruments, final Page page) {
+        final String selected = LISTS + " AND NOT " + IN_INSTRUMENTS;
+        final String omitted = instruments(omittedInstruments);
         final ReadConnection.Mapper<ListRow> mapper = listMapper();
         final List<ListRow> rows = page.isById()
-            ? sql.page(LISTS + FROM_ID, "order_id + 0", true, mapper,
-                session, page.fromId(), page.startNs(), page.endNs(), page.limit())
-            : sql.page(LISTS + IN_TIME, BY_TIME, page.isForward(), mapper,
-                session, page.startNs(), page.endNs(), page.limit());
+            ? sql.page(selected + FROM_ID, "order_id + 0", true, mapper,
+                session, omitted, page.fromId(), page.startNs(), page.endNs(), page.limit())
+            : sql.page(selected + IN_TIME, BY_TIME, page.isForward(), mapper,
+                session, omitted, page.startNs(), page.endNs(), page.limit());
         return complete(page, rows, ListRow::enteredNs);
     }
 
@@ -97,6 +103,10 @@ final class JdbcReader implements HistoryReader {
         return certain(sql.first(id == 0 ? LISTS + " AND list_client_order_id = ? ORDER BY sequence DESC"
             : "SELECT * FROM orders WHERE list_id + 0 = order_id AND " + OWN_ORDER,
             listMapper(), session, id == 0 ? name : id));
+    }
+
+    static String instruments(final Set<Integer> ids) {
+        return ids.stream().map(String::valueOf).collect(Collectors.joining(",", ",", ","));
     }
 
     private ReadConnection.Mapper<ListRow> listMapper() {

@@ -15,7 +15,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Collectors;
 
 /** Answers a gateway's queries about perpetuals. Each reads a range of one index. It is used by one thread. */
 final class PerpetualQueries implements PerpetualHistory {
@@ -72,13 +71,12 @@ final class PerpetualQueries implements PerpetualHistory {
             RowMappers.decimal(row, "mark_price"), row.getLong("interval_ms"), row.getLong("rate_period_ms"));
     }
 
-    /** The instruments are passed as one text, so that any set of them uses the same prepared statement. */
     @Override
     public List<HistoryReader.OrderRow> forcedOrders(
         final Holder holder, final Map<Integer, Symbol> symbols, final Origin origin, final Page page) {
-        final String ids = symbols.keySet().stream().map(String::valueOf).collect(Collectors.joining(",", ",", ","));
+        final String ids = JdbcReader.instruments(symbols.keySet());
         final List<HistoryReader.OrderRow> rows = sql.page("SELECT * FROM orders" + OF_HOLDER
-            + " AND origin IS NOT NULL AND ? IN ('', origin) AND ? LIKE ('%,' || instrument || ',%')",
+            + " AND origin IS NOT NULL AND ? IN ('', origin) AND " + JdbcReader.IN_INSTRUMENTS,
             BY_TIME, page.isForward(), row -> RowMappers.order(row, symbols.get(row.getInt("instrument"))),
             holder.account(), holder.participant(), page.startNs(), page.endNs(), Objects.toString(origin, ""), ids,
             page.limit());

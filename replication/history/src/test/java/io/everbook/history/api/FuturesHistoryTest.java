@@ -1,10 +1,14 @@
 package io.everbook.history.api;
 
+import io.everbook.api.NewOrderList;
+import io.everbook.api.OrderLeg;
 import io.everbook.gateway.HistorySettings;
 import io.everbook.gateway.sandbox.FuturesFixture;
+import io.everbook.gateway.sandbox.SandboxMarket;
 import io.everbook.history.HistoryConfig;
 import io.everbook.history.HistoryDatabase;
 import io.everbook.history.HistoryWriter;
+import io.everbook.protocol.Side;
 import org.junit.jupiter.api.Test;
 
 import java.time.Duration;
@@ -36,12 +40,39 @@ class FuturesHistoryTest extends FuturesFixture {
         restart(gatewayConfig());
         assertThat(pages(endTime)).isEqualTo(pages);
 
+        withDatabase(() -> assertThat(pages(endTime)).isEqualTo(pages));
+    }
+
+    @Test
+    void shouldLeaveListsOfPerpetualsOutOfTheSpotApi() {
+        enterList(1, "spot");
+        enterList(INSTRUMENT, "future");
+        checkLists();
+
+        withDatabase(this::checkLists);
+    }
+
+    private void enterList(final int instrument, final String name) {
+        final NewOrderList list = new NewOrderList().instrument(instrument).oto(
+            new OrderLeg().clientOrderId(name).side(Side.BUY).limit(9_000).quantity(100_000),
+            new OrderLeg().clientOrderId(name + "-exit").side(Side.SELL).limit(11_000).quantity(100_000));
+        SandboxMarket.require(list, served.exchange().submitter(ANN).submit(list).join().reason());
+    }
+
+    private void checkLists() {
+        assertThat(values("listClientOrderId", call(ANN, "GET", "allOrderList", "limit=1"))).containsExactly("spot");
+        assertThat(values("listClientOrderId", call(ANN, "GET", "allOrderList", "fromId=0"))).containsExactly("spot");
+        assertThat(call(ANN, "GET", "orderList", "origClientOrderId=spot")).startsWith("200 ");
+        assertThat(call(ANN, "GET", "orderList", "origClientOrderId=future")).contains("-2013");
+    }
+
+    private void withDatabase(final Runnable check) {
         final String database = "jdbc:sqlite:" + directory.resolve("history.db");
         restart(gatewayConfig().history(new HistorySettings(database).timeoutMs(60_000)));
         try (HistoryWriter writer = HistoryWriter.launch(new HistoryConfig().directory(directory.resolve("writer"))
             .database(HistoryDatabase.of(database)), served.exchange())) {
             assertThat(writer.awaitSequence(1, Duration.ofMinutes(1))).isTrue();
-            assertThat(pages(endTime)).isEqualTo(pages);
+            check.run();
         }
     }
 

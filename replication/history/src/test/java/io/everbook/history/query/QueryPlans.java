@@ -56,7 +56,8 @@ final class QueryPlans {
             reader.begin(1, 0, System.nanoTime() + TimeUnit.MINUTES.toNanos(1));
             for (final Page page : List.of(Page.latest(9), new Page(0, 1, Long.MAX_VALUE, 9, 0),
                 new Page(Page.NONE, 1, Long.MAX_VALUE, 9, 0))) {
-                final HistoryReader.ListRow list = reader.lists(2, page).get(0);
+                final HistoryReader.ListRow list = reader.lists(2, Set.of(11), page).get(0);
+                assertThat(reader.lists(2, Set.of(11, list.instrument()), page)).isEmpty();
                 assertThat(reader.list(2, list.id(), null)).isEqualTo(reader.list(2, 0, list.name())).isEqualTo(list);
                 assertThat(reader.order(2, SYMBOL, list.id(), null)).isNotNull()
                     .isEqualTo(reader.order(2, SYMBOL, 0, list.legs().get(0).name()));
