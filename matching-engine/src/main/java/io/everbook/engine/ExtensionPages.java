@@ -5,6 +5,7 @@ import io.everbook.api.extension.Extension;
 import io.everbook.api.extension.ExtensionFactory;
 import io.everbook.api.extension.InstrumentSection;
 import io.everbook.api.internal.Internal;
+import io.everbook.engine.host.Faults;
 import io.everbook.engine.partition.EngineState;
 
 import java.util.List;
@@ -105,9 +106,9 @@ public final class ExtensionPages {
                 if (section != null) {
                     return query.apply(section, view.find(status.id()));
                 }
-            } catch (final RuntimeException | AssertionError | LinkageError | StackOverflowError ex) {
-                throw new EverbookException(
-                    "the extension " + status.name() + " cannot describe instrument " + instrument + ": " + ex, ex);
+            } catch (final Throwable ex) {
+                throw Faults.describe(
+                    "the extension " + status.name() + " cannot describe instrument " + instrument, ex);
             }
         }
         return none;

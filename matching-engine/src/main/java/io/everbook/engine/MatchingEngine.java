@@ -167,7 +167,7 @@ public final class MatchingEngine {
         frame.begin(events.memory());
         dueWork.run();
         if (state.extensions().count() > 0) {
-            extensionWork.beginRecord(this.command.isTimeAdvanced());
+            extensionWork.beginRecord(this.command);
         }
     }
 

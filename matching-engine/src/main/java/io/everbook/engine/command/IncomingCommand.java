@@ -13,7 +13,6 @@ import io.everbook.protocol.NewOrderDecoder;
 import io.everbook.protocol.NewOrderListDecoder;
 import io.everbook.protocol.NewSpecialOrderDecoder;
 import io.everbook.protocol.Reason;
-import io.everbook.protocol.TimeAdvancedDecoder;
 import org.agrona.BufferUtil;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -72,11 +71,11 @@ public final class IncomingCommand {
         return copy.addressOffset();
     }
 
-    /** {@return whether this is the log's own TimeAdvanced; the command need not have been checked} */
-    public boolean isTimeAdvanced() {
+    /** {@return whether this is the log's own command of a template; it need not have been checked} */
+    public boolean isFromLog(final int template) {
         return connection == 0 && length >= MessageHeaderDecoder.ENCODED_LENGTH
             && buffer.getShort(offset + MessageHeaderDecoder.templateIdEncodingOffset(), ByteOrder.LITTLE_ENDIAN)
-            == TimeAdvancedDecoder.TEMPLATE_ID;
+            == template;
     }
 
     /** Reads the message header. The caller has checked that the command is long enough. */

@@ -2,6 +2,7 @@ package io.everbook.engine.extension;
 
 import io.everbook.api.EverbookException;
 import io.everbook.engine.book.Instrument;
+import io.everbook.engine.command.IncomingCommand;
 import io.everbook.engine.event.MarketPublisher;
 import io.everbook.engine.host.ExtensionCalls;
 import io.everbook.engine.host.Host;
@@ -12,7 +13,9 @@ import io.everbook.engine.risk.Position;
 import io.everbook.engine.state.Budget;
 import io.everbook.engine.state.DueTimes;
 import io.everbook.engine.store.ExtensionState;
+import io.everbook.protocol.GenerationStartedDecoder;
 import io.everbook.protocol.PolicyKind;
+import io.everbook.protocol.TimeAdvancedDecoder;
 
 import java.util.function.Consumer;
 
@@ -62,13 +65,16 @@ public final class ExtensionWork {
 
     /**
      * Starts due timers in the first half of the budget. Their orders may use another quarter, so that few of them are
-     * paused. The command keeps its half in any case.
+     * paused. The command keeps its half in any case. They wait for the record after a promotion, which must first
+     * report its outage.
      */
-    public void beginRecord(final boolean isTimerRecord) {
+    public void beginRecord(final IncomingCommand command) {
+        final boolean isTimerRecord = command.isFromLog(TimeAdvancedDecoder.TEMPLATE_ID);
         for (int place = 0; isTimerRecord && place < hosts.count(); place++) {
             hosts.at(place).onTimerRecord();
         }
-        if (nextNs() <= state.timeNs() && !state.work().isBehind()) {
+        if (nextNs() <= state.timeNs() && !state.work().isBehind()
+            && !command.isFromLog(GenerationStartedDecoder.TEMPLATE_ID)) {
             final long kept = Math.min(budget.left(), budget.size() / 2);
             final long withheld = budget.size() / 4;
             budget.spend(withheld);

@@ -14,6 +14,7 @@ import io.everbook.engine.event.EventFrame;
 import io.everbook.engine.event.ExtensionPublisher;
 import io.everbook.engine.host.Transaction.Access;
 import io.everbook.engine.partition.EngineState;
+import io.everbook.engine.risk.BalanceTable;
 import io.everbook.protocol.Reason;
 
 import java.util.Objects;
@@ -27,6 +28,7 @@ public final class ExtensionCalls {
     private final Transaction transaction;
     private final Requests requests;
     private final Hosts hosts;
+    private final BalanceTable balances;
     private final Arguments arguments = new Arguments();
     private boolean hadChanges;
 
@@ -35,6 +37,7 @@ public final class ExtensionCalls {
         transaction = new Transaction(state, new ExtensionPublisher(state, frame));
         requests = new Requests(state);
         hosts = new Hosts(state, transaction, requests);
+        balances = state.ledger().balances();
     }
 
     /** {@return the active extensions} */
@@ -195,6 +198,11 @@ public final class ExtensionCalls {
     private Reason checkDebit(final Host host, final Arguments debit) {
         return checked(host, transaction.call(host, Access.READ,
             (extension, given) -> extension.checkDebit(given.debit, given.account, given.asset, given.amount), debit));
+    }
+
+    /** Whether a transfer keeps the limit of postings. Only an extension's postings can add up to more (EXT-9). */
+    public boolean mayCredit(final int account, final int asset, final long amount) {
+        return hosts.count() == 0 || balances.balance(account, asset) <= ExtensionPostings.MAX_BALANCE - amount;
     }
 
     /** Has all extensions forget an account, or none. */

@@ -82,7 +82,7 @@ public final class Host implements ExtensionHost {
     /** Disables the instance. */
     public void fail(final Throwable cause) {
         if (!hasFailed()) {
-            failure = new EverbookException("the extension '" + name + "' failed: " + cause, cause);
+            failure = Faults.describe("the extension '" + name + "' failed", cause);
         }
         if (isInstalled) {
             stored.fail();

@@ -78,8 +78,11 @@ public final class Hosts {
             return factory.id();
         } catch (final MissingPolicyException ex) {
             throw ex;
-        } catch (final RuntimeException ex) {
-            state.policyFaults().raise(PolicyKind.EXTENSION, 0, ex);
+        } catch (final Throwable ex) {
+            if (Faults.isLocal(ex)) {
+                throw ex;
+            }
+            state.policyFaults().raise(PolicyKind.EXTENSION, 0, Faults.describe("an extension's id() failed", ex));
             return 0;
         }
     }

@@ -191,8 +191,12 @@ public final class Requests {
         if (!hasRoomFor(0)) {
             return Reason.TOO_MANY;
         }
-        return instrument.lotFault(quantity) == Reason.NONE
-            ? instrument.notionalFault(price, quantity) : Reason.QUANTITY_OFF_LOT;
+        if (instrument.lotFault(quantity) != Reason.NONE) {
+            return Reason.QUANTITY_OFF_LOT;
+        }
+        // A cleared position moves no base asset, so it can grow beyond any balance in it and must still be closed.
+        return instrument.isCleared() && Math.abs(instrument.terms().quote().units(price, quantity)) < Long.MAX_VALUE
+            ? Reason.NONE : instrument.notionalFault(price, quantity);
     }
 
     private Reason accountFault(

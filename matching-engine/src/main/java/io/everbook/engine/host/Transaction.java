@@ -60,8 +60,8 @@ public final class Transaction {
         try {
             final R result = Objects.requireNonNull(call.apply(host.instance(), argument), "a call returned null");
             return host.hasFailed() ? null : result;
-        } catch (final Exception | AssertionError | StackOverflowError ex) {
-            if (log.isInChange()) {
+        } catch (final Throwable ex) {
+            if (log.isInChange() || Faults.isLocal(ex)) {
                 throw ex;
             }
             host.fail(ex);

@@ -87,6 +87,7 @@ final class TransferCommands {
             return Reason.INSUFFICIENT_BALANCE;
         }
         if (!bookings.fits(to, transfer.asset(), transfer.amount())
+            || !extensions.mayCredit(to, transfer.asset(), transfer.amount())
             || isNewMoney && !state.ledger().assets().admits(transfer.asset(), transfer.amount())) {
             return Reason.AMOUNT_OVERFLOW;
         }

@@ -34,6 +34,7 @@ import java.util.stream.Stream;
 import static io.everbook.protocol.Side.BUY;
 import static io.everbook.protocol.Side.SELL;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 class ExtensionFaultTest extends ExtensionFixture {
     @ParameterizedTest
@@ -175,6 +176,34 @@ class ExtensionFaultTest extends ExtensionFixture {
         assertThat(engine().book(FUTURE).quantity(SELL, 0)).isEqualTo(10);
     }
 
+    @Test
+    @Rule("EXT-4")
+    void shouldContainAnErrorOfItsOwnAndReportWhereItWasThrown() {
+        final Error error = new Error("not implemented");
+
+        assertThat(decide(() -> {
+            throw error;
+        })).isEqualTo(Reason.EXTENSION_FAILED);
+        assertThat(engine().policyFailure().getStackTrace()).isEqualTo(error.getStackTrace());
+    }
+
+    @Test
+    @Rule("EXT-4")
+    void shouldContainAnExceptionThatCannotDescribeItself() {
+        assertThat(decide(() -> {
+            throw new BrokenMessageException();
+        })).isEqualTo(Reason.EXTENSION_FAILED);
+        assertThat(engine().policyFailure()).hasStackTraceContaining("BrokenMessageException");
+    }
+
+    @Test
+    @Rule("EXT-4")
+    void shouldNotTurnAnErrorOfOneSiteIntoAResult() {
+        assertThatThrownBy(() -> decide(() -> {
+            throw new NoClassDefFoundError("a library of the extension");
+        })).isInstanceOf(NoClassDefFoundError.class);
+    }
+
     private void attempt(final String what, final Runnable use) {
         try {
             use.run();
@@ -200,6 +229,15 @@ class ExtensionFaultTest extends ExtensionFixture {
             if (engine().policyFailure() != null) {
                 return;
             }
+        }
+    }
+
+    private static final class BrokenMessageException extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        @Override
+        public String getMessage() {
+            throw new IllegalStateException("a fault in the message");
         }
     }
 }

@@ -28,6 +28,7 @@ import java.util.UUID;
 import java.util.stream.LongStream;
 
 import static io.everbook.protocol.Side.BUY;
+import static io.everbook.protocol.Side.SELL;
 import static org.assertj.core.api.Assertions.assertThat;
 
 class ExtensionMoneyTest extends ExtensionFixture {
@@ -129,6 +130,22 @@ class ExtensionMoneyTest extends ExtensionFixture {
 
         assertThat(send(OPERATOR, transfer(1, ALICE, CAROL, 1))).isEqualTo(Reason.EXTENSION_FAILED);
         accept(transfer(2, CAROL, ALICE, 1));
+    }
+
+    @Test
+    @Rule("EXT-9")
+    void shouldNotLetATransferCombinePostingsIntoABalanceThatOverflowsATrade() {
+        final long most = (1L << 62) - 1;
+        call(() -> {
+            pay(POOL, ALICE, most - DEPOSIT);
+            pay(ExtensionIds.account(ID, 2), BOB, most - DEPOSIT);
+        });
+        final Reason reason = send(OPERATOR, transfer(1, BOB, ALICE, most));
+        accept(ALICE, limit(SELL, 100, 10).instrument(SPOT));
+        send(CAROL, limit(BUY, 100, 10).instrument(SPOT));
+
+        assertThat(usd(CAROL)).isEqualTo(DEPOSIT - 1_000);
+        assertThat(reason).isEqualTo(Reason.AMOUNT_OVERFLOW);
     }
 
     private static Transfer transfer(final long id, final int from, final int to, final long amount) {
