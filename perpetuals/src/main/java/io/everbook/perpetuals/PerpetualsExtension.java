@@ -107,7 +107,7 @@ final class PerpetualsExtension implements Extension {
     @Override
     public void onActivation() {
         for (Market market = markets.first(); market != null; market = markets.next(market)) {
-            Timer.MARKET.setNow(store.host(), market.id());
+            clock.onActivation(market);
             if (FinalSettlement.isRunning(market)) {
                 Timer.SETTLEMENT.setNow(store.host(), market.id());
             }

@@ -48,6 +48,19 @@ public final class MarketClock {
         afterChange(market);
     }
 
+    /**
+     * Makes up for the calls that a fault has hidden: its own halt, and perhaps an outage. The timer publishes the
+     * result, because one call has too few events for all instruments.
+     */
+    public void onActivation(final Market market) {
+        if (!market.hasEnded() && !market.isMatching()
+            && (market.is(Field.MATCHING) || store.host().awaitsChannels())) {
+            market.set(Field.MATCHING, false);
+            pauses.begin(market);
+        }
+        Timer.MARKET.setNow(store.host(), market.id());
+    }
+
     /** Decides an operator's command to end the pause. */
     public Reason endPause(final Market market) {
         beforeChange(market);

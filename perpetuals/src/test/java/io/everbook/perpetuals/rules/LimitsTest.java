@@ -5,6 +5,7 @@ import io.everbook.api.ChangeInstrument;
 import io.everbook.api.ChangeInstrumentTerms;
 import io.everbook.api.ExtensionCommand;
 import io.everbook.perpetuals.PerpetualCommands;
+import io.everbook.perpetuals.PerpetualEvent.FundingSettled;
 import io.everbook.perpetuals.PerpetualEvent.LiquidationTraded;
 import io.everbook.perpetuals.Perpetuals;
 import io.everbook.perpetuals.fixture.EngineFixture;
@@ -85,6 +86,35 @@ class LimitsTest extends Venue {
 
         assertThat(Stream.of(ALICE, BOB, -100, -101, -102).mapToLong(this::balance).sum())
             .isEqualTo((1L << 62) - (1L << 41));
+    }
+
+    @Test
+    void shouldReduceAPaymentThatWouldPassTheLimitOfABalance() {
+        open(ALICE, 1_000_000, -1_000);
+        deposit(ALICE, (1L << 62) - (1L << 40) - 1_000_000);
+        change(settings().interest(MILLION).damper(MILLION).cap(MILLION).ratePeriodMs(1_000).maxAgeMs(700 * HOUR_MS));
+
+        assertThat(all(FundingSettled.class, exchange.advanceMs(600 * HOUR_MS))).map(FundingSettled::wallet)
+            .contains((1L << 62) - 1);
+        assertThat(Stream.of(ALICE, MAKER, -100, -101, -102).mapToLong(this::balance).sum()).isEqualTo(1L << 62);
+    }
+
+    @Test
+    @Rule("LIQ-3")
+    void shouldCloseAPositionThatNoBalanceInTheBaseAssetCouldHold() {
+        exchange.instrument(ETH, 1, 1, 1, 1_000_000);
+        operator(new ChangeInstrumentTerms().instrument(ETH).base(18, 1_000_000_000_000_000_000L, 1).quote(6, 1, 1));
+        operator(PerpetualCommands.definePerpetual(ETH, settings().build()));
+        report(0, ETH, 1_000, 0);
+        account(ALICE, 18_000);
+        exchange.trade(ALICE, MAKER, ETH, -9, 1_000);
+        exchange.trade(ALICE, MAKER, ETH, -9, 1_000);
+        exchange.fund(1_000);
+        trader(exchange.order(MAKER, ETH, -1, 2_100));
+        report(0, ETH, 2_100, 0);
+
+        assertThat(all(LiquidationTraded.class, exchange.advanceMs(0))).map(LiquidationTraded::quantity)
+            .containsExactly(1L, 17L);
     }
 
     @Test

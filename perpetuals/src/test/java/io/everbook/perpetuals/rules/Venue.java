@@ -4,6 +4,7 @@ import io.everbook.api.AdjustBalance;
 import io.everbook.api.ChangeInstrumentState;
 import io.everbook.api.Command;
 import io.everbook.api.NewSpecialOrder;
+import io.everbook.api.extension.ExtensionFactory;
 import io.everbook.perpetuals.MarginMode;
 import io.everbook.perpetuals.MarkMode;
 import io.everbook.perpetuals.MarketStatus;
@@ -32,9 +33,16 @@ abstract class Venue {
     static final int USD = EngineFixture.USD;
     static final long HOUR_MS = 3_600_000;
 
-    final EngineFixture exchange = new EngineFixture(new Perpetuals());
+    final ExtensionFactory factory;
+    final EngineFixture exchange;
 
     Venue() {
+        this(new Perpetuals());
+    }
+
+    Venue(final ExtensionFactory factory) {
+        this.factory = factory;
+        exchange = new EngineFixture(factory);
         list(BTC);
         account(MAKER, 1L << 40);
     }
