@@ -1,5 +1,6 @@
 package io.everbook.perpetuals.reference;
 
+import static io.everbook.perpetuals.reference.Exact.MILLION;
 import static io.everbook.perpetuals.reference.Expect.require;
 
 import io.everbook.api.Command;
@@ -50,6 +51,18 @@ final class Driver {
         follow(exchange.send(session, command), decision);
     }
 
+    /** No event shows when a sweep settles a payment of 0, so such a sweep must end before the next funding step. */
+    void skipNs(final long durationNs) {
+        for (final Market market : model.markets) {
+            if (exchange.timeMs() + durationNs / MILLION + 1 >= market.funding.nextMs
+                && market.positions.values().stream()
+                .anyMatch(any -> any.size != 0 && any.owed() == 0 && !any.checkpoint.equals(market.funding.index))) {
+                finishDueWork();
+            }
+        }
+        exchange.skipNs(durationNs);
+    }
+
     void tick() {
         note(() -> "TimeAdvanced");
         follow(exchange.tick(), () -> { });
@@ -73,6 +86,7 @@ final class Driver {
         if (trace != null) {
             events.forEach(event -> trace.add("    " + event));
         }
+        model.isIdle = invariants.isIdle();
         follower.follow(events, exchange.timeMs(), decision);
         invariants.check();
         if (exchange.engine().sequence() == restartedAt + 100) {

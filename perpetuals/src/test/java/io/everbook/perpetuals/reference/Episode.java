@@ -22,6 +22,7 @@ final class Episode {
     private final OrderFlow orders;
     private final PriceFlow prices;
     private final OperatorFlow operator;
+    private int played;
 
     /** The trace may be null. */
     Episode(final long seed, final int accountCount, final Tally tally, final List<String> trace) {
@@ -38,6 +39,7 @@ final class Episode {
     long play(final List<Long> steps) {
         open();
         for (final long seed : steps) {
+            played++;
             dice.reseed(seed);
             step(dice.of(model.markets));
         }
@@ -49,6 +51,11 @@ final class Episode {
         }
         driver.exchange.dropOriginal();
         return driver.commands;
+    }
+
+    /** The number of steps that have begun. */
+    int played() {
+        return played;
     }
 
     private void open() {
@@ -140,12 +147,12 @@ final class Episode {
     private void passTime() {
         final MatchingEngine engine = driver.exchange.engine();
         if (dice.oneIn(1_000)) {
-            driver.exchange.skipNs(dice.of(5_000, 20_000, 75_000, 75_000, 1_900_000) * MILLION);
+            driver.skipNs(dice.of(5_000, 20_000, 75_000, 75_000, 1_900_000) * MILLION);
         } else if (dice.oneIn(100)) {
             final long dueNs = Math.min(engine.nextDueNs() - engine.timeNs(), 3_000 * MILLION);
-            driver.exchange.skipNs(Math.max(0, dueNs - dice.below(2)));
+            driver.skipNs(Math.max(0, dueNs - dice.below(2)));
         } else {
-            driver.exchange.skipNs(dice.oneIn(3) ? 0 : dice.between(0, 60 * MILLION));
+            driver.skipNs(dice.oneIn(3) ? 0 : dice.between(0, 60 * MILLION));
         }
     }
 }

@@ -9,6 +9,7 @@ import io.everbook.perpetuals.fixture.Event;
 import io.everbook.protocol.EndReason;
 import io.everbook.protocol.Liquidity;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
@@ -24,6 +25,8 @@ final class Follower {
     private final Model model;
     private final Matching matching;
     private final Liquidations liquidations;
+    /** The positions that a joining stop or a funding step may have changed after the check of MGN-8. */
+    private final Set<Position> changedLate = new HashSet<>();
     private int swept;
 
     Follower(final Model model) {
@@ -44,6 +47,8 @@ final class Follower {
         }
         Invariants.checkBounds(model.events);
         swept = 0;
+        model.hasAddedMargin = false;
+        changedLate.clear();
         model.markets.forEach(market -> changes.advance(market, nowMs));
         while (model.peek() != null && !beginsCommand(model.peek())) {
             dispatch(model.peek());
@@ -82,7 +87,8 @@ final class Follower {
                 liquidations.interrupt();
             }
             admissions.onAmended(model.take(Event.Amended.class));
-        } else if (event instanceof Event.Triggered) {
+        } else if (event instanceof Event.Triggered stop) {
+            changedLate.add(model.orders.get(stop.orderId()).position);
             admissions.onTriggered(model.take(Event.Triggered.class));
         } else if (event instanceof Event.StateChanged) {
             liquidations.interrupt();
@@ -104,6 +110,7 @@ final class Follower {
             liquidations.interrupt();
             changes.onUpdate(model.take(PerpetualEvent.MarketUpdated.class));
         } else if (event instanceof PerpetualEvent.FundingRateFixed) {
+            changedLate.addAll(market.positions.values());
             changes.onFunding(model.take(PerpetualEvent.FundingRateFixed.class));
         } else if (event instanceof PerpetualEvent.FundingSettled settled) {
             require(market.positions.get(settled.account()).owed() != 0, "FND-4 nothing is owed", event);
@@ -153,8 +160,8 @@ final class Follower {
         final Market market = model.market(event.instrument());
         require(market.isPriced(), "MGN-8 an uncross without a price", market);
         for (final Position position : market.positions.values()) {
-            require(position.orders.stream().noneMatch(Order::counts) || mayJoinUncross(position),
-                "MGN-8 an unfunded order stayed", position.unit);
+            require(position.orders.stream().noneMatch(Order::counts) || mayJoinUncross(position)
+                || changedLate.contains(position), "MGN-8 an unfunded order stayed", position.unit);
         }
         market.bands = market.bands.withoutTrades();
     }

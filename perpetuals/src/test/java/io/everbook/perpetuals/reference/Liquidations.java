@@ -19,9 +19,6 @@ import java.util.Set;
  * a later record, the events say which position is next, because no event shows where it had stopped.
  */
 final class Liquidations {
-    /** Larger rankings are built over several records, so their order is not predicted. */
-    private static final int MAX_EXACT_RANKING = 256;
-
     private final Model model;
     private final Matching matching;
     private final Trades trades;
@@ -93,7 +90,7 @@ final class Liquidations {
         }
         final Position own = model.position(unit.account, buy.instrument());
         final Position other = own.market.positions.get(buy.account() + sell.account() - unit.account);
-        if (!isInterrupted && model.accounts <= MAX_EXACT_RANKING) {
+        if (!isInterrupted && isRankingExact()) {
             equal("ADL-2", nextCounterparty(), other);
             model.tally.add("ADL-2", LiquidationRules.counterparties(own).size() > 1 ? "ranked" : "alone");
         } else if (own != closing || buy.price() != price) {
@@ -119,7 +116,7 @@ final class Liquidations {
 
     /** The due work of this record has ended. */
     void interrupt() {
-        if (model.isCrowded()) {
+        if (model.isCrowded() || !model.isIdle) {
             isInterrupted = unit != null;
         } else {
             finish();
@@ -133,7 +130,7 @@ final class Liquidations {
             if (!isDeleveraging && unit.equity() < 0) {
                 beginDeleveraging();
             }
-            if (isDeleveraging && model.accounts <= MAX_EXACT_RANKING) {
+            if (isDeleveraging && isRankingExact()) {
                 equal("ADL-3 a counterparty was left", null, nextCounterparty());
                 model.tally.add("ADL-3", "no counterparty");
             }
@@ -143,6 +140,11 @@ final class Liquidations {
         isDeleveraging = false;
         isInterrupted = false;
         tried.clear();
+    }
+
+    /** A large ranking keeps older scores, and a stop that funds an isolated wallet does not change a score. */
+    private boolean isRankingExact() {
+        return model.accounts <= 256 && !model.hasAddedMargin;
     }
 
     private static void requireLiable(final Unit liable) {

@@ -27,6 +27,9 @@ final class Model {
     final Deadlines deadlines = new Deadlines();
     final Tally tally;
     final int accounts;
+    /** Whether the engine has no due work left after the current record. */
+    boolean isIdle;
+    boolean hasAddedMargin;
 
     Model(final int accounts, final Tally tally) {
         this.accounts = accounts;
@@ -98,6 +101,7 @@ final class Model {
     /** Moves money from the cross unit to an isolated one. */
     void moveMargin(final Position position, final long amount) {
         if (amount != 0) {
+            hasAddedMargin |= amount > 0;
             position.cross.wallet -= amount;
             position.unit.wallet += amount;
             expect("MGN-5 margin", position.changed(PositionCause.MARGIN, 0, 0, 0, 0, 0));

@@ -42,7 +42,7 @@ final class PriceFlow {
     /** Changes prices to a percentage of themselves, which all sources report at once. */
     void jump(final List<Market> markets, final long percent) {
         markets.forEach(market -> move(market, percent));
-        driver.exchange.skipNs(MILLION);
+        driver.skipNs(MILLION);
         for (int source = 0; source < sources; source++) {
             report(source, false);
         }

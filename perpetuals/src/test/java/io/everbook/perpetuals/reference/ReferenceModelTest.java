@@ -111,10 +111,11 @@ class ReferenceModelTest {
             final int accounts = accountCounts[Math.floorMod(seed, accountCounts.length)];
             final List<Long> steps = new SplittableRandom(seed).longs(length).boxed().toList();
             final Tally tally = new Tally();
+            final Episode episode = new Episode(seed, accounts, tally, null);
             try {
-                commands.addAndGet(new Episode(seed, accounts, tally, null).play(steps));
+                commands.addAndGet(episode.play(steps));
             } catch (final AssertionError | RuntimeException e) {
-                return () -> new Shrinker(seed, accounts).explain(steps, e);
+                return () -> new Shrinker(seed, accounts).explain(steps.subList(0, episode.played()), e);
             }
             count(tally);
             return null;
