@@ -9,7 +9,6 @@ import io.everbook.engine.host.Faults;
 import io.everbook.engine.partition.EngineState;
 
 import java.util.List;
-import java.util.Map;
 import java.util.function.BiFunction;
 
 /**
@@ -89,12 +88,10 @@ public final class ExtensionPages {
 
     int status(final long[] instrumentAndAccount, final RowSink out) {
         final int instrument = (int) instrumentAndAccount[0];
-        final Map<String, Long> figures = ask(instrument,
-            (section, extension) -> section.status(extension, instrument, (int) instrumentAndAccount[1]), Map.of());
-        if (!figures.isEmpty()) {
-            figures.forEach(out.row()::put);
-        }
-        return 0;
+        return ask(instrument, (section, extension) -> {
+            section.status(extension, instrument, (int) instrumentAndAccount[1], out.row()::put);
+            return 0;
+        }, 0);
     }
 
     /** A query must not stop the site, whatever the extension throws. */

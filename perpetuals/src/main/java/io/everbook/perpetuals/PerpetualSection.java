@@ -10,6 +10,7 @@ import io.everbook.perpetuals.wire.CommandType;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.function.ObjLongConsumer;
 import java.util.stream.LongStream;
 
 import static io.everbook.perpetuals.wire.Setting.BASIS_TIME_MS;
@@ -142,8 +143,12 @@ final class PerpetualSection implements InstrumentSection {
     }
 
     @Override
-    public Map<String, Long> status(final Extension extension, final int instrument, final int account) {
-        final PerpetualsView view = Perpetuals.view(extension);
+    public void status(
+        final Extension extension, final int instrument, final int account, final ObjLongConsumer<String> out) {
+        figures(Perpetuals.view(extension), instrument, account).forEach(out::accept);
+    }
+
+    private static Map<String, Long> figures(final PerpetualsView view, final int instrument, final int account) {
         if (account != 0) {
             final PositionStatus position = view.position(account, instrument);
             final UnitStatus unit = view.unit(account, instrument);

@@ -1,7 +1,7 @@
 package io.everbook.api.extension;
 
 import java.util.List;
-import java.util.Map;
+import java.util.function.ObjLongConsumer;
 
 /**
  * Gives an extension a section under each instrument of a venue file. Everbook parses, compares and exports the
@@ -64,9 +64,9 @@ public interface InstrumentSection {
      * @param extension the running instance.
      * @param instrument an instrument that it owns.
      * @param account an existing account whose state in that instrument is wanted, or 0 for the instrument's own.
-     * @return numbers by name.
+     * @param out receives numbers with their names.
      */
-    default Map<String, Long> status(final Extension extension, final int instrument, final int account) {
-        return Map.of();
+    default void status(
+        final Extension extension, final int instrument, final int account, final ObjLongConsumer<String> out) {
     }
 }
