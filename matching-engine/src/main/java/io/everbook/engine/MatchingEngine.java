@@ -165,7 +165,7 @@ public final class MatchingEngine {
         policyFaults.begin();
         this.command.wrap(connection, command, offset, length);
         frame.begin(events.memory());
-        dueWork.run();
+        dueWork.run(this.command);
         if (state.extensions().count() > 0) {
             extensionWork.beginRecord(this.command);
         }

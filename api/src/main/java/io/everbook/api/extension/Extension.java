@@ -129,7 +129,8 @@ public interface Extension {
     }
 
     /**
-     * Is called for each of the extension's instruments when an outage begins (rule REO-1).
+     * Is called for each of the extension's instruments when an outage begins (rule REO-1), and after any promotion
+     * that may have lost records.
      *
      * @param instrument the instrument id.
      */

@@ -1,5 +1,6 @@
 package io.everbook.engine.phase;
 
+import io.everbook.engine.command.IncomingCommand;
 import io.everbook.engine.gate.AbsentSessions;
 import io.everbook.engine.money.MoneyCommands;
 import io.everbook.engine.order.Pegs;
@@ -11,6 +12,7 @@ import io.everbook.engine.state.DueTimes;
 import io.everbook.engine.trade.BulkCancellations;
 import io.everbook.engine.trade.Scheduler;
 import io.everbook.engine.work.PendingWork;
+import io.everbook.protocol.GenerationStartedDecoder;
 import io.everbook.protocol.EndReason;
 
 /**
@@ -81,12 +83,14 @@ public final class DueWork {
     }
 
     /** Starts a record, and does what is due by now, which is usually nothing. */
-    public void run() {
+    public void run(final IncomingCommand command) {
         budget.renew(state.nextExecutionId());
         work.behind(false);
         if (isAnythingDue(state.timeNs())) {
             budget.spend(budget.size() / 2);
-            catchUp(work.isResumeDue(state.timeNs()));
+            // An extension must learn of a promotion before one of its orders continues.
+            catchUp(work.isResumeDue(state.timeNs())
+                && !(state.extensions().count() > 0 && command.isFromLog(GenerationStartedDecoder.TEMPLATE_ID)));
             budget.refund(budget.size() / 2);
         }
     }

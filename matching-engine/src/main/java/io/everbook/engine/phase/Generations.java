@@ -54,6 +54,8 @@ public final class Generations {
             }
             if (started.outage() == 1 && state.hasVenueRules()) {
                 reopening.outage();
+            } else if (started.planned() != 1 && state.extensions().count() > 0) {
+                reopening.outageOfExtensions();
             }
         }
     }

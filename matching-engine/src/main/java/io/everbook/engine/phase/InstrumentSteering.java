@@ -80,6 +80,7 @@ public final class InstrumentSteering {
         final Reopening now = state.reopening(instrument);
         return switch (action) {
             case OUTAGE, PLAN -> true;
+            case REPORT_OUTAGE -> instrument.ownership() != null;
             case PLAN_HALTED -> now != null;
             case PLAN_CLOSED ->
                 instrument.state() == InstrumentState.CLOSED || instrument.state() == InstrumentState.PRE_OPEN;
@@ -90,6 +91,7 @@ public final class InstrumentSteering {
     private void apply(final Action action, final Instrument instrument) {
         switch (action) {
             case OUTAGE -> steps.outage(instrument);
+            case REPORT_OUTAGE -> steps.reportOutage(instrument);
             case HOLD -> state.reopening(instrument, state.reopening(instrument).until(Reopening.HELD));
             case RESUME -> steps.resume(instrument);
             case BACK -> steps.back(instrument);
@@ -110,5 +112,5 @@ public final class InstrumentSteering {
     }
 
     /** What the job does. Snapshots store the ordinal, so new actions go at the end. */
-    enum Action { OUTAGE, PLAN, PLAN_HALTED, PLAN_CLOSED, HOLD, RESUME, BACK, NEXT }
+    enum Action { OUTAGE, PLAN, PLAN_HALTED, PLAN_CLOSED, HOLD, RESUME, BACK, NEXT, REPORT_OUTAGE }
 }

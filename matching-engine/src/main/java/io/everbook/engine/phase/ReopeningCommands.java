@@ -49,6 +49,11 @@ public final class ReopeningCommands {
         steering.start(Action.OUTAGE, 0, 0);
     }
 
+    /** Reports an outage to extensions alone, because a promotion that keeps trading can lose records too. */
+    void outageOfExtensions() {
+        steering.start(Action.REPORT_OUTAGE, 0, 0);
+    }
+
     /** Starts a plan, after applying cancel on disconnect to the sessions that are absent. */
     public Reason reopen(final IncomingCommand command) {
         reopen.wrap(command.buffer(), command.bodyOffset(), ReopenDecoder.BLOCK_LENGTH, command.version());

@@ -64,13 +64,17 @@ public final class ReopeningSteps {
         });
     }
 
+    void reportOutage(final Instrument instrument) {
+        extensions.onOutage(instrument);
+    }
+
     /**
      * A halted instrument keeps its state, as does a closed one that no calendar would open. One in a closing auction
      * is halted and left to the operator.
      */
     void outage(final Instrument instrument) {
         final InstrumentState now = instrument.state();
-        extensions.onOutage(instrument);
+        reportOutage(instrument);
         if (instrument.isFrozen()) {
             state.work().taskOf(instrument).append(Step.HALT_FOR_OUTAGE);
         } else if (state.reopening(instrument) != null) {

@@ -9,6 +9,7 @@ import io.everbook.api.extension.ExtensionHost;
 import io.everbook.perpetuals.PerpetualEvent.LiquidationTraded;
 import io.everbook.perpetuals.Perpetuals;
 import io.everbook.perpetuals.fixture.EngineFixture;
+import io.everbook.perpetuals.fixture.Event;
 import io.everbook.protocol.InstrumentState;
 import org.junit.jupiter.api.Test;
 
@@ -34,6 +35,35 @@ class InterruptionTest extends Venue {
         assertThat(all(LiquidationTraded.class, exchange.promote(1))).isEmpty();
         exchange.advanceMs(0);
         assertThat(position(ALICE).size()).isEqualTo(10);
+    }
+
+    @Test
+    @Rule("PAU-1")
+    void shouldPauseAfterAPromotionThatKeepsTrading() {
+        exchange.promote(1, false);
+
+        assertThat(all(LiquidationTraded.class, mark(940))).isEmpty();
+        assertThat(market().active()).isTrue();
+        assertThat(all(LiquidationTraded.class, exchange.advanceMs(60_000))).hasSize(1);
+    }
+
+    @Test
+    @Rule("PAU-1")
+    void shouldNotResumeALiquidationOrderAfterAPromotion() {
+        mark(1_000);
+        open(BOB, 100_000, 1_000);
+        for (int i = 0; i < 1_000; i++) {
+            rest(MAKER, 1, 905);
+        }
+        report(0, BTC, 905, 0);
+        assertThat(all(Event.Frozen.class, report(0, BTC, 905, 0))).isNotEmpty();
+        final long left = position(BOB).size();
+        exchange.skipNs(2_000_000_000);
+
+        exchange.promote(1);
+        exchange.advanceMs(0);
+
+        assertThat(position(BOB).size()).isPositive().isEqualTo(left);
     }
 
     @Test
