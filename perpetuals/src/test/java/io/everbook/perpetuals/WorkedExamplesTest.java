@@ -14,8 +14,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Worked examples, played as commands against a real engine. Each test credits the venue whose documentation gives the
- * example or its formula. One USD is 1,000,000 units, and there are no fees.
+ * Worked examples, played as commands against a real engine. Where a venue documents an example or its formula, the
+ * test credits it. One USD is 1,000,000 units, and there are no fees.
  */
 class WorkedExamplesTest {
     private static final int OPERATOR = EngineFixture.OPERATOR;
@@ -173,6 +173,20 @@ class WorkedExamplesTest {
         assertThat(balance(ALICE)).isEqualTo(AMPLE - 39_913_594);
         assertThat(balance(BOB)).isEqualTo(AMPLE + 39_913_593);
         assertThat(balance(EngineFixture.FUND)).isEqualTo(1);
+    }
+
+    /** After the change of tiers, 10 lots need 100 of initial margin and 200 of maintenance margin. */
+    @ParameterizedTest
+    @CsvSource({"199, 0", "200, 10"})
+    void shouldRefuseAFillThatCoversInitialButNotMaintenanceMargin(final long wallet, final long filled) {
+        open(wallet, AMPLE, 1, 100, settings().tier(0, 10_000, 10));
+        exchange.accept(TRADER, exchange.order(ALICE, PERPETUAL, 10, 100));
+        exchange.accept(OPERATOR, PerpetualCommands.changePerpetual(PERPETUAL, settings().tier(0, 200_000, 4).build()));
+        exchange.accept(TRADER, PerpetualCommands.setLeverage(BOB, PERPETUAL, 4));
+
+        exchange.accept(TRADER, exchange.order(BOB, PERPETUAL, -10, 100));
+
+        assertThat(exchange.engine().position(ALICE, PERPETUAL)).isEqualTo(filled);
     }
 
     /** Keeps the index at 10,000 and the impact bid at 10,100 from 10:00 on. */
