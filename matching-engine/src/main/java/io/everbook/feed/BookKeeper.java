@@ -173,6 +173,7 @@ final class BookKeeper implements EventListener {
     public void onInstrumentStateChanged(final InstrumentStateChangedDecoder event) {
         final InstrumentFeed feed = feed(event.instrument());
         final StateReason reason = event.reason();
+        entrant.joinIfRequested(changes);
         feed.facts().state(event.state(), reason == StateReason.NOT_TOLD ? StateReason.OPERATOR : reason);
         changes.state(feed);
     }
@@ -251,9 +252,6 @@ final class BookKeeper implements EventListener {
     public void onOrderDisplayed(final OrderDisplayedDecoder event) {
         final InstrumentFeed feed = feed(event.instrument());
         requireNotShown(feed, event.orderId());
-        if (entrant.isOn(feed, event.side())) {
-            entrant.joinIfRequested(changes);
-        }
         changes.add(feed, event.orderId(), event.header().executionId(), event.side(), event.price(), event.quantity());
     }
 
@@ -262,13 +260,11 @@ final class BookKeeper implements EventListener {
         final InstrumentFeed feed = feed(event.instrument());
         switch (event.liquidity()) {
             case TAKER -> {
-                endRequestedRunUnless(event.orderId());
                 changes.trade(feed, timeNs, event, event.side());
                 take(feed, event.orderId(), event.leavesQuantity());
             }
             case MAKER -> showLess(feed, event.orderId(), event.quantity(), event.tradeId());
             default -> {
-                entrant.joinIfRequested(changes);
                 if (event.side() == Side.BUY) {
                     changes.trade(feed, timeNs, event, Side.NULL_VAL);
                 }
@@ -283,12 +279,7 @@ final class BookKeeper implements EventListener {
             final InstrumentFeed feed = feed(event.instrument());
             switch (event.liquidity()) {
                 case TAKER -> take(feed, event.orderId(), event.leavesQuantity());
-                default -> {
-                    if (entrant.is(event.orderId())) {
-                        entrant.joinIfRequested(changes);
-                    }
-                    showLess(feed, event.orderId(), event.quantity(), 0);
-                }
+                default -> showLess(feed, event.orderId(), event.quantity(), 0);
             }
         }
     }
@@ -316,12 +307,6 @@ final class BookKeeper implements EventListener {
         final int order = feed.orders().find(orderId);
         if (order != OrderBook.NONE) {
             changes.remove(feed, order, 0);
-        }
-    }
-
-    private void endRequestedRunUnless(final long takerId) {
-        if (!entrant.is(takerId)) {
-            entrant.joinIfRequested(changes);
         }
     }
 

@@ -37,10 +37,6 @@ final class IncomingOrder {
         return feed != null && orderId == id;
     }
 
-    boolean isOn(final InstrumentFeed instrument, final Side bookSide) {
-        return feed == instrument && side == bookSide;
-    }
-
     /** Marks an extension's order. One that cannot rest is dropped, since it may be a side of an off-book trade. */
     void requested(final TimeInForce timeInForce) {
         isRequested = true;
@@ -49,7 +45,7 @@ final class IncomingOrder {
         }
     }
 
-    /** Any work can follow an extension's order in the same record, such as an uncross or a resumed taker. */
+    /** A command can uncross or remove the instrument in the same record, after an extension's order. */
     void joinIfRequested(final BookChanges changes) {
         if (isRequested) {
             join(changes);

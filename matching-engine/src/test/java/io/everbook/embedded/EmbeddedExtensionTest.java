@@ -66,12 +66,12 @@ class EmbeddedExtensionTest {
 
     @Test
     void shouldAnswerWhileATimerKeepsAnInstrumentBusy() {
-        for (int i = 0; i < 4_000; i++) {
+        for (int i = 0; i < 2_000; i++) {
             assertThat(market.send(BUYER, market.limit(Side.BUY, 100, 100).iceberg(1))).isEqualTo(Reason.NONE);
         }
         timer = market.timerKey(host -> {
             if (host.listing(INSTRUMENT).displayed(Side.BUY).next()) {
-                host.enterOrder(SELLER, INSTRUMENT, Side.SELL, 100, 20_000, TimeInForce.IOC, 1);
+                host.enterOrder(SELLER, INSTRUMENT, Side.SELL, 100, 200_000, TimeInForce.IOC, 1);
                 host.schedule(timer, 0);
                 host.yieldRecord();
             }
@@ -82,7 +82,7 @@ class EmbeddedExtensionTest {
 
         market.operate(new DefineParticipant().participant(40));
 
-        assertThat(market.exchange().sequence() - before).isBetween(2L, 17L);
+        assertThat(market.exchange().sequence() - before).isEqualTo(17);
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.everbook.feed;
 
 import io.everbook.api.BustTrade;
+import io.everbook.api.ChangeInstrumentRules;
 import io.everbook.api.ChangeInstrumentState;
 import io.everbook.api.NewSpecialOrder;
 import io.everbook.api.RemoveInstrument;
@@ -13,6 +14,7 @@ import io.everbook.protocol.EndReason;
 import io.everbook.protocol.FeedChannel;
 import io.everbook.protocol.FeedExtensionEventDecoder;
 import io.everbook.protocol.FeedTradeDecoder;
+import io.everbook.protocol.InstrumentState;
 import io.everbook.protocol.MissedTradeDecoder;
 import io.everbook.protocol.PegPrice;
 import io.everbook.protocol.SelfTradePrevention;
@@ -95,6 +97,20 @@ class ExtensionMarketDataTest implements MarketDataListener {
         published();
         restart();
         assertThat(published()).containsExactly("7");
+    }
+
+    @Test
+    void shouldUncrossARequestedOrderThatTrippedTheBreakerInTheSameRecord() {
+        market.operate(new ChangeInstrumentRules().instrument(INSTRUMENT).assets(2, 1).circuitBreaker(100, 1, 1L << 40)
+            .callNs(1L << 40));
+        market.send(BUYER, market.limit(Side.BUY, 100, 1));
+        market.send(BUYER, market.limit(Side.BUY, 90, 2));
+        market.runNext(host -> host.enterOrder(SELLER, INSTRUMENT, Side.SELL, 90, 7, TimeInForce.GTC, 1));
+
+        market.operate(new ChangeInstrumentState().instrument(INSTRUMENT).state(InstrumentState.CONTINUOUS));
+
+        assertThat(published()).containsExactly("100 SELL requested, close 100", "90 NULL_VAL, close 90");
+        assertThat(receiver.instrument(INSTRUMENT).book().quantity(Side.SELL, 0)).isEqualTo(4);
     }
 
     @Test
