@@ -96,7 +96,7 @@ final class TestTrade implements EventListener, ClientObserver {
 
     @Override
     public void onOrderExecuted(final OrderExecutedDecoder event) {
-        hasTraded = true;
+        hasTraded |= event.instrument() == ID;
     }
 
     @Override
