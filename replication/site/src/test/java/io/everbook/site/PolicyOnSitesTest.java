@@ -69,6 +69,20 @@ class PolicyOnSitesTest {
         }
     }
 
+    /** The first reports arrive under logic version 1, which does not record policies. */
+    @Test
+    void shouldReportThePoliciesOfANewClusterWithoutPeriodicReports() {
+        try (TestCluster sites = new TestCluster("first-policies").set("cluster.initialLogicVersion", "")
+            .set("engine.risk", "SPOT").set("engine.laterRisk", "POSITION")) {
+            TestFlow.ALL.forEach(sites::start);
+            TestFlow.ALL.forEach(sites::awaitReady);
+            operatorNumber = 1;
+
+            sites.await(() -> "the change is accepted", () -> change(sites, "SPOT") == Reason.NONE);
+            sites.succeeded();
+        }
+    }
+
     private static void restart(final TestCluster sites, final int site, final String... args) {
         sites.process(site).kill();
         sites.start(site, args);

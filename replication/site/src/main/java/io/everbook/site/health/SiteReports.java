@@ -26,6 +26,7 @@ final class SiteReports {
     private long reportedWork = -1;
     private long reportedHash = -1;
     private long reportedNs;
+    private int reportedVersion;
     private int policiesLeft;
     private int turn;
     private boolean connected;
@@ -51,13 +52,17 @@ final class SiteReports {
             sendMark();
             reportDisk(nowNs);
         }
-        final boolean news = newly || config.divergenceIntervalNs() > 0 && isNews();
-        final boolean due = newly || (news || policiesLeft > 0) && nowNs - nextNs >= 0 || isAwaited(nowNs);
+        // Logic version 1, under which a new exchange receives its first reports, does not record policies.
+        final int version = state.logicVersion();
+        final boolean startsOver = newly || !policies.isEmpty() && version != reportedVersion;
+        final boolean news = startsOver || config.divergenceIntervalNs() > 0 && isNews();
+        final boolean due = startsOver || (news || policiesLeft > 0) && nowNs - nextNs >= 0 || isAwaited(nowNs);
         if (connected && !isMoving && due && session.report(state.read(), state, policy())) {
             reportedWork = state.lastWork();
             reportedHash = state.reportedHash().sequence();
             nextNs = nowNs + config.divergenceIntervalNs();
             reportedNs = nowNs;
+            reportedVersion = version;
             policiesLeft = (news ? policies.size() : policiesLeft) - 1;
             turn++;
         } else if (newly) {
