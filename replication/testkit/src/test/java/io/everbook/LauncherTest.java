@@ -1,8 +1,9 @@
 package io.everbook;
 
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -37,18 +38,19 @@ class LauncherTest {
         Files.createDirectories(root.resolve("replication"));
         Files.writeString(root.resolve("replication/pom.xml"), "");
         for (final String module : List.of("api", "matching-engine", "replication/client", "replication/site",
-            "replication/launcher", "replication/testkit", "jmh")) {
+            "perpetuals", "replication/history", "replication/launcher", "replication/testkit", "jmh")) {
             Files.createDirectories(root.resolve(module).resolve("src/main"));
             Files.writeString(root.resolve(module).resolve("pom.xml"), "");
         }
     }
 
-    @Test
-    void shouldBuildOnceAndAgainWhenASourceChanges() throws IOException, InterruptedException {
+    @ParameterizedTest
+    @ValueSource(strings = {"api", "perpetuals", "replication/history"})
+    void shouldBuildOnceAndAgainWhenASourceChanges(final String module) throws IOException, InterruptedException {
         assertThat(run()).contains(BUILDS);
         assertThat(run()).doesNotContain(BUILDS);
 
-        final Path source = Files.writeString(root.resolve("api/src/main/Order.java"), "");
+        final Path source = Files.writeString(root.resolve(module + "/src/main/Order.java"), "");
         Files.setLastModifiedTime(source, FileTime.from(Instant.now().plusSeconds(1)));
 
         assertThat(run()).contains(BUILDS);
