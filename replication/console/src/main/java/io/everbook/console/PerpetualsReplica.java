@@ -2,6 +2,7 @@ package io.everbook.console;
 
 import io.everbook.api.EventCursor;
 import io.everbook.api.InstrumentDecimals;
+import io.everbook.embedded.EngineFile;
 import io.everbook.embedded.EngineStart;
 import io.everbook.embedded.JournalReplay;
 import io.everbook.engine.EngineConfig;
@@ -20,15 +21,18 @@ import io.everbook.protocol.Audience;
 import io.everbook.protocol.ExtensionEventDecoder;
 import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.protocol.NameKind;
+import io.everbook.protocol.PolicyKind;
 import io.everbook.site.Quarantine;
 
 import java.math.BigDecimal;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * Replays a journal in an engine of its own and reads the state of perpetuals there, so that the site's engine does no
@@ -81,12 +85,25 @@ final class PerpetualsReplica implements AutoCloseable {
     PerpetualsReplica(final Path directory, final EngineConfig config) {
         reader = JournalReader.open(directory.resolve("journal"));
         try {
-            engine = new EngineStart(config, directory.resolve("snapshots")).latest(reader, reader.lastSequence());
+            engine = new EngineStart(current(directory, config), directory.resolve("snapshots"))
+                .latest(reader, reader.lastSequence());
             replay = new JournalReplay(engine, reader, Quarantine.load(directory)::contains);
         } catch (final Throwable t) {
             reader.close();
             throw t;
         }
+    }
+
+    /**
+     * The site may have restarted with more extensions or policies since the console read its configuration. Otherwise
+     * that configuration is used, because it can hold policies that a program supplied in code.
+     */
+    private static EngineConfig current(final Path directory, final EngineConfig configured) {
+        final Path file = directory.resolve(EngineFile.NAME);
+        final EngineConfig recorded = Files.exists(file) ? EngineFile.read(file) : configured;
+        return Stream.of(PolicyKind.RISK, PolicyKind.FEES, PolicyKind.ALLOCATION, PolicyKind.EXTENSION)
+            .allMatch(kind -> configured.laterPolicies(kind).containsAll(recorded.laterPolicies(kind)))
+            ? configured : recorded;
     }
 
     /** Replays some records. Returns whether the end of the journal was reached. */

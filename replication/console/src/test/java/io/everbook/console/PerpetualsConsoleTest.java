@@ -51,9 +51,9 @@ class PerpetualsConsoleTest {
         }
     };
 
-    private final TestCluster sites = new TestCluster("perpetuals-console").set("engine.risk", "SPOT")
-        .set("engine.extensions", Perpetuals.NAME);
-    private final SiteConfig site = SiteConfig.load(sites.writeConfig(0));
+    private final TestCluster sites = new TestCluster("perpetuals-console").set("engine.risk", "SPOT");
+    private final SiteConfig beforeRegistration = SiteConfig.load(sites.writeConfig(0));
+    private final SiteConfig site = SiteConfig.load(sites.set("engine.extensions", Perpetuals.NAME).writeConfig(0));
     private final PrometheusRegistry registry = new PrometheusRegistry();
     private long timeNs = NOW_NS;
 
@@ -76,8 +76,7 @@ class PerpetualsConsoleTest {
     @Test
     void shouldFollowMarketsLiquidationsAndPositions() {
         final ClusterView cluster = cluster(Map.of("extensionFailed1", 0L));
-        try (EmbeddedExchange exchange = EmbeddedExchange.open(EmbeddedConfig.builder().directory(site.directory())
-            .engine(site.engine()).blockSize(1 << 20).clock(() -> timeNs).conclude())) {
+        try (EmbeddedExchange exchange = open()) {
             liquidate(exchange);
             try (PerpetualsFollower all = follower(cluster, PerpetualsDetail.POSITIONS);
                 PerpetualsFollower markets = follower(cluster, PerpetualsDetail.MARKETS)) {
@@ -101,6 +100,21 @@ class PerpetualsConsoleTest {
                 assertThat(all.panel().concerns().toList().toString()).contains("ABC-PERP has no index price");
             }
         }
+    }
+
+    @Test
+    void shouldFollowAnExtensionThatWasRegisteredAfterTheConsoleStarted() {
+        try (EmbeddedExchange exchange = open()) {
+            liquidate(exchange);
+            try (PerpetualsReplica replica = new PerpetualsReplica(site.directory(), beforeRegistration.engine())) {
+                assertThat(replica.markets()).extracting(each -> each.instrument()).containsExactly("ABC-PERP");
+            }
+        }
+    }
+
+    private EmbeddedExchange open() {
+        return EmbeddedExchange.open(EmbeddedConfig.builder().directory(site.directory())
+            .engine(site.engine()).blockSize(1 << 20).clock(() -> timeNs).conclude());
     }
 
     private void liquidate(final EmbeddedExchange exchange) {
