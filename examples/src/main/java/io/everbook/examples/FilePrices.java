@@ -43,8 +43,8 @@ public record FilePrices(Path file, int instrument, int priceDecimals) implement
     }
 
     /**
-     * The arguments are cluster.members, this host's IP address, a key file, a session with the role PRICES, the
-     * instrument's id and price decimals, and up to eight files.
+     * The arguments are all members and standbys in the form of cluster.members, this host's IP address, a key file,
+     * a session with the role PRICES, the instrument's id and price decimals, and up to eight files.
      */
     public static void main(String[] args) throws IOException {
         String[] key = Files.readString(Path.of(args[2])).strip().split(":", 2);

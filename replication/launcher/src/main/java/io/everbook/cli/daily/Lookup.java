@@ -2,6 +2,7 @@ package io.everbook.cli.daily;
 
 import io.everbook.api.Balances;
 import io.everbook.api.EverbookException;
+import io.everbook.gateway.state.InternalAccounts;
 import io.everbook.perpetuals.Perpetuals;
 import io.everbook.site.query.Row;
 import io.everbook.site.query.StateClient;
@@ -18,7 +19,7 @@ final class Lookup implements AutoCloseable {
     static final String ACCOUNT = "Name or id of the account.";
     private static final Map<String, Integer> INTERNAL = Map.of("fees", Balances.FEE_ACCOUNT,
         "suspense", Balances.SUSPENSE_ACCOUNT, "corrections", Balances.CORRECTIONS_ACCOUNT,
-        "insurance-fund", Perpetuals.FUND_ACCOUNT);
+        InternalAccounts.name(Perpetuals.FUND_ACCOUNT), Perpetuals.FUND_ACCOUNT);
 
     private final Map<List<String>, List<Row>> known = new HashMap<>();
     private final StateClient state;

@@ -83,7 +83,7 @@ public final class PerpetualCommand {
     }
 
     @Command(name = "allow-withdrawals",
-        description = "Allow withdrawals and transfers of an asset even while a loss may be uncovered.")
+        description = "Allow withdrawals of an asset even while a loss may be uncovered.")
     int allowWithdrawals(
         @Parameters(paramLabel = "ASSET", description = TransferOptions.ASSET) final String asset,
         @Option(names = "--end", description = "End the override, which otherwise stays in force.") final boolean ends,

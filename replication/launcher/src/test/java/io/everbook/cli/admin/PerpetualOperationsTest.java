@@ -77,7 +77,7 @@ class PerpetualOperationsTest {
         assertThat(change(price)).contains("must have the role PRICES");
         assertThat(as("feed", 50, price + " --reason test")).endsWith("exit 0");
         assertThat(change("perpetual fund 250.5 USDT --from corrections --id f")).endsWith("exit 0");
-        assertThat(as("alice", 1, "show balance insurance-fund")).contains("USDT 250.500000");
+        assertThat(as("alice", 1, "show balance perpetuals#insurance")).contains("USDT 250.500000");
     }
 
     private void trade() {
