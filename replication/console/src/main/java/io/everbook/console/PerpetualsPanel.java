@@ -23,6 +23,7 @@ record PerpetualsPanel(
                 new HealthWarnings.Concern(market.instrument() + " has no index price.", "Check the price feeds.")),
             markets.stream().filter(PerpetualsReplica.Market::withdrawalsSuspended).map(market ->
                 new HealthWarnings.Concern("Withdrawals of " + market.asset() + " are suspended.",
-                    "Check the negative equity and the insurance fund.")).distinct());
+                    "This is normal until the pause after an outage has ended. Check the negative equity and the"
+                        + " insurance fund.")).distinct());
     }
 }
