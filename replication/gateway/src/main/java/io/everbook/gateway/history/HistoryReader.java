@@ -73,8 +73,11 @@ public interface HistoryReader extends AutoCloseable {
     /** Returns the list with the id or, if that is 0, the newest with the name; null if there is none. */
     ListRow list(int session, long id, String name);
 
-    /** Returns a session's fills at their current prices, without busted ones. Order id 0 selects all orders. */
-    List<Execution> fills(int session, Symbol symbol, long orderId, Page page);
+    /**
+     * Returns a session's fills, and those that extensions requested for the account, at their current prices and
+     * without busted ones. Order id 0 selects all orders.
+     */
+    List<Execution> fills(int session, PerpetualHistory.Holder holder, Symbol symbol, long orderId, Page page);
 
     /** Returns an account's fills in a perpetual likewise, including those of requested orders. */
     List<Execution> fills(PerpetualHistory.Holder holder, Symbol symbol, long orderId, Page page);

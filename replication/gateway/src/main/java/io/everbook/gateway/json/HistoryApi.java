@@ -5,6 +5,7 @@ import com.google.gson.JsonObject;
 import io.everbook.gateway.history.HistoryReader;
 import io.everbook.gateway.history.OrderFilter;
 import io.everbook.gateway.history.Page;
+import io.everbook.gateway.history.PerpetualHistory.Holder;
 import io.everbook.gateway.history.RecentOrders;
 import io.everbook.gateway.state.ExchangeView;
 import io.everbook.gateway.state.Order;
@@ -41,8 +42,10 @@ final class HistoryApi {
         final long orderId = call.params.whole("orderId", 0);
         final Page page = replies.page(call.params, "fromId", true);
         if (replies.hasDatabase()) {
+            final Holder holder =
+                new Holder(exchange.view().session(session).participant(), exchange.view().session(session).account());
             replies.fromDatabase(call, reader ->
-                Json.array(reader.fills(session, symbol, orderId, page).stream().map(OrderJsonEncoder::trade)));
+                Json.array(reader.fills(session, holder, symbol, orderId, page).stream().map(OrderJsonEncoder::trade)));
         } else {
             remembered(call, recent -> replies.fromMemory(call, () ->
                 Json.array(recent.fills(symbol, orderId, page).stream().map(OrderJsonEncoder::trade))));

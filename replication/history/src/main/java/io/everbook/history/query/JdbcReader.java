@@ -13,6 +13,7 @@ import io.everbook.gateway.state.Order;
 import io.everbook.gateway.state.Symbol;
 import io.everbook.history.HistoryDatabase;
 
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +25,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Answers a gateway's queries from PostgreSQL or SQLite. Each page is a range of one index. It is used by one thread.
+ * Answers a gateway's queries from PostgreSQL or SQLite. Each page is read from index ranges. It is used by one thread.
  */
 final class JdbcReader implements HistoryReader {
     /** Takes the text from {@link #instruments}, so that any set of them uses the same prepared statement. */
@@ -34,6 +35,8 @@ final class JdbcReader implements HistoryReader {
     private static final String LISTS = "SELECT * FROM orders WHERE session = ? AND list_id = order_id";
     /** Adding 0 to a column rules out its plain indexes, so that the planner has only one choice. */
     private static final String OWN_ORDER = "session + 0 = ? AND order_id = ?";
+    /** The orders that extensions request belong to session 1. */
+    private static final String REQUESTED = "session + 0 = 1 AND profit IS NULL AND account = ? AND participant = ?";
     private static final String FROM_ID = " AND order_id + 0 >= ? AND time_ns + 0 BETWEEN ? AND ?";
     private static final String IN_TIME = " AND time_ns BETWEEN ? AND ?";
     private static final String BY_TIME = "time_ns, sequence, ordinal";
@@ -41,6 +44,9 @@ final class JdbcReader implements HistoryReader {
     private final ReadConnection sql;
 
     private record Gap(long fromNs, long untilNs) {
+    }
+
+    private record Owner(String condition, List<Integer> values) {
     }
 
     JdbcReader(final HistoryDatabase database) {
@@ -122,10 +128,15 @@ final class JdbcReader implements HistoryReader {
     }
 
     @Override
-    public List<Execution> fills(final int session, final Symbol symbol, final long orderId, final Page page) {
-        final long enteredNs = orderId == 0 ? 0 : sql.number(-1,
-            "SELECT time_ns FROM orders WHERE instrument + 0 = ? AND " + OWN_ORDER, symbol.id(), session, orderId);
-        return fills(symbol, orderId, enteredNs, page, "session = ?", session);
+    public List<Execution> fills(
+        final int session, final PerpetualHistory.Holder holder, final Symbol symbol, final long orderId,
+        final Page page) {
+        final long enteredNs = orderId == 0 ? 0 : sql.number(-1, "SELECT time_ns FROM orders WHERE order_id = ?"
+            + " AND instrument + 0 = ? AND (session + 0 = ? OR session + 0 = 1 AND account = ? AND participant = ?)",
+            orderId, symbol.id(), session, holder.account(), holder.participant());
+        final Owner own = new Owner("session = ?", List.of(session));
+        return session == 1 ? fills(symbol, orderId, enteredNs, page, own) : fills(symbol, orderId, enteredNs, page,
+            own, new Owner(REQUESTED, List.of(holder.account(), holder.participant())));
     }
 
     @Override
@@ -134,8 +145,8 @@ final class JdbcReader implements HistoryReader {
         final long enteredNs = orderId == 0 ? 0 : sql.number(-1, "SELECT time_ns FROM orders WHERE order_id = ?"
             + " AND instrument + 0 = ? AND account = ? AND participant = ?",
             orderId, symbol.id(), holder.account(), holder.participant());
-        return fills(symbol, orderId, enteredNs, page, "account = ? AND participant = ? AND profit IS NOT NULL",
-            holder.account(), holder.participant());
+        return fills(symbol, orderId, enteredNs, page, new Owner(
+            "account = ? AND participant = ? AND profit IS NOT NULL", List.of(holder.account(), holder.participant())));
     }
 
     @Override
@@ -145,8 +156,7 @@ final class JdbcReader implements HistoryReader {
 
     /** The time of entry is negative if the order is not the owner's. */
     private List<Execution> fills(
-        final Symbol symbol, final long orderId, final long enteredNs, final Page page, final String ofOwner,
-        final Object... owner) {
+        final Symbol symbol, final long orderId, final long enteredNs, final Page page, final Owner... owners) {
         final long base = sql.number(0, "SELECT base_asset FROM name_changes WHERE kind = 'INSTRUMENT' AND id = ?"
             + " AND base_asset <> 0 ORDER BY sequence DESC", symbol.id());
         final ReadConnection.Mapper<Execution> mapper = row -> RowMappers.fill(row, symbol, base);
@@ -154,9 +164,11 @@ final class JdbcReader implements HistoryReader {
         final long firstId = Math.max(page.fromId(), firstTradeId(symbol, page.startNs()));
         final long lastId = lastTradeId(symbol, page.endNs());
         final List<Execution> rows = page.cut(enteredNs < 0 ? List.of() : orderId == 0
-            ? sql.page(select + ofOwner + " AND instrument = ?", "trade_id, ordinal", page.isForward(), mapper,
-                Stream.of(List.of(firstId, lastId), List.of(owner), List.of(symbol.id(), page.limit() + 1))
-                    .flatMap(List::stream).toArray())
+            ? Stream.of(owners).flatMap(owner -> sql.page(
+                select + owner.condition() + " AND instrument = ?", "trade_id, ordinal", page.isForward(), mapper,
+                Stream.of(List.of(firstId, lastId), owner.values(), List.of(symbol.id(), page.limit() + 1))
+                    .flatMap(List::stream).toArray()).stream())
+                .sorted(Comparator.comparingLong(row -> row.fill().tradeId())).toList()
             : sql.page(select + "order_id = ?", "trade_id", page.isForward(), mapper,
                 firstId, lastId, orderId, page.limit()), row -> row.fill().tradeId());
         requireTrades(symbol, page, Math.max(enteredNs, page.reachNs(rows, row -> row.order().changedNs())),

@@ -12,6 +12,7 @@ ALTER TABLE fills ADD COLUMN profit NUMERIC;
 ALTER TABLE void_fills ADD COLUMN profit NUMERIC;
 CREATE INDEX requested_orders_by_time ON orders (account, time_ns, sequence, ordinal) WHERE origin IS NOT NULL;
 CREATE INDEX fills_by_account ON fills (account, instrument, trade_id, ordinal) WHERE profit IS NOT NULL;
+CREATE INDEX requested_fills ON fills (account, instrument, trade_id, ordinal) WHERE session + 0 = 1 AND profit IS NULL;
 
 CREATE TABLE position_changes (
     sequence BIGINT NOT NULL,

@@ -1,13 +1,24 @@
 package io.everbook.history.api;
 
+import io.everbook.api.ChangePolicy;
+import io.everbook.api.ExtensionCommand;
 import io.everbook.api.NewOrderList;
 import io.everbook.api.OrderLeg;
+import io.everbook.api.extension.CommandView;
+import io.everbook.api.extension.Extension;
+import io.everbook.api.extension.ExtensionFactory;
+import io.everbook.api.extension.ExtensionHost;
+import io.everbook.api.extension.Role;
+import io.everbook.engine.EngineConfig;
 import io.everbook.gateway.HistorySettings;
 import io.everbook.gateway.sandbox.FuturesFixture;
+import io.everbook.gateway.sandbox.PerpetualScript;
 import io.everbook.gateway.sandbox.SandboxMarket;
 import io.everbook.history.HistoryConfig;
 import io.everbook.history.HistoryDatabase;
 import io.everbook.history.HistoryWriter;
+import io.everbook.protocol.Audience;
+import io.everbook.protocol.Reason;
 import io.everbook.protocol.Side;
 import org.junit.jupiter.api.Test;
 
@@ -18,6 +29,63 @@ import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 class FuturesHistoryTest extends FuturesFixture {
+    /** Command 1 takes the spot instrument, and command 2 books a trade in it. */
+    private record Cross(ExtensionHost host) implements ExtensionFactory, Extension {
+        @Override
+        public int id() {
+            return 100;
+        }
+
+        @Override
+        public Extension create(final ExtensionHost engine) {
+            return new Cross(engine);
+        }
+
+        @Override
+        public Role roleFor(final int commandType) {
+            return Role.SYSTEM;
+        }
+
+        @Override
+        public Reason onCommand(final CommandView command) {
+            if (command.type() == 1) {
+                return host.own(1, false);
+            }
+            host.publish(Audience.ACCOUNT, 1, ANN, 1);
+            return host.bookTrade(ANN, BOB, 1, 10_000, 100_000_000, 1);
+        }
+    }
+
+    @Override
+    protected EngineConfig engineConfig() {
+        return PerpetualScript.engine().extension("CROSS", new Cross(null)).conclude().amongSites();
+    }
+
+    @Test
+    void shouldListTheSpotTradesOfAnExtensionAmongThoseOfTheSession() {
+        served.administer(new ChangePolicy().extension("CROSS"));
+        served.administer(ExtensionCommand.administrative(100, 1));
+        for (int i = 0; i < 2; i++) {
+            served.administer(ExtensionCommand.administrative(100, 2));
+            call(BOB, "POST", "order", "symbol=BTCUSDT&side=SELL&type=LIMIT&timeInForce=GTC&price=100&quantity=1");
+            call(ANN, "POST", "order", "symbol=BTCUSDT&side=BUY&type=MARKET&quantity=1");
+        }
+        final String all = spotTrades(ANN, "");
+        final String ofOrder = "&orderId=" + values("orderId", all).get(0);
+
+        withDatabase(() -> {
+            assertThat(spotTrades(ANN, "")).isEqualTo(all);
+            assertThat(values("id", spotTrades(ANN, "&limit=2"))).containsExactly("3", "4");
+            assertThat(values("id", spotTrades(ANN, "&limit=2&fromId=2"))).containsExactly("2", "3");
+            assertThat(values("id", spotTrades(ANN, ofOrder))).containsExactly("1");
+            assertThat(spotTrades(BOB, ofOrder)).isEqualTo("200 []");
+        });
+    }
+
+    private String spotTrades(final int trader, final String more) {
+        return call(trader, "GET", "myTrades", "symbol=BTCUSDT" + more);
+    }
+
     @Test
     void shouldGiveTheSamePagesFromMemoryFromACheckpointAndFromTheDatabase() {
         payFundingAndLiquidate();

@@ -48,7 +48,8 @@ final class QueryPlans {
         }
         assertThat(plans).doesNotContainPattern("SCAN (?!gaps)|TEMP B-TREE|Seq Scan|Sort").contains("orders_by_id",
             "orders_by_time", "orders_by_name", "lists_by_id", "lists_by_time", "lists_by_name", "fills_by_session",
-            "fills_by_order", "trades_by_id", "trades_by_time", "fills_by_account", "requested_orders_by_time");
+            "fills_by_order", "trades_by_id", "trades_by_time", "fills_by_account", "requested_orders_by_time",
+            "requested_fills");
     }
 
     private static Set<String> statements(final HistoryDatabase database) {
@@ -65,13 +66,13 @@ final class QueryPlans {
                 for (final OrderFilter filter : OrderFilter.values()) {
                     reader.orders(2, SYMBOL, filter, page);
                 }
-                reader.fills(2, SYMBOL, 0, page);
-                reader.fills(2, SYMBOL, list.id(), page);
+                final PerpetualHistory.Holder holder = new PerpetualHistory.Holder(2, 2);
+                reader.fills(2, holder, SYMBOL, 0, page);
+                reader.fills(2, holder, SYMBOL, list.id(), page);
                 reader.amendments(2, SYMBOL, list.id(), page);
                 reader.preventedMatches(2, SYMBOL, list.id(), page);
                 reader.preventedMatches(2, SYMBOL, 0, page);
                 reader.trades(SYMBOL, page);
-                final PerpetualHistory.Holder holder = new PerpetualHistory.Holder(2, 2);
                 reader.fills(holder, SYMBOL, 0, page);
                 reader.perpetuals().income(holder, 1, null, page);
                 reader.perpetuals().fundingRates(0, page);

@@ -4,6 +4,7 @@ import io.everbook.api.EverbookException;
 import io.everbook.gateway.history.HistoryReader;
 import io.everbook.gateway.history.OrderFilter;
 import io.everbook.gateway.history.Page;
+import io.everbook.gateway.history.PerpetualHistory.Holder;
 import io.everbook.gateway.state.Decimals;
 import io.everbook.gateway.state.Symbol;
 import io.everbook.history.query.JdbcProvider;
@@ -80,13 +81,14 @@ final class PageTimes {
     private long time(final HistoryReader reader, final int size, final Query query) {
         final long order = random.nextLong(1, size - (long) limit * FilledDatabase.CUSTOMERS);
         final int customer = 1 + (int) (order % FilledDatabase.CUSTOMERS);
+        final Holder holder = new Holder(customer, customer);
         final Page byTime = page(Page.NONE, FilledDatabase.START_NS + order * FilledDatabase.ORDER_INTERVAL_NS);
         final long startNs = System.nanoTime();
         final boolean isCurrent = reader.begin(size, 0, startNs + TimeUnit.MINUTES.toNanos(1));
         final List<?> found = switch (query) {
-            case FILLS_BY_ID -> reader.fills(customer, SYMBOL, 0, page(order / 2, Page.NONE));
-            case FILLS_BY_TIME -> reader.fills(customer, SYMBOL, 0, byTime);
-            case LATEST_FILLS -> reader.fills(customer, SYMBOL, 0, page(Page.NONE, Page.NONE));
+            case FILLS_BY_ID -> reader.fills(customer, holder, SYMBOL, 0, page(order / 2, Page.NONE));
+            case FILLS_BY_TIME -> reader.fills(customer, holder, SYMBOL, 0, byTime);
+            case LATEST_FILLS -> reader.fills(customer, holder, SYMBOL, 0, page(Page.NONE, Page.NONE));
             case ORDERS_BY_ID -> reader.orders(customer, SYMBOL, OrderFilter.ALL, page(order, Page.NONE));
             case ORDERS_BY_TIME -> reader.orders(customer, SYMBOL, OrderFilter.ALL, byTime);
             case TRADES_BY_ID -> reader.trades(SYMBOL, page(order / 2, Page.NONE));
