@@ -70,21 +70,22 @@ public final class Floors {
             options.include("\\.(Orders|Embedded)\\.").param("flow", "trading")
                 .warmupIterations(0).measurementIterations(6).measurementTime(TimeValue.milliseconds(200));
         } else {
-            options.include("\\.(Orders|Codec|Submit|Records)\\.").param("flow", "wide")
+            options.include("\\.(Orders|ClearedOrders|Codec|Submit|Records)\\.").param("flow", "wide")
                 .warmupIterations(3).measurementIterations(3);
         }
         new Runner(options.build()).run().forEach(this::add);
     }
 
     private void add(final RunResult result) {
-        final String engine = result.getParams().getParam("engine");
+        final String product = result.getParams().getParam("product");
+        final String variant = product == null ? result.getParams().getParam("engine") : product;
         final String benchmark = result.getParams().getBenchmark().replaceFirst(".*\\.(\\w+\\.\\w+)$", "$1");
-        add(engine == null ? benchmark : benchmark + " " + engine, result.getPrimaryResult().getStatistics().getMax(),
+        add(variant == null ? benchmark : benchmark + " " + variant, result.getPrimaryResult().getStatistics().getMax(),
             result.getSecondaryResults().get("gc.alloc.rate.norm").getStatistics().getMin());
     }
 
     void add(final String name, final double perSecond, final double bytesPerOperation) {
-        System.out.printf("%-30s %,12.0f per second, %.3f bytes each%n", name, perSecond, bytesPerOperation);
+        System.out.printf("%-32s %,12.0f per second, %.3f bytes each%n", name, perSecond, bytesPerOperation);
         rates.put(name, perSecond);
         bytes.put(name, bytesPerOperation);
     }

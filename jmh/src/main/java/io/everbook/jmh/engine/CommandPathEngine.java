@@ -45,18 +45,27 @@ final class CommandPathEngine {
      * @param instruments the number of instruments.
      */
     CommandPathEngine(final int traders, final int window, final int instruments) {
-        engine = new MatchingEngine(EngineConfig.builder().maxInstruments(instruments).conclude());
+        this(EngineConfig.builder().maxInstruments(instruments), traders, window, instruments);
+    }
+
+    CommandPathEngine(final EngineConfig.Builder config, final int traders, final int window, final int instruments) {
+        engine = new MatchingEngine(config.conclude());
         open(OPERATORS, Genesis.OPERATOR_PARTICIPANT);
         logon(OPERATORS, Genesis.OPERATOR_SESSION);
         for (int instrument = 0; instrument < instruments; instrument++) {
             operate(new DefineInstrument().instrument(FIRST_INSTRUMENT + instrument));
         }
         for (int trader = FIRST; trader < FIRST + traders; trader++) {
-            operate(new DefineParticipant().participant(trader));
-            operate(new DefineSession().newSession(trader).participant(trader).window(window).trader(true));
-            open(trader, trader);
-            logon(trader, trader);
+            addSession(trader, new DefineSession().window(window).trader(true));
         }
+    }
+
+    /** Defines a participant and a session with this id, and logs the session on. */
+    void addSession(final int id, final DefineSession session) {
+        operate(new DefineParticipant().participant(id));
+        operate(session.newSession(id).participant(id));
+        open(id, id);
+        logon(id, id);
     }
 
     /** The id of the instrument that a message is about. */
