@@ -189,6 +189,18 @@ class WorkedExamplesTest {
         assertThat(exchange.engine().position(ALICE, PERPETUAL)).isEqualTo(filled);
     }
 
+    @Test
+    void shouldKeepTheMaintenanceMarginInAUnitThatNeedsLessInitialMargin() {
+        open(250, AMPLE, 1, 100, settings().tier(0, 10_000, 10));
+        fill(10, 100);
+        exchange.accept(OPERATOR, PerpetualCommands.changePerpetual(PERPETUAL, settings().tier(0, 200_000, 4).build()));
+        final AdjustBalance debit = new AdjustBalance().account(ALICE).asset(EngineFixture.USD);
+
+        assertThat(EngineFixture.reason(exchange.send(OPERATOR, debit.withdraw(51))))
+            .isEqualTo(Reason.INSUFFICIENT_BALANCE);
+        exchange.accept(OPERATOR, debit.withdraw(50));
+    }
+
     /** Keeps the index at 10,000 and the impact bid at 10,100 from 10:00 on. */
     private List<Event> holdWithPremium(final long lots, final int minutes) {
         open(AMPLE, AMPLE, 1, 1_000_000,

@@ -172,7 +172,8 @@ public final class Unit {
                 return 0;
             }
         }
-        return Math.max(0, Math.min(Exact.sum(wallet, -owed), Exact.sum(equity(), -initialMargin())));
+        final long margin = Math.max(initialMargin(), maintenance);
+        return Math.max(0, Math.min(Exact.sum(wallet, -owed), Exact.sum(equity(), -margin)));
     }
 
     /** Returns whether all positions are in instruments that are active and not paused (LIQ-3). */

@@ -46,6 +46,7 @@ final class Follower {
             }
         }
         Invariants.checkBounds(model.events);
+        liquidations.beginRecord();
         swept = 0;
         model.hasAddedMargin = false;
         changedLate.clear();
@@ -54,8 +55,12 @@ final class Follower {
             dispatch(model.peek());
         }
         liquidations.interrupt();
+        if (model.isIdle) {
+            liquidations.finish();
+        }
         require(swept <= 256, "F7 funding payments", swept);
         model.tally.add("F7", swept > 200 ? "many payments" : "few payments");
+        model.deadlines.check(nowMs, false);
         decision.run();
         while (model.peek() != null) {
             dispatch(model.peek());

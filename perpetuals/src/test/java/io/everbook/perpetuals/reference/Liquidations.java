@@ -114,6 +114,13 @@ final class Liquidations {
         book(buyer, seller, buyer.market.mark, Math.min(-buyer.size, seller.size), Perpetuals.TAG_FINAL_SETTLEMENT);
     }
 
+    /** The second until the next visit counts from the end of this one, which may be in this record. */
+    void beginRecord() {
+        if (unit != null) {
+            model.deadlines.renew(unit);
+        }
+    }
+
     /** The due work of this record has ended. */
     void interrupt() {
         if (model.isCrowded() || !model.isIdle) {

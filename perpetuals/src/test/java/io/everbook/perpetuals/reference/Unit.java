@@ -63,7 +63,7 @@ final class Unit {
     /** MGN-6. */
     long withdrawable() {
         return holds(market -> !market.isPriced()) ? 0
-            : Math.max(0, Math.min(wallet - sum(Position::owed), equity() - initialMargin()));
+            : Math.max(0, Math.min(wallet - sum(Position::owed), equity() - Math.max(initialMargin(), maintenance())));
     }
 
     /** The open positions, in the order of LIQ-3. */
