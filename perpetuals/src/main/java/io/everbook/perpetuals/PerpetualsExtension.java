@@ -145,13 +145,12 @@ final class PerpetualsExtension implements Extension {
     @Override
     public boolean mayOpen(final int instrument) {
         final Market market = markets.find(instrument);
-        return market.isPriced() && !FinalSettlement.isRunning(market);
+        return market.isPriced() && !market.hasEnded();
     }
 
     @Override
     public boolean mayJoinUncross(final int account, final int instrument) {
-        final Market market = markets.find(instrument);
-        return !market.hasEnded() && orders.mayJoinUncross(market, account);
+        return orders.mayJoinUncross(markets.find(instrument), account);
     }
 
     @Override

@@ -163,7 +163,7 @@ final class Follower {
 
     private void onUncrossed(final Event.Uncrossed event) {
         final Market market = model.market(event.instrument());
-        require(market.isPriced(), "MGN-8 an uncross without a price", market);
+        require(market.isPriced() && !market.isSettling, "MGN-8 an uncross without a live price", market);
         for (final Position position : market.positions.values()) {
             require(position.orders.stream().noneMatch(Order::counts) || mayJoinUncross(position)
                 || changedLate.contains(position), "MGN-8 an unfunded order stayed", position.unit);

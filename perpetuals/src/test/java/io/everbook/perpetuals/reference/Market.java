@@ -83,7 +83,7 @@ final class Market {
 
     /** FND-1. */
     boolean isActive() {
-        return isPriced() && isContinuous();
+        return isPriced() && isContinuous() && !isSettling;
     }
 
     boolean isContinuous() {

@@ -132,6 +132,9 @@ class LiquidationTest extends Venue {
         exchange.restart();
         assertThat(all(FinallySettled.class, exchange.advanceMs(0))).containsExactly(new FinallySettled(BTC, 800));
         assertThat(tryOperator(new BustTrade().instrument(BTC).bust(1))).isEqualTo(Reason.WRONG_STATE);
+        state(InstrumentState.OPENING_AUCTION);
+        state(InstrumentState.CONTINUOUS);
+        assertThat(exchange.engine().venue().instrument(BTC).state()).isEqualTo(InstrumentState.OPENING_AUCTION);
         operator(new RemoveInstrument().instrument(BTC));
         assertThat(tryOperator(new CloseAccount().account(ALICE))).isEqualTo(Reason.ACCOUNT_NOT_EMPTY);
         exchange.fund(1_001);
