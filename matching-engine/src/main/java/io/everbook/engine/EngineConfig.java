@@ -176,7 +176,7 @@ public final class EngineConfig {
      * @throws EverbookException if it is not registered; the message lists the registered policies.
      */
     public void requirePolicy(final PolicyKind kind, final String name) {
-        bounds.policies().require(kind, name);
+        bounds.require(kind, name);
     }
 
     /**

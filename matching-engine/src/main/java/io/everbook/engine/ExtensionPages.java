@@ -8,6 +8,7 @@ import io.everbook.api.internal.Internal;
 import io.everbook.engine.host.Faults;
 import io.everbook.engine.partition.EngineState;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
 
@@ -32,12 +33,13 @@ public final class ExtensionPages {
     }
 
     /**
-     * {@return a registered extension}
+     * {@return a registered or active extension}
      *
      * @param name its name.
      */
     public ExtensionFactory factory(final String name) {
-        return state.bounds().policies().extension(name);
+        final ExtensionsView.Status active = activation(name);
+        return active == null ? state.bounds().policies().extension(name) : view.factory(active.id());
     }
 
     /**
@@ -50,7 +52,13 @@ public final class ExtensionPages {
     }
 
     List<String> registered() {
-        return state.bounds().policies().extensions().names();
+        final List<String> names = new ArrayList<>(state.bounds().policies().extensions().names());
+        for (final ExtensionsView.Status status : view.list()) {
+            if (!names.contains(status.name())) {
+                names.add(status.name());
+            }
+        }
+        return names;
     }
 
     /** Returns null unless this version is the activated one. */

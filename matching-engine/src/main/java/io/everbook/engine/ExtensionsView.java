@@ -1,6 +1,7 @@
 package io.everbook.engine;
 
 import io.everbook.api.extension.Extension;
+import io.everbook.api.extension.ExtensionFactory;
 import io.everbook.engine.book.Instrument;
 import io.everbook.engine.host.Hosts;
 import io.everbook.engine.partition.EngineState;
@@ -37,6 +38,10 @@ public final class ExtensionsView {
      */
     public Extension find(final int id) {
         return hosts.find(id) == null ? null : hosts.find(id).instance();
+    }
+
+    ExtensionFactory factory(final int id) {
+        return hosts.find(id).factory();
     }
 
     /**

@@ -100,7 +100,7 @@ public final class PolicyCommands {
         if (!state.sitePolicies().allHave(hash, state.siteVersions())) {
             return Reason.LOGIC_VERSION_UNSUPPORTED;
         }
-        state.bounds().policies().require(kind, name);
+        state.bounds().require(kind, name);
         return Reason.NONE;
     }
 

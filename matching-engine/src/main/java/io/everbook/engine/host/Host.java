@@ -34,6 +34,7 @@ public final class Host implements ExtensionHost {
     private final ExtensionPostings postings;
     private final IdIndex listingIndex = new IdIndex();
     private final List<ListingView> listings = new ArrayList<>();
+    private ExtensionFactory factory;
     private Extension instance;
     private EverbookException failure;
     private boolean isInstalled;
@@ -55,6 +56,7 @@ public final class Host implements ExtensionHost {
     }
 
     Extension create(final ExtensionFactory factory) {
+        this.factory = factory;
         instance = factory.create(this);
         return instance;
     }
@@ -67,6 +69,11 @@ public final class Host implements ExtensionHost {
     /** {@return the integrator's object} */
     public Extension instance() {
         return instance;
+    }
+
+    /** {@return the factory that created it} */
+    public ExtensionFactory factory() {
+        return factory;
     }
 
     /** {@return the extension's state} */

@@ -28,8 +28,7 @@ public final class Hosts {
     }
 
     private Host restore(final ExtensionState stored) {
-        state.bounds().policies().require(PolicyKind.EXTENSION, stored.name());
-        final Host host = create(stored, stored.name());
+        final Host host = create(stored, stored.name(), state.bounds().extension(stored.name()));
         if (host.hasFailed()) {
             throw host.takeFailure();
         }
@@ -37,16 +36,16 @@ public final class Hosts {
         return host;
     }
 
-    private Host create(final ExtensionState stored, final String name) {
+    private Host create(final ExtensionState stored, final String name, final ExtensionFactory factory) {
         final Host host = new Host(state, stored, name, transaction, requests);
-        transaction.call(host, Transaction.Access.READ, (none, factory) -> host.create(factory),
-            state.bounds().policies().extension(name));
+        transaction.call(host, Transaction.Access.READ, (none, given) -> host.create(given), factory);
         return host;
     }
 
     /** Activates a version. If it fails at once, nothing changes, and the cause is noted as a policy's fault. */
     public Reason activate(final String name) {
-        final ExtensionFactory factory = state.bounds().policies().extension(name);
+        final ExtensionFactory factory =
+            state.bounds().amongSites() ? state.bounds().extension(name) : state.bounds().policies().extension(name);
         final int id = factory == null ? 0 : idOf(factory);
         if (id < 1 || id > ExtensionStates.MAX_ID) {
             return Reason.INVALID_FIELD;
@@ -55,7 +54,7 @@ public final class Hosts {
         if (place == ExtensionStates.MAX) {
             return Reason.TOO_MANY;
         }
-        final Host host = create(all[place] == null ? extensions.add(id) : extensions.at(place), name);
+        final Host host = create(all[place] == null ? extensions.add(id) : extensions.at(place), name, factory);
         transaction.begin();
         if (transaction.end(transaction.call(host, Transaction.Access.EFFECTS, (extension, any) -> {
             extension.onActivation();

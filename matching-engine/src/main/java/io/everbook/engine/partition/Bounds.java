@@ -1,6 +1,10 @@
 package io.everbook.engine.partition;
 
+import io.everbook.api.PolicyProvider;
+import io.everbook.api.PolicyProviders;
+import io.everbook.api.extension.ExtensionFactory;
 import io.everbook.engine.policy.PolicyRegister;
+import io.everbook.protocol.PolicyKind;
 
 /**
  * The validated initial limits, logic version and policies of a partition.
@@ -27,4 +31,25 @@ public record Bounds(
     int logicVersion,
     boolean amongSites,
     PolicyRegister policies) {
+
+    /**
+     * Returns the extension that a command or a snapshot names, or throws. In a cluster the members' reports decide an
+     * activation, so any other process can follow it with the installed provider of that name.
+     */
+    public ExtensionFactory extension(final String name) {
+        if (amongSites && policies.extension(name) == null) {
+            return PolicyProviders.find(PolicyKind.EXTENSION, name, PolicyProvider::extension);
+        }
+        policies.require(PolicyKind.EXTENSION, name);
+        return policies.extension(name);
+    }
+
+    /** Throws unless the code of a policy or an extension is available. */
+    public void require(final PolicyKind kind, final String name) {
+        if (kind == PolicyKind.EXTENSION) {
+            extension(name);
+        } else {
+            policies.require(kind, name);
+        }
+    }
 }

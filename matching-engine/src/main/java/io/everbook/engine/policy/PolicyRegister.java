@@ -51,8 +51,8 @@ public record PolicyRegister(
         final RegisteredPolicies<?> registered = of(kind);
         if (kind == PolicyKind.EXTENSION && !registered.has(name)) {
             throw new MissingPolicyException("the configuration registers no extension '" + name + "': it has "
-                + registered.names() + ". Add the name to engine.extensions, or register the extension in the program"
-                + ". If the sites already have it, restart this process", null);
+                + registered.names() + ". Add the name to engine.extensions, or register the extension in the program",
+                null);
         }
         if (!registered.has(name)) {
             throw new MissingPolicyException("the configuration registers no " + kind + " policy '" + name

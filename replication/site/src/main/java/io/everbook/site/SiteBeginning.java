@@ -15,7 +15,6 @@ import io.everbook.site.state.SiteDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.stream.Stream;
 
 /**
@@ -65,11 +64,7 @@ public final class SiteBeginning {
             throw new EverbookException("the site's engine.* settings must match those in " + file + ":\n"
                 + kept.canonical());
         }
-        final List<String> extensions = kept.laterPolicies(PolicyKind.EXTENSION);
-        if (!own.laterPolicies(PolicyKind.EXTENSION).containsAll(extensions)) {
-            throw new EverbookException("the exchange in " + file.getParent() + " has extensions that the site lacks;"
-                + " add this to the file of every site: engine.extensions=" + String.join(",", extensions));
-        }
+        kept.laterPolicies(PolicyKind.EXTENSION).forEach(name -> own.requirePolicy(PolicyKind.EXTENSION, name));
     }
 
     private static void copy(final Path from, final Path to, final String kind) throws IOException {

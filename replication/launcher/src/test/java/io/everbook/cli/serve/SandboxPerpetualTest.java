@@ -1,11 +1,14 @@
 package io.everbook.cli.serve;
 
 import io.everbook.api.NewOrder;
+import io.everbook.embedded.JournalReplay;
 import io.everbook.engine.EngineConfig;
+import io.everbook.engine.ExtensionPages;
+import io.everbook.engine.MatchingEngine;
 import io.everbook.gateway.sandbox.SandboxExchange;
 import io.everbook.gateway.sandbox.SandboxMarket;
-import io.everbook.site.SiteBeginning;
-import io.everbook.site.SiteConfig;
+import io.everbook.journal.JournalReader;
+import io.everbook.journal.RecordView;
 import io.everbook.testing.FreePorts;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -15,11 +18,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 class SandboxPerpetualTest {
     @Test
-    void shouldFillAnOrderAtOnceAtEachStartAndNeedTheExtensionOnSites(@TempDir final Path directory) {
+    void shouldFillAnOrderAtOnceAtEachStartAndContinueWithoutTheSetting(@TempDir final Path directory) {
         final EngineConfig engine =
             EngineConfig.ofCanonical("maxOrders=64\nrisk=SPOT\nextensions=PERPETUALS").amongSites();
         final int fixPort = FreePorts.reserve(2) + 1;
@@ -43,8 +45,16 @@ class SandboxPerpetualTest {
                     .isEqualTo(start * 100_000L);
             }
         }
-        assertThatThrownBy(() -> SiteBeginning.prepare(
-            new SiteConfig().engine(EngineConfig.ofCanonical("maxOrders=64\nrisk=SPOT")), directory))
-            .hasMessageEndingWith("engine.extensions=PERPETUALS");
+        // Sites that begin with a sandbox need no setting for its perpetual, and nor do standbys and gateways.
+        final EngineConfig plain = EngineConfig.ofCanonical("maxOrders=64\nrisk=SPOT").amongSites();
+        try (JournalReader reader = JournalReader.open(directory.resolve("journal"))) {
+            final MatchingEngine replica = new MatchingEngine(plain);
+            final JournalReplay replay = new JournalReplay(replica, reader, sequence -> false);
+            while (replica.sequence() < reader.lastSequence()) {
+                assertThat(replay.next(new RecordView())).isTrue();
+            }
+            assertThat(replica.position(2, SandboxPerpetual.ID)).isEqualTo(200_000);
+            assertThat(new ExtensionPages(replica).factory("PERPETUALS").id()).isEqualTo(1);
+        }
     }
 }
