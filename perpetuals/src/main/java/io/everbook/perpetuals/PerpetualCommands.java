@@ -121,7 +121,7 @@ public final class PerpetualCommands {
     }
 
     /**
-     * Ends trading for good, and closes all positions over the following records. The instrument must be HALTED,
+     * Ends trading permanently and closes all positions over the following records. The instrument must be HALTED,
      * CANCEL_ONLY or CLOSED.
      *
      * @param instrument the instrument id.

@@ -104,11 +104,6 @@ public final class Reserves {
         return sums;
     }
 
-    /** Whether there is a risk policy at all. */
-    boolean areKept() {
-        return policy != null;
-    }
-
     /** Starts tracking an order's reserve, and fixes its fee rates. */
     public void enter(final int order) {
         if (ledger.isKept()) {

@@ -13,7 +13,7 @@ final class Budget {
         UNITS(256),
         FILLS(1_000),
         SCORES(1_024),
-        /** Slots and instruments that are only passed over. */
+        /** Slots and instruments that are only skipped. */
         SKIPS(16_384);
 
         private final long limit;

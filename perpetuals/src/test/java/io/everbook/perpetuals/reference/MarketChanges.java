@@ -75,7 +75,7 @@ final class MarketChanges {
         for (final PriceEntry entry : entries) {
             final Market market = model.market(entry.instrument());
             if (market.isSettling || !market.prices.record(source, entry)) {
-                model.tally.add("price", "passed over");
+                model.tally.add("price", "ignored");
             } else if (market.prices.quorumEndMs() < market.nowMs) {
                 model.tally.add("price", "without a quorum");
             } else {

@@ -28,7 +28,7 @@ final class Prices {
         this.market = market;
     }
 
-    /** Returns false if the entry is passed over. */
+    /** Returns false if the entry is ignored. */
     boolean record(final int source, final PriceEntry entry) {
         final long observedMs = Math.floorDiv(entry.observedNs(), MILLION);
         final Observation last = sources.get(source);

@@ -57,7 +57,7 @@ class ReferenceModelTest {
         spot: NONE, INSUFFICIENT_BALANCE
         transfer: NONE, INSUFFICIENT_BALANCE
         withdrawal: NONE, INSUFFICIENT_BALANCE, WITHDRAWALS_SUSPENDED
-        price: passed over, without a quorum
+        price: ignored, without a quorum
         mark: INDEX, GIVEN, BASIS
         premium: IMPACT, MARK
         FND-3: longs pay, shorts pay, capped
