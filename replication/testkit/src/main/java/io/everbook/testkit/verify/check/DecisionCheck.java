@@ -48,6 +48,7 @@ final class DecisionCheck {
     private final Tally tally;
     private long duplicated;
     private boolean hasHadOutage;
+    private int initialLogicVersion = 1;
 
     DecisionCheck(final HistoryFacts history, final Tally tally) {
         this.history = history;
@@ -60,6 +61,10 @@ final class DecisionCheck {
         return duplicated;
     }
 
+    int initialLogicVersion() {
+        return initialLogicVersion;
+    }
+
     SessionModel model(final int session) {
         return models.get(session);
     }
@@ -67,6 +72,9 @@ final class DecisionCheck {
     void accept(final ParsedRecord record) {
         hasHadOutage |= record.template() == GenerationStartedDecoder.TEMPLATE_ID
             || record.template() == SteerReopeningDecoder.TEMPLATE_ID;
+        if (record.initialLogicVersion() != 0) {
+            acceptInitialLogicVersion(record);
+        }
         if (record.view().connection() == 0) {
             acceptFromLog(record);
         } else if (FROM_SITES.contains(record.template())) {
@@ -75,6 +83,14 @@ final class DecisionCheck {
         } else {
             acceptFromClient(record);
         }
+    }
+
+    /** A new exchange selects its version once, with a site's report, and before it decides a command. */
+    private void acceptInitialLogicVersion(final ParsedRecord record) {
+        tally.check(Invariant.I3, record.template() == SiteReportDecoder.TEMPLATE_ID && initialLogicVersion == 1
+            && models.get(Genesis.OPERATOR_SESSION).lastDecided() == 0,
+            () -> at(record) + "the logic version changed without an operator's command");
+        initialLogicVersion = record.initialLogicVersion();
     }
 
     private void acceptFromLog(final ParsedRecord record) {

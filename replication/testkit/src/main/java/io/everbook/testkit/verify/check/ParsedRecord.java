@@ -10,6 +10,7 @@ import io.everbook.protocol.EventHeaderDecoder;
 import io.everbook.protocol.InstrumentDefinedDecoder;
 import io.everbook.protocol.InstrumentState;
 import io.everbook.protocol.InstrumentStateChangedDecoder;
+import io.everbook.protocol.LogicVersionChangedDecoder;
 import io.everbook.protocol.LogonAcceptedDecoder;
 import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.protocol.OrderAcceptedDecoder;
@@ -44,6 +45,7 @@ final class ParsedRecord extends EventTap {
     private long passiveFills;
     private int windowDefined;
     private int acceptedInstrument;
+    private int initialLogicVersion;
 
     /** A numbered event and its session. */
     record SessionEvent(int session, SeenEvent event) {
@@ -59,6 +61,7 @@ final class ParsedRecord extends EventTap {
         signals.clear();
         windowDefined = 0;
         acceptedInstrument = 0;
+        initialLogicVersion = 0;
         changed.clear();
         readCommand();
         dispatcher.dispatchAll(view.buffer(), view.eventsOffset(), view.eventsLength(), this);
@@ -114,6 +117,11 @@ final class ParsedRecord extends EventTap {
     /** The instrument that an order entered, 0 if none did. */
     int acceptedInstrument() {
         return acceptedInstrument;
+    }
+
+    /** The logic version that a new exchange selected in this record, or 0. */
+    int initialLogicVersion() {
+        return initialLogicVersion;
     }
 
     /** Returns the state changes in this record, by instrument. */
@@ -179,6 +187,16 @@ final class ParsedRecord extends EventTap {
     public void onInstrumentStateChanged(final InstrumentStateChangedDecoder event) {
         super.onInstrumentStateChanged(event);
         changed.put(event.instrument(), event.state());
+    }
+
+    /** Only a change that an operator requested belongs to a session. */
+    @Override
+    public void onLogicVersionChanged(final LogicVersionChangedDecoder event) {
+        if (event.header().session() == 0) {
+            initialLogicVersion = event.logicVersion();
+        } else {
+            super.onLogicVersionChanged(event);
+        }
     }
 
     @Override

@@ -25,6 +25,7 @@ public final class RunChecks {
     private long duplicated;
     private long unresolved;
     private long lastSequence;
+    private int initialLogicVersion;
 
     /**
      * Creates the checks.
@@ -112,6 +113,7 @@ public final class RunChecks {
         answers.check();
         lost = answers.lost();
         duplicated = decisions.duplicated();
+        initialLogicVersion = decisions.initialLogicVersion();
         fills = new Fills(record.fills(), record.passiveFills(), events.fillsDifferent());
         unresolved = answers.unresolved();
     }
@@ -132,6 +134,11 @@ public final class RunChecks {
      */
     public long duplicated() {
         return duplicated;
+    }
+
+    /** {@return the logic version at which the exchange started} */
+    public int initialLogicVersion() {
+        return initialLogicVersion;
     }
 
     /** {@return the counts of fills in the journal} */
