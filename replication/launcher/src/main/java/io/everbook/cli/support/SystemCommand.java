@@ -22,7 +22,7 @@ public final class SystemCommand {
      *
      * @param command the program and its arguments.
      * @return its standard output and standard error.
-     * @throws EverbookException if the exit code is not 0; the message includes the output.
+     * @throws Failure if the exit code is not 0; the message includes the output.
      */
     public static String run(final String... command) {
         return feed("", command);
@@ -34,13 +34,13 @@ public final class SystemCommand {
      * @param input the text, which must be short because it is written before any output is read.
      * @param command the program and its arguments.
      * @return its standard output and standard error.
-     * @throws EverbookException if the exit code is not 0; the message includes the output.
+     * @throws Failure if the exit code is not 0; the message includes the output.
      */
     public static String feed(final String input, final String... command) {
         final Exit ended = end(input, command);
         if (ended.code != 0) {
-            throw new EverbookException(
-                String.join(" ", command) + " exited with " + ended.code + ": " + ended.output.strip());
+            throw new Failure(
+                String.join(" ", command) + " exited with " + ended.code + ": " + ended.output.strip(), null);
         }
         return ended.output;
     }
@@ -85,10 +85,19 @@ public final class SystemCommand {
             final String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             return new Exit(process.waitFor(), output);
         } catch (final IOException e) {
-            throw new EverbookException("cannot run " + String.join(" ", command), e);
+            throw new Failure("cannot run " + String.join(" ", command), e);
         } catch (final InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new EverbookException("interrupted while running " + String.join(" ", command), e);
+        }
+    }
+
+    /** A program could not be started, or its exit code was not 0. */
+    public static final class Failure extends EverbookException {
+        private static final long serialVersionUID = 1L;
+
+        private Failure(final String message, final Throwable cause) {
+            super(message, cause);
         }
     }
 

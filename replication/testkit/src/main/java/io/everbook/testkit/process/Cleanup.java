@@ -45,6 +45,8 @@ public final class Cleanup implements AutoCloseable {
 
     @Override
     public void close() {
+        // A run that failed to start has no other owner for these.
+        CloseHelper.quietCloseAll(toClose);
         workspace.removeMemory();
         try {
             Runtime.getRuntime().removeShutdownHook(hook);

@@ -1,7 +1,5 @@
 package io.everbook.testkit.process;
 
-import io.everbook.api.EverbookException;
-
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
@@ -34,7 +32,7 @@ final class PortBlock {
                 return first;
             }
         }
-        throw new EverbookException("no " + count + " consecutive free UDP ports between " + FIRST + " and " + LAST);
+        throw new RigException("no " + count + " consecutive free UDP ports between " + FIRST + " and " + LAST);
     }
 
     private static boolean isFree(final int first, final int count) {

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Locates the jar of the last release, for tests that run it together with this build.
+ * Locates the jar of the newest release, for tests that run it together with this build.
  */
 public final class ReleasedBuild {
     private static final String VARIABLE = "EVERBOOK_RELEASED";
@@ -23,7 +23,7 @@ public final class ReleasedBuild {
 
     /** {@return the configured path of the jar} */
     public static Path jar() {
-        return Path.of(System.getenv().getOrDefault(VARIABLE, "../shared/released/47fd193/everbook.jar"))
+        return Path.of(System.getenv().getOrDefault(VARIABLE, "../shared/released/3d74e7a/everbook.jar"))
             .toAbsolutePath().normalize();
     }
 

@@ -97,7 +97,6 @@ final class SiteFiles {
         properties.setProperty("cluster.members", members());
         properties.setProperty("cluster.secret", "trial-" + firstPort);
         properties.setProperty("site.warmUp", "0"); // A warm-up would take CPU time from the running sites.
-        properties.setProperty("engine.maxOrders", "131072");
         secrets.forEach((participant, secret) -> properties.setProperty("auth." + participant, digest(secret)));
         if (!standbys().isEmpty()) {
             properties.setProperty("cluster.standbys", standbys());

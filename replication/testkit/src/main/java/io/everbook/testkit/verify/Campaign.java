@@ -35,9 +35,6 @@ final class Campaign implements RunScript {
 
     @Override
     public void play(final RunContext stage) {
-        if (kinds.stream().anyMatch(FaultKind::needsStandby)) {
-            stage.upgradeLogic();
-        }
         safety = new SafetyPhase(stage, kinds, atPeriodsEnd);
         if (safety.run(faultyNs)) {
             new LivenessPhase(stage).run();

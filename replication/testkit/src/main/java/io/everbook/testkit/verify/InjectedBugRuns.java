@@ -23,6 +23,7 @@ import java.util.Map;
 final class InjectedBugRuns {
     private static final String MAIN = "io.everbook.testkit.verify.FaultyVerify";
     private final List<Map<String, Object>> results = new ArrayList<>();
+    private final List<Verdict> verdicts = new ArrayList<>();
     private final List<String> options;
     private final Report report;
 
@@ -45,13 +46,13 @@ final class InjectedBugRuns {
      */
     int run(final List<InjectedBug> bugs) {
         bugs.forEach(this::run);
-        final boolean all = results.stream().allMatch(result -> (boolean) result.get("caught"));
+        final Verdict verdict = Verdict.of(verdicts);
         report.line("");
         report.line("%-24s %-7s %8s  %s", "planted", "caught", "time, s", "by");
         results.forEach(result -> report.line("%-24s %-7s %8s  %s", result.get("planted"),
             (boolean) result.get("caught") ? "yes" : "NO", result.get("seconds"), result.get("by")));
-        report.field("planted", results).field("verdict", (all ? Verdict.VALID : Verdict.INVALID).name()).end();
-        return all ? ExitCode.DONE : ExitCode.CHECK_FAILED;
+        report.field("planted", results).field("verdict", verdict.name()).end();
+        return verdict.exitCode();
     }
 
     private void run(final InjectedBug bug) {
@@ -67,6 +68,7 @@ final class InjectedBugRuns {
             ? new JsonObject() : JsonParser.parseString(lines.get(lines.size() - 1)).getAsJsonObject();
         final List<String> by = violated(told);
         final boolean caught = exitCode == ExitCode.CHECK_FAILED && !by.isEmpty();
+        verdicts.add(caught ? Verdict.VALID : told.has("rigFailure") ? Verdict.UNKNOWN : Verdict.INVALID);
         results.add(result(bug, caught, by, told));
         report.line("  exit %d, %s", exitCode, caught ? "caught by " + by + ": " + first(told) : "NOT caught");
         if (caught) {

@@ -1,8 +1,8 @@
 package io.everbook.testkit.verify;
 
-import io.everbook.cli.support.ExitCode;
 import io.everbook.cli.support.Report;
 import io.everbook.testkit.process.Cleanup;
+import io.everbook.testkit.process.RigException;
 import io.everbook.testkit.process.Workspace;
 import io.everbook.testkit.verify.check.Invariant;
 import io.everbook.testkit.verify.scenario.Scenario;
@@ -55,17 +55,28 @@ final class ScenarioRuns {
      */
     int run(final List<Scenario> scenarios) {
         for (final Scenario scenario : scenarios) {
-            if (scenario.unavailable() == null) {
+            if (scenario.unavailable() != null) {
+                unknown(scenario, "reason", scenario.unavailable());
+                continue;
+            }
+            try {
                 run(scenario);
-            } else {
-                report.line("%s%n  %s: NOT RUN, %s", scenario.label(), Verdict.UNKNOWN, scenario.unavailable());
-                results.add(Map.of("scenario", scenario.label(), "verdict", Verdict.UNKNOWN.name(),
-                    "reason", scenario.unavailable()));
+            } catch (final RuntimeException e) {
+                if (!RigException.caused(e)) {
+                    throw e;
+                }
+                unknown(scenario, "rigFailure", e.getMessage());
             }
         }
-        final boolean all = results.stream().allMatch(result -> Verdict.VALID.name().equals(result.get("verdict")));
-        report.field("scenarios", results).field("verdict", (all ? Verdict.VALID : Verdict.INVALID).name()).end();
-        return all ? ExitCode.DONE : ExitCode.CHECK_FAILED;
+        final Verdict verdict =
+            Verdict.of(results.stream().map(result -> Verdict.valueOf((String) result.get("verdict"))).toList());
+        report.field("scenarios", results).field("verdict", verdict.name()).end();
+        return verdict.exitCode();
+    }
+
+    private void unknown(final Scenario scenario, final String key, final String cause) {
+        report.line("  %s is %s: %s", scenario.label(), Verdict.UNKNOWN, cause);
+        results.add(Map.of("scenario", scenario.label(), "verdict", Verdict.UNKNOWN.name(), key, cause));
     }
 
     private void run(final Scenario scenario) {
@@ -106,6 +117,7 @@ final class ScenarioRuns {
         result.put("checked", checked(run));
         result.put("failures", run.tally().failures());
         results.add(result);
+        tell(scenario.label() + " has ended: " + run.separateVerdicts() + " " + run.tally().failures());
         report.line("  sent %,d, acknowledged %,d, lost %d, unknown %d; longest outage in ms %s", run.counts().sent(),
             run.counts().acknowledged(), run.checks().lost(), run.counts().unknown(),
             run.faults().longestGapMsByKind());

@@ -6,6 +6,7 @@ import io.everbook.cli.support.Report;
 import io.everbook.testkit.fault.disk.LoopDisk;
 import io.everbook.testkit.fault.network.VirtualNetwork;
 import io.everbook.testkit.process.Cleanup;
+import io.everbook.testkit.process.RigException;
 import io.everbook.testkit.process.RunComponents;
 import io.everbook.testkit.process.Workspace;
 import io.everbook.testkit.verify.alerts.AlertDrill;
@@ -164,6 +165,23 @@ public final class VerifyCommand implements Callable<Integer> {
     public Integer call() {
         OptionRange.positive(
             spec, "--minutes", "--rate", "--commands", "--kills", "--cuts", "--runs", "--seeds", "--promotions");
+        try {
+            return verify();
+        } catch (final RuntimeException e) {
+            if (!RigException.caused(e)) {
+                throw e;
+            }
+            return unknown("rigFailure", "the test rig failed: " + e.getMessage());
+        }
+    }
+
+    private int unknown(final String key, final String cause) {
+        report.field("verdict", Verdict.UNKNOWN.name()).field(key, cause).end();
+        spec.commandLine().getErr().println("verify is UNKNOWN on this host: " + cause);
+        return Verdict.UNKNOWN.exitCode();
+    }
+
+    private int verify() {
         if (simulate) {
             return new SimulationReport(report, spec.commandLine().getErr()).run(chosenSeed(), seeds, planted);
         }
@@ -193,9 +211,7 @@ public final class VerifyCommand implements Callable<Integer> {
         final String unavailable =
             VirtualNetwork.unavailable() == null ? LoopDisk.unavailable() : VirtualNetwork.unavailable();
         if (unavailable != null) {
-            report.field("verdict", Verdict.UNKNOWN.name()).field("reason", unavailable).end();
-            spec.commandLine().getErr().println("verify cannot run on this host: " + unavailable);
-            return ExitCode.NOT_ABLE;
+            return unknown("reason", unavailable);
         }
         if (WithdrawalScenario.NAME.equals(scenario)) {
             return new WithdrawalScenario(chosenSeed(), directory, spec.commandLine().getErr())

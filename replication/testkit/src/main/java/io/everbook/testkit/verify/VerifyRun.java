@@ -2,6 +2,7 @@ package io.everbook.testkit.verify;
 
 import io.everbook.api.EverbookException;
 import io.everbook.cli.support.SystemCommand;
+import io.everbook.engine.MatchingEngine;
 import io.everbook.journal.JournalReader;
 import io.everbook.testkit.fault.disk.LoopDisk;
 import io.everbook.testkit.fault.network.VirtualNetwork;
@@ -9,6 +10,7 @@ import io.everbook.testkit.measure.HostStalls;
 import io.everbook.testkit.process.Cleanup;
 import io.everbook.testkit.process.CpuShares;
 import io.everbook.testkit.process.Hosts;
+import io.everbook.testkit.process.RigException;
 import io.everbook.testkit.process.RunComponents;
 import io.everbook.testkit.process.SiteGroup;
 import io.everbook.testkit.process.SiteLogs;
@@ -27,6 +29,7 @@ import io.everbook.testkit.verify.run.FaultLog;
 import io.everbook.testkit.verify.run.FaultRecord;
 import io.everbook.testkit.verify.run.RunContext;
 import io.everbook.testkit.verify.run.RunScript;
+import io.everbook.testkit.verify.scenario.Scenario;
 import org.agrona.CloseHelper;
 
 import java.nio.file.Files;
@@ -96,9 +99,7 @@ final class VerifyRun implements AutoCloseable {
             disks.put(site, disk);
             cleanup.alsoClose(disk);
         }
-        // Scenarios raise the logic version themselves, under load.
-        final RunComponents pinned = parts.with(Map.of("cluster.initialLogicVersion", "1")).with(parts.settings());
-        sites = new SiteGroup(config.sites(), workspace, market.secrets(), pinned.with(config.settings()), hosts);
+        sites = new SiteGroup(config.sites(), workspace, market.secrets(), parts.with(config.settings()), hosts);
         cleanup.alsoKill(sites);
         host = new ClientHost(market, sites, hosts, workspace, parts.opener());
         clients = new Clients(host, new HistoryWriter(workspace.history()), config.seed(), config.rate());
@@ -136,7 +137,9 @@ final class VerifyRun implements AutoCloseable {
                 end();
             }
         } catch (final RuntimeException e) {
-            tally.violated(Invariant.RUN, "the run was aborted: " + e);
+            // A violation that was found before the rig failed still counts.
+            final boolean hasFailed = !tally.violations().isEmpty() || !rig.deadUnasked().isEmpty();
+            tally.violated(Invariant.RUN, hasFailed ? "the run was aborted: " + e : RigException.violation(e));
         }
         stop();
         check();
@@ -269,6 +272,10 @@ final class VerifyRun implements AutoCloseable {
 
     private void check() {
         checks.check(evidence(caughtEarly.isEmpty() && tally.incorrect(Invariant.RUN) == 0));
+        if (config.scenario() != Scenario.ROLLING_UPGRADE && checks.lastSequence() > 0) {
+            tally.check(Invariant.RUN, checks.initialLogicVersion() == MatchingEngine.LOGIC_VERSION,
+                () -> "the exchange started at logic version " + checks.initialLogicVersion() + ", not at the newest");
+        }
         for (final String site : config.sites()) {
             endPositions(site);
             SiteLogs.unexplained(site, workspace.logs(), (number, line) -> faults.explain(site, number, line))

@@ -1,11 +1,10 @@
 package io.everbook.testkit.fault.disk;
 
-import io.everbook.api.EverbookException;
 import io.everbook.cli.support.SystemCommand;
+import io.everbook.testkit.process.RigException;
 
 import java.io.IOException;
 import java.io.RandomAccessFile;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -75,7 +74,7 @@ public final class LoopDisk implements AutoCloseable {
      * @param directory the mount point, which is created if necessary.
      * @param mebibytes the size of the disk in MiB.
      * @return the empty disk, but for {@code lost+found}.
-     * @throws EverbookException if it cannot be made.
+     * @throws RigException if it cannot be made.
      */
     public static LoopDisk create(final Path images, final Path directory, final int mebibytes) {
         LoopMount.removeLeftovers();
@@ -86,7 +85,7 @@ public final class LoopDisk implements AutoCloseable {
             disk.format(mebibytes * MEBIBYTE);
             return disk;
         } catch (final IOException e) {
-            throw new UncheckedIOException("cannot create a disk at " + directory, e);
+            throw new RigException("cannot create a disk at " + directory, e);
         }
     }
 
@@ -104,7 +103,7 @@ public final class LoopDisk implements AutoCloseable {
      * Captures the current content of the image as the state after the power cut. Later writes succeed, but are
      * discarded when power is restored.
      *
-     * @throws EverbookException if the image changes too often to be captured; stop the writers first.
+     * @throws RigException if the image changes too often to be captured; stop the writers first.
      */
     public void cutPower() {
         survivor = nextImage();
@@ -116,7 +115,7 @@ public final class LoopDisk implements AutoCloseable {
                 return;
             }
         }
-        throw new EverbookException(image + " keeps changing; stop the processes that write to " + directory);
+        throw new RigException(image + " keeps changing; stop the processes that write to " + directory);
     }
 
     /**
@@ -146,7 +145,7 @@ public final class LoopDisk implements AutoCloseable {
             Files.delete(aside);
             return torn;
         } catch (final IOException e) {
-            throw new UncheckedIOException("cannot simulate torn writes in " + directory, e);
+            throw new RigException("cannot simulate torn writes in " + directory, e);
         } finally {
             delete(old);
         }
@@ -156,7 +155,7 @@ public final class LoopDisk implements AutoCloseable {
      * Fills the disk, even while other processes write and delete files.
      *
      * @param leavingBytes the space to leave free, to within one 4 KiB block.
-     * @throws EverbookException if more space remains free.
+     * @throws RigException if more space remains free.
      */
     public void fill(final long leavingBytes) {
         final Path filler = directory.resolve(FILLER);
@@ -167,7 +166,7 @@ public final class LoopDisk implements AutoCloseable {
             free = usableBytes();
         }
         if (free > leavingBytes + BLOCK) {
-            throw new EverbookException(directory + " has " + free + " bytes free after filling it");
+            throw new RigException(directory + " has " + free + " bytes free after filling it");
         }
     }
 
@@ -255,7 +254,7 @@ public final class LoopDisk implements AutoCloseable {
         try {
             Files.deleteIfExists(file);
         } catch (final IOException e) {
-            throw new UncheckedIOException("cannot remove " + file, e);
+            throw new RigException("cannot remove " + file, e);
         }
     }
 }

@@ -1,10 +1,9 @@
 package io.everbook.testkit.fault.disk;
 
-import io.everbook.api.EverbookException;
 import io.everbook.cli.support.SystemCommand;
+import io.everbook.testkit.process.RigException;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -43,7 +42,7 @@ final class LoopMount {
      * Unmounts a disk, waiting briefly for its remaining users to exit.
      *
      * @param directory the mount point.
-     * @throws EverbookException if it stays in use.
+     * @throws RigException if it stays in use.
      */
     static void unmount(final Path directory) {
         final long deadlineNs = System.nanoTime() + BUSY_NS;
@@ -61,7 +60,7 @@ final class LoopMount {
         try (Stream<Path> devices = Files.list(DEVICES)) {
             devices.filter(LoopMount::isLeftover).forEach(LoopMount::removeLeftover);
         } catch (final IOException e) {
-            throw new UncheckedIOException("cannot list " + DEVICES, e);
+            throw new RigException("cannot list " + DEVICES, e);
         }
     }
 
@@ -78,7 +77,7 @@ final class LoopMount {
         try {
             Files.deleteIfExists(image);
         } catch (final IOException e) {
-            throw new UncheckedIOException("cannot remove " + image, e);
+            throw new RigException("cannot remove " + image, e);
         }
     }
 
@@ -100,7 +99,7 @@ final class LoopMount {
             }
             return directories;
         } catch (final IOException e) {
-            throw new UncheckedIOException("cannot read " + MOUNTS, e);
+            throw new RigException("cannot read " + MOUNTS, e);
         }
     }
 }

@@ -1,6 +1,6 @@
 package io.everbook.testkit.fault.network;
 
-import io.everbook.api.EverbookException;
+import io.everbook.testkit.process.RigException;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.io.ByteArrayOutputStream;
@@ -30,7 +30,7 @@ final class LineInput {
     boolean read(final Consumer<String> onLine) {
         final int length = (int) LibC.INSTANCE.read(fd, buffer.addressOffset(), LENGTH);
         if (length < 0 && LibC.errno() != LibC.EINTR) {
-            throw new EverbookException("cannot read the control input: errno " + LibC.errno());
+            throw new RigException("cannot read the control input: errno " + LibC.errno());
         }
         for (int i = 0; i < length; i++) {
             take(buffer.getByte(i), onLine);

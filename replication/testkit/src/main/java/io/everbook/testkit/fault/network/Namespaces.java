@@ -1,9 +1,9 @@
 package io.everbook.testkit.fault.network;
 
 import io.everbook.cli.support.SystemCommand;
+import io.everbook.testkit.process.RigException;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -91,7 +91,7 @@ final class Namespaces implements AutoCloseable {
             try (Stream<Path> files = Files.list(DIRECTORY)) {
                 remove(files.map(file -> file.getFileName().toString()).filter(Namespaces::isLeftover).toList());
             } catch (final IOException e) {
-                throw new UncheckedIOException("cannot list " + DIRECTORY, e);
+                throw new RigException("cannot list " + DIRECTORY, e);
             }
         }
     }

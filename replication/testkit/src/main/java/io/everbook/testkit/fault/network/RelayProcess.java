@@ -1,6 +1,6 @@
 package io.everbook.testkit.fault.network;
 
-import io.everbook.api.EverbookException;
+import io.everbook.testkit.process.RigException;
 
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -42,7 +42,7 @@ final class RelayProcess implements AutoCloseable {
             relay.expectOk(relay.answer("its start"));
             return relay;
         } catch (final IOException e) {
-            throw new EverbookException("cannot start the relay: " + String.join(" ", command), e);
+            throw new RigException("cannot start the relay: " + String.join(" ", command), e);
         }
     }
 
@@ -66,7 +66,7 @@ final class RelayProcess implements AutoCloseable {
             input.write(question + "\n");
             input.flush();
         } catch (final IOException e) {
-            throw new EverbookException("the relay has exited, so the hosts cannot communicate", e);
+            throw new RigException("the relay has exited, so the hosts cannot communicate", e);
         }
         return answer(question);
     }
@@ -90,19 +90,19 @@ final class RelayProcess implements AutoCloseable {
         try {
             final String answer = answers.poll(ANSWER_MS, TimeUnit.MILLISECONDS);
             if (answer == null || answer.equals(GONE)) {
-                throw new EverbookException("the relay " + (answer == null ? "did not respond to " : "exited during ")
+                throw new RigException("the relay " + (answer == null ? "did not respond to " : "exited during ")
                     + question);
             }
             return answer;
         } catch (final InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new EverbookException("interrupted while waiting for the relay", e);
+            throw new RigException("interrupted while waiting for the relay", e);
         }
     }
 
     private void expectOk(final String answer) {
         if (!answer.equals(RelayControl.OK)) {
-            throw new EverbookException("the relay refused: " + answer);
+            throw new RigException("the relay refused: " + answer);
         }
     }
 

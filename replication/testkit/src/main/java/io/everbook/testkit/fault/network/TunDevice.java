@@ -1,10 +1,9 @@
 package io.everbook.testkit.fault.network;
 
-import io.everbook.api.EverbookException;
+import io.everbook.testkit.process.RigException;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,7 +42,7 @@ final class TunDevice implements Wire {
         request.putShort(FLAGS_OFFSET, TUN_WITHOUT_HEADER);
         final int fd = LibC.INSTANCE.open(CLONE, LibC.READ_WRITE_NONBLOCK);
         if (fd < 0 || LibC.INSTANCE.ioctl(fd, TUNSETIFF, request.addressOffset()) < 0) {
-            throw new EverbookException("cannot attach to " + name + " by " + CLONE + ": errno " + LibC.errno());
+            throw new RigException("cannot attach to " + name + " by " + CLONE + ": errno " + LibC.errno());
         }
         return new TunDevice(name, fd);
     }
@@ -59,7 +58,7 @@ final class TunDevice implements Wire {
                 .filter(line -> line.startsWith(name + ":"))
                 .mapToLong(line -> Long.parseLong(line.split("[: ]+")[SENT_DROPPED])).findFirst().orElseThrow();
         } catch (final IOException e) {
-            throw new UncheckedIOException("cannot read " + STATISTICS, e);
+            throw new RigException("cannot read " + STATISTICS, e);
         }
     }
 
@@ -69,7 +68,7 @@ final class TunDevice implements Wire {
         if (read < 0) {
             final int errno = LibC.errno();
             if (errno != LibC.EAGAIN && errno != LibC.EINTR) {
-                throw new EverbookException("cannot read the TUN device: errno " + errno);
+                throw new RigException("cannot read the TUN device: errno " + errno);
             }
         }
         return (int) Math.max(0, read);

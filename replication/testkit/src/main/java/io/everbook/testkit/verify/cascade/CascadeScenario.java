@@ -4,6 +4,7 @@ import io.everbook.api.EverbookException;
 import io.everbook.cli.support.Report;
 import io.everbook.perpetuals.Perpetuals;
 import io.everbook.testkit.process.Cleanup;
+import io.everbook.testkit.process.RigException;
 import io.everbook.testkit.process.Workspace;
 
 import java.io.PrintWriter;
@@ -75,7 +76,7 @@ public final class CascadeScenario {
                 compareSizes(rounds);
             }
         } catch (final EverbookException ex) {
-            findings.fail("the run was aborted: " + ex.getMessage());
+            findings.fail(RigException.violation(ex));
         }
         if (keep || !findings.failures().isEmpty()) {
             findings.put("files", workspace.disk().toString());

@@ -27,7 +27,7 @@ final class ConfigurationFault extends RefusalFault {
         final Path file = rig.workspace().configuration(victim().name());
         try {
             own = Files.readString(file);
-            Files.writeString(file, own.replaceAll(KEY + "=.*", KEY + "=65536"));
+            Files.writeString(file, own + KEY + "=65536\n");
         } catch (final IOException e) {
             throw new UncheckedIOException("cannot change " + file, e);
         }

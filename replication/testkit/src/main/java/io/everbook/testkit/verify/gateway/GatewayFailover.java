@@ -5,6 +5,7 @@ import io.everbook.cli.support.ExitCode;
 import io.everbook.cli.support.Report;
 import io.everbook.standby.Promotion;
 import io.everbook.testkit.process.Cleanup;
+import io.everbook.testkit.process.RigException;
 import io.everbook.testkit.process.RunComponents;
 import io.everbook.testkit.process.SiteProcess;
 import io.everbook.testkit.process.Waiting;
@@ -111,7 +112,7 @@ public final class GatewayFailover {
                 failures.add("a gateway exited unexpectedly");
             }
         } catch (final EverbookException | UncheckedIOException ex) {
-            failures.add(ex.getMessage());
+            failures.add(RigException.violation(ex));
         }
     }
 

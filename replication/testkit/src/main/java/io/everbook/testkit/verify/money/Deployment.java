@@ -51,9 +51,7 @@ final class Deployment implements AutoCloseable {
     private static final String WALLET = "wallet";
     private static final int MAX_ATTEMPTS = 5;
     private static final long RETRY_MS = 2_000;
-    /** The runs measure no times, so their timeouts suit a busy machine. */
-    private static final Map<String, String> SETTINGS =
-        Map.of("engine.risk", "SPOT", "site.idleUs", "1000", "timers.profile", "WAN", "gray.commitMs", "0");
+    private static final Map<String, String> SETTINGS = Map.of("engine.risk", "SPOT");
 
     private final MoneyMarket market = new MoneyMarket();
     private final Workspace workspace;

@@ -1,7 +1,6 @@
 package io.everbook.testkit.verify.money;
 
 import io.everbook.api.ChangeInstrumentRules;
-import io.everbook.api.ChangeLogicVersion;
 import io.everbook.api.ChangeSession;
 import io.everbook.api.Command;
 import io.everbook.api.DefineAccount;
@@ -11,7 +10,6 @@ import io.everbook.api.DefineKey;
 import io.everbook.api.DefineParticipant;
 import io.everbook.api.DefineSession;
 import io.everbook.api.KeyRight;
-import io.everbook.engine.MatchingEngine;
 import io.everbook.site.access.NewKey;
 
 import java.util.ArrayList;
@@ -46,9 +44,6 @@ final class MoneyMarket {
 
     List<Command<?>> definitions() {
         final List<Command<?>> commands = new ArrayList<>();
-        for (int version = 2; version <= MatchingEngine.LOGIC_VERSION; version++) {
-            commands.add(new ChangeLogicVersion().logicVersion(version));
-        }
         commands.add(new DefineInstrument().instrument(INSTRUMENT).tickSize(1).lotSize(1).priceRange(1, 1_000)
             .quantityRange(1, 1_000));
         commands.add(new ChangeInstrumentRules().instrument(INSTRUMENT).assets(BASE, QUOTE));

@@ -5,6 +5,7 @@ import io.everbook.api.EverbookException;
 import io.everbook.cli.support.ExitCode;
 import io.everbook.cli.support.Report;
 import io.everbook.testkit.process.DutyLoop;
+import io.everbook.testkit.process.RigException;
 import io.everbook.testkit.process.Workspace;
 import org.agrona.CloseHelper;
 
@@ -39,7 +40,7 @@ final class MoneyRun {
             compareBooks(deployment);
             reconcile(deployment);
         } catch (final EverbookException | IllegalStateException e) {
-            checks.fail("the run was aborted: " + e.getMessage());
+            checks.fail(RigException.violation(e));
         }
         deployment.unexpectedErrors().forEach(checks::fail);
     }

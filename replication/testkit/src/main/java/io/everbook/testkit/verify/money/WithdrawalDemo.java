@@ -8,6 +8,7 @@ import io.everbook.cli.support.Report;
 import io.everbook.protocol.Side;
 import io.everbook.testkit.process.Cleanup;
 import io.everbook.testkit.process.Hosts;
+import io.everbook.testkit.process.RigException;
 import io.everbook.testkit.process.Waiting;
 import io.everbook.testkit.process.Workspace;
 
@@ -60,7 +61,7 @@ public final class WithdrawalDemo {
                 withdrawWithoutStandby(deployment, books, waitMs);
                 restartStandby(deployment, books);
             } catch (final EverbookException e) {
-                checks.fail("the run was aborted: " + e.getMessage());
+                checks.fail(RigException.violation(e));
             }
             deployment.unexpectedErrors().forEach(checks::fail);
         }

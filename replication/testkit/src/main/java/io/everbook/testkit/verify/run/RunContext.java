@@ -1,8 +1,6 @@
 package io.everbook.testkit.verify.run;
 
-import io.everbook.api.ChangeLogicVersion;
 import io.everbook.api.EverbookException;
-import io.everbook.engine.MatchingEngine;
 import io.everbook.testkit.measure.HostStalls;
 import io.everbook.testkit.process.SiteProcess;
 import io.everbook.testkit.process.Waiting;
@@ -33,7 +31,6 @@ public final class RunContext {
     /** The time within which a healthy quorum must respond again. */
     public static final long BOUND_MS = 15_000;
     private static final int BURST = 24;
-    private static final long REPORTS_MS = 3_000;
     private static final long ASK_NS = TimeUnit.MILLISECONDS.toNanos(40);
     private final Map<String, Object> figures = new LinkedHashMap<>();
     private final SplittableRandom random;
@@ -350,15 +347,6 @@ public final class RunContext {
      */
     public void requireLive(final boolean holds, final Supplier<String> otherwise) {
         tally.check(Invariant.I10, holds, otherwise);
-    }
-
-    /** Switches to the newest logic version, once the sites have had time to report that they support it. */
-    public void upgradeLogic() {
-        steady(REPORTS_MS);
-        for (int version = 2; version <= MatchingEngine.LOGIC_VERSION; version++) {
-            clients.administer(new ChangeLogicVersion().logicVersion(version));
-            look();
-        }
     }
 
     private boolean isHealthy(final SiteProcess site) {

@@ -42,7 +42,7 @@ final class Continents {
     private final RunContext stage;
     private final FaultTargets rig;
 
-    /** Applies the delay and loss, and raises the logic version so that the first standby gets the promotion right. */
+    /** Applies the delay and loss, and warms up the sites. */
     Continents(final RunContext stage) {
         this.stage = stage;
         rig = stage.rig();
@@ -53,7 +53,6 @@ final class Continents {
             Link.between(names(standbys), Stream.concat(names(members).stream(), Stream.of(ClientHost.NAME)).toList()));
         rig.links().bypassSoundLinks();
         stage.clients().flow(false);
-        new KeyOperator(stage);
         stage.steady(1_000);
         warmUp(BURSTS_A_SITE * rig.sites().size());
         stage.clients().flow(true);

@@ -51,7 +51,6 @@ final class Growing implements RunScript {
         operator = new Operator(stage);
         first = stage.rig().sites().stream().filter(site -> !SiteGroup.isSpare(site.name())).toList();
         stage.rig().links().bypassSoundLinks();
-        new KeyOperator(stage);
         stage.passOn();
         operator.quietly("limits double", ROLLING_MS, this::doubleTheLimits);
         roll();

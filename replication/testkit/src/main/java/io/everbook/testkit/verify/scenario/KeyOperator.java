@@ -14,10 +14,8 @@ final class KeyOperator {
 
     private final RunContext stage;
 
-    /** Raises the logic version to the latest, after the sites have had time to report that they support it. */
     KeyOperator(final RunContext stage) {
         this.stage = stage;
-        stage.upgradeLogic();
     }
 
     /** Adds or changes a key, and gives its credentials. */

@@ -1,5 +1,7 @@
 package io.everbook.testkit.verify.scenario;
 
+import io.everbook.api.ChangeLogicVersion;
+import io.everbook.engine.MatchingEngine;
 import io.everbook.testkit.process.JavaCommand;
 import io.everbook.testkit.process.ReleasedBuild;
 import io.everbook.testkit.process.RunComponents;
@@ -29,6 +31,7 @@ import java.util.List;
  */
 final class RollingUpgrade implements RunScript {
     private static final long SILENCE_MS = 400;
+    private static final long REPORTS_MS = 3_000;
 
     private RunContext stage;
     private Operator operator;
@@ -45,7 +48,7 @@ final class RollingUpgrade implements RunScript {
             roll("forth", true, true);
             roll("back", false, true);
             roll("forth for good", true, false);
-            operator.quietly("the rules switched", SILENCE_MS, () -> new KeyOperator(stage));
+            operator.quietly("the rules switched", SILENCE_MS, this::raiseLogicVersion);
             final ClientProcess.Result result = guest.end();
             stage.measured("orders of a released client", result.accepted());
             stage.check(Invariant.I1, result.isSound(), () -> "the released client: " + result);
@@ -59,12 +62,20 @@ final class RollingUpgrade implements RunScript {
         for (final SiteProcess site : sites) {
             operator.quietly(what + ", " + site.name(), SILENCE_MS, () -> {
                 site.runOn(build);
-                operator.edit(site, file -> file.compute("site.warmUp", (key, ms) -> isNew ? "1000" : null));
                 operator.restart(site, sites);
                 if (allLead && site != sites.get(sites.size() - 1)) {
                     leadInTurn();
                 }
             });
+        }
+    }
+
+    /** Waits until the sites have reported their builds. A version that is already in force is acknowledged. */
+    private void raiseLogicVersion() {
+        stage.steady(REPORTS_MS);
+        for (int version = 2; version <= MatchingEngine.LOGIC_VERSION; version++) {
+            stage.clients().administer(new ChangeLogicVersion().logicVersion(version));
+            stage.look();
         }
     }
 

@@ -103,8 +103,9 @@ public enum Scenario {
      */
     public RunComponents parts(final int rate) {
         if (this == ROLLING_UPGRADE) {
+            // The oldest release does not know the key site.warmUp.
             return new RunComponents(ReleasedBuild.siteJava(), ControlledSite.class.getName(), ExchangeClient::new,
-                Map.of("site.warmUp", "", "site.idleUs", "1000", "cluster.initialLogicVersion", ""));
+                Map.of("site.warmUp", ""));
         }
         if (isHeavy(rate)) {
             return new RunComponents(
