@@ -71,6 +71,7 @@ install_tools() {
     command -v ip >/dev/null || [[ -x /sbin/ip ]] || packages+=(iproute2)
     command -v nft >/dev/null || [[ -x /usr/sbin/nft ]] || packages+=(nftables)
     command -v wg >/dev/null || packages+=(wireguard-tools)
+    command -v wireguard-go >/dev/null || packages+=(wireguard-go)
     command -v curl >/dev/null || packages+=(curl)
     command -v openssl >/dev/null || packages+=(openssl)
     command -v chromium >/dev/null || packages+=(chromium)
@@ -106,12 +107,16 @@ prepare() {
     mvn -version
 }
 
-# Runs "mvn verify" with further options, lists the ten slowest classes, and counts the tests that skipped themselves.
-# The whole output stays in $work/maven.log.
 maven_tests() {
+    reporting_tests mvn -B -ntp verify "$@"
+}
+
+# Runs a Maven command, lists the ten slowest classes, and counts the tests that skipped themselves.
+# The whole output stays in $work/maven.log.
+reporting_tests() {
     local status=0 line
     find . -path '*/target/surefire-reports/*' -delete
-    mvn -B -ntp verify "$@" 2>&1 | tee "$work/maven.log" || status=$?
+    "$@" 2>&1 | sed -u 's/\x1b\[[0-9;]*m//g' | tee "$work/maven.log" || status=$?
     echo "The ten slowest test classes:"
     sed -n 's/.*Time elapsed: \([0-9.,]*\) s.* -- in \(.*\)/\1 s \2/p' "$work/maven.log" | sort -rn | sed -n 1,10p
     while IFS= read -r line; do

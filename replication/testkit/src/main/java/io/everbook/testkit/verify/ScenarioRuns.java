@@ -75,7 +75,7 @@ final class ScenarioRuns {
     }
 
     private void unknown(final Scenario scenario, final String key, final String cause) {
-        report.line("  %s is %s: %s", scenario.label(), Verdict.UNKNOWN, cause);
+        tell(scenario.label() + " is " + Verdict.UNKNOWN + ": " + cause);
         results.add(Map.of("scenario", scenario.label(), "verdict", Verdict.UNKNOWN.name(), key, cause));
     }
 
@@ -87,16 +87,17 @@ final class ScenarioRuns {
             keep, false, scenario);
         final Workspace workspace = new Workspace("verify", config.directory());
         report.line("%s, seed %d", scenario.label(), config.seed());
-        final Cleanup cleanup = new Cleanup(workspace);
-        try (VerifyRun run = new VerifyRun(config, workspace, scenario.parts(config.rate()), cleanup, this::tell)) {
+        final Verdict verdict;
+        try (Cleanup cleanup = new Cleanup(workspace);
+            VerifyRun run = new VerifyRun(config, workspace, scenario.parts(config.rate()), cleanup, this::tell)) {
             run.play(scenario.play());
             tell(scenario, run, workspace);
-            if (run.verdict() == Verdict.VALID && !keep) {
-                workspace.removeFiles();
-                workspace.removeTemporary();
-            }
-        } finally {
-            cleanup.close();
+            verdict = run.verdict();
+        }
+        // The mount points can be removed only now.
+        if (verdict == Verdict.VALID && !keep) {
+            workspace.removeFiles();
+            workspace.removeTemporary();
         }
     }
 

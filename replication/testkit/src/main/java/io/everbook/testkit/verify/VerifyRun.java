@@ -272,9 +272,10 @@ final class VerifyRun implements AutoCloseable {
 
     private void check() {
         checks.check(evidence(caughtEarly.isEmpty() && tally.incorrect(Invariant.RUN) == 0));
-        if (config.scenario() != Scenario.ROLLING_UPGRADE && checks.lastSequence() > 0) {
-            tally.check(Invariant.RUN, checks.initialLogicVersion() == MatchingEngine.LOGIC_VERSION,
-                () -> "the exchange started at logic version " + checks.initialLogicVersion() + ", not at the newest");
+        if (config.scenario() != Scenario.ROLLING_UPGRADE && counts.acknowledged() > 0
+            && checks.initialLogicVersion() != MatchingEngine.LOGIC_VERSION) {
+            throw new RigException("the exchange started at logic version " + checks.initialLogicVersion()
+                + ", but a user's new exchange starts at " + MatchingEngine.LOGIC_VERSION);
         }
         for (final String site : config.sites()) {
             endPositions(site);

@@ -135,19 +135,20 @@ public final class LoopDisk implements AutoCloseable {
      * @return the number of unsynced pages kept.
      */
     public int restorePower(final long seed) {
-        final Path old = swap();
+        final Path old = image;
         final Path aside = images.resolve(old.getFileName() + ".mount");
         try {
             Files.createDirectories(aside);
-            LoopMount.mount(old, aside, ",ro");
+            // The old image cannot be mounted again while any other mount namespace still has a copy of its mount.
+            SystemCommand.run("mount", "--bind", directory.toString(), aside.toString());
+            swap();
             final int torn = new TornWrites(seed).mix(aside, directory);
             LoopMount.unmount(aside);
             Files.delete(aside);
+            delete(old);
             return torn;
         } catch (final IOException e) {
             throw new RigException("cannot simulate torn writes in " + directory, e);
-        } finally {
-            delete(old);
         }
     }
 
@@ -202,9 +203,9 @@ public final class LoopDisk implements AutoCloseable {
      * Repairs a disk that failed. Processes that use it must have ended or be about to.
      */
     public void repair() {
-        LoopMount.unmount(directory);
-        SystemCommand.run("sh", "-c", "e2fsck -f -p \"$0\" || [ $? -eq 1 ]", image.toString());
-        LoopMount.mount(image, directory, "");
+        cutPower();
+        SystemCommand.run("sh", "-c", "e2fsck -f -p \"$0\" || [ $? -eq 1 ]", survivor.toString());
+        restorePower();
     }
 
     /**
@@ -227,7 +228,7 @@ public final class LoopDisk implements AutoCloseable {
             file.setLength(length);
         }
         LoopMount.format(image);
-        LoopMount.mount(image, directory, "");
+        LoopMount.mount(image, directory);
     }
 
     private Path swap() {
@@ -235,7 +236,7 @@ public final class LoopDisk implements AutoCloseable {
             throw new IllegalStateException("power was not cut");
         }
         LoopMount.unmount(directory);
-        LoopMount.mount(survivor, directory, "");
+        LoopMount.mount(survivor, directory);
         final Path old = image;
         image = survivor;
         survivor = null;

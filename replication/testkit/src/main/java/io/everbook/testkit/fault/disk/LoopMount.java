@@ -33,9 +33,8 @@ final class LoopMount {
             "-E", "lazy_itable_init=0,lazy_journal_init=0", image.toString());
     }
 
-    static void mount(final Path image, final Path directory, final String options) {
-        SystemCommand.run(
-            "mount", "-t", "ext4", "-o", "loop,noatime" + options, image.toString(), directory.toString());
+    static void mount(final Path image, final Path directory) {
+        SystemCommand.run("mount", "-t", "ext4", "-o", "loop,noatime", image.toString(), directory.toString());
     }
 
     /**

@@ -17,6 +17,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
@@ -134,6 +135,32 @@ class LoopDiskTest {
     }
 
     @Test
+    void shouldComeBackWhileAnotherMountNamespaceHoldsTheDisk() throws IOException {
+        for (final Runnable fault : List.<Runnable>of(this::tear, this::failAndRepair)) {
+            final Process holder = new ProcessBuilder("unshare", "--mount", "sh", "-c", "echo; exec cat").start();
+            try {
+                assertThat(holder.getInputStream().read()).isEqualTo('\n');
+
+                fault.run();
+
+                assertThat(Files.writeString(file, "again")).hasContent("again");
+            } finally {
+                holder.destroyForcibly().onExit().join();
+            }
+        }
+    }
+
+    private void tear() {
+        disk.cutPower();
+        disk.restorePower(SEED);
+    }
+
+    private void failAndRepair() {
+        disk.failReadOnly();
+        disk.repair();
+    }
+
+    @Test
     void shouldRefuseToRestorePowerThatWasNotCut() {
         assertThatThrownBy(() -> disk.restorePower()).isInstanceOf(IllegalStateException.class);
     }
@@ -167,7 +194,7 @@ class LoopDiskTest {
         final Path mounted = Files.createDirectory(directory.resolve("left"));
         Files.write(image, new byte[8 << 20]);
         LoopMount.format(image);
-        LoopMount.mount(image, mounted, "");
+        LoopMount.mount(image, mounted);
         assertThat(mounted.resolve("lost+found")).exists();
         LoopMount.removeLeftovers();
         assertThat(mounted.resolve("lost+found")).doesNotExist();
