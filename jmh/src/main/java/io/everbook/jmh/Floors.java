@@ -20,7 +20,7 @@ import java.util.TreeMap;
  */
 public final class Floors {
     private static final String PEER = "Orders.messages exchange-core";
-    private static final List<Floor> GENERATED = List.of(
+    private static final List<Floor> WIDE = List.of(
         new Floor("Orders.messages core", PEER, 1),
         new Floor("Orders.messages front-door", PEER, 0.3),
         new Floor("Records.journal", "Records.queue", 0.3));
@@ -47,7 +47,7 @@ public final class Floors {
     /**
      * Runs the benchmarks and checks their results.
      *
-     * @param args none for the benchmarks that need no recorded flow, or {@code trading} for those on that flow.
+     * @param args {@code trading} for the benchmarks on that flow, or none for the others.
      * @throws RunnerException if one cannot be run.
      */
     public static void main(final String... args) throws RunnerException {
@@ -98,7 +98,7 @@ public final class Floors {
                 faults.add(name + " allocates " + allocated + " bytes per operation; the limit is " + most);
             }
         });
-        for (final Floor floor : trading ? TRADING : GENERATED) {
+        for (final Floor floor : trading ? TRADING : WIDE) {
             final double ratio = rates.get(floor.name) / rates.get(floor.baseline);
             if (!(ratio >= floor.ratio)) {
                 faults.add(floor.name + " has " + ratio + " of the throughput of " + floor.baseline

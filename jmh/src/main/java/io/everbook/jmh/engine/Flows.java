@@ -12,6 +12,7 @@ final class Flows {
     private static final String RESTING = "resting-";
     private static final String LEVELS = "levels-";
     private static final String INSTRUMENTS = "instruments-";
+    private static final int TRADING_MESSAGES = 500_000;
     private static final int WIDE_MESSAGES = 2_000_000;
     private static final int RESTING_MESSAGES = 1_000_000;
     /** The fixed number of orders in the flows that vary the number of levels or instruments. */
@@ -24,13 +25,17 @@ final class Flows {
     /**
      * Finds or makes a flow.
      *
-     * @param name {@code wide}; {@code resting-N} for N orders at rest; {@code levels-N} or {@code instruments-N} for
-     *             100,000 of them on N levels a side, or in as many books; or the file of a recorded flow.
+     * @param name {@code trading}; {@code wide}; {@code resting-N} for N orders at rest; {@code levels-N} or
+     *             {@code instruments-N} for 100,000 of them on N levels a side, or in as many books; or the file of a
+     *             recorded flow.
      * @return the flow.
      */
     static Flow of(final String name) {
         if (name.endsWith(FlowFiles.MARKET_SUFFIX)) {
             return MarketDay.read(Path.of(name));
+        }
+        if (name.equals(FlowFiles.TRADING)) {
+            return TradingFlow.make(TRADING_MESSAGES, SEED);
         }
         if (name.equals(WIDE)) {
             return WideFlow.make(WIDE_MESSAGES, SEED);

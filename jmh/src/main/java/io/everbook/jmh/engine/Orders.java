@@ -10,7 +10,7 @@ import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Setup;
 
 /**
- * Measures messages per second on a recorded flow or a wide book. It compares Everbook's order books with those of
+ * Measures messages per second on a generated or recorded flow. It compares Everbook's order books with those of
  * other engines, all called directly, and with the full command path.
  */
 public class Orders extends Defaults {
@@ -22,7 +22,7 @@ public class Orders extends Defaults {
     private String engine;
 
     /** The name of a generated flow, or of a recorded flow in the directory {@code EVERBOOK_DATA}. */
-    @Param({"trading", "wide", "normal"})
+    @Param({"trading", "wide"})
     private String flow;
 
     private Flow messages;
@@ -35,7 +35,7 @@ public class Orders extends Defaults {
     /** Runs the flow once, so that the sender knows the exchange's responses. */
     @Setup(Level.Trial)
     public void rehearse() {
-        messages = Flows.of(FlowFiles.find(flow));
+        messages = Flows.of(new FlowFiles().find(flow));
         if (messages.size() < MESSAGES) {
             throw new EverbookException(
                 "the flow " + flow + " has " + messages.size() + " messages, but this benchmark needs " + MESSAGES);

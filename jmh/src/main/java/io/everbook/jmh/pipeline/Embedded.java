@@ -38,7 +38,7 @@ public class Embedded extends Defaults {
      */
     @Setup(Level.Trial)
     public void open() throws IOException {
-        final CyclicFlow commands = CyclicFlow.of(FlowFiles.find(flow));
+        final CyclicFlow commands = CyclicFlow.of(new FlowFiles().find(flow));
         round = new Round(
             Contender.everbook(Path.of(System.getProperty("java.io.tmpdir")), Durability.PROCESS), commands, 0);
         round.send(commands.size());

@@ -62,10 +62,10 @@ final class PipelineReport {
         final Map<String, Object> cycle = flow.expected(flow.size()).summary();
         Machine.describe(report);
         report.line("Flow %s: %,d commands and %,d trades per cycle. Every round made the reference book's trades.",
-            options.flow(), flow.size(), cycle.get("trades"));
+            options.source(), flow.size(), cycle.get("trades"));
         cycle.put("commands", flow.size());
-        report.field("flow", options.flow()).field("cycle", cycle).field("tradesEqual", true)
-            .field("durability", options.durability().name()).field("rate", options.rate());
+        report.field("flow", options.flow()).field("source", options.source()).field("cycle", cycle)
+            .field("tradesEqual", true).field("durability", options.durability().name()).field("rate", options.rate());
     }
 
     private void describeEverbook() {

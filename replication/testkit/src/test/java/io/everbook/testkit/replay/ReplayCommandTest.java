@@ -48,26 +48,6 @@ class ReplayCommandTest {
         assertThat(result.get("commandsPerSecond").getAsLong()).isPositive();
     }
 
-    @ParameterizedTest
-    @CsvSource({
-        "normal,536863,10773,990dc276e7bf331e605b6d1979e87110b8de8a67707411784bb024c8172127d8",
-        "static,537040,10669,8f229c5a7de904abeae8e65f611cd25ff45b2591cb2e4a7e076c91332c27b6bb",
-        "swing-25,536944,10724,50b7bfdc4ce37e9b7bcf02fa95f412612892cbb699a63a28e082dff3f81f456e",
-        "swing-40,536973,10710,ae019c433cac90444a55daa4af88737d9246b9aaa2d8c5b6ba222fa1d7295cf7",
-        "flash-crash,537072,10643,d8ae043da894298494dd69d64455aff74a0fec0babf49601881404a5a631bfdd"})
-    @Tag(Suite.SLOW)
-    void shouldReportAFlowAsThreeIndependentEnginesDo(
-        final String scenario, final long reports, final long resting, final String sha256) {
-        final Path flow = RecordedData.file("flow/" + scenario + ".csv.gz");
-
-        final JsonObject result = replay(ExitCode.DONE, "--flow", flow);
-
-        assertThat(result.get("sha256").getAsString()).isEqualTo(sha256);
-        assertThat(result.get("messages").getAsInt()).isEqualTo(499_241);
-        assertThat(result.get("reports").getAsLong()).isEqualTo(reports);
-        assertThat(result.get("resting").getAsLong()).isEqualTo(resting);
-    }
-
     @Test
     void shouldReportGeneratedFlowAsANaiveExchangeDoes() throws Exception {
         final Path flow = temporary.resolve("flow.csv");

@@ -29,7 +29,7 @@ import java.util.concurrent.Callable;
  */
 @Command(
     name = "engine",
-    description = "Compare the engine with exchange-core and Parity on recorded flows and a wide book. Exits with 1 if"
+    description = "Compare the engine with exchange-core and Parity on generated and recorded flows. Exits with 1 if"
         + " their outputs differ, or if the engine allocates memory or is slower than --floor.")
 public final class EngineBenchCommand implements Callable<Integer> {
     /** Growing tables allocate a few bytes per message, whereas one object per message would take 16 or more. */
@@ -43,14 +43,14 @@ public final class EngineBenchCommand implements Callable<Integer> {
 
     @Option(names = "--flows", split = ",", paramLabel = "NAME",
         defaultValue = "trading,goog,normal,wide",
-        description = "Flows to run: the name of a recorded flow, goog (a real day on NASDAQ), wide (many price"
-            + " levels), resting-N (N resting orders), levels-N (100,000 orders on N levels per side) or instruments-N"
-            + " (100,000 orders in N books). Default: ${DEFAULT-VALUE}.")
+        description = "Flows to run. Generated: trading (frequent trades), wide (many price levels), resting-N (N"
+            + " resting orders), levels-N (100,000 orders on N levels per side) or instruments-N (100,000 orders in N"
+            + " books). Recorded: goog (a real day on NASDAQ) or the name of another flow in --data. Default:"
+            + " ${DEFAULT-VALUE}, without those whose file is missing.")
     private List<String> flows;
 
-    @Option(names = "--data", paramLabel = "DIR", defaultValue = "${env:EVERBOOK_DATA:-../shared/data}",
-        description = "Directory of the recorded flows (default: the environment variable EVERBOOK_DATA).")
-    private Path data;
+    @Mixin
+    private FlowFiles files;
 
     @Option(names = "--forks", paramLabel = "N", defaultValue = "1",
         description = "Number of JVM forks per engine (default: ${DEFAULT-VALUE}).")
@@ -83,15 +83,15 @@ public final class EngineBenchCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         OptionRange.positive(spec, "--forks", "--rounds");
         OptionRange.within(spec, 0, Integer.MAX_VALUE, "--floor");
-        flows.forEach(flow -> FlowFiles.find(data, flow));
+        final Map<String, String> sources = selectFlows();
         Machine.describe(report);
         report.field("flags", EngineBenchmark.FLAGS);
         report.line("Each engine runs in its own JVM with %s", String.join(" ", EngineBenchmark.FLAGS));
         final Map<String, Object> figures = new LinkedHashMap<>();
         boolean passed = true;
-        for (final String flow : flows) {
+        for (final String flow : sources.keySet()) {
             final EngineBenchmark race =
-                new EngineBenchmark(FlowFiles.find(data, flow), rounds, engine -> showProgress(flow, engine));
+                new EngineBenchmark(sources.get(flow), rounds, engine -> showProgress(flow, engine, sources.size()));
             race.run(forks);
             race.tell(flow, report);
             figures.put(flow, race.described());
@@ -103,6 +103,23 @@ public final class EngineBenchCommand implements Callable<Integer> {
         }
         report.field("flows", figures).field("passed", passed).end();
         return passed ? ExitCode.DONE : ExitCode.CHECK_FAILED;
+    }
+
+    /** Returns the source of each flow to run. Only a default flow may be missing, and the report then names it. */
+    Map<String, String> selectFlows() {
+        final boolean isDefault = !spec.commandLine().getParseResult().hasMatchedOption("--flows");
+        final Map<String, String> sources = new LinkedHashMap<>();
+        final Map<String, String> skipped = new LinkedHashMap<>();
+        for (final String flow : flows) {
+            if (isDefault && files.isMissing(flow)) {
+                skipped.put(flow, files.whyMissing(flow));
+                report.line("Skipping the flow %s: %s", flow, skipped.get(flow));
+            } else {
+                sources.put(flow, files.find(flow));
+            }
+        }
+        report.field("skipped", skipped);
+        return sources;
     }
 
     private void draw(final String flow, final EngineBenchmark race) {
@@ -126,8 +143,8 @@ public final class EngineBenchCommand implements Callable<Integer> {
             "Service time per message in ns, flow " + flows.get(0), latencies, EngineBenchmark.ENTRANTS, "%.0f"));
     }
 
-    private void showProgress(final String flow, final String engine) {
+    private void showProgress(final String flow, final String engine, final int flowCount) {
         spec.commandLine().getErr().printf("process %d of %d: %s on the flow %s%n",
-            ++started, (long) flows.size() * forks * EngineBenchmark.ENTRANTS.size(), engine, flow).flush();
+            ++started, (long) flowCount * forks * EngineBenchmark.ENTRANTS.size(), engine, flow).flush();
     }
 }

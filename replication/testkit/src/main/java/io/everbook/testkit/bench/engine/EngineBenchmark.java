@@ -114,8 +114,9 @@ final class EngineBenchmark {
     void tell(final String name, final Report report) {
         final JsonObject any = results.get(CORE).get(0);
         report.line("");
-        report.line("%s: %,d messages, %,d reports, %s", name, any.get("messages").getAsLong(),
-            any.get("lines").getAsLong(), isAgreed() ? "all hashes equal" : "HASHES DIFFER");
+        report.line("%s (%s): %,d messages, %,d reports, %s", name, flow.equals(name) ? "generated" : flow,
+            any.get("messages").getAsLong(), any.get("lines").getAsLong(),
+            isAgreed() ? "all hashes equal" : "HASHES DIFFER");
         report.line("%-18s %7s %6s %10s %7s %7s %8s %12s",
             "", "M/s", "ratio", "bytes/msg", "p50 ns", "p99 ns", "p99.9 ns", "bytes/order");
         ENTRANTS.forEach(entrant -> report.line("%-18s %7.2f %6.2f %10.1f %7.0f %7.0f %8.0f %12s", entrant,
@@ -152,6 +153,7 @@ final class EngineBenchmark {
 
     Map<String, Object> described() {
         final Map<String, Object> described = new LinkedHashMap<>();
+        described.put("source", flow);
         described.put("hashesEqual", isAgreed());
         described.put("sha256", results.get(CORE).get(0).get("sha256").getAsString());
         described.put("timerNs", median(CORE, "timerNs"));

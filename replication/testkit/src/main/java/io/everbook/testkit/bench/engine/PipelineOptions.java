@@ -1,6 +1,7 @@
 package io.everbook.testkit.bench.engine;
 
 import io.everbook.api.Durability;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 import java.nio.file.Path;
@@ -10,14 +11,13 @@ import java.util.List;
  * The options of {@code bench pipeline}, which the command and its child process share.
  */
 public final class PipelineOptions {
-    @Option(names = "--flow", paramLabel = "NAME", defaultValue = "trading",
+    @Option(names = "--flow", paramLabel = "NAME", defaultValue = FlowFiles.TRADING,
         description = "Flow to run: trading, goog, or another flow of 'bench engine' for one book (default:"
             + " ${DEFAULT-VALUE}).")
     private String flow;
 
-    @Option(names = "--data", paramLabel = "DIR", defaultValue = "${env:EVERBOOK_DATA:-../shared/data}",
-        description = "Directory of the recorded flows (default: the environment variable EVERBOOK_DATA).")
-    private Path data;
+    @Mixin
+    private FlowFiles files;
 
     @Option(names = "--dir", paramLabel = "DIR", defaultValue = "${sys:java.io.tmpdir}",
         description = "Directory on the disk to measure, for temporary journals (default: the temporary directory).")
@@ -61,7 +61,7 @@ public final class PipelineOptions {
 
     /** {@return the file of a recorded flow, or the name of a generated one} */
     public String source() {
-        return FlowFiles.find(data, flow);
+        return files.find(flow);
     }
 
     /** {@return the directory in which the journals' directories are created} */
