@@ -30,7 +30,8 @@ class JournalRepairTest {
     @Test
     void shouldRefuseAJournalAheadOfTheLogUntilItIsCut() throws IOException {
         try (TestCluster sites = new TestCluster("ahead")) {
-            sites.startAll();
+            // A report or timer that is in flight at the shutdown would put the log ahead of the journal.
+            sites.set("divergence.interval", "0").set("snapshot.interval", "0").startAll();
             TestFlow.define(sites);
             TestFlow.trade(sites, "trader-1", 1, 10);
             assertStatus(sites);

@@ -58,7 +58,7 @@ class QuarantineTest {
 
     @Test
     void shouldSkipAnOrderWhoseRecordIsTooLargeAtAnOldLogicVersion() {
-        try (TestCluster sites = new TestCluster("oversized")) {
+        try (TestCluster sites = new TestCluster("oversized").set("cluster.initialLogicVersion", "1")) {
             sites.set("cluster.members", "alpha=0@" + sites.ingressEndpoint(0)).start(0, "smallBlocks");
             sites.awaitReady(0);
             TestFlow.define(sites);

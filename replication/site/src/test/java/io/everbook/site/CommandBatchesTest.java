@@ -32,8 +32,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class CommandBatchesTest {
     private static final int PARTITION = 1;
-    /** A term and a connection came before. */
-    private static final int FIRST = 3;
+    /** A term, two connections and a report came before. */
+    private static final int FIRST = 5;
 
     private final CommandBatchWriter batch = new CommandBatchWriter(PARTITION);
     private final UnsafeBuffer command = new UnsafeBuffer(new byte[Command.MAX_ENCODED_LENGTH]);
@@ -49,8 +49,8 @@ class CommandBatchesTest {
         }
 
         assertThat(records(directory)).extracting(each -> each.position)
-            .containsExactly(0L, 0L, 1_000L, 1_000L, 1_000L, 1_000L, 1_000L);
-        assertThat(records(directory)).extracting(each -> each.events).containsExactly(0, 0, 1, 1, 1, 1, 1);
+            .containsExactly(0L, 0L, 0L, 0L, 1_000L, 1_000L, 1_000L, 1_000L, 1_000L);
+        assertThat(records(directory)).extracting(each -> each.events).containsExactly(0, 0, 1, 0, 1, 1, 1, 1, 1);
     }
 
     @Test

@@ -1,6 +1,5 @@
 package io.everbook.site;
 
-import io.everbook.api.ChangeLogicVersion;
 import io.everbook.api.Command;
 import io.everbook.api.DefineParticipant;
 import io.everbook.client.compact.CommandPacker;
@@ -56,18 +55,14 @@ class CompactBatchesTest {
             .isEqualTo(CommandRefusedDecoder.TEMPLATE_ID);
     }
 
-    /** Logs on, raises the logic version, sends a batch and returns the response to it. */
+    /** Logs on, sends a batch and returns the response to it. */
     private byte[] respond(final Path site, final int logicVersion, final int request, final boolean isCompact) {
         number = 0;
-        try (LoneLeader leader = new LoneLeader(site, Genesis.OPERATOR_PARTICIPANT, StopPoints.NONE)) {
-            leader.reportNewestLogicVersion();
+        try (LoneLeader leader = new LoneLeader(site, Genesis.OPERATOR_PARTICIPANT, StopPoints.NONE, logicVersion)) {
             command.setMemory(0, command.capacity(), (byte) 0);
             final LogonEncoder logon = new LogonEncoder().wrapAndApplyHeader(command, 0, new MessageHeaderEncoder());
             logon.header().session(Genesis.OPERATOR_SESSION).partition(PARTITION).reserved(request);
             leader.bring(command, 0, logon.limit());
-            for (int version = 2; version <= logicVersion; version++) {
-                leader.bring(command, 0, encode(new ChangeLogicVersion().logicVersion(version)));
-            }
             leader.egress.clear();
 
             final CommandPacker batch = new CommandPacker(PARTITION, () -> isCompact);

@@ -13,7 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class DivergenceTest {
     @Test
     void shouldHaltTheOneSiteThatDiffersThoughItLeads() {
-        try (TestCluster sites = new TestCluster("diverge").set("divergence.interval", "200")) {
+        try (TestCluster sites = new TestCluster("diverge")) {
             sites.start(0, "plant", "DIVERGENT");
             sites.start(1);
             sites.awaitLeader();

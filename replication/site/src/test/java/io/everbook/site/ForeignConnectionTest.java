@@ -31,7 +31,8 @@ class ForeignConnectionTest {
     @Test
     void shouldTakeNobodysWordForTheConnectionOfAnother() {
         try (TestCluster sites = new TestCluster("foreign")) {
-            sites.startAll();
+            // The sites must add no reports or timers between the operator's records.
+            sites.set("divergence.interval", "0").set("snapshot.interval", "0").startAll();
             try (BareClient operator = new BareClient(sites, "operator", "1:" + TestCluster.PRIVATE_KEY);
                 MediaDriver driver = MediaDriver.launch(new MediaDriver.Context()
                     .aeronDirectoryName(sites.aeronDirectory("stranger")).dirDeleteOnShutdown(true)

@@ -42,9 +42,9 @@ class HostedSiteTest {
         final Error fault = new OutOfMemoryError("injected");
         try (TestCluster sites = new TestCluster("fatal")) {
             sites.startAll();
+            TestFlow.define(sites);
             sites.process(HERE).kill();
             sites.awaitLeader();
-            TestFlow.define(sites);
             final Path file = sites.writeConfig(HERE);
             final SiteParts parts = SiteParts.real((point, sequence) -> {
                 if (point == StopPoint.BEFORE_APPEND && sequence == FAILING_SEQUENCE) {

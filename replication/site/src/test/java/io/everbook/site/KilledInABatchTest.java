@@ -20,12 +20,12 @@ class KilledInABatchTest {
     @Test
     void shouldHoldTheSameAsTheOthersAfterItWasGoneInTheMiddleOfAMessage() {
         try (TestCluster sites = new TestCluster("batches")) {
-            sites.start(0);
-            sites.start(1);
-            List.of(0, 1).forEach(sites::awaitReady);
+            sites.startAll();
             TestFlow.define(sites);
+            sites.process(2).kill();
+            final int leader = sites.awaitLeader();
             trade(sites);
-            final long middle = middleOfABatch(sites.directory(0));
+            final long middle = middleOfABatch(sites.directory(leader));
 
             final SiteProcess late = sites.start(2, "halt", "AFTER_APPEND", Long.toString(middle));
             assertThat(late.awaitExit(30)).isEqualTo(TestSiteMain.HALTED);

@@ -66,7 +66,7 @@ class LogicVersionTest {
 
     @Test
     void shouldOpenANewExchangeAtTheNewestVersionOnceEveryMemberHasJoined() {
-        try (TestCluster sites = new TestCluster("initial").set("cluster.initialLogicVersion", "")) {
+        try (TestCluster sites = new TestCluster("initial")) {
             // The test client does not resend, so a pause must not cause an election.
             sites.set("timers.profile", "WAN").set("gray.pauseMs", "0").set("gray.commitMs", "0");
             sites.start(0);

@@ -54,14 +54,21 @@ public final class LoneLeader implements AutoCloseable {
     private long position;
 
     /**
-     * Starts it: the log has brought a term, and the connection of a participant.
+     * Starts a new exchange: the log has brought a term, the site's connection and first report, which selects the
+     * newest logic version, and the connection of a participant.
      *
      * @param directory of the site.
      * @param participant that is connected.
      * @param stopPoints reached on the way.
      */
     public LoneLeader(final Path directory, final int participant, final StopPoints stopPoints) {
-        final SiteConfig config = SiteConfigTest.load("site.dir", directory.toString());
+        this(directory, participant, stopPoints, MatchingEngine.LOGIC_VERSION);
+    }
+
+    LoneLeader(final Path directory, final int participant, final StopPoints stopPoints, final int logicVersion) {
+        final SiteConfig config = new SiteConfig().name("solo").directory(directory).clusterSecret("alone")
+            .members(SiteMember.parseAll("solo=0@127.0.0.1:9000")).participant(1, Participants.digest("operator"))
+            .aeronDirectory(directory + "-driver").conclude();
         files = SiteDirectory.open(config.directory());
         final SiteParts parts = SiteParts.real(stopPoints, halts::add, System.out);
         final SiteState state = new SiteState();
@@ -69,12 +76,14 @@ public final class LoneLeader implements AutoCloseable {
             snapshot -> SiteRecords.open(config, files, parts, state, snapshot), state, stopPoints,
             new FailureLog(directory, Log.to(System.err)),
             new DivergenceWatch(config, Roster.of(config), what -> { }, SiteSeed.Promise.NONE),
+            // Without snapshots by the clock, the only timers are those of the engine.
             new LogSnapshots(new SnapshotRule(0, 2), files.cluster(), files.journal()),
             new LeaderMoves(new SiteClock(), () -> { }),
             new ClusterSide(cluster -> () -> position, cluster -> this::sent), halts::add);
         client = client(CONNECTION, participant);
         service.onStart(cluster(), null);
         beginTerm();
+        report(logicVersion);
         service.onSessionOpen(client, ++time);
     }
 
@@ -111,14 +120,15 @@ public final class LoneLeader implements AutoCloseable {
         files.close();
     }
 
-    /** The only site reports that it supports the newest logic version. */
-    public void reportNewestLogicVersion() {
+    private void report(final int initialVersion) {
         final ClientSession site = client(CONNECTION + 1, Genesis.SITES);
         final SiteReportEncoder report = new SiteReportEncoder()
             .wrapAndApplyHeader(new UnsafeBuffer(new byte[Command.MAX_ENCODED_LENGTH]), 0, new MessageHeaderEncoder());
-        report.members(1).maxLogicVersion(MatchingEngine.LOGIC_VERSION).header().partition(1);
+        report.members(1).maxLogicVersion(MatchingEngine.LOGIC_VERSION).header().partition(1)
+            .reserved2(initialVersion);
         service.onSessionOpen(site, ++time);
         service.onSessionMessage(site, ++time, report.buffer(), 0, report.limit(), null);
+        egress.clear();
     }
 
     /** The consensus module closes before the service has read all of the log. */

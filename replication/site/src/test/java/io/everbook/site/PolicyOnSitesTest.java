@@ -72,7 +72,7 @@ class PolicyOnSitesTest {
     /** The first reports arrive under logic version 1, which does not record policies. */
     @Test
     void shouldReportThePoliciesOfANewClusterWithoutPeriodicReports() {
-        try (TestCluster sites = new TestCluster("first-policies").set("cluster.initialLogicVersion", "")
+        try (TestCluster sites = new TestCluster("first-policies").set("divergence.interval", "0")
             .set("engine.risk", "SPOT").set("engine.laterRisk", "POSITION")) {
             TestFlow.ALL.forEach(sites::start);
             TestFlow.ALL.forEach(sites::awaitReady);

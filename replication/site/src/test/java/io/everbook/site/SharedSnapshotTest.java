@@ -2,13 +2,9 @@ package io.everbook.site;
 
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.RecordingLog;
-import io.everbook.api.ChangeLogicVersion;
 import io.everbook.api.NewOrder;
 import io.everbook.embedded.SnapshotFile;
-import io.everbook.protocol.LogicVersionChangedDecoder;
-import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.testing.Suite;
-import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -26,7 +22,7 @@ class SharedSnapshotTest {
     private static final String ENGINE = "snapshotEngine";
 
     private final TestCluster sites = new TestCluster("shared-snapshot").set("snapshot.interval", "3000")
-        .set("snapshot.keep", "50").set("divergence.interval", "200").set("timers.profile", "WAN");
+        .set("snapshot.keep", "50").set("timers.profile", "WAN");
     private SiteSurvey survey;
     private BareClient trader;
     private int number;
@@ -37,7 +33,6 @@ class SharedSnapshotTest {
         try (sites) {
             sites.startAll();
             TestFlow.define(sites);
-            upgrade();
             try (BareClient client = new BareClient(sites, "trader", "2:trader");
                 SiteSurvey opened = new SiteSurvey(SiteConfig.load(sites.writeConfig(0)), "127.0.0.1")) {
                 trader = client;
@@ -79,24 +74,6 @@ class SharedSnapshotTest {
         await("snapshots without the writer", leader,
             () -> metric(leader, SEQUENCE) > killed && metric(other, SEQUENCE) > killed);
         Journals.assertEqual(TestFlow.directories(sites, List.of(leader, other)), killed);
-    }
-
-    /** A change is rejected until every site has reported its versions. */
-    private void upgrade() {
-        try (BareClient operator = new BareClient(sites, "upgrade", "1:" + TestCluster.OPERATOR_SECRET)) {
-            operator.logon(TestFlow.OPERATOR);
-            operator.awaitSignals(1);
-            final int[] sent = {0};
-            for (int version = 2; version <= 7; version++) {
-                final ChangeLogicVersion change = new ChangeLogicVersion().logicVersion(version);
-                sites.await(() -> "the next logic version", () -> {
-                    operator.send(change, TestFlow.OPERATOR, 4 + sent[0]);
-                    final byte[] response = operator.awaitNumbered(sent[0] + 1).get(sent[0]++);
-                    return new MessageHeaderDecoder().wrap(new UnsafeBuffer(response), 0).templateId()
-                        == LogicVersionChangedDecoder.TEMPLATE_ID;
-                });
-            }
-        }
     }
 
     /** An idle exchange takes no snapshots, so every new status of the leader prompts an order. */

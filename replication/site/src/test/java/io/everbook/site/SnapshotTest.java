@@ -2,6 +2,7 @@ package io.everbook.site;
 
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.RecordingLog;
+import io.everbook.embedded.SnapshotFile;
 import io.everbook.testing.Suite;
 import org.agrona.IoUtil;
 import org.junit.jupiter.api.Tag;
@@ -22,15 +23,19 @@ class SnapshotTest {
     private static final int KILLED = 2;
     /** A leader that takes a snapshot of Aeron's own says nothing meanwhile: too long for others on a busy machine. */
     private static final String PATIENT = "WAN";
+    /** For tests that count snapshots. By default, the sites take one more if the clock passes a full hour. */
+    private static final String ON_REQUEST = "0";
 
     @Test
     void shouldGoOnFromASnapshotAfterAllWereKilled() throws IOException {
         try (TestCluster sites = new TestCluster("snapshot")) {
-            sites.set("timers.profile", PATIENT).startAll();
+            sites.set("timers.profile", PATIENT).set("snapshot.interval", ON_REQUEST).startAll();
             TestFlow.define(sites);
             TestFlow.trade(sites, "trader-1", 1, 20);
-            final long before = Journals.assertEqual(TestFlow.directories(sites, ALL), 25);
+            final long traded = Journals.assertEqual(TestFlow.directories(sites, ALL), 25);
             snapshot(sites, 1);
+            final long before = SnapshotFile.sequenceOf(snapshots(sites, 0).get(0));
+            assertThat(before).isGreaterThanOrEqualTo(traded);
             ALL.forEach(site -> sites.process(site).kill());
 
             Files.writeString(sites.directory(2).resolve("running"), "an earlier boot");
@@ -62,7 +67,7 @@ class SnapshotTest {
     @Tag(Suite.SLOW)
     void shouldComeBackFromAKillInTheMiddleOfTheFollowersSnapshot() {
         try (TestCluster sites = new TestCluster("midsnapshot")) {
-            sites.set("timers.profile", PATIENT);
+            sites.set("timers.profile", PATIENT).set("snapshot.interval", ON_REQUEST);
             sites.start(0);
             sites.start(1);
             sites.awaitLeader();

@@ -77,7 +77,7 @@ class StandbyTest {
 
     @Test
     void shouldBeginBehindASnapshotWhereTheFirstRecordsAreGoneAndBePromotedOnTheFirstRules() throws IOException {
-        sites.start(0);
+        sites.set("cluster.initialLogicVersion", "1").set("snapshot.interval", "0").start(0);
         sites.start(DELTA);
         sites.awaitLeader();
         TestFlow.define(sites);

@@ -49,7 +49,7 @@ class StopBeforeEgressTest {
         new LogonEncoder().wrapAndApplyHeader(command, 0, new MessageHeaderEncoder()).header().partition(1);
         send(LogonEncoder.BLOCK_LENGTH);
 
-        assertThat(stops).containsExactly(3L);
+        assertThat(stops).containsExactly(5L);
         assertThat(site.halts).isEmpty();
     }
 

@@ -24,7 +24,8 @@ class TermHistoryTest {
     @Test
     void shouldKeepEveryTermWhereOldSnapshotsAreDeleted() {
         try (TestCluster sites = new TestCluster("terms")) {
-            sites.set("snapshot.keep", "2").startAll();
+            // The test counts snapshots, so none may come from the clock.
+            sites.set("snapshot.interval", "0").set("snapshot.keep", "2").startAll();
             TestFlow.define(sites);
             sites.process(AWAY).kill();
             TestFlow.trade(sites, "trader-1", 1, 10);

@@ -88,7 +88,7 @@ class ThreeSitesTest {
             final SiteProcess refusing = alpha.isAlive() ? beta : alpha;
             assertThat(refusing.awaitExit(20)).isEqualTo(2);
             assertThat(refusing.err()).containsPattern(
-                "FATAL .* engine.maxOrders is (65536 here and 4096 at beta|4096 here and 65536 at alpha)");
+                "FATAL .* engine.maxOrders is (1048576 here and 4096 at beta|4096 here and 1048576 at alpha)");
             assertThat(alpha.isReady() || beta.isReady()).isFalse();
             sites.succeeded("are configured differently");
         }

@@ -51,7 +51,8 @@ class TimersOnSitesTest {
     @Tag(Suite.SLOW)
     void shouldExpireOrdersUnderALeaderThatTookNoSnapshotsWhereTheLastOneDid() {
         try (TestCluster sites = new TestCluster("timers-of-others").set("snapshot.interval", "1000")) {
-            sites.startAll();
+            // The test takes each new record for a timer, so the sites must add no reports.
+            sites.set("divergence.interval", "0").startAll();
             TestFlow.define(sites);
             final int leader = sites.awaitLeader();
             sites.set("snapshot.interval", "0");

@@ -14,9 +14,9 @@ public enum InjectedBugEngine {
     /** Knows logic version 1 alone, as binaries of the first release do. */
     OLDER(1, 0),
     /** Rejects what others accept. */
-    DIVERGENT(1, 13),
+    DIVERGENT(MatchingEngine.LOGIC_VERSION, 13),
     /** Breaks an invariant. */
-    POISONED(1, 666),
+    POISONED(MatchingEngine.LOGIC_VERSION, 666),
     /** Knows logic version 2, under which it rejects what version 1 accepts. */
     NEWER(2, 22);
 

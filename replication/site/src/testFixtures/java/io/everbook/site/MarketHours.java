@@ -13,7 +13,7 @@ import io.everbook.protocol.Reason;
 record MarketHours(boolean open) implements RiskPolicy {
     /** Begins with one that is open; those for later are open if their names begin so. */
     static void register(final EngineConfig.Builder engine, final String... args) {
-        engine.logicVersion(2).risk("OPEN", balances -> new MarketHours(true));
+        engine.risk("OPEN", balances -> new MarketHours(true));
         for (int i = 2; i < args.length; i++) {
             final boolean open = args[i].startsWith("OPEN");
             engine.laterRisk(args[i], balances -> new MarketHours(open));

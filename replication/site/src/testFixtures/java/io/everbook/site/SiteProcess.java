@@ -56,7 +56,8 @@ public final class SiteProcess {
     static SiteProcess java(final Path logs, final String name, final List<String> words) {
         final List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        // Most of these processes end before what is compiled early has paid for it.
+        // Most of these processes end before the optimising compiler pays off, and up to five share a small machine.
+        // Unlike the launcher, they keep Agrona's bounds checks, which find missing validation.
         command.addAll(
             List.of("-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:CompileThresholdScaling=3"));
         ManagementFactory.getRuntimeMXBean().getInputArguments().stream()

@@ -18,7 +18,8 @@ import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Three sites as three processes of this machine. Their files stay unless {@link #succeeded(String...)} was called.
+ * Three sites as three processes of this machine. They start as a user's new cluster does: at the newest logic version,
+ * and closed to clients until every member has joined once. Their files stay unless {@link #succeeded} was called.
  */
 public final class TestCluster implements AutoCloseable {
     /** The operator's secret. */
@@ -257,17 +258,11 @@ public final class TestCluster implements AutoCloseable {
             keys.put("site.role", site < NAMES.size() ? "MEMBER" : "STANDBY");
         }
         keys.put("cluster.secret", "between sites");
-        keys.put("engine.maxOrders", "65536");
         keys.put("auth.1", Participants.digest(OPERATOR_SECRET) + "," + PUBLIC_KEY);
         keys.put("auth.2", Participants.digest("trader") + "," + PUBLIC_KEY);
-        keys.put("divergence.interval", "0");
-        keys.put("snapshot.interval", "0");
-        keys.put("site.idleUs", "1000");
+        // The only tuning that differs from the defaults. The warm-up would cost each start 3 s of CPU time.
         keys.put("site.warmUp", "0");
-        // Tests raise the version when they need to, and some never start the third member.
-        keys.put("cluster.initialLogicVersion", "1");
         keys.putAll(extra);
-        keys.remove("cluster.initialLogicVersion", "");
         final List<String> lines = new ArrayList<>();
         keys.forEach((key, value) -> lines.add(key + "=" + value));
         try {

@@ -54,8 +54,6 @@ class LimitsCommandTest {
         sites.startAll();
         config = sites.writeConfig(0);
         Files.writeString(directory.resolve("auth"), OPERATOR);
-        assertThat(operate("limits --connections 7")).contains("run 'everbook upgrade commit'", "exit 1");
-        sites.await(() -> "the newest rules", () -> operate("upgrade commit").endsWith("exit 0"));
         letInExactly(FIRST - MEMBERS.size());
 
         raise();
@@ -68,13 +66,13 @@ class LimitsCommandTest {
 
     private void raise() {
         assertThat(run("limits --config " + config)).containsPattern("(?m)^connections +5$").endsWith("exit 0");
-        assertThat(operate("limits --orders 70000 --connections 4"))
+        assertThat(operate("limits --orders 2000000 --connections 4"))
             .contains("--connections 4: a limit cannot be lowered, and the current value is 5", "exit 2");
         assertThat(operate("limits --accounts 20000000")).contains("must be in 1..16777215", "exit 2");
-        assertThat(operate("limits --orders 70000 --participants 5001 --sessions 5002 --connections 7"
+        assertThat(operate("limits --orders 2000000 --participants 5001 --sessions 5002 --connections 7"
             + " --instruments 5003 --accounts 5004 --json")).contains("\"done\":true", "exit 0");
         sites.await(() -> "the figure on every site", () -> sitesTelling(7) == 4);
-        assertThat(run("limits --json --config " + config)).contains("{\"orders\":70000,\"participants\":5001,"
+        assertThat(run("limits --json --config " + config)).contains("{\"orders\":2000000,\"participants\":5001,"
             + "\"sessions\":5002,\"connections\":7,\"instruments\":5003,\"accounts\":5004}");
     }
 

@@ -1,15 +1,12 @@
 package io.everbook.cli.admin;
 
 import io.everbook.api.ChangeInstrumentState;
-import io.everbook.api.ChangeLogicVersion;
-import io.everbook.api.Command;
 import io.everbook.api.DefineInstrument;
 import io.everbook.api.DefineSession;
 import io.everbook.api.Explain;
 import io.everbook.api.NewOrder;
 import io.everbook.api.NewSpecialOrder;
 import io.everbook.client.ClientConfig;
-import io.everbook.engine.MatchingEngine;
 import io.everbook.protocol.InstrumentState;
 import io.everbook.protocol.Reason;
 import io.everbook.protocol.Side;
@@ -31,10 +28,6 @@ class OperatorSessionTest {
             sites.set("cluster.members", members).start(0);
             sites.awaitReady(0);
             try (OperatorSession operator = open(members, 1)) {
-                for (int version = 2; version <= MatchingEngine.LOGIC_VERSION; version++) {
-                    final Command<?> upgrade = new ChangeLogicVersion().logicVersion(version);
-                    sites.await(() -> "newer rules", () -> operator.send(upgrade) == Reason.NONE);
-                }
                 operator.send(new DefineInstrument().instrument(1).tickSize(1).lotSize(1));
                 operator.send(new DefineSession().newSession(2).participant(1));
                 try (OperatorSession trader = open(members, 2)) {

@@ -36,8 +36,7 @@ class PerpetualOperationsTest {
     void shouldRegisterListPriceFundAndDelistAPerpetual() throws IOException {
         Files.writeString(directory.resolve("operator"), "1:" + TestCluster.OPERATOR_SECRET);
         try (sites) {
-            sites.set("engine.risk", "SPOT").set("cluster.initialLogicVersion", "").set("divergence.interval", "1000")
-                .set("timers.profile", "WAN").startAll();
+            sites.set("engine.risk", "SPOT").set("timers.profile", "WAN").startAll();
             register();
             list();
             trade();

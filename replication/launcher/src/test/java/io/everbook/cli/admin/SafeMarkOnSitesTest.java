@@ -108,7 +108,6 @@ class SafeMarkOnSitesTest implements EventListener {
         sites.startAll();
         config = sites.writeConfig(0);
         Files.writeString(directory.resolve("auth"), "1:" + TestCluster.OPERATOR_SECRET);
-        await("the newest rules", () -> operate("upgrade commit").endsWith("exit 0"));
         driver = MediaDriver.launch(new MediaDriver.Context().aeronDirectoryName(sites.aeronDirectory("clients"))
             .dirDeleteOnShutdown(true).threadingMode(ThreadingMode.SHARED).termBufferSparseFile(true)
             .publicationTermBufferLength(1 << 16));

@@ -68,7 +68,6 @@ class VenueCommandTest {
         final Path config = sites.writeConfig(0);
         options = "--config " + config + " --as-session 1 --credentials-file "
             + write("operator.key", "1:" + TestCluster.OPERATOR_SECRET);
-        sites.await(() -> "the newest rules", () -> run("upgrade commit --reason new " + options).endsWith("exit 0"));
         assertThat(venue("apply " + write("start.yaml", START))).contains("+ instrument LOAD/USD").endsWith("exit 0");
         final Path file = write("venue.yaml", largeVenue());
         final Path exported = directory.resolve("exported.yaml");

@@ -1,13 +1,15 @@
 package io.everbook.cli.backup;
 
 import io.everbook.embedded.SnapshotFile;
+import io.everbook.engine.MatchingEngine;
 import io.everbook.site.TestCluster;
 import io.everbook.site.TestFlow;
 import io.everbook.site.generation.SyncedFile;
 import io.everbook.testing.Suite;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.nio.file.Path;
 
@@ -20,13 +22,14 @@ class RestoreOnSitesTest {
     @TempDir
     private Path target;
 
-    @Test
-    void shouldContinueFromASnapshotAtOtherAddressesWithAnotherSecret() {
-        backUp();
+    @ParameterizedTest
+    @ValueSource(ints = {MatchingEngine.LOGIC_VERSION, 1})
+    void shouldContinueFromASnapshotAtOtherAddressesWithAnotherSecret(final int logicVersion) {
+        backUp(logicVersion);
         try (TestCluster sites = new TestCluster("restored").set("cluster.secret", "another secret")) {
             final Path config = sites.writeConfig(1);
             assertThat(run("restore --from-newest-snapshot --reason fire --from " + target + " --config " + config))
-                .contains("upgrade commit").endsWith("exit 0");
+                .contains(logicVersion == 1 ? "upgrade commit" : "Instruments are halted").endsWith("exit 0");
             sites.start(1);
             sites.await(() -> "the restored site", () -> sites.process(1).tail().contains("confirmation from"));
             assertThat(run("restore --from " + target + " --config " + sites.writeConfig(0)))
@@ -49,9 +52,9 @@ class RestoreOnSitesTest {
         }
     }
 
-    private void backUp() {
+    private void backUp(final int logicVersion) {
         try (TestCluster sites = new TestCluster("backed-up")) {
-            sites.startAll();
+            sites.set("cluster.initialLogicVersion", Integer.toString(logicVersion)).startAll();
             TestFlow.define(sites);
             final Path leader = sites.directory(sites.awaitLeader());
             assertThat(run("backup --to " + target + " --dir " + leader)).endsWith("exit 0");

@@ -132,8 +132,7 @@ class S3BackupTest implements EventListener {
     }
 
     private void startSites() {
-        sites = new TestCluster("s3", "delta").set("timers.profile", "METRO").set("snapshot.interval", "3000")
-            .set("site.idleUs", "6000");
+        sites = new TestCluster("s3", "delta").set("timers.profile", "METRO").set("snapshot.interval", "3000");
         open.push(sites);
         sites.startAll();
         TestFlow.define(sites);

@@ -55,14 +55,15 @@ class CombinedFaultsTest {
 
     @Test
     void shouldLoseNothingWhenTheLeaderDiesDuringAMoveWhileTheJournalsOfItsFollowersLag() throws IOException {
-        create("lagging-move").set("durability", "DISK_QUORUM").set("timers.profile", "WAN");
+        // The test takes the next record for the move, so the sites must add no reports or timers.
+        create("lagging-move").set("durability", "DISK_QUORUM").set("timers.profile", "WAN")
+            .set("divergence.interval", "0").set("snapshot.interval", "0");
         for (final int site : TestFlow.ALL) {
             Files.writeString(Files.createDirectories(sites.directory(site)).resolve("sites"),
                 "1 " + SiteMember.renderAll(config(site).members()));
             sites.start(site, "stall", directory.resolve("stall-" + site).toString());
         }
         connect(TestFlow.ALL);
-        upgrade();
         final int leader = sites.awaitLeader();
         final List<Integer> followers = TestFlow.ALL.stream().filter(site -> site != leader).toList();
         final long level = Journals.assertEqual(TestFlow.directories(sites, TestFlow.ALL), 1);
@@ -88,7 +89,7 @@ class CombinedFaultsTest {
 
     @Test
     @Tag(Suite.SLOW)
-    void shouldKeepServingAndReportAForkWhenAMemberReturnsToAStandbyThatMissedItsMoves() throws IOException {
+    void shouldKeepServingAndReportAForkWhenAMemberReturnsToAStandbyThatMissedItsMoves() {
         startOneMemberAndAStandby("stale-standby");
         sites.process(DELTA).kill();
         for (int move = 0; move < 2; move++) {
@@ -174,7 +175,7 @@ class CombinedFaultsTest {
 
     @Test
     @Tag(Suite.SLOW)
-    void shouldTellARemovedMemberThatItIsSupersededAndRecordItsRemoval() throws IOException {
+    void shouldTellARemovedMemberThatItIsSupersededAndRecordItsRemoval() {
         startOneMemberAndAStandby("removed-member");
         sites.process(DELTA).kill();
         order();
@@ -192,17 +193,16 @@ class CombinedFaultsTest {
     }
 
     private TestCluster create(final String name, final String... standbys) {
-        sites = new TestCluster(name, standbys).set("timers.profile", "METRO").set("site.idleUs", "6000")
+        sites = new TestCluster(name, standbys).set("timers.profile", "METRO")
             .set("gray.pauseMs", "0").set("gray.commitMs", "0");
         open.push(sites);
         return sites;
     }
 
-    private void startOneMemberAndAStandby(final String name) throws IOException {
+    private void startOneMemberAndAStandby(final String name) {
         create(name, "delta").set("cluster.members", "alpha=0@" + sites.ingressEndpoint(0));
         Stream.of(0, DELTA).forEach(sites::start);
         connect(List.of(0, DELTA));
-        upgrade();
         Journals.assertEqual(TestFlow.directories(sites, List.of(0, DELTA)), 1);
     }
 
@@ -219,12 +219,6 @@ class CombinedFaultsTest {
         trader = new ExchangeClient(client);
         open.push(trader);
         order();
-    }
-
-    private void upgrade() throws IOException {
-        final Path key = Files.writeString(directory.resolve("auth"), "1:" + TestCluster.OPERATOR_SECRET);
-        await("the newest logic version",
-            () -> at(0, "upgrade commit --as-session 1 --reason test --credentials-file " + key).endsWith("exit 0"));
     }
 
     private Path backUp(final int site) throws IOException {

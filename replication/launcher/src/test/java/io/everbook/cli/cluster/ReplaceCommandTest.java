@@ -41,7 +41,7 @@ class ReplaceCommandTest {
     @TempDir
     private Path directory;
     private final TestCluster sites = new TestCluster("replace", "delta").set("cluster.standbys", "")
-        .set("timers.profile", "METRO").set("site.idleUs", "6000").set("divergence.interval", "500");
+        .set("timers.profile", "METRO");
     private final String withDelta = "replace --site alpha --with delta@" + sites.ingressEndpoint(DELTA);
     private final String deltaAsStandby = "delta=3@" + sites.ingressEndpoint(DELTA);
     private final Deque<AutoCloseable> open = new ArrayDeque<>(List.of(sites));
@@ -55,7 +55,7 @@ class ReplaceCommandTest {
     }
 
     @Test
-    void shouldReplaceASiteThatIsGone() throws IOException {
+    void shouldReplaceASiteThatIsGone() {
         start();
         aFileIsCheckedBeforeItsRestart();
         nothingChangesUntilTheNewSiteRuns();
@@ -68,15 +68,9 @@ class ReplaceCommandTest {
         sites.succeeded("was taken off the list");
     }
 
-    private void start() throws IOException {
+    private void start() {
         IntStream.range(0, DELTA).forEach(sites::start);
         IntStream.range(0, DELTA).forEach(sites::awaitReady);
-        sites.await(() -> "the old rules", () -> at(1, "status --timeout 700").contains("version 1 is outdated"));
-        assertThat(at(1, withDelta)).contains("upgrade commit", "exit 1");
-        Files.writeString(directory.resolve("auth"), "1:" + TestCluster.OPERATOR_SECRET);
-        sites.await(() -> "the newest rules", () -> at(1,
-            "upgrade commit --as-session 1 --reason routine --credentials-file " + directory.resolve("auth"))
-            .endsWith("exit 0"));
         driver = MediaDriver.launch(new MediaDriver.Context().aeronDirectoryName(sites.aeronDirectory("clients"))
             .threadingMode(ThreadingMode.SHARED).termBufferSparseFile(true).dirDeleteOnShutdown(true));
         open.push(driver);
@@ -92,9 +86,9 @@ class ReplaceCommandTest {
         sites.set("durability", "DISK_QUORUM");
         assertThat(at(1, "config check")).contains("durability", "rolling restart", "can be restarted", "exit 0");
         assertThat(at(1, withDelta)).contains("durability is DISK_QUORUM here", "exit 1");
-        sites.set("durability", "MEMORY_QUORUM").set("engine.maxOrders", "70000");
+        sites.set("durability", "MEMORY_QUORUM").set("engine.maxOrders", "2000000");
         assertThat(at(1, "config check --json")).contains("everbook limits", "\"safe\":false", "exit 1");
-        sites.set("engine.maxOrders", "65536");
+        sites.set("engine.maxOrders", "1048576");
 
         sites.process(0).kill();
         aCommandIsDecided();

@@ -59,8 +59,7 @@ class StandbyCommandsTest {
     @TempDir
     private Path directory;
     private final TestCluster sites = new TestCluster("standbys", "delta", "epsilon")
-        .set("timers.profile", "METRO").set("snapshot.interval", "5000").set("site.idleUs", "6000")
-        .set("site.coldStart", "OUTAGE");
+        .set("timers.profile", "METRO").set("snapshot.interval", "5000").set("site.coldStart", "OUTAGE");
     private final Deque<AutoCloseable> open = new ArrayDeque<>(List.of(sites));
     private final List<Loss> losses = new ArrayList<>();
     private final List<OutcomeStatus> statuses = new ArrayList<>();
@@ -107,9 +106,7 @@ class StandbyCommandsTest {
         }
         trader = client(2, 20, "trader");
         open.push(trader);
-        assertThat(at(DELTA, "promote --planned --reason early")).contains("upgrade commit", "exit 1");
         Files.writeString(directory.resolve("auth"), "1:" + TestCluster.OPERATOR_SECRET);
-        await("the newest rules", () -> operator("upgrade commit").endsWith("exit 0"));
     }
 
     private void standbysFollowAndServeReaders() {

@@ -3,7 +3,6 @@ package io.everbook.cli.daily;
 import io.everbook.api.AdjustBalance;
 import io.everbook.api.ChangeInstrumentRules;
 import io.everbook.api.ChangeInstrumentTerms;
-import io.everbook.api.ChangeLogicVersion;
 import io.everbook.api.DefineAccount;
 import io.everbook.api.DefineAsset;
 import io.everbook.api.DefineChannel;
@@ -32,7 +31,6 @@ import org.junit.jupiter.api.io.TempDir;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -66,11 +64,8 @@ class DailyCommandsTest {
 
     private void defineVenue() throws IOException {
         try (OperatorSession operator = open(1)) {
-            sites.await(() -> "the newest rules", () -> {
-                IntStream.rangeClosed(2, 7).forEach(next -> operator.send(new ChangeLogicVersion().logicVersion(next)));
-                return operator.send(new DefineAsset().asset(2).decimals(6)) == Reason.NONE;
-            });
-            Stream.of(new DefineInstrument().instrument(1).tickSize(1).lotSize(1),
+            Stream.of(new DefineAsset().asset(2).decimals(6),
+                new DefineInstrument().instrument(1).tickSize(1).lotSize(1),
                 new ChangeInstrumentTerms().instrument(1).decimals(2, 4, 8, 6),
                 new ChangeInstrumentRules().instrument(1).assets(1, 2),
                 new DefineAccount().account(70).participant(1), new DefineAccount().account(80).participant(1),

@@ -79,10 +79,6 @@ class ParticipantsCommandTest {
 
     @Test
     void shouldChangeWhoComesInWhileTheSitesRun() throws IOException {
-        assertThat(as("auth", "participants key 1 alice " + key(1, "early"))).contains("upgrade commit", "exit 1");
-        assertThat(as("auth", "participants key 1 alice " + key(1, "earlier") + " --rights trader,withdraw"))
-            .contains("check for logic version 7: UNKNOWN_TEMPLATE", "exit 1");
-        sites.await(() -> "the newest rules", () -> as("auth", "upgrade commit").endsWith("exit 0"));
         operatorsGetKeysOfTheirOwn();
         final ExchangeClient desk = aNewCustomerComesIn();
         lesserKeysDoLesserWork();
@@ -92,7 +88,7 @@ class ParticipantsCommandTest {
         twoPersonsMoveTheLeadership();
 
         assertThat(run("audit " + sites.directory(sites.awaitLeader()).resolve("journal"))).containsSubsequence(
-            "auth (session 1): DefineKey name=alice", ": UNKNOWN_TEMPLATE; reason: ticket\\u001b#1",
+            "auth (session 1): DefineKey name=alice", ": DONE; reason: ticket\\u001b#1",
             "alice (session 1): RevokeKey name=auth participant=1: DONE; reason: ticket",
             "name=books proof=secret", "alice (session 1): MoveLeader", "AWAITS_APPROVAL",
             "bob approving alice (session 1): MoveLeader", "DONE");

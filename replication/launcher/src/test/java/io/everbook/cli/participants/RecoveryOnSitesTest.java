@@ -37,7 +37,6 @@ class RecoveryOnSitesTest {
         sites.start(2);
         Files.writeString(directory.resolve("auth"), "1:" + TestCluster.OPERATOR_SECRET);
         sites.awaitLeader();
-        sites.await(() -> "the newest rules", () -> as("auth", "upgrade commit").endsWith("exit 0"));
         sites.await(() -> "the shortage", () -> at(0, "status")
             .matches("(?s).*gamma is short of disk space.*new orders are rejected with NO_SPACE.*"));
 

@@ -122,7 +122,7 @@ class SiteReadersTest {
         return Files.write(directory.resolve("site.properties"), List.of(
             "site.name=solo", "site.member=0", "site.dir=" + directory.resolve("solo"),
             "site.aeronDir=" + aeron.resolve("solo"), "cluster.members=" + MEMBER, "cluster.secret=alone",
-            "engine.maxOrders=65536", "readers=" + readers,
+            "readers=" + readers,
             "readers.live=127.0.0.1:" + (PORT + 8), "readers.requests=127.0.0.1:" + (PORT + 9),
             "auth.1=" + Participants.digest("operator"), "auth.2=" + Participants.digest("trader")));
     }

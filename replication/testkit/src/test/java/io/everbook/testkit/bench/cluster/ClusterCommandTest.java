@@ -51,15 +51,11 @@ class ClusterCommandTest {
         try (TestCluster sites = new TestCluster("bench").set("engine.risk", "SPOT").set("timers.profile", "WAN")) {
             sites.startAll();
             final Path config = sites.writeConfig(0);
-            final String operator = " --config " + config + " --as-session 1 --reason test --credentials-file "
-                + Files.writeString(directory.resolve("key"), "1:" + TestCluster.OPERATOR_SECRET);
             final Path out = directory.resolve("out");
             final String bench = "bench cluster --yes --json --rates 500 --seconds 1 --warm-up 0 --out " + out;
-            assertThat(run(bench + operator)).contains("upgrade commit").endsWith("exit 2");
-            sites.await(() -> "the upgrade", () -> run("upgrade commit" + operator).endsWith("exit 0"));
             assertTakenIdIsLeftAlone(SiteConfig.load(config));
 
-            assertThat(run(bench + operator)).contains("\"timed\":500").endsWith("exit 0");
+            assertThat(run(bench + asOperator(config))).contains("\"timed\":500").endsWith("exit 0");
 
             try (HistogramLogReader log = new HistogramLogReader(out.resolve("rate-500.hlog").toFile())) {
                 assertThat(((Histogram) log.nextIntervalHistogram()).getTotalCount()).isEqualTo(500);
@@ -70,6 +66,25 @@ class ClusterCommandTest {
                 .doesNotContain("OrderExecuted");
             sites.succeeded();
         }
+    }
+
+    @Test
+    @Tag(Suite.SYSTEM)
+    @Tag(Suite.SLOW)
+    void shouldAskForAnUpgradeOfAnOutdatedExchange() throws IOException {
+        try (TestCluster sites = new TestCluster("bench-outdated").set("cluster.initialLogicVersion", "1")) {
+            sites.set("cluster.members", "alpha=0@" + sites.ingressEndpoint(0)).start(0);
+            sites.awaitReady(0);
+
+            assertThat(run("bench cluster --yes --out " + directory.resolve("out") + asOperator(sites.writeConfig(0))))
+                .contains("upgrade commit").endsWith("exit 2");
+            sites.succeeded();
+        }
+    }
+
+    private String asOperator(final Path config) throws IOException {
+        return " --config " + config + " --as-session 1 --reason test --credentials-file "
+            + Files.writeString(directory.resolve("key"), "1:" + TestCluster.OPERATOR_SECRET);
     }
 
     private static void assertTakenIdIsLeftAlone(final SiteConfig site) {
