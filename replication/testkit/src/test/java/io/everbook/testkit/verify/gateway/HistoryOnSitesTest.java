@@ -52,7 +52,7 @@ class HistoryOnSitesTest extends GatewayFixture {
 
         final Workspace workspace = new Workspace("history", directory.resolve("providers"));
         try (SiteGroup sites = new SiteGroup(Providers.NAMES, workspace, Map.of(1, "operator"),
-            RunComponents.real().with(Map.of("engine.risk", "SPOT", "engine.maxOrders", "1048576")), Hosts.LOOPBACK)) {
+            RunComponents.real().with(Map.of("engine.risk", "SPOT")), Hosts.LOOPBACK)) {
             Providers.NAMES.forEach(
                 name -> SiteBeginning.prepare(SiteConfig.load(workspace.configuration(name)), directory));
             sites.start();

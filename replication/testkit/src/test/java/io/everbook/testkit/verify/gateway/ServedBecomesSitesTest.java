@@ -41,7 +41,7 @@ class ServedBecomesSitesTest extends GatewayFixture {
 
         final Workspace workspace = new Workspace("served", directory.resolve("providers"));
         try (SiteGroup sites = new SiteGroup(Providers.NAMES, workspace, Map.of(1, "operator"),
-            RunComponents.real().with(Map.of("engine.risk", "SPOT", "engine.maxOrders", "1048576")), Hosts.LOOPBACK)) {
+            RunComponents.real().with(Map.of("engine.risk", "SPOT")), Hosts.LOOPBACK)) {
             Providers.NAMES.forEach(
                 name -> SiteBeginning.prepare(SiteConfig.load(workspace.configuration(name)), directory));
             sites.start();
