@@ -18,7 +18,7 @@ public class Submit extends Defaults {
     private final ExchangeClient client = new ExchangeClient(
         new ClientConfig().member(0, "127.0.0.1:22001", "127.0.0.1:22002").session(Loopback.SESSION).participant(1)
             .secret("secret").listener(new EventListener() { }).window(Loopback.WINDOW)
-            .aeronDirectory("/dev/shm/none").conclude(),
+            .aeronDirectory("none").conclude(),
         RecoveryPolicy.FULL, () -> { }, sites, sites, () -> sites);
 
     /** Creates the benchmark. */

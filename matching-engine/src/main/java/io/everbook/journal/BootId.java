@@ -1,8 +1,5 @@
 package io.everbook.journal;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.UUID;
 
 /**
@@ -12,17 +9,15 @@ import java.util.UUID;
  * @hidden
  */
 public final class BootId {
-    private static final Path FILE = Path.of("/proc/sys/kernel/random/boot_id");
-
     private BootId() {
     }
 
     /** {@return a number that identifies this boot, or 0 if the operating system provides none} */
     public static long read() {
         try {
-            final UUID id = UUID.fromString(Files.readString(FILE).trim());
+            final UUID id = UUID.fromString(Platform.bootId());
             return id.getMostSignificantBits() ^ id.getLeastSignificantBits();
-        } catch (final IOException | IllegalArgumentException e) {
+        } catch (final IllegalArgumentException e) {
             return 0;
         }
     }

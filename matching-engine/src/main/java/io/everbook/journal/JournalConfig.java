@@ -169,7 +169,8 @@ public final class JournalConfig {
          * Overrides the operating system's boot id, so that a test can simulate a power loss. If a journal was left
          * open during another boot, it may have lost unsynced data, and its end is repaired.
          *
-         * @param bootId a number that identifies this boot, or 0 if it is unknown, which disables the repair.
+         * @param bootId a number that identifies this boot, or 0 if it is unknown. Every journal that was left open is
+         *     then repaired.
          * @return this.
          */
         public Builder bootId(final long bootId) {

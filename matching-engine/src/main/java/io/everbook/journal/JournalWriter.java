@@ -72,6 +72,7 @@ public final class JournalWriter implements AutoCloseable {
      */
     public static JournalWriter open(final JournalConfig config) {
         JvmFlags.require();
+        Platform.loadLibraries(config.directory());
         QueueFiles.createDirectory(config.directory());
         final JournalLock lock = JournalLock.acquire(config.directory());
         WriterRun run = null;

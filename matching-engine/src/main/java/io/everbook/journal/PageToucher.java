@@ -1,7 +1,5 @@
 package io.everbook.journal;
 
-import net.openhft.posix.PosixAPI;
-
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
@@ -30,7 +28,6 @@ final class PageToucher implements AutoCloseable {
     /** In place of a mapping's end while the writer turns to another, so that no address is taken with a wrong end. */
     private static final long TURNING = 0;
 
-    private final PosixAPI posix = PosixAPI.posix();
     private Thread thread;
     private volatile long next;
     private volatile long mappingEnd;
@@ -108,9 +105,7 @@ final class PageToucher implements AutoCloseable {
     }
 
     private void advise(final long address, final long length, final int advice) {
-        try {
-            posix.madvise(address, length, advice);
-        } catch (final RuntimeException unsupported) {
+        if (!Platform.advise(address, length, advice)) {
             closed = true;
         }
     }

@@ -1,8 +1,5 @@
 package io.everbook.journal;
 
-import net.openhft.posix.OpenFlag;
-import net.openhft.posix.PosixAPI;
-
 import java.nio.file.Path;
 
 /**
@@ -10,17 +7,12 @@ import java.nio.file.Path;
  * take longer than reading the records. Without file system support, the whole file counts as data.
  */
 final class SparseFile implements AutoCloseable {
-    static final long NONE = -1;
+    static final long NONE = Platform.NONE;
 
-    private static final int NO_SUCH_PLACE = 6;
-    /** Of Linux; the library's flag of that name has the number of SEEK_HOLE. */
-    private static final int SEEK_DATA = 3;
-
-    private final PosixAPI posix = PosixAPI.posix();
     private final int descriptor;
 
     SparseFile(final Path file) {
-        descriptor = posix.open(file.toString(), OpenFlag.O_RDONLY, 0);
+        descriptor = Platform.open(file, false);
     }
 
     /**
@@ -30,17 +22,11 @@ final class SparseFile implements AutoCloseable {
      * @return that place, or one behind it; {@link #NONE} if there is no data from there on.
      */
     long nextData(final long from) {
-        final long found = descriptor < 0 ? NONE : posix.lseek(descriptor, from, SEEK_DATA);
-        if (found >= 0) {
-            return found;
-        }
-        return descriptor >= 0 && posix.lastError() == NO_SUCH_PLACE ? NONE : from;
+        return Platform.nextData(descriptor, from);
     }
 
     @Override
     public void close() {
-        if (descriptor >= 0) {
-            posix.close(descriptor);
-        }
+        Platform.close(descriptor);
     }
 }

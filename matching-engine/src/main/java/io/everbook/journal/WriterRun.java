@@ -39,10 +39,13 @@ final class WriterRun implements AutoCloseable {
         return new WriterRun(config);
     }
 
-    /** Whether the machine stopped under the last writer, with whatever it had not synced. */
+    /**
+     * Whether the machine may have stopped under the last writer, with whatever it had not synced. Without a boot id, a
+     * crash of the process looks the same.
+     */
     boolean lostPower() {
         try {
-            return bootId != 0 && Files.exists(file) && !Files.readString(file).equals(Long.toHexString(bootId));
+            return Files.exists(file) && (bootId == 0 || !Files.readString(file).equals(Long.toHexString(bootId)));
         } catch (final IOException e) {
             throw new EverbookException("cannot read " + file + ": " + e, e);
         }

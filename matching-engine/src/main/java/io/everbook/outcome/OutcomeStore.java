@@ -2,6 +2,7 @@ package io.everbook.outcome;
 
 import io.everbook.api.EverbookException;
 import io.everbook.api.JvmFlags;
+import io.everbook.journal.Platform;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.NanoClock;
@@ -59,6 +60,7 @@ public final class OutcomeStore implements Agent, AutoCloseable {
 
     OutcomeStore(final OutcomeConfig config, final NanoClock clock) {
         JvmFlags.require();
+        Platform.loadLibraries(config.directory());
         this.config = config;
         this.clock = clock;
         nextTryNs = clock.nanoTime();

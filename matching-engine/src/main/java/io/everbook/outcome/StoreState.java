@@ -88,7 +88,7 @@ final class StoreState implements AutoCloseable {
     boolean isUsable(final OutcomeConfig config, final long boot) {
         return buffer.getLong(0) == LAYOUT
             && generation() != 0
-            && boot != 0 && (buffer.getLong(BOOT_OFFSET) == boot || buffer.getLong(BOOT_OFFSET) == ON_DISK)
+            && (boot != 0 && buffer.getLong(BOOT_OFFSET) == boot || buffer.getLong(BOOT_OFFSET) == ON_DISK)
             && isAtRest()
             && outcomesPerSession() == config.outcomesPerSession()
             && tradesPerInstrument() == config.tradesPerInstrument()

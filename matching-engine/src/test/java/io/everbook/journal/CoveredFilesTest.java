@@ -3,6 +3,8 @@ package io.everbook.journal;
 import io.everbook.api.RegisteredReader;
 import net.openhft.chronicle.core.io.BackgroundResourceReleaser;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
@@ -43,6 +45,7 @@ class CoveredFilesTest {
 
     /** The disk space of a deleted file is not freed while the file is mapped. */
     @Test
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "it reads /proc")
     void shouldLeaveNoDeletedFileMapped() throws IOException {
         try (JournalWriter writer = JournalWriter.open(SampleRecords.config(directory))) {
             records.append(writer, 1, COUNT);

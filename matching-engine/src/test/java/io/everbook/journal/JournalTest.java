@@ -8,6 +8,8 @@ import net.openhft.chronicle.core.onoes.LogLevel;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -97,6 +99,7 @@ class JournalTest {
 
     @Test
     @Timeout(60)
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "only Linux takes advice about pages")
     void shouldGetSinglePagesUntilItWritesFast() throws IOException {
         try (JournalWriter writer = JournalWriter.open(SampleRecords.config(directory))) {
             records.append(writer, 1, 20);

@@ -4,6 +4,8 @@ import org.agrona.BufferUtil;
 import org.agrona.IoUtil;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
@@ -23,6 +25,7 @@ class PageToucherTest {
 
     @Test
     @Timeout(30)
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "only Linux takes advice about pages")
     void shouldBringInWhatFollowsAndNothingElse() throws IOException {
         final MappedByteBuffer mapping = IoUtil.mapNewFile(directory.resolve("mapped").toFile(), LENGTH, false);
         final long start = BufferUtil.address(mapping);

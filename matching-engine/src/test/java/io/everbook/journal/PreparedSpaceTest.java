@@ -1,6 +1,8 @@
 package io.everbook.journal;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
@@ -17,6 +19,7 @@ class PreparedSpaceTest {
     private Path directory;
 
     @Test
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "only Linux preallocates")
     void shouldGiveBlocksAheadAndLeaveTheContentAlone() throws IOException {
         final Path file = Files.write(directory.resolve("grown"), CONTENT);
         try (PreparedSpace space = new PreparedSpace()) {

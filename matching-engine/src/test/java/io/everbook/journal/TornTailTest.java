@@ -55,6 +55,24 @@ class TornTailTest {
         }
     }
 
+    @Test
+    void shouldRepairAJournalThatWasLeftOpenWhereThereIsNoBootId() throws IOException {
+        final Path cut = directory.resolve("cut");
+        try (JournalWriter writer = JournalWriter.open(config(directory.resolve("written"), 0))) {
+            records.append(writer, 1, 10);
+            JournalCopy.of(directory.resolve("written"), cut);
+        }
+        final Path file = QueueFiles.cycleFiles(cut).get(0);
+        try (RandomAccessFile bytes = new RandomAccessFile(file.toFile(), "rw")) {
+            bytes.seek(CycleScanTest.offset(file, 10) + 70);
+            bytes.write(0x5A);
+        }
+
+        try (JournalWriter writer = JournalWriter.open(config(cut, 0))) {
+            assertThat(writer.lastSequence()).isEqualTo(9);
+        }
+    }
+
     /** What one cut left is what the next one tears. */
     @Test
     void shouldKeepAsMuchAfterEveryFurtherCut() throws IOException {

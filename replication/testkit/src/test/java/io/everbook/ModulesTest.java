@@ -8,15 +8,22 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.library.Architectures.LayeredArchitecture;
 import io.everbook.journal.JournalCompare;
+import io.everbook.journal.Platform;
 import io.everbook.logging.ConsoleLoggerFinder;
 import io.everbook.site.BareSite;
 import io.everbook.site.Site;
 
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import java.util.regex.Pattern;
 
 import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
@@ -33,6 +40,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 class ModulesTest {
     private static final String TEST_KIT = "io.everbook.testkit.*..";
     private static final int MAX_FILES_PER_PACKAGE = 60;
+    /** Fault injection and the scenarios that use it need Linux. */
+    private static final DescribedPredicate<JavaClass> PORTABLE = not(belongToAnyOf(Platform.class)
+        .or(resideInAnyPackage("io.everbook.testkit.fault..", "io.everbook.testkit.verify..")));
+    private static final Pattern LINUX_PATH = Pattern.compile("/(proc|sys|dev/shm)(?![a-z])");
     /** From the top down. The root package holds both entry points and value types, so it has no place here. */
     private static final List<String> SITE_LAYERS = List.of(
         "lifecycle", "promotion", "health", "service", "recovery", "inquiry", "query", "consensus", "log", "driver",
@@ -104,8 +115,13 @@ class ModulesTest {
     @ArchTest
     static final ArchRule ONLY_JOURNAL_AND_OUTCOMES_KNOW_CHRONICLE = noClasses()
         .that().resideOutsideOfPackages("io.everbook.journal..", "io.everbook.outcome..")
-        .should().dependOnClassesThat(
-            resideInAnyPackage("net.openhft..").and(not(resideInAnyPackage("net.openhft.affinity"))));
+        .should().dependOnClassesThat().resideInAPackage("net.openhft..");
+
+    @ArchTest
+    static final ArchRule ONLY_THE_PLATFORM_CLASS_MAKES_NATIVE_CALLS = noClasses().that(PORTABLE)
+        .should().dependOnClassesThat().resideInAnyPackage(
+            "net.openhft.posix..", "net.openhft.affinity..", "jnr..", "com.kenai..", "com.sun.jna..",
+            "io.netty.channel.epoll..", "io.netty.channel.kqueue..", "io.netty.channel.uring..");
 
     /** The entry points of a site document that they print its status lines. */
     @ArchTest
@@ -125,6 +141,21 @@ class ModulesTest {
     @ArchTest
     static final ArchRule NO_PACKAGES_KNOW_EACH_OTHER_IN_A_CIRCLE =
         slices().matching("io.everbook.(*)..").should().beFreeOfCycles();
+
+    /** ArchUnit does not import string constants, so this searches the class files. */
+    @ArchTest
+    void shouldNameThePathsOfLinuxOnlyInThePlatformClass(final JavaClasses all) {
+        assertThat(namesLinuxPath(all.get(Platform.class))).isTrue();
+        assertThat(all.that(PORTABLE).stream().filter(ModulesTest::namesLinuxPath)).isEmpty();
+    }
+
+    private static boolean namesLinuxPath(final JavaClass type) {
+        try (InputStream bytes = type.getSource().orElseThrow().getUri().toURL().openStream()) {
+            return LINUX_PATH.matcher(new String(bytes.readAllBytes(), StandardCharsets.ISO_8859_1)).find();
+        } catch (final IOException ex) {
+            throw new UncheckedIOException(ex);
+        }
+    }
 
     /** The root packages are left out, because they hold the entry points. */
     @ArchTest

@@ -5,6 +5,7 @@ import io.everbook.api.EverbookException;
 import io.everbook.cli.support.ExitCode;
 import io.everbook.cli.support.Report;
 import io.everbook.jmh.engine.CyclicFlow;
+import io.everbook.journal.Platform;
 import io.everbook.testkit.bench.engine.PipelineOptions;
 import org.agrona.IoUtil;
 import picocli.CommandLine;
@@ -33,8 +34,8 @@ import java.util.stream.Stream;
  */
 @Command(name = "pipeline")
 public final class PipelineBenchmark implements Callable<Integer> {
-    /** exchange-core always writes its journal with O_DSYNC, which costs nothing in this file system. */
-    static final Path MEMORY = Path.of("/dev/shm");
+    /** exchange-core always writes its journal with O_DSYNC, which costs nothing in shared memory. */
+    static final Path MEMORY = Platform.sharedMemory();
 
     private static final int WARM_UPS = 2;
     private static final int LATENCY_DIVISOR = 10;

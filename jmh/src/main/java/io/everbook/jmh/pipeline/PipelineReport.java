@@ -3,6 +3,7 @@ package io.everbook.jmh.pipeline;
 import io.everbook.api.Durability;
 import io.everbook.cli.support.Report;
 import io.everbook.jmh.engine.CyclicFlow;
+import io.everbook.journal.Platform;
 import io.everbook.testkit.bench.engine.PipelineOptions;
 import io.everbook.testkit.bench.support.Machine;
 
@@ -84,7 +85,9 @@ final class PipelineReport {
         fact(other, "stores", "commands without events, compressed with LZ4 in large batches");
         fact(other, "syncs", options.durability() == Durability.DISK
             ? "before it responds: one O_DSYNC write for each batch"
-            : "nothing: its O_DSYNC writes go to memory, in " + PipelineBenchmark.MEMORY);
+            : (Platform.hasSharedMemory() ? "nothing: its O_DSYNC writes go to memory, in "
+                : "each batch, which slows it: this system has no shared memory, so it writes to ")
+                + PipelineBenchmark.MEMORY);
         fact(other, "snapshots", "none");
     }
 

@@ -1,7 +1,7 @@
 package io.everbook.jmh.pipeline;
 
 import exchange.core2.core.ExchangeCore;
-import net.openhft.affinity.Affinity;
+import io.everbook.journal.Platform;
 
 import java.nio.file.Path;
 import java.util.BitSet;
@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 final class ThreadedPeer extends PeerPipeline {
     private static final int CHECK_INTERVAL = 256;
 
-    private final BitSet allowedCpus = Affinity.getAffinity();
+    private final BitSet allowedCpus = Platform.cpus();
     private final PeerSetting setting;
     private final Responses responses;
     private final ExchangeCore core;
@@ -24,7 +24,7 @@ final class ThreadedPeer extends PeerPipeline {
         this.responses = responses;
         if (setting.cpus() == PeerSetting.Cpus.ONE && !allowedCpus.isEmpty()) {
             // New threads inherit the affinity.
-            Affinity.setAffinity(allowedCpus.length() - 1);
+            Platform.pin(lastCpu());
         }
         core = new ExchangeCore((result, sequence) -> report(result, responses), setting.configuration(directory));
         core.startup();
@@ -49,7 +49,13 @@ final class ThreadedPeer extends PeerPipeline {
 
     @Override
     public void close() {
-        Affinity.setAffinity(allowedCpus);
+        Platform.pin(allowedCpus);
         core.shutdown(1, TimeUnit.MINUTES);
+    }
+
+    private BitSet lastCpu() {
+        final BitSet last = (BitSet) allowedCpus.clone();
+        last.clear(0, Math.max(0, last.length() - 1));
+        return last;
     }
 }

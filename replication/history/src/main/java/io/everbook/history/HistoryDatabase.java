@@ -2,10 +2,12 @@ package io.everbook.history;
 
 import io.everbook.api.EverbookException;
 import io.everbook.api.internal.Internal;
+import io.everbook.journal.Platform;
 import io.everbook.site.access.SavedText;
 import org.postgresql.Driver;
 import org.sqlite.JDBC;
 import org.sqlite.SQLiteConfig;
+import org.sqlite.SQLiteJDBCLoader;
 import org.sqlite.SQLiteOpenMode;
 
 import java.net.URLDecoder;
@@ -28,6 +30,8 @@ public final class HistoryDatabase {
         Pattern.compile("(?<=[?&])password=((?:[^&%]|%\\p{XDigit}{2})*+)(&|$)");
     private static final int SQLITE_BUSY_TIMEOUT_MS = 10_000;
     private static final int SQLITE_CACHE_KB = 65_536;
+
+    private static volatile boolean isSqliteLoaded;
 
     private final String url;
     private final String user;
@@ -118,8 +122,25 @@ public final class HistoryDatabase {
     }
 
     Connection connect(final boolean isWriter) throws SQLException {
-        return isSqlite() ? JDBC.createConnection(url, sqliteSettings(isWriter))
-            : new Driver().connect(url, postgresSettings(isWriter));
+        if (!isSqlite()) {
+            return new Driver().connect(url, postgresSettings(isWriter));
+        }
+        loadSqlite();
+        return JDBC.createConnection(url, sqliteSettings(isWriter));
+    }
+
+    private void loadSqlite() throws SQLException {
+        try {
+            if (!isSqliteLoaded) {
+                final String name = toString().substring(SQLITE.length());
+                final Path file = Path.of(name.startsWith("file:")
+                    ? URLDecoder.decode(name.replaceFirst("file:(//)?", "").replace("+", "%2B"), UTF_8) : name);
+                isSqliteLoaded = Platform.unpack("org.sqlite.tmpdir", file, SQLiteJDBCLoader::initialize);
+            }
+        } catch (final Exception | LinkageError ex) {
+            throw new SQLException("cannot load SQLite's native library; set java.io.tmpdir to a writable directory"
+                + " that is not mounted noexec, or use PostgreSQL: " + ex.getMessage(), ex);
+        }
     }
 
     /** A commit that a power cut undoes is written again from the journal, so it needs no fsync. */

@@ -5,6 +5,7 @@ import io.everbook.api.FatalErrorHandler;
 import io.everbook.api.JvmFlags;
 import io.everbook.api.internal.Internal;
 import io.everbook.embedded.StopPoints;
+import io.everbook.journal.Platform;
 import io.everbook.logging.FatalErrors;
 import io.everbook.logging.Log;
 import io.everbook.site.aeron.AeronRelease;
@@ -52,6 +53,7 @@ public final class Site implements AutoCloseable {
 
     private Site(final SiteConfig config, final SiteParts parts) {
         JvmFlags.require();
+        Platform.loadLibraries(config.directory());
         AeronRelease.require();
         config.engine().requirePolicies();
         resources = new SiteResources(config, parts, ended::countDown);

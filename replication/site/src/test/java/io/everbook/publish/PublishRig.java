@@ -22,6 +22,7 @@ import io.everbook.feed.MarketDataListener;
 import io.everbook.feed.ReceiverState;
 import io.everbook.feed.ReceiverTimes;
 import io.everbook.journal.JournalCycle;
+import io.everbook.journal.Platform;
 import io.everbook.protocol.FeedChannel;
 import io.everbook.protocol.Side;
 import io.everbook.protocol.TimeInForce;
@@ -74,7 +75,8 @@ final class PublishRig implements AutoCloseable {
     private final String live = FreePorts.endpoint();
     private final String requests = FreePorts.endpoint();
     private final String aeronDirectory =
-        "/dev/shm/everbook-publish-" + ProcessHandle.current().pid() + "-" + Math.abs(live.hashCode());
+        Platform.sharedMemory() + "/everbook-publish-" + ProcessHandle.current().pid() + "-"
+            + Math.abs(live.hashCode());
     private Readers readers;
     private final long started = System.nanoTime();
     private volatile long passedNs = TimeUnit.HOURS.toNanos(10);

@@ -1,5 +1,6 @@
 package io.everbook.site;
 
+import io.everbook.journal.Platform;
 import io.everbook.testing.FreePorts;
 import org.agrona.IoUtil;
 
@@ -59,7 +60,7 @@ public final class TestCluster implements AutoCloseable {
         processes = new SiteProcess[names.size()];
         basePort = FreePorts.reserve(names.size() * PORTS_A_SITE);
         root = Path.of("target", "sites", name).toAbsolutePath();
-        aeronPrefix = "/dev/shm/everbook-" + name + "-" + ProcessHandle.current().pid() + "-";
+        aeronPrefix = Platform.sharedMemory() + "/everbook-" + name + "-" + ProcessHandle.current().pid() + "-";
         IoUtil.delete(root.toFile(), true);
     }
 

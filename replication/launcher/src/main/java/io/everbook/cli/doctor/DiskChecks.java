@@ -2,6 +2,7 @@ package io.everbook.cli.doctor;
 
 import io.everbook.api.EverbookException;
 import io.everbook.journal.JournalReader;
+import io.everbook.journal.Platform;
 import io.everbook.journal.RecordView;
 import io.everbook.site.SiteConfig;
 import io.everbook.site.SiteDurability;
@@ -54,11 +55,14 @@ final class DiskChecks {
 
     private void driver(final Path directory, final boolean isRunning) {
         findings.add("driver-directory", isInMemory(directory), "site.aeronDir is on " + type(directory),
-            "site.aeronDir=/dev/shm/everbook-" + config.name());
+            Platform.hasSharedMemory() ? "site.aeronDir=" + Platform.sharedMemory().resolve("everbook-" + config.name())
+                : "set site.aeronDir to a directory on an in-memory file system");
         final long free = machine.freeBytes(directory);
         findings.add("driver-space", free >= (isRunning ? DRIVER_BYTES / 4 : DRIVER_BYTES),
             (free >> 20) + " MiB are free for site.aeronDir",
-            "mount -o remount,size=2G /dev/shm; for a container, --shm-size=2g");
+            Platform.hasSharedMemory()
+                ? "mount -o remount,size=2G " + Platform.sharedMemory() + "; for a container, --shm-size=2g"
+                : "free space on the file system of site.aeronDir");
     }
 
     private void speed(final Machine.Speed speed) {

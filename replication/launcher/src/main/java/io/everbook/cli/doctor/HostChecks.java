@@ -51,7 +51,8 @@ final class HostChecks {
 
     private void memory(final long neededKib) {
         final long kib = machine.kernel("meminfo", "MemAvailable:");
-        findings.add("memory", kib >= neededKib, (kib >> 10) + " MiB are available",
+        findings.add("memory", kib < 0 || kib >= neededKib,
+            kib < 0 ? "the available memory is not visible here" : (kib >> 10) + " MiB are available",
             "make " + (neededKib >> 10) + " MiB available: stop other programs, or use a larger host");
     }
 

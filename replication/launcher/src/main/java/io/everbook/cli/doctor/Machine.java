@@ -2,6 +2,7 @@ package io.everbook.cli.doctor;
 
 import io.everbook.api.JvmFlags;
 import io.everbook.cli.support.JavaRuntime;
+import io.everbook.journal.Platform;
 import org.agrona.concurrent.SystemEpochNanoClock;
 
 import java.io.IOException;
@@ -29,14 +30,9 @@ class Machine {
 
     /** Returns the first number after a line prefix in a file under {@code /proc}, or -1 if there is none. */
     long kernel(final String file, final String line) {
-        try {
-            final Matcher number =
-                Pattern.compile("(?m)^" + line + "\\s*(\\d+)").matcher(String.join("\n", Files.readAllLines(
-                    Path.of("/proc", file))));
-            return number.find() ? Long.parseLong(number.group(1)) : -1;
-        } catch (final IOException ex) {
-            return -1;
-        }
+        final Matcher number = Pattern.compile("(?m)^" + line + "\\s*(\\d+)")
+            .matcher(String.join("\n", Platform.lines(Platform.proc(file))));
+        return number.find() ? Long.parseLong(number.group(1)) : -1;
     }
 
     long freeBytes(final Path directory) {

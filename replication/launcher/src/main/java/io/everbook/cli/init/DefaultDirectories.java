@@ -1,8 +1,8 @@
 package io.everbook.cli.init;
 
 import io.everbook.cli.support.SystemCommand;
+import io.everbook.journal.Platform;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 
@@ -16,7 +16,6 @@ import java.util.Map;
 record DefaultDirectories(Path configurations, Path data, String driverPrefix) {
     static final DefaultDirectories SYSTEM =
         new DefaultDirectories(Path.of("/etc/everbook"), Path.of("/var/lib/everbook"), "everbook-");
-    private static final Path MEMORY = Path.of("/dev/shm");
 
     static DefaultDirectories ofThisUser() {
         return SystemCommand.isRoot() ? SYSTEM : of(System.getenv(), System.getProperty("user.name"));
@@ -31,8 +30,7 @@ record DefaultDirectories(Path configurations, Path data, String driverPrefix) {
     }
 
     Path driver(final String site) {
-        return (Files.isDirectory(MEMORY) ? MEMORY : Path.of(System.getProperty("java.io.tmpdir")))
-            .resolve(driverPrefix + site);
+        return Platform.sharedMemory().resolve(driverPrefix + site);
     }
 
     private static Path named(final Map<String, String> environment, final String name, final Path otherwise) {

@@ -1,6 +1,7 @@
 package io.everbook.cli.support;
 
 import io.everbook.api.EverbookException;
+import io.everbook.journal.Platform;
 
 import java.io.IOException;
 import java.io.OutputStream;
@@ -69,11 +70,7 @@ public final class SystemCommand {
 
     /** {@return whether this process runs as root} */
     public static boolean isRoot() {
-        try {
-            return Integer.valueOf(0).equals(Files.getAttribute(Path.of("/proc/self"), "unix:uid"));
-        } catch (final IOException | UnsupportedOperationException e) {
-            return false;
-        }
+        return Platform.isRoot();
     }
 
     private static Exit end(final String input, final String... command) {

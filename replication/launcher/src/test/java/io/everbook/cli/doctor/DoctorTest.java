@@ -5,6 +5,8 @@ import io.everbook.site.generation.Generation;
 import io.everbook.testing.FreePorts;
 import org.agrona.IoUtil;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 import java.io.IOException;
 import java.net.DatagramSocket;
@@ -27,6 +29,7 @@ import java.util.stream.Collectors;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Each planted fault is found with its cure, and nothing else is. */
+@EnabledOnOs(value = OS.LINUX, disabledReason = "it examines a Linux host")
 class DoctorTest {
     private static final long WAIT_NS = TimeUnit.MILLISECONDS.toNanos(700);
 

@@ -14,6 +14,7 @@ import io.everbook.embedded.EmbeddedConfig;
 import io.everbook.embedded.EmbeddedExchange;
 import io.everbook.embedded.MoneyFlow;
 import io.everbook.engine.Genesis;
+import io.everbook.journal.Platform;
 import io.everbook.protocol.NameKind;
 import io.everbook.protocol.Side;
 import io.everbook.publish.Readers;
@@ -52,7 +53,7 @@ class DropCopyFirmTest {
 
     @Test
     void shouldPrintTheReportsOfTheFirmWhoseCredentialsItIsGiven() throws IOException {
-        final Path aeron = Files.createTempDirectory(Path.of("/dev/shm"), "everbook-drop-copy-firm-");
+        final Path aeron = Files.createTempDirectory(Platform.sharedMemory(), "everbook-drop-copy-firm-");
         try (EmbeddedExchange exchange =
             EmbeddedExchange.open(EmbeddedConfig.builder().directory(directory.resolve("exchange")).conclude())) {
             final String driver = aeron.resolve("driver").toString();

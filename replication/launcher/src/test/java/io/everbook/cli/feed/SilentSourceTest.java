@@ -6,6 +6,7 @@ import io.everbook.cli.Everbook;
 import io.everbook.embedded.EmbeddedConfig;
 import io.everbook.embedded.EmbeddedExchange;
 import io.everbook.engine.Genesis;
+import io.everbook.journal.Platform;
 import io.everbook.publish.Readers;
 import io.everbook.publish.ReadersConfig;
 import io.everbook.site.Deadline;
@@ -54,7 +55,7 @@ class SilentSourceTest {
 
     @BeforeEach
     void open() throws IOException {
-        aeron = Files.createTempDirectory(Path.of("/dev/shm"), "everbook-silent-source-");
+        aeron = Files.createTempDirectory(Platform.sharedMemory(), "everbook-silent-source-");
         exchange = EmbeddedExchange.open(EmbeddedConfig.builder().directory(directory.resolve("exchange")).conclude());
         exchange.logon(Genesis.OPERATOR_SESSION, new EventListener() {
         }).submit(new DefineInstrument().instrument(7));

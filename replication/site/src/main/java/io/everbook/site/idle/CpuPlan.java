@@ -1,8 +1,8 @@
 package io.everbook.site.idle;
 
 import io.everbook.api.EverbookException;
+import io.everbook.journal.Platform;
 import io.everbook.logging.Log;
-import net.openhft.affinity.Affinity;
 import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.BusySpinIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
@@ -39,13 +39,12 @@ public final class CpuPlan {
     /** Refuses CPUs that this process cannot use. All other threads keep the CPUs of the calling thread. */
     public CpuPlan(final String setting) {
         cpus = parse(setting);
-        try {
-            unpinned = isDedicated() ? Affinity.getAffinity() : new BitSet();
-            cpus.forEach(cpu -> requireUsable(setting, cpu));
-        } catch (final LinkageError ex) {
-            throw new EverbookException("site.cpus=" + setting + " needs a native library that failed to load: " + ex,
-                ex);
+        unpinned = isDedicated() ? Platform.cpus() : new BitSet();
+        if (isDedicated() && unpinned.isEmpty()) {
+            throw new EverbookException("site.cpus=" + setting + " needs Linux, and a native library that did not load;"
+                + " remove the setting, or set java.io.tmpdir to a directory that is not mounted noexec");
         }
+        cpus.forEach(cpu -> requireUsable(setting, cpu));
         if (cpus.stream().anyMatch(unpinned::get)) {
             LOGGER.warn("site.cpus=" + setting + " overlaps the CPUs " + unpinned + " of the site's other threads;"
                 + " start the site on other CPUs with taskset or CPUAffinity");
@@ -94,11 +93,11 @@ public final class CpuPlan {
 
     /** Asks the kernel, because an isolated CPU is usable although it is not in the mask that a process inherits. */
     private void requireUsable(final String setting, final int cpu) {
-        if (!PinningIdleStrategy.moveTo(only(cpu))) {
+        if (!Platform.pin(only(cpu))) {
             throw new EverbookException("site.cpus=" + setting + ": cannot pin a thread to CPU " + cpu + "; expected"
                 + " a CPU that exists, is online and is in this process's cpuset, on Linux");
         }
-        PinningIdleStrategy.moveTo(unpinned);
+        Platform.pin(unpinned);
     }
 
     private static BitSet only(final int cpu) {

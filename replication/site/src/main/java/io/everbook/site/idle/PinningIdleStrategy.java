@@ -1,7 +1,7 @@
 package io.everbook.site.idle;
 
+import io.everbook.journal.Platform;
 import io.everbook.logging.Log;
-import net.openhft.affinity.Affinity;
 import org.agrona.concurrent.IdleStrategy;
 
 import java.util.BitSet;
@@ -21,7 +21,7 @@ final class PinningIdleStrategy implements IdleStrategy {
         protected PinningIdleStrategy childValue(final PinningIdleStrategy creator) {
             if (creator != null) {
                 creator.isPinned = false;
-                moveTo(creator.unpinned);
+                Platform.pin(creator.unpinned);
             }
             return null;
         }
@@ -42,22 +42,12 @@ final class PinningIdleStrategy implements IdleStrategy {
         this.isOwnThread = isOwnThread;
     }
 
-    /** Sets the CPUs of the calling thread, and returns whether the operating system has applied them. */
-    static boolean moveTo(final BitSet cpus) {
-        try {
-            Affinity.setAffinity(cpus);
-            return cpus.equals(Affinity.getAffinity());
-        } catch (final IllegalStateException | IllegalArgumentException refused) {
-            return false;
-        }
-    }
-
     @Override
     public void idle(final int workCount) {
         if (!isPinned && isOwnThread.getAsBoolean()) {
             isPinned = true;
             PINNED.set(this);
-            if (!moveTo(cpu)) {
+            if (!Platform.pin(cpu)) {
                 LOGGER.warn("site.cpus: CPU " + cpu.nextSetBit(0) + " is no longer available; the thread "
                     + Thread.currentThread().getName() + " runs unpinned");
             }

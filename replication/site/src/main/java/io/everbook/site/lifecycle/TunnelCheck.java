@@ -1,6 +1,7 @@
 package io.everbook.site.lifecycle;
 
 import io.everbook.api.EverbookException;
+import io.everbook.journal.Platform;
 import io.everbook.logging.Log;
 import io.everbook.site.IpEndpoint;
 import io.everbook.site.SiteConfig;
@@ -16,14 +17,13 @@ import java.net.NetworkInterface;
 import java.nio.channels.DatagramChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.TreeSet;
 
 /**
  * Checks that the other sites are reached through a tunnel, because sites do not encrypt their traffic themselves.
  */
 public final class TunnelCheck {
-    private static final Path INTERFACES = Path.of("/sys/class/net");
+    private static final Path INTERFACES = Platform.sys("class/net");
     /** ARPHRD_NONE, as the interfaces of IPsec have it. */
     private static final String NO_LINK_LAYER = "65534";
 
@@ -89,17 +89,9 @@ public final class TunnelCheck {
 
     private boolean isTunnel(final String name) {
         final Path directory = interfaces.resolve(name);
-        return read(directory.resolve("uevent")).contains("DEVTYPE=wireguard")
+        return Platform.lines(directory.resolve("uevent")).contains("DEVTYPE=wireguard")
             || Files.exists(directory.resolve("tun_flags"))
-            || read(directory.resolve("type")).contains(NO_LINK_LAYER);
-    }
-
-    private static List<String> read(final Path file) {
-        try {
-            return Files.readAllLines(file);
-        } catch (final IOException ex) {
-            return List.of();
-        }
+            || Platform.lines(directory.resolve("type")).contains(NO_LINK_LAYER);
     }
 
     /** The media driver's own error would name neither the address nor the cause. */

@@ -3,6 +3,7 @@ package io.everbook.site.state;
 import io.everbook.api.EverbookException;
 import io.everbook.files.AtomicFiles;
 import io.everbook.journal.OsLock;
+import io.everbook.journal.Platform;
 import io.everbook.site.SiteDurability;
 import io.everbook.site.generation.SyncedFile;
 import org.agrona.CloseHelper;
@@ -53,7 +54,6 @@ public final class SiteDirectory implements AutoCloseable {
     private static final String OWNERS = "rwx------";
     private static final String SYNCED = SiteDurability.DISK_QUORUM.name();
     private static final String UNSYNCED = SiteDurability.MEMORY_QUORUM.name();
-    private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
 
     private final Path root;
     private final OsLock lock;
@@ -66,13 +66,13 @@ public final class SiteDirectory implements AutoCloseable {
     private SiteDirectory(final Path root, final OsLock lock, final String bootId) throws IOException {
         this.root = root;
         this.lock = lock;
-        this.bootId = bootId;
+        this.bootId = bootId.isEmpty() ? "unknown" : bootId;
         final Path running = root.resolve("running");
         final Path recordingLog = root.resolve("cluster").resolve("recording.log");
         RecordingLogTail.cut(recordingLog);
         fresh = !Files.exists(recordingLog) || Files.size(recordingLog) == 0;
         crashed = Files.exists(running);
-        rebootedWithoutStop = crashed && !Files.readString(running).equals(bootId);
+        rebootedWithoutStop = crashed && (bootId.isEmpty() || !Files.readString(running).equals(bootId));
     }
 
     /**
@@ -80,7 +80,7 @@ public final class SiteDirectory implements AutoCloseable {
      * left, which would otherwise bar a start for ten seconds.
      */
     public static SiteDirectory open(final Path root) {
-        return open(root, bootId());
+        return open(root, Platform.bootId());
     }
 
     static SiteDirectory open(final Path root, final String bootId) {
@@ -137,7 +137,10 @@ public final class SiteDirectory implements AutoCloseable {
         return root.resolve("failures");
     }
 
-    /** Whether the machine went down while the site was running, so that unsynced data may be lost. */
+    /**
+     * Whether the machine may have gone down while the site was running, so that unsynced data may be lost. Without a
+     * boot id, a crash of the process looks the same.
+     */
     public boolean rebootedWithoutStop() {
         return rebootedWithoutStop;
     }
@@ -278,13 +281,5 @@ public final class SiteDirectory implements AutoCloseable {
                 + "; stop that process, or give this site its own directory");
         }
         return lock;
-    }
-
-    private static String bootId() {
-        try {
-            return Files.readString(BOOT_ID).trim();
-        } catch (final IOException ex) {
-            return "unknown";
-        }
     }
 }

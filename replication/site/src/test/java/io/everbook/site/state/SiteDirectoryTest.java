@@ -3,6 +3,8 @@ package io.everbook.site.state;
 import io.aeron.cluster.RecordingLog;
 import io.everbook.api.EverbookException;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
@@ -37,6 +39,7 @@ class SiteDirectoryTest {
     }
 
     @Test
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "it reads /proc")
     void shouldStayLockedWhileItRecordsACleanStop() throws IOException {
         try (SiteDirectory directory = SiteDirectory.open(root)) {
             directory.markStopped();
@@ -107,6 +110,13 @@ class SiteDirectoryTest {
         assertThat(runOnBoot("first", false)).isFalse();
         assertThat(runOnBoot("second", true)).isTrue();
         assertThat(runOnBoot("third", true)).isFalse();
+    }
+
+    @Test
+    void shouldTakeEveryCrashForAPowerCutWithoutABootId() {
+        assertThat(runOnBoot("", false)).isFalse();
+        assertThat(runOnBoot("", true)).isTrue();
+        assertThat(runOnBoot("", true)).isFalse();
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.everbook.testkit.process;
 
 import io.everbook.api.EverbookException;
+import io.everbook.journal.Platform;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,8 +22,8 @@ import java.util.stream.Stream;
  */
 public final class CpuShares implements AutoCloseable {
     private static final List<Path> VERSION_1 =
-        List.of(Path.of("/sys/fs/cgroup/cpu"), Path.of("/sys/fs/cgroup/cpu,cpuacct"));
-    private static final Path VERSION_2 = Path.of("/sys/fs/cgroup");
+        List.of(Platform.sys("fs/cgroup/cpu"), Platform.sys("fs/cgroup/cpu,cpuacct"));
+    private static final Path VERSION_2 = Platform.sys("fs/cgroup");
     private static final Map<String, String> WEIGHTS = Map.of("cpu.shares", "8192", "cpu.weight", "800");
     private static final int PERIOD_US = 10_000;
     private static final Pattern NAME = Pattern.compile("everbook-(\\d+)-.*");

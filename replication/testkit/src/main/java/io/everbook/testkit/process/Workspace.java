@@ -1,5 +1,7 @@
 package io.everbook.testkit.process;
 
+import io.everbook.journal.Platform;
+
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -20,7 +22,6 @@ import java.util.stream.Stream;
 public final class Workspace {
     private static final int ROUNDS = 100;
     private static final long PAUSE_NS = 5_000_000;
-    private static final Path SHARED_MEMORY = Path.of("/dev/shm");
     private final Path disk;
     private final Path shm;
     private final boolean temporary;
@@ -36,7 +37,7 @@ public final class Workspace {
             this.temporary = given == null;
             this.disk = given == null
                 ? Files.createTempDirectory("everbook-" + command + "-") : Files.createDirectories(given);
-            this.shm = Files.createDirectories(memory().resolve("everbook-" + command + "-"
+            this.shm = Files.createDirectories(Platform.sharedMemory().resolve("everbook-" + command + "-"
                 + ProcessHandle.current().pid() + "-" + Long.toHexString(System.nanoTime())));
             for (final String directory : List.of("sites", "logs", "conf")) {
                 Files.createDirectories(disk.resolve(directory));
@@ -164,9 +165,5 @@ public final class Workspace {
         } catch (final IOException | UncheckedIOException e) {
             LockSupport.parkNanos(PAUSE_NS);
         }
-    }
-
-    private static Path memory() {
-        return Files.isDirectory(SHARED_MEMORY) ? SHARED_MEMORY : Path.of(System.getProperty("java.io.tmpdir"));
     }
 }

@@ -17,6 +17,7 @@ import io.everbook.client.ClientState;
 import io.everbook.client.ClientTimeouts;
 import io.everbook.client.ExchangeClient;
 import io.everbook.client.OutcomeListener;
+import io.everbook.journal.Platform;
 import io.everbook.protocol.OutcomeAnswerDecoder;
 import io.everbook.protocol.Side;
 import io.everbook.site.Participants;
@@ -65,7 +66,7 @@ class SiteReadersTest {
 
     @BeforeEach
     void open() throws IOException {
-        aeron = Files.createTempDirectory(Path.of("/dev/shm"), "everbook-site-readers-");
+        aeron = Files.createTempDirectory(Platform.sharedMemory(), "everbook-site-readers-");
         driver = MediaDriver.launchEmbedded(new MediaDriver.Context()
             .threadingMode(ThreadingMode.SHARED).dirDeleteOnShutdown(true));
     }

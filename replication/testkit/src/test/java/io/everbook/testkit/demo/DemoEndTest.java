@@ -1,6 +1,7 @@
 package io.everbook.testkit.demo;
 
 import io.everbook.cli.Everbook;
+import io.everbook.journal.Platform;
 import io.everbook.testing.Suite;
 import io.everbook.testkit.process.JavaCommand;
 import io.everbook.testkit.process.Waiting;
@@ -66,7 +67,7 @@ class DemoEndTest {
     }
 
     private List<Path> memory() {
-        try (Stream<Path> paths = Files.list(Path.of("/dev/shm"))) {
+        try (Stream<Path> paths = Files.list(Platform.sharedMemory())) {
             return paths.filter(path -> path.getFileName().toString().startsWith("everbook-demo-" + demo.pid() + "-"))
                 .toList();
         } catch (final IOException e) {

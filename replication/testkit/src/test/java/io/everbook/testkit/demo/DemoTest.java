@@ -4,6 +4,7 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.everbook.cli.support.ExitCode;
+import io.everbook.journal.Platform;
 import io.everbook.testing.Suite;
 import io.everbook.testkit.process.RunComponents;
 import org.junit.jupiter.api.AfterEach;
@@ -33,7 +34,7 @@ class DemoTest {
     @AfterEach
     void shouldLeaveNothingInSharedMemory() throws Exception {
         final String mine = "everbook-demo-" + ProcessHandle.current().pid() + "-";
-        try (Stream<Path> paths = Files.list(Path.of("/dev/shm"))) {
+        try (Stream<Path> paths = Files.list(Platform.sharedMemory())) {
             assertThat(paths.filter(path -> path.getFileName().toString().startsWith(mine))).isEmpty();
         }
     }

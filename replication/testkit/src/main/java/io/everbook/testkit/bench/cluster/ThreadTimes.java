@@ -1,5 +1,7 @@
 package io.everbook.testkit.bench.cluster;
 
+import io.everbook.journal.Platform;
+
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -29,7 +31,7 @@ final class ThreadTimes {
         final Map<String, Long> times = new LinkedHashMap<>();
         STAGES.forEach(stage -> times.put(stage.getValue(), 0L));
         times.put(OTHERS, 0L);
-        final File[] tasks = new File("/proc/" + pid + "/task").listFiles();
+        final File[] tasks = Platform.proc(pid + "/task").toFile().listFiles();
         for (final File task : Objects.requireNonNullElse(tasks, new File[0])) {
             try {
                 final long ns = Long.parseLong(read(task, "schedstat").split(" ")[0]);

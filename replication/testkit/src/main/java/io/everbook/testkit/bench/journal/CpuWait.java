@@ -1,9 +1,7 @@
 package io.everbook.testkit.bench.journal;
 
-import io.everbook.api.EverbookException;
+import io.everbook.journal.Platform;
 
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
@@ -11,17 +9,13 @@ import java.nio.file.Path;
  * the worst-case time of a short call.
  */
 final class CpuWait {
-    private static final Path COUNTS = Path.of("/proc/thread-self/schedstat");
+    private static final Path COUNTS = Platform.proc("thread-self/schedstat");
 
     private CpuWait() {
     }
 
-    /** Returns the total wait of the calling thread in nanoseconds. */
+    /** Returns the total wait of the calling thread in nanoseconds, or 0 on a system that does not report it. */
     static long ofThisThread() {
-        try {
-            return Long.parseLong(Files.readString(COUNTS).split(" ")[1]);
-        } catch (final IOException ex) {
-            throw new EverbookException("cannot read the thread's CPU wait time from the kernel: " + ex, ex);
-        }
+        return Platform.lines(COUNTS).stream().mapToLong(line -> Long.parseLong(line.split(" ")[1])).sum();
     }
 }

@@ -2,22 +2,21 @@ package io.everbook.testkit.bench.scale;
 
 import io.everbook.cli.money.ReconcileCommand;
 import io.everbook.engine.EngineConfig;
+import io.everbook.journal.Platform;
 import picocli.CommandLine;
 
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** The child process of {@link ReconcileBenchCommand}, which builds an exchange or reconciles it. */
 final class ReconcileProcess {
     private static final int ASSETS = 4;
-    private static final Path STATUS = Path.of("/proc/self/status");
+    private static final Path STATUS = Platform.proc("self/status");
 
     private ReconcileProcess() {
     }
 
     /** Takes the exchange's directory and, to build it, the number of balances. */
-    public static void main(final String[] args) throws IOException {
+    public static void main(final String[] args) {
         ProcessHandle.current().parent().orElseThrow().onExit().thenRun(() -> Runtime.getRuntime().halt(1));
         if (args.length > 1) {
             build(Path.of(args[0]), Integer.parseInt(args[1]));
@@ -26,9 +25,7 @@ final class ReconcileProcess {
         final int exitCode = new CommandLine(new ReconcileCommand()).execute(args[0], "--json");
         ProcessHandle.current().info().totalCpuDuration()
             .ifPresent(cpu -> System.out.println("cpuMs=" + cpu.toMillis()));
-        if (Files.exists(STATUS)) {
-            Files.readAllLines(STATUS).stream().filter(line -> line.startsWith("VmHWM")).forEach(System.out::println);
-        }
+        Platform.lines(STATUS).stream().filter(line -> line.startsWith("VmHWM")).forEach(System.out::println);
         System.exit(exitCode);
     }
 

@@ -1,6 +1,7 @@
 package io.everbook.testkit.bench.support;
 
 import com.sun.management.OperatingSystemMXBean;
+import io.everbook.journal.Platform;
 
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -15,7 +16,7 @@ import java.nio.file.StandardOpenOption;
  * would penalise whichever measurement runs first.
  */
 public final class FreshMemory {
-    private static final Path SHARED_MEMORY = Path.of("/dev/shm");
+    private static final Path SHARED_MEMORY = Platform.sharedMemory();
     private static final long MOST = 8L << 30;
     private static final int CHUNK = 1 << 20;
 
@@ -28,7 +29,7 @@ public final class FreshMemory {
      * @throws IOException if the temporary file cannot be written.
      */
     public static void touch() throws IOException {
-        if (Files.isWritable(SHARED_MEMORY)) {
+        if (Platform.hasSharedMemory()) {
             final Path file = Files.createTempFile(SHARED_MEMORY, "everbook-bench-", ".memory");
             try (FileChannel channel = FileChannel.open(
                 file, StandardOpenOption.WRITE, StandardOpenOption.DELETE_ON_CLOSE)) {

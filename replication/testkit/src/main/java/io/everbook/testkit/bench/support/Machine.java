@@ -1,20 +1,19 @@
 package io.everbook.testkit.bench.support;
 
 import io.everbook.cli.support.Report;
+import io.everbook.journal.Platform;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /**
  * Describes the machine, the JDK and the commit, which every benchmark report includes.
  */
 public final class Machine {
-    private static final Path CPU_INFO = Path.of("/proc/cpuinfo");
+    private static final Path CPU_INFO = Platform.proc("cpuinfo");
     private static final String UNKNOWN = "unknown";
 
     private Machine() {
@@ -42,12 +41,8 @@ public final class Machine {
     }
 
     private static String processor() {
-        try (Stream<String> lines = Files.lines(CPU_INFO)) {
-            return lines.filter(line -> line.startsWith("model name")).findFirst()
-                .map(line -> line.substring(line.indexOf(':') + 1).trim()).orElse(System.getProperty("os.arch"));
-        } catch (final IOException e) {
-            return System.getProperty("os.arch");
-        }
+        return Platform.lines(CPU_INFO).stream().filter(line -> line.startsWith("model name")).findFirst()
+            .map(line -> line.substring(line.indexOf(':') + 1).trim()).orElse(System.getProperty("os.arch"));
     }
 
     private static String commit() {
