@@ -91,6 +91,11 @@ public final class Platform {
         return hasSharedMemory() ? SHARED_MEMORY : temporaryDirectory();
     }
 
+    /** {@return whether {@link Files#getFileStore} works; on Linux it needs the list of mounts in {@code /proc}} */
+    public static boolean hasFileStores() {
+        return !SystemUtil.isLinux() || Files.isReadable(proc("mounts"));
+    }
+
     /** {@return whether this process runs as root} */
     public static boolean isRoot() {
         try {

@@ -1,5 +1,6 @@
 package io.everbook.outcome;
 
+import io.everbook.journal.Platform;
 import net.openhft.chronicle.hash.ChronicleHashCorruption;
 import net.openhft.chronicle.hash.locks.InterProcessLock;
 import net.openhft.chronicle.map.ChronicleMap;
@@ -74,6 +75,7 @@ final class StoreMap<K, V> implements AutoCloseable {
             .name(kind.label())
             .entries(entries)
             .checksumEntries(false)
+            .sparseFile(!Platform.hasFileStores())
             .skipCloseOnExitHook(true);
     }
 

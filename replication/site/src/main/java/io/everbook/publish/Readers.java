@@ -4,6 +4,7 @@ import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.everbook.api.EverbookException;
 import io.everbook.client.connection.Mtu;
+import io.everbook.journal.Platform;
 import io.everbook.outcome.OutcomeConfig;
 import io.everbook.outcome.OutcomeStore;
 import io.everbook.site.IpOnlyResolver;
@@ -174,6 +175,7 @@ public final class Readers implements AutoCloseable {
             .threadingMode(ThreadingMode.SHARED)
             .sharedIdleStrategy(idleStrategy())
             .termBufferSparseFile(true)
+            .performStorageChecks(Platform.hasFileStores())
             .publicationTermBufferLength(TERM_LENGTH)
             .ipcTermBufferLength(TERM_LENGTH)
             .ipcMtuLength(Mtu.MAX_FRAME)

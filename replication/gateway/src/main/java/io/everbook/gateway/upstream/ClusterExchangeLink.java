@@ -16,6 +16,7 @@ import io.everbook.engine.EngineConfig;
 import io.everbook.engine.MatchingEngine;
 import io.everbook.gateway.checkpoint.Recovery;
 import io.everbook.gateway.state.ExchangeView;
+import io.everbook.journal.Platform;
 import io.everbook.journal.RecordLayout;
 import io.everbook.journal.RecordView;
 import io.everbook.protocol.CommandHeaderDecoder;
@@ -112,6 +113,7 @@ public final class ClusterExchangeLink extends ExchangeLink implements ResumingJ
         driverDirectory = DriverDirectory.claim("the gateway's driver directory", name);
         driver = MediaDriver.launch(new MediaDriver.Context()
             .aeronDirectoryName(name).dirDeleteOnStart(true).dirDeleteOnShutdown(false)
+            .performStorageChecks(Platform.hasFileStores())
             .threadingMode(ThreadingMode.INVOKER).termBufferSparseFile(true).nameResolver(new IpOnlyResolver())
             .clientLivenessTimeoutNs(DRIVER_TIMEOUT_NS).publicationUnblockTimeoutNs(2 * DRIVER_TIMEOUT_NS)
             .socketRcvbufLength(receiveBuffer()).initialWindowLength(receiveBuffer())

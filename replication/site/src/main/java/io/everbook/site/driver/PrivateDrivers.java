@@ -3,6 +3,7 @@ package io.everbook.site.driver;
 import io.aeron.driver.MediaDriver;
 import io.everbook.api.EverbookException;
 import io.everbook.files.PrivateDirectories;
+import io.everbook.journal.Platform;
 
 import java.nio.file.Path;
 
@@ -15,7 +16,7 @@ public final class PrivateDrivers {
 
     /** Launches a driver in the context's directory, or in a new one if the context names none. */
     public static MediaDriver launchEmbedded(final MediaDriver.Context context) {
-        final MediaDriver driver = MediaDriver.launchEmbedded(context);
+        final MediaDriver driver = MediaDriver.launchEmbedded(context.performStorageChecks(Platform.hasFileStores()));
         try {
             PrivateDirectories.restrict(Path.of(driver.aeronDirectoryName()));
             return driver;

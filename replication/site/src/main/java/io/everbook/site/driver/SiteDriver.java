@@ -4,6 +4,7 @@ import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.everbook.api.EverbookException;
 import io.everbook.client.connection.Mtu;
+import io.everbook.journal.Platform;
 import io.everbook.logging.Log;
 import io.everbook.site.IpOnlyResolver;
 import io.everbook.site.SiteConfig;
@@ -62,6 +63,7 @@ public final class SiteDriver {
             .sharedIdleStrategy(sleeper)
             .asyncExecutorEnabled(false)
             .termBufferSparseFile(true)
+            .performStorageChecks(Platform.hasFileStores())
             .publicationTermBufferLength(TERM_LENGTH)
             .ipcTermBufferLength(TERM_LENGTH)
             .mtuLength(Mtu.frameLength(config.clientMtu()))

@@ -14,6 +14,7 @@ import io.aeron.cluster.service.ClusterCounters;
 import io.aeron.cluster.service.ClusteredService;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.security.AuthorisationService;
+import io.everbook.journal.Platform;
 import io.everbook.logging.Log;
 import io.everbook.site.Halt;
 import io.everbook.site.ParticipantAuthenticator;
@@ -134,6 +135,7 @@ public final class SiteContexts {
             .archiveId(aeron.clientId())
             .aeronDirectoryName(config.aeronDirectory())
             .archiveDir(directory.archive().toFile())
+            .archiveFileStore(Platform.hasFileStores() ? null : new DirectorySpace(directory.archive().toFile()))
             .controlChannel("aeron:udp?term-length=64k|endpoint=" + config.self().archive())
             .replicationChannel("aeron:udp?endpoint=" + host + ":0")
             .recordingEventsEnabled(false)

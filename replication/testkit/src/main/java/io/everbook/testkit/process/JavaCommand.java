@@ -1,7 +1,9 @@
 package io.everbook.testkit.process;
 
+import io.aeron.driver.Configuration;
 import io.everbook.api.JvmFlags;
 import io.everbook.api.PolicyProviders;
+import io.everbook.journal.Platform;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.io.File;
@@ -33,6 +35,9 @@ public final class JavaCommand {
         }
         if (Boolean.getBoolean(BOUNDS_CHECKS_OFF)) {
             flags.add("-D" + BOUNDS_CHECKS_OFF + "=true");
+        }
+        if (!Platform.hasFileStores()) {
+            flags.add("-D" + Configuration.PERFORM_STORAGE_CHECKS_PROP_NAME + "=false");
         }
         if (Runtime.version().feature() >= NATIVE_ACCESS_FLAGS_SINCE) {
             flags.add("--enable-native-access=ALL-UNNAMED");
