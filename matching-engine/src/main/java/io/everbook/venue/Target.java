@@ -115,8 +115,11 @@ final class Target {
         return reference.isId() ? reference.id() : find(kind, reference.text());
     }
 
+    /** Returns 0 for a name that the file has replaced, because it would not resolve once the file is applied. */
     int find(final Kind kind, final String name) {
-        return idsByName.getOrDefault(nameKey(kind, name), 0);
+        final String key = nameKey(kind, name);
+        final int id = idsByName.getOrDefault(key, 0);
+        return id != 0 && key.equals(nameKey(kind, wanted.names.get(kind.of(id)))) ? id : 0;
     }
 
     int resolve(final Kind kind, final Value reference) {

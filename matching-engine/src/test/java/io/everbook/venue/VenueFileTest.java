@@ -80,6 +80,22 @@ class VenueFileTest {
         assertThat(RIG.engine().sequence()).isEqualTo(sequence);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        name: Hedge    | name: Other           | found 'Hedge', expected an account of firm 7
+        ACME: {decimal | APEX: {id: 3, decimal | the asset ACME is not declared
+        ACME: {quote   | APEX: {id: 2, base: ACME, quote | found 'ACME', expected one of the declared instruments
+        """)
+    void shouldRefuseAReferenceToANameThatTheFileReplaces(final String old, final String renamed, final String cause) {
+        final VenueRig rig = new VenueRig();
+        rig.venue(1).apply(VenueFile.parse(FULL));
+        final long sequence = rig.engine().sequence();
+
+        assertThatThrownBy(() -> rig.venue(1).apply(VenueFile.parse(FULL.replace(old, renamed))))
+            .isInstanceOf(VenueFileException.class).hasMessageContaining(cause);
+        assertThat(rig.engine().sequence()).isEqualTo(sequence);
+    }
+
     @Test
     void shouldReportTheErrorsOfSeveralEntries() {
         assertThatThrownBy(() -> VENUE.plan(VenueFile.parse("assets:\n  A: {}\n  B: {decimals: 31}"))).hasMessage("""
