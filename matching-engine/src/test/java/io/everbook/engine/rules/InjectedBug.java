@@ -42,9 +42,8 @@ record InjectedBug(String name, String suite, String file, String before, String
             "return order < 0"),
         bug("a call trades outside the band", "Auction", "phase/Auctions",
             "return EntryCheck.isWithin(instrument, price().price(), band);", "return true;"),
-        bug("a fee rounded per fill", "Money", "trade/Clearing",
-            "due(instrument, order, rate, after) - due(instrument, order, rate, before)",
-            "due(instrument, order, rate, notional)"),
+        bug("a fee rounded per fill", "Money", "trade/OrderFees",
+            "final long before = start(sum, notional);", "final long before = 0;"),
         bug("fees rounded down", "Money", "risk/ProportionalFees",
             "rate * millions - Math.floorDiv(-rate * rest, FeeRates.WHOLE)",
             "rate * millions + Math.floorDiv(rate * rest, FeeRates.WHOLE)"),
@@ -53,7 +52,7 @@ record InjectedBug(String name, String suite, String file, String before, String
         bug("an expiry judged after the match", "Phase", "phase/DueWork", "expiries.firstNs() < nowNs",
             "expiries.firstNs() < nowNs - 1"),
         bug("a day's orders stay over night", "Phase", "phase/Phases",
-            "withdrawals.pushSweep(EndReason.DAY_END);", ""),
+            "sweeps.pushSweep(EndReason.DAY_END);", ""),
         bug("a stop needs a price beyond its own", "Stop", "book/PriceTriggers", "key(first) <= keyOf(price)",
             "key(first) < keyOf(price)"),
         bug("a trailing stop follows both ways", "Stop", "book/TrailingStops",
@@ -125,15 +124,14 @@ record InjectedBug(String name, String suite, String file, String before, String
         return new InjectedBug(name, suite, file, before, after);
     }
 
+    String source() throws IOException {
+        return Files.readString(SOURCES.resolve(file + ".java"));
+    }
+
     /** Compiles the file with the bug in it, and what else is in the file, into a directory. */
     void compileInto(final Path directory) throws IOException {
-        final String source = Files.readString(SOURCES.resolve(file + ".java"));
-        final int at = source.indexOf(before);
-        if (at < 0 || source.indexOf(before, at + 1) >= 0) {
-            throw new AssertionError(file + " has not exactly one place for '" + name + "': " + before);
-        }
         final Path planted = directory.resolve(file.substring(file.lastIndexOf('/') + 1) + ".java");
-        Files.writeString(planted, source.replace(before, after));
+        Files.writeString(planted, source().replace(before, after));
         final StringWriter errors = new StringWriter();
         final JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         final boolean compiled = compiler.getTask(errors, null, null,

@@ -24,13 +24,19 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass
  * The cases written by hand see a misread rule, whichever it is: what the engine and its reference might both have got
  * wrong would pass every comparison of the two.
  */
-@Tag(Suite.SLOW)
 class InjectedBugsTest {
     static final List<InjectedBug> BUGS = InjectedBug.ALL;
 
     @TempDir
     private Path directory;
 
+    @ParameterizedTest
+    @FieldSource("BUGS")
+    void shouldFindOnePlaceForEachBug(final InjectedBug bug) throws IOException {
+        assertThat(bug.source()).containsOnlyOnce(bug.before());
+    }
+
+    @Tag(Suite.SLOW)
     @ParameterizedTest
     @FieldSource("BUGS")
     void shouldSee(final InjectedBug bug) throws IOException, ClassNotFoundException {
