@@ -47,8 +47,7 @@ final class ClusterCascade implements AutoCloseable {
         final String secret = UUID.randomUUID().toString();
         final RunComponents parts = RunComponents.real().with(Map.of(
             "engine.risk", "SPOT", "engine.extensions", Perpetuals.NAME,
-            "engine.maxAccounts", Integer.toString(market.accounts()),
-            "snapshot.interval", "0", "gray.commitMs", "0"));
+            "engine.maxAccounts", Integer.toString(market.accounts()), "gray.commitMs", "0"));
         parts.java().flag("-Xms512m").flag("-Xmx2g");
         sites = new SiteGroup(SITES, workspace,
             CascadeMarket.SESSIONS.stream().collect(Collectors.toMap(id -> id, id -> secret)), parts, Hosts.LOOPBACK);
