@@ -44,8 +44,8 @@ class BatchingTest {
     }
 
     @Test
-    void shouldSendALoneCommandAsItIs() {
-        final ScriptedClient c = batching(new RecordingListener()).submit(1).poll(1);
+    void shouldSendALoneCommandAsItIsBeforeCompactBatches() {
+        final ScriptedClient c = batchingPlainly().submit(1).poll(1);
 
         assertThat(c.link.ingress).extracting(message -> message.length).containsExactly(ORDER_LENGTH);
         assertThat(c.run(1).listener.answered).containsExactly(1L);
@@ -53,7 +53,7 @@ class BatchingTest {
 
     @Test
     void shouldSendAPacketThatIsFullAtOnce() {
-        final ScriptedClient c = batching(new RecordingListener()).submit(ScriptedExchange.WINDOW);
+        final ScriptedClient c = batchingPlainly().submit(ScriptedExchange.WINDOW);
         assertThat(c.link.ingress).hasSize(1);
         c.poll(1);
 
@@ -135,7 +135,7 @@ class BatchingTest {
 
     @Test
     void shouldSendCompactBatchesOnlyAfterReceivingOneOnTheSameConnection() {
-        final ScriptedClient c = batching(new RecordingListener());
+        final ScriptedClient c = batchingPlainly();
         c.link.logicVersion = CompactBatch.SINCE_LOGIC_VERSION;
         assertThat(c.submit(10).poll(1).link.ingress.getFirst()).hasSizeGreaterThan(10 * ORDER_LENGTH);
         assertThat(c.run(1).submit(10).poll(1).link.ingress.getFirst()).hasSizeLessThan(2 * ORDER_LENGTH);
@@ -178,6 +178,14 @@ class BatchingTest {
     private static ScriptedClient batching(final RecordingListener listener) {
         return new ScriptedClient(
             new ScriptedExchange(), config().batching(true), RecoveryPolicy.FULL, listener).logOn();
+    }
+
+    /** Logs on at a logic version without compact batches, where a command has a fixed length. */
+    private static ScriptedClient batchingPlainly() {
+        final ScriptedClient c = new ScriptedClient(
+            new ScriptedExchange(), config().batching(true), RecoveryPolicy.FULL, new RecordingListener());
+        c.link.logicVersion = CompactBatch.SINCE_LOGIC_VERSION - 1;
+        return c.logOn();
     }
 
     private static byte[] leaderMoving() {

@@ -21,7 +21,7 @@ final class ScriptedLink implements ClusterLink {
     boolean reachable = true;
     boolean backPressured;
     boolean egressOpen = true;
-    int logicVersion = 1;
+    int logicVersion = CompactBatch.SINCE_LOGIC_VERSION;
     int connects;
     int keepAlives;
     long connection;
