@@ -105,12 +105,18 @@
     <jvm.heap>-Xmn32m -XX:InitialRAMPercentage=12</jvm.heap>
     <!-- For the site command. A small young generation keeps GC pauses short. -->
     <jvm.site>-Xmn8m</jvm.site>
-    <argLine/>
-    <!-- For the engine's tests. The optimising JIT compiler pays off only at the sizes of the full suite. -->
-    <jvm.engine.tests>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</jvm.engine.tests>
+    <!-- For tests, which share the CPU cores with each other and with the sites that they start. The optimising JIT
+         compiler pays off only for the engine's tests at the sizes of the full suite. -->
+    <jvm.tests>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</jvm.tests>
+    <jvm.engine.tests>${jvm.tests}</jvm.engine.tests>
+    <argLine>${jvm.tests}</argLine>
+    <!-- Test JVMs per module. The suites with system tests use one, because sites are sensitive to timing. -->
+    <forkCount>2</forkCount>
     <shade.skip>false</shade.skip>
     <!-- The tests to run, as an expression over the tags of io.everbook.testing.Suite. The default is the fast suite. -->
-    <everbook.suite>!(system | slow) | smoke</everbook.suite>
+    <everbook.suite>!(system | slow)</everbook.suite>
+    <!-- The fast suite runs its one failover of real sites separately, so that no other test JVM competes with them. -->
+    <smoke.phase>test</smoke.phase>
     <everbook.full>false</everbook.full>
   </properties>
 
@@ -624,6 +630,8 @@
       <id>system</id>
       <properties>
         <everbook.suite>system &amp; !slow &amp; !smoke</everbook.suite>
+        <smoke.phase>none</smoke.phase>
+        <forkCount>1</forkCount>
       </properties>
     </profile>
     <!-- Every test, and the seeded random tests at their full sizes. -->
@@ -633,6 +641,8 @@
         <everbook.suite>any() | none()</everbook.suite>
         <everbook.full>true</everbook.full>
         <jvm.engine.tests/>
+        <smoke.phase>none</smoke.phase>
+        <forkCount>1</forkCount>
       </properties>
     </profile>
     <!-- Reuses the main classes, runnable jars and tarball of an earlier build of the same sources. -->

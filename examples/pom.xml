@@ -13,7 +13,6 @@
 
   <properties>
     <module.name>io.everbook.examples</module.name>
-    <argLine>-XX:TieredStopAtLevel=1</argLine>
   </properties>
 
   <dependencies>

@@ -15,8 +15,6 @@
     <module.name>io.everbook.engine</module.name>
     <unpublished>false</unpublished>
     <relocation.phase>install</relocation.phase>
-    <!-- Tests run in two JVMs here. The replication modules use one, because sites are sensitive to timing. -->
-    <forkCount>2</forkCount>
     <argLine>${jvm.engine.tests}</argLine>
     <pitest-junit5.version>1.2.3</pitest-junit5.version>
   </properties>
@@ -131,7 +129,7 @@
           </execution>
         </executions>
       </plugin>
-      <!-- Many tests wait for processes and disks. The outcome tests take longest, so they run first. -->
+      <!-- No test starts a site, so every suite uses two JVMs. The outcome tests take longest, so they run first. -->
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>

@@ -22,11 +22,6 @@
     <module>testkit</module>
   </modules>
 
-  <properties>
-    <!-- The tests share CPU cores with the sites that they start, so the optimising JIT compiler is disabled. -->
-    <argLine>-XX:TieredStopAtLevel=1</argLine>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>org.slf4j</groupId>
