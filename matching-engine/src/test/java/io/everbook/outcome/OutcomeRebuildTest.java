@@ -123,7 +123,8 @@ class OutcomeRebuildTest {
     /** The copy is taken while another process reads; then the cut leaves a file of zeros. */
     private long cutPowerBehindACopy(final OutcomeConfig config, final EmbeddedExchange exchange) throws IOException {
         final RandomFlow flow = new RandomFlow(exchange, seed);
-        flow.run(500);
+        // The store applies these in one turn, so its only copy is at their end.
+        flow.run(200);
         final OutcomeStore left = new OutcomeStore(config);
         StoreRig.follow(left, exchange.sequence());
         try (ChronicleMap<LongValue, OutcomeValue> map = outcomes();
