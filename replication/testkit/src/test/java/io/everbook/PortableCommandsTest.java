@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-/** Runs {@code serve} where the platform lacks what Linux usually has. */
+/** Runs {@code serve} and {@code demo} where the platform lacks what Linux usually has. */
 @Tag(Suite.SYSTEM)
 class PortableCommandsTest {
     private static final long TIMEOUT_MS = 180_000;
@@ -49,6 +49,20 @@ class PortableCommandsTest {
         final JavaCommand java = new JavaCommand().flag("-Djava.io.tmpdir=" + noexec).flag("-Duser.home=" + noexec);
 
         assertThat(serveOrder(mounted, java, 2, "SELL")).contains("\"status\":\"NEW\"");
+    }
+
+    @Test
+    void shouldLoseNothingInTheDemoWithEveryFallback() throws IOException {
+        final StringBuffer output = new StringBuffer();
+        try (ChildProcess demo = start(PORTABLE, new JavaCommand(), output, "demo", "--json", "--kills", "2",
+            "--steady", "1000", "--keep", "--dir", directory.resolve("run").toString())) {
+            assertThat(demo.awaitExit(TIMEOUT_MS)).isTrue();
+        }
+
+        assertThat(output).as(Files.readString(directory.resolve("demo.err")))
+            .contains("\"correctness\":\"VALID\"", "\"lost\":0,\"duplicated\":0");
+        assertThat(directory.resolve("run/sites").toFile().listFiles()).hasSize(3)
+            .allSatisfy(site -> assertThat(site.toPath().resolve("files/running")).hasContent("unknown"));
     }
 
     /** Starts {@code serve}, sends one order, and kills the process. */
