@@ -114,23 +114,12 @@ final class CycleScan implements AutoCloseable {
 
     /**
      * Whether nothing lies behind the last document but zeros, and the mark that leads on to the next file. To be asked
-     * once {@link #next()} has told of the end; the buffer holds nothing any more then.
+     * once {@link #next()} has told of the end.
      */
     boolean isBlankBehind() throws IOException {
-        base = word() == Wires.END_OF_DATA ? next + END_MARK : next;
         try (SparseFile sparse = new SparseFile(file)) {
-            base = sparse.nextData(base);
-            while (base != SparseFile.NONE && base < channel.size()) {
-                limit = read();
-                for (int i = 0; i < limit; i++) {
-                    if (buffer.getByte(i) != 0) {
-                        return false;
-                    }
-                }
-                base = sparse.nextData(base + limit);
-            }
+            return sparse.nextData(word() == Wires.END_OF_DATA ? next + END_MARK : next) == SparseFile.NONE;
         }
-        return true;
     }
 
     /**

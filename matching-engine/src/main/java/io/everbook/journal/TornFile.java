@@ -138,7 +138,7 @@ final class TornFile {
             FileChannel source = FileChannel.open(file, READ);
             FileChannel target = FileChannel.open(aside, CREATE_NEW, READ, WRITE)) {
             long position = sparse.nextData(end);
-            while (position != SparseFile.NONE && position < source.size()) {
+            while (position != SparseFile.NONE) {
                 target.position(position);
                 position = sparse.nextData(position + source.transferTo(position, PIECE, target));
             }
