@@ -90,23 +90,22 @@ class OutcomeRebuildTest {
 
     @Test
     void shouldGoOnFromItsCopyAfterAPowerCut() throws IOException {
-        final OutcomeConfig config = rig.store().recordsAgain(100).conclude();
         try (EmbeddedExchange exchange = rig.open()) {
-            final long copied = cutPowerBehindACopy(config, exchange);
+            final OutcomeConfig config = cutPowerBehindACopy(exchange);
 
             try (OutcomeStore store = new OutcomeStore(config)) {
                 StoreRig.follow(store, exchange.sequence());
                 StoreCheck.run(config);
             }
-            assertThat(rig.messages).hasSize(2).last().asString().contains("from its copy after sequence " + copied);
+            assertThat(rig.messages).hasSize(2).last().asString()
+                .contains("from its copy after sequence " + config.recordsAgain());
         }
     }
 
     @Test
     void shouldBeMadeAgainWhereItsCopyIsDamagedToo() throws IOException {
-        final OutcomeConfig config = rig.store().recordsAgain(100).conclude();
         try (EmbeddedExchange exchange = rig.open()) {
-            cutPowerBehindACopy(config, exchange);
+            final OutcomeConfig config = cutPowerBehindACopy(exchange);
             try (Stream<Path> files = Files.list(copy())) {
                 Files.write(files.filter(file -> file.getFileName().toString().startsWith("orders")).findAny()
                     .orElseThrow(), new byte[1 << 20]);
@@ -121,10 +120,11 @@ class OutcomeRebuildTest {
     }
 
     /** The copy is taken while another process reads; then the cut leaves a file of zeros. */
-    private long cutPowerBehindACopy(final OutcomeConfig config, final EmbeddedExchange exchange) throws IOException {
+    private OutcomeConfig cutPowerBehindACopy(final EmbeddedExchange exchange) throws IOException {
         final RandomFlow flow = new RandomFlow(exchange, seed);
-        // The store applies these in one turn, so its only copy is at their end.
-        flow.run(200);
+        flow.run(500);
+        // With several copies, the speed of the disk would decide where the last one is taken.
+        final OutcomeConfig config = rig.store().recordsAgain(exchange.sequence()).conclude();
         final OutcomeStore left = new OutcomeStore(config);
         StoreRig.follow(left, exchange.sequence());
         try (ChronicleMap<LongValue, OutcomeValue> map = outcomes();
@@ -132,7 +132,6 @@ class OutcomeRebuildTest {
             context.readLock().lock();
             StoreRig.until(() -> left.doWork() == 0 && Files.exists(copy()));
         }
-        final long copied = exchange.sequence();
         flow.run(50);
         StoreRig.follow(left, exchange.sequence());
         final byte[] atCut = Files.readAllBytes(state());
@@ -140,7 +139,7 @@ class OutcomeRebuildTest {
         Files.write(state(), atCut);
         Files.write(files("trades").get(0), new byte[1 << 20]);
         restartMachine();
-        return copied;
+        return config;
     }
 
     private Path copy() {
