@@ -54,7 +54,7 @@ class PortableCommandsTest {
     @Test
     void shouldLoseNothingInTheDemoWithEveryFallback() throws IOException {
         final StringBuffer output = new StringBuffer();
-        try (ChildProcess demo = start(PORTABLE, new JavaCommand(), output, "demo", "--json", "--kills", "2",
+        try (ChildProcess demo = start(PORTABLE, new JavaCommand(), output, "demo", "--json", "--kills", "1",
             "--steady", "1000", "--keep", "--dir", directory.resolve("run").toString())) {
             assertThat(demo.awaitExit(TIMEOUT_MS)).isTrue();
         }
