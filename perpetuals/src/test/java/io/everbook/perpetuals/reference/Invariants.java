@@ -1,5 +1,6 @@
 package io.everbook.perpetuals.reference;
 
+import static io.everbook.perpetuals.reference.Exact.MILLION;
 import static io.everbook.perpetuals.reference.Expect.equal;
 import static io.everbook.perpetuals.reference.Expect.require;
 
@@ -102,11 +103,15 @@ final class Invariants {
             found.openInterest(), found.fund()));
         equal("FND-3 index", market.funding.index, found.fundingIndex());
         equal("FND-4 pool", market.funding.pool, found.pool());
+        // The clock can be ahead of the last record. The view then holds only until work is due, which needs a record.
+        final long viewMs = Math.min(exchange.timeMs(), (exchange.engine().nextDueNs() - 1) / MILLION);
         // A deficit is known only after its sweep, and can stay known until the unit's next visit.
-        if (asset.isOverridden || isIdle() && exchange.timeMs() - 1_000 >= asset.solventSinceMs) {
+        if (asset.isOverridden || isIdle() && viewMs - 1_000 >= asset.solventSinceMs) {
             require(!found.withdrawalsSuspended(), "ADL-5 suspended without cause", found);
         } else if (market.suspendsWithdrawals || isIdle() && model.deadlines.hasDeficit(asset)) {
             require(found.withdrawalsSuspended(), "ADL-5 not suspended", found);
+        } else if (found.withdrawalsSuspended() && isIdle() && exchange.timeMs() - 1_000 >= asset.solventSinceMs) {
+            model.tally.add("ADL-5", "suspended until an overdue visit");
         }
     }
 

@@ -89,7 +89,7 @@ class ReferenceModelTest {
     void shouldAgreeWithTheModelAfterEveryRecord() {
         final int episodes = Suite.size(12, 2_500);
 
-        final long commands = play(episodes, 4_200, 3, 5, 6, 8, 10);
+        final long commands = play(Suite.seed(), episodes, 4_200, 3, 5, 6, 8, 10);
 
         assertThat(commands).isGreaterThanOrEqualTo(Suite.size(40_000, 10_000_000));
         assertReached(episodes > 100 ? PATHS + RARE_PATHS : PATHS);
@@ -98,14 +98,21 @@ class ReferenceModelTest {
     @Test
     @Timeout(1_800)
     void shouldAgreeWithTheModelWhenSweepsTakeSeveralRecords() {
-        play(Suite.size(1, 24), 600, 250, 250, 200, 400);
+        play(Suite.seed(), Suite.size(1, 24), 600, 250, 250, 200, 400);
 
         assertReached("restart: during a sweep, during a run\nF7: many payments");
     }
 
+    /** In this episode, margin ends a deficit, and the view is read 20 s later with the unit's visit still due. */
+    @Test
+    void shouldKeepWithdrawalsSuspendedUntilARecordMakesTheDueVisit() {
+        play(5_161_649_274_996L, 1, 4_200, 5);
+
+        assertReached("ADL-5: suspended until an overdue visit");
+    }
+
     /** Episodes share nothing, so the result does not depend on the threads. Returns the number of commands. */
-    private long play(final int episodes, final int length, final int... accountCounts) {
-        final long first = Suite.seed();
+    private long play(final long first, final int episodes, final int length, final int... accountCounts) {
         final AtomicLong commands = new AtomicLong();
         LongStream.range(first, first + episodes).parallel().<Supplier<AssertionError>>mapToObj(seed -> {
             final int accounts = accountCounts[Math.floorMod(seed, accountCounts.length)];
