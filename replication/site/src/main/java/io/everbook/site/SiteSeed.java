@@ -24,8 +24,9 @@ import java.util.stream.Stream;
  * Prepares a site that has lost its data to be rebuilt from a peer, as {@code --seed-from} does.
  *
  * <p>If the peer still has the whole log, the site starts as an empty member, waits for a leader, replays the log and
- * recomputes its journal and state. If the peer has purged the start of the log, the site first copies the remaining
- * log with the newest snapshot, and then the journal records up to that snapshot.
+ * recomputes its journal and state. If the peer has purged the start of the log, or may have deleted the state from
+ * which its generation began, the site first copies the newest snapshot with the remaining log, and then the journal
+ * records up to that snapshot.
  *
  * <p>This class records where the peer's log starts, and the peer's sequence and chain, which the site verifies when it
  * reaches that sequence. Until it has caught up, the site starts only if a leader responds, because it has forgotten

@@ -1,8 +1,11 @@
 package io.everbook.client;
 
+import io.everbook.embedded.SnapshotFile;
 import io.everbook.journal.JournalReader;
 import io.everbook.protocol.Side;
 import io.everbook.site.Journals;
+import io.everbook.site.SiteBeginning;
+import io.everbook.site.SiteConfig;
 import io.everbook.site.TestCluster;
 import io.everbook.testing.Suite;
 import org.agrona.IoUtil;
@@ -56,8 +59,7 @@ class DeletedRecordsTest {
             three.await("a definite answer to who missed too much", () -> late.state() == ClientState.DIVERGED);
             three.closeClients();
 
-            sites.process(LOST).kill();
-            IoUtil.delete(sites.directory(LOST).toFile(), false);
+            loseDisk(sites);
             sites.start(LOST, "seed", "alpha");
             sites.awaitReady(LOST);
             sites.await(() -> "caught up", () -> sites.process(LOST).out().contains("CAUGHT_UP gamma"));
@@ -72,8 +74,75 @@ class DeletedRecordsTest {
             trade(three, 1_000);
             three.closeClients();
             Journals.assertEqual(ALL.stream().map(sites::directory).toList(), 6_000);
+
+            assertSeedsItselfAfterItsSnapshotIsDeleted(three);
+            assertSeedsItselfAfterTheGenerationsStartIsDeleted(three);
             sites.succeeded();
         }
+    }
+
+    /** The site stops after it has copied the log, and before it has opened its journal. */
+    private static void assertSeedsItselfAfterItsSnapshotIsDeleted(final ClientsOfThreeSites three) {
+        final TestCluster sites = three.sites;
+        loseDisk(sites);
+        sites.start(LOST, "slow", "600");
+        sites.await(() -> "a copied log", () -> sites.process(LOST).out().contains("state=VOTING"));
+        sites.process(LOST).kill();
+        awaitOnlyNewerSnapshots(three);
+        sites.start(LOST);
+        assertJoins(three);
+    }
+
+    /** The log of the new generation is complete, but the records and snapshots before it are not. */
+    private static void assertSeedsItselfAfterTheGenerationsStartIsDeleted(final ClientsOfThreeSites three)
+        throws IOException {
+        final TestCluster sites = three.sites;
+        stop(three);
+        final Path earlier = Files.move(sites.directory(0), sites.directory(0).resolveSibling("earlier"));
+        for (final int site : ALL) {
+            IoUtil.delete(sites.directory(site).toFile(), false);
+            SiteBeginning.prepare(SiteConfig.load(sites.writeConfig(site)), earlier);
+        }
+        sites.startAll();
+        awaitOnlyNewerSnapshots(three);
+        loseDisk(sites);
+        sites.awaitLeader();
+        assertThat(hasLogsBeginning(sites.directory(0))).isTrue();
+        sites.start(LOST);
+        assertJoins(three);
+    }
+
+    private static void assertJoins(final ClientsOfThreeSites three) {
+        three.sites.awaitReady(LOST);
+        trade(three, 200);
+        three.closeClients();
+        Journals.assertEqual(ALL.stream().map(three.sites::directory).toList(), 6_000);
+    }
+
+    private static void loseDisk(final TestCluster sites) {
+        sites.process(LOST).kill();
+        IoUtil.delete(sites.directory(LOST).toFile(), false);
+    }
+
+    /** Logons make snapshots due, and add too little to the log for it to be purged. */
+    private static void awaitOnlyNewerSnapshots(final ClientsOfThreeSites three) {
+        final long last;
+        try (JournalReader reader = JournalReader.open(three.sites.directory(0).resolve("journal"))) {
+            last = reader.lastSequence();
+        }
+        while (hasSnapshotUpTo(three.sites, last)) {
+            final List<Path> before = SnapshotFile.list(three.sites.directory(0).resolve("snapshots"));
+            openBoth(three);
+            three.closeClients();
+            three.sites.await(() -> "another snapshot",
+                () -> !before.equals(SnapshotFile.list(three.sites.directory(0).resolve("snapshots"))));
+            assertThat(before).as("snapshots that retention has left").hasSizeLessThan(10);
+        }
+    }
+
+    private static boolean hasSnapshotUpTo(final TestCluster sites, final long sequence) {
+        return IntStream.range(0, LOST)
+            .anyMatch(site -> SnapshotFile.newest(sites.directory(site).resolve("snapshots"), sequence) != null);
     }
 
     private static void start(final TestCluster sites, final Duration ahead) {

@@ -22,7 +22,6 @@ import io.everbook.site.health.DivergenceWatch;
 import io.everbook.site.health.SiteWatch;
 import io.everbook.site.idle.ThreadWaker;
 import io.everbook.site.log.ArchiveTail;
-import io.everbook.site.log.LogPurge;
 import io.everbook.site.log.ServiceSnapshot;
 import io.everbook.site.protocol.Beacon;
 import io.everbook.site.recovery.LogSeed;
@@ -223,7 +222,6 @@ public final class MemberRuntime implements AutoCloseable {
      */
     void seedFrom(final PeerStatus leader) {
         state.keyring(Keyring.UNKNOWN);
-        LogPurge.purgeAll(contexts.startArchive());
         copyLog(leader.name(), leader.commitPosition());
         SiteSeed.write(config.directory(), leader);
         state.log(recordedExtent());
@@ -231,7 +229,7 @@ public final class MemberRuntime implements AutoCloseable {
 
     private void copyLog(final String peer, final long toPosition) {
         resources.reporter.say("role=STARTING copying the log of " + peer);
-        new LogSeed(config, SiteMember.find(config.sites(), peer), contexts.startArchive()).copy(toPosition);
+        LogSeed.copy(config, SiteMember.find(config.sites(), peer), contexts::startArchive, toPosition);
     }
 
     private LogExtent recordedExtent() {

@@ -3,6 +3,7 @@ package io.everbook.site.log;
 import io.aeron.ExclusivePublication;
 import io.aeron.Image;
 import io.aeron.logbuffer.Header;
+import io.aeron.cluster.codecs.SnapshotMarkerDecoder;
 import io.everbook.api.EverbookException;
 import io.everbook.embedded.SnapshotFollower.Finished;
 import io.everbook.protocol.MessageHeaderDecoder;
@@ -67,7 +68,7 @@ public record ServiceSnapshot(
             + "; check the archive's errors and the free disk space");
     }
 
-    /** Polls the image until it has delivered a snapshot. */
+    /** Polls the image until it has delivered a snapshot. Aeron's own records before it are skipped. */
     public static ServiceSnapshot read(final Image image, final IdleStrategy idleStrategy) {
         final Reader reader = new Reader();
         while (reader.snapshot == null) {
@@ -87,6 +88,9 @@ public record ServiceSnapshot(
 
         private void onFragment(final DirectBuffer buffer, final int offset, final int length, final Header header) {
             messageHeader.wrap(buffer, offset);
+            if (messageHeader.schemaId() == SnapshotMarkerDecoder.SCHEMA_ID) {
+                return;
+            }
             if (messageHeader.schemaId() != ServiceSnapshotDecoder.SCHEMA_ID
                 || messageHeader.templateId() != ServiceSnapshotDecoder.TEMPLATE_ID) {
                 throw new EverbookException("the log's snapshot holds schema " + messageHeader.schemaId()

@@ -1,5 +1,7 @@
 package io.everbook.site.recovery;
 
+import io.aeron.CommonContext;
+import io.aeron.Subscription;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.archive.client.ReplicationParams;
 import io.aeron.archive.codecs.RecordingSignal;
@@ -7,25 +9,38 @@ import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.RecordingLog;
 import io.everbook.api.EverbookException;
 import io.everbook.files.AtomicFiles;
+import io.everbook.logging.Log;
 import io.everbook.site.SiteConfig;
 import io.everbook.site.SiteMember;
+import io.everbook.site.log.LogPurge;
+import io.everbook.site.log.ServiceSnapshot;
+import org.agrona.IoUtil;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 
 /**
- * Copies a peer's newest log snapshot and its remaining committed log into an empty site's archive, and writes a
- * matching recording log. The site then starts like a returning member, and {@link MissingRecords} fills its journal.
- * The recording log is renamed into place last, so a crash leaves an empty site. Not thread safe.
+ * Copies a peer's newest log snapshot, its engine snapshot and the remaining committed log into an empty site, and
+ * writes a matching recording log. The site then starts like a returning member, and {@link MissingRecords} fills its
+ * journal. The recording log is renamed into place last, so a crash leaves an empty site.
+ *
+ * <p>The peer keeps taking snapshots and deleting older ones. The snapshots are therefore copied before the log, and
+ * the copy starts again if a newer snapshot has replaced a part of it. Not thread safe.
  */
 public final class LogSeed {
+    private static final Log LOGGER = Log.of(LogSeed.class);
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
     private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(100);
-    private static final int SERVICES = 1;
+    private static final int SERVICE = 0;
+    private static final int REPLAY_STREAM = 25;
+    private static final int MAX_ATTEMPTS = 10;
 
     private final SiteConfig config;
     private final SiteMember peer;
@@ -35,14 +50,7 @@ public final class LogSeed {
     private boolean stopped;
     private boolean ended;
 
-    /**
-     * Prepares the copy.
-     *
-     * @param config of the site.
-     * @param peer to copy from.
-     * @param context of this site's archive, for this use alone.
-     */
-    public LogSeed(final SiteConfig config, final SiteMember peer, final AeronArchive.Context context) {
+    private LogSeed(final SiteConfig config, final SiteMember peer, final AeronArchive.Context context) {
         this.config = config;
         this.peer = peer;
         archive = AeronArchive.connect(context.recordingSignalConsumer(
@@ -51,49 +59,113 @@ public final class LogSeed {
     }
 
     /**
-     * Copies the snapshot and the log.
+     * Replaces the recordings in this site's archive with the peer's snapshot and log.
      *
-     * @param toPosition of the log, committed, at or above the peer's newest snapshot.
+     * @param config of the site.
+     * @param peer to copy from.
+     * @param contexts creates a context of this site's archive for each session.
+     * @param committed a committed position of the log. The copy ends there, or at the snapshot if that is later.
      */
-    public void copy(final long toPosition) {
-        try (archive) {
-            final Path theirs = Files.createTempDirectory(config.directory(), "seed-");
-            final Path ours = Files.createTempDirectory(config.directory(), "seed-");
-            Files.write(theirs.resolve(RecordingLog.RECORDING_LOG_FILE_NAME), recordingLog());
-            try (RecordingLog from = new RecordingLog(theirs.toFile(), false);
-                RecordingLog to = new RecordingLog(ours.toFile(), true)) {
-                copyTerms(from, to, toPosition);
-                copySnapshots(from, to, toPosition);
-                to.force(2);
+    public static void copy(
+        final SiteConfig config, final SiteMember peer, final Supplier<AeronArchive.Context> contexts,
+        final long committed) {
+        for (int attempt = 1; ; attempt++) {
+            LogPurge.purgeAll(contexts.get());
+            final List<RecordingLog.Entry> entries = entries(config, peer);
+            try {
+                new LogSeed(config, peer, contexts.get()).copy(entries, committed);
+                return;
+            } catch (final RuntimeException ex) {
+                if (attempt == MAX_ATTEMPTS || !isOutdated(config, peer, entries)) {
+                    throw ex;
+                }
+                LOGGER.warn("copying again, because " + peer.name() + " has taken a newer snapshot: "
+                    + ex.getMessage());
             }
-            AtomicFiles.rename(ours.resolve(RecordingLog.RECORDING_LOG_FILE_NAME),
-                config.directory().resolve("cluster").resolve(RecordingLog.RECORDING_LOG_FILE_NAME));
-            Files.delete(theirs.resolve(RecordingLog.RECORDING_LOG_FILE_NAME));
-            Files.delete(theirs);
-            Files.delete(ours);
-        } catch (final IOException ex) {
-            throw new EverbookException("cannot seed from " + peer.name() + ": " + ex, ex);
         }
     }
 
-    private byte[] recordingLog() {
+    /** Whether the peer has a log snapshot. Until then it deletes no records or engine snapshots. */
+    static boolean hasSnapshot(final SiteConfig config, final SiteMember peer) {
+        return newestPosition(entries(config, peer)) >= 0;
+    }
+
+    private static boolean isOutdated(
+        final SiteConfig config, final SiteMember peer, final List<RecordingLog.Entry> entries) {
+        return newestPosition(entries(config, peer)) > newestPosition(entries);
+    }
+
+    private static List<RecordingLog.Entry> entries(final SiteConfig config, final SiteMember peer) {
         try (PeerCopy from = new PeerCopy(config, peer)) {
             final byte[] bytes = from.recordingLog();
             if (bytes == null) {
-                throw new EverbookException("cannot seed from " + peer.name() + ": it does not respond");
+                throw failure(peer, "it does not respond", null);
             }
-            return bytes;
+            final Path theirs = Files.createTempDirectory(config.directory(), "seed-");
+            Files.write(theirs.resolve(RecordingLog.RECORDING_LOG_FILE_NAME), bytes);
+            try (RecordingLog log = new RecordingLog(theirs.toFile(), false)) {
+                return List.copyOf(log.entries());
+            } finally {
+                IoUtil.delete(theirs.toFile(), true);
+            }
+        } catch (final IOException ex) {
+            throw failure(peer, ex.toString(), ex);
         }
     }
 
-    private void copyTerms(final RecordingLog from, final RecordingLog to, final long toPosition) {
-        final long recordingId = replicate(from.findLastTermRecordingId(), toPosition);
-        if (position < toPosition) {
-            throw new EverbookException("cannot seed from " + peer.name() + ": its log ended at position " + position
-                + ", expected " + toPosition + "; try again");
+    private static EverbookException failure(final SiteMember peer, final String reason, final Exception cause) {
+        return new EverbookException("cannot seed from " + peer.name() + ": " + reason, cause);
+    }
+
+    private void copy(final List<RecordingLog.Entry> entries, final long committed) {
+        try (archive) {
+            final Path ours = Files.createTempDirectory(config.directory(), "seed-");
+            try {
+                try (RecordingLog to = new RecordingLog(ours.toFile(), true)) {
+                    copy(entries, to, committed);
+                    to.force(2);
+                }
+                AtomicFiles.rename(ours.resolve(RecordingLog.RECORDING_LOG_FILE_NAME),
+                    config.directory().resolve("cluster").resolve(RecordingLog.RECORDING_LOG_FILE_NAME));
+            } finally {
+                IoUtil.delete(ours.toFile(), true);
+            }
+        } catch (final IOException ex) {
+            throw failure(peer, ex.toString(), ex);
+        }
+    }
+
+    private void copy(final List<RecordingLog.Entry> from, final RecordingLog to, final long committed)
+        throws IOException {
+        final long at = newestPosition(from);
+        final RecordingLog.Entry service =
+            snapshotAt(from, SERVICE, at).orElseThrow(() -> failure(peer, "it has no snapshot", null));
+        final RecordingLog.Entry consensus =
+            snapshotAt(from, ConsensusModule.Configuration.SERVICE_ID, at).orElseThrow();
+        final long serviceId = replicate(service.recordingId, AeronArchive.NULL_POSITION);
+        final long consensusId = replicate(consensus.recordingId, AeronArchive.NULL_POSITION);
+        final long sequence = sequenceOf(serviceId);
+        // A peer whose engine snapshots fail has none, but keeps its whole journal.
+        if (!MissingRecords.reserve(config, peer, sequence) && isOutdated(config, peer, from)) {
+            throw failure(peer, "it has no engine snapshot at or before sequence " + sequence + "; try again", null);
+        }
+        copyTerms(from, to, at, Math.max(at, committed));
+        append(to, consensus, consensusId);
+        append(to, service, serviceId);
+    }
+
+    private void copyTerms(
+        final List<RecordingLog.Entry> from, final RecordingLog to, final long fromPosition, final long toPosition) {
+        final long recordingId = replicate(
+            from.stream().filter(LogSeed::isTerm).reduce((earlier, later) -> later).orElseThrow().recordingId,
+            toPosition);
+        final long start = archive.getStartPosition(recordingId);
+        if (start > fromPosition || position < toPosition) {
+            throw failure(peer, "its log covers positions " + start + " to " + position + ", expected " + fromPosition
+                + " to " + toPosition + "; try again", null);
         }
         long last = AeronArchive.NULL_POSITION;
-        for (final RecordingLog.Entry term : from.entries()) {
+        for (final RecordingLog.Entry term : from) {
             if (isTerm(term) && term.leadershipTermId > last && term.termBaseLogPosition <= toPosition) {
                 last = term.leadershipTermId;
                 to.appendTerm(recordingId, last, term.termBaseLogPosition, term.timestamp);
@@ -106,28 +178,39 @@ public final class LogSeed {
         return entry.isValid && entry.type == RecordingLog.ENTRY_TYPE_TERM && entry.timestamp > 0;
     }
 
-    private void copySnapshots(final RecordingLog from, final RecordingLog to, final long toPosition) {
-        for (int service = ConsensusModule.Configuration.SERVICE_ID; service < SERVICES; service++) {
-            final RecordingLog.Entry snapshot = newestSnapshot(from.entries(), service, toPosition);
-            final long recordingId = replicate(snapshot.recordingId, AeronArchive.NULL_POSITION);
-            to.appendSnapshot(recordingId, snapshot.leadershipTermId, snapshot.termBaseLogPosition,
-                snapshot.logPosition, snapshot.timestamp, service);
-        }
+    private static void append(final RecordingLog to, final RecordingLog.Entry snapshot, final long recordingId) {
+        to.appendSnapshot(recordingId, snapshot.leadershipTermId, snapshot.termBaseLogPosition, snapshot.logPosition,
+            snapshot.timestamp, snapshot.serviceId);
     }
 
-    private RecordingLog.Entry newestSnapshot(
-        final List<RecordingLog.Entry> entries, final int service, final long toPosition) {
-        RecordingLog.Entry newest = null;
-        for (final RecordingLog.Entry entry : entries) {
-            if (entry.isValid && entry.type == RecordingLog.ENTRY_TYPE_SNAPSHOT && entry.serviceId == service
-                && entry.logPosition <= toPosition && (newest == null || entry.logPosition > newest.logPosition)) {
-                newest = entry;
+    /** The position of the newest snapshot that has both of its entries, or -1. */
+    private static long newestPosition(final List<RecordingLog.Entry> entries) {
+        return entries.stream().filter(entry -> isSnapshot(entry, ConsensusModule.Configuration.SERVICE_ID))
+            .map(entry -> entry.logPosition).sorted(Comparator.reverseOrder())
+            .filter(at -> snapshotAt(entries, SERVICE, at).isPresent()).findFirst().orElse(AeronArchive.NULL_POSITION);
+    }
+
+    private static Optional<RecordingLog.Entry> snapshotAt(
+        final List<RecordingLog.Entry> entries, final int service, final long at) {
+        return entries.stream().filter(entry -> isSnapshot(entry, service) && entry.logPosition == at).findFirst();
+    }
+
+    private static boolean isSnapshot(final RecordingLog.Entry entry, final int service) {
+        return entry.isValid && entry.type == RecordingLog.ENTRY_TYPE_SNAPSHOT && entry.serviceId == service;
+    }
+
+    private long sequenceOf(final long recordingId) {
+        try (Subscription replay = archive.replay(recordingId, AeronArchive.NULL_POSITION, AeronArchive.NULL_LENGTH,
+            CommonContext.IPC_CHANNEL, REPLAY_STREAM)) {
+            final long deadlineNs = System.nanoTime() + TIMEOUT_NS;
+            while (replay.hasNoImages()) {
+                if (System.nanoTime() - deadlineNs > 0) {
+                    throw failure(peer, "this site's archive does not replay the copied snapshot", null);
+                }
+                archive.context().idleStrategy().idle();
             }
+            return ServiceSnapshot.read(replay.imageAtIndex(0), archive.context().idleStrategy()).sequence();
         }
-        if (newest == null) {
-            throw new EverbookException("cannot seed from " + peer.name() + ": it has no snapshot");
-        }
-        return newest;
     }
 
     /** Copies a recording into this site's archive, and waits for its end. */
@@ -156,7 +239,7 @@ public final class LogSeed {
                 reached = now;
                 deadlineNs = System.nanoTime() + TIMEOUT_NS;
             } else if (System.nanoTime() - deadlineNs > 0) {
-                throw new EverbookException("cannot seed from " + peer.name() + ": its archive stopped sending");
+                throw failure(peer, "its archive stopped sending", null);
             }
         }
     }

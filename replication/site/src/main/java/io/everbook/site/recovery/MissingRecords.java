@@ -2,12 +2,16 @@ package io.everbook.site.recovery;
 
 import io.everbook.api.EverbookException;
 import io.everbook.embedded.SnapshotFile;
+import io.everbook.files.AtomicFiles;
 import io.everbook.journal.JournalWriter;
 import io.everbook.logging.Log;
 import io.everbook.site.SiteConfig;
 import io.everbook.site.SiteMember;
 import io.everbook.site.log.ServiceSnapshot;
+import org.agrona.IoUtil;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -15,11 +19,13 @@ import java.util.List;
  * Completes a journal that ends before the log snapshot with records from peers (design rule 10). Each record's
  * checksum must follow from its predecessor, and the last must equal the snapshot's chain. No record is discarded.
  *
- * <p>If the peers have deleted their first records, an empty journal starts after one of their engine snapshots. Not
- * thread safe.
+ * <p>If the peers have deleted their first records, an empty journal starts after one of their engine snapshots. They
+ * may have deleted that too by now, so {@link LogSeed} reserves a copy. The copy is used only if the records are
+ * unavailable, because a site that replays them verifies them. Not thread safe.
  */
 public final class MissingRecords {
     private static final Log LOGGER = Log.of(MissingRecords.class);
+    private static final String RESERVED = "seed.reserved";
 
     private final SiteConfig config;
     private final List<SiteMember> peers;
@@ -35,6 +41,17 @@ public final class MissingRecords {
         this.snapshots = snapshots;
     }
 
+    /** Stores the peer's newest engine snapshot at or before a sequence for {@link #fill}, if the peer has one. */
+    static boolean reserve(final SiteConfig config, final SiteMember peer, final long maxSequence) throws IOException {
+        final Path snapshots = config.directory().resolve("snapshots");
+        Files.deleteIfExists(snapshots.resolve(RESERVED));
+        final Path copy = download(config, peer, snapshots, maxSequence);
+        if (copy != null) {
+            AtomicFiles.commit(copy, snapshots.resolve(RESERVED));
+        }
+        return copy != null;
+    }
+
     /**
      * Copies what is missing.
      *
@@ -42,13 +59,19 @@ public final class MissingRecords {
      * @throws EverbookException if no peer has it all.
      */
     public void fill(final ServiceSnapshot snapshot) {
-        if (snapshot == null || journal.lastSequence() >= snapshot.sequence()) {
-            return;
+        if (snapshot != null && journal.lastSequence() < snapshot.sequence()) {
+            copyUpTo(snapshot);
         }
+        if (journal.lastSequence() > 0) {
+            IoUtil.deleteIfExists(snapshots.resolve(RESERVED).toFile());
+        }
+    }
+
+    private void copyUpTo(final ServiceSnapshot snapshot) {
         final long had = journal.lastSequence();
         askAll(snapshot.sequence(), false);
         if (journal.lastSequence() == 0) {
-            askAll(snapshot.sequence(), true);
+            beginLater(snapshot);
         }
         if (journal.lastSequence() < snapshot.sequence()) {
             throw new EverbookException("the journal ends at sequence " + journal.lastSequence()
@@ -70,6 +93,28 @@ public final class MissingRecords {
         }
     }
 
+    /** A reserved snapshot that is older than the log's also needs the peers' records, so theirs is preferred. */
+    private void beginLater(final ServiceSnapshot snapshot) {
+        final SnapshotFile reserved = reserved();
+        if (reserved == null || reserved.sequence() != snapshot.sequence() || reserved.chain() != snapshot.chain()) {
+            askAll(snapshot.sequence(), true);
+        }
+        if (journal.lastSequence() == 0 && reserved != null && reserved.sequence() <= snapshot.sequence()) {
+            beginAfter(reserved.path(), "the snapshot that was copied with the log");
+            askAll(snapshot.sequence(), false);
+        }
+    }
+
+    private SnapshotFile reserved() {
+        final Path file = snapshots.resolve(RESERVED);
+        try {
+            return Files.exists(file) ? SnapshotFile.load(file) : null;
+        } catch (final EverbookException ex) {
+            LOGGER.warn("skipping an engine snapshot: " + ex.getMessage());
+            return null;
+        }
+    }
+
     private void askAll(final long toSequence, final boolean beginsLater) {
         for (final SiteMember peer : peers) {
             if (journal.lastSequence() < toSequence) {
@@ -88,15 +133,22 @@ public final class MissingRecords {
     }
 
     private boolean beginAfterSnapshot(final SiteMember peer, final long maxSequence) {
-        final Path copy = PeerCopy.snapshot(config, peer, snapshots, maxSequence,
-            text -> LOGGER.warn(peer.name() + ": " + text));
-        if (copy == null) {
-            return false;
+        final Path copy = download(config, peer, snapshots, maxSequence);
+        if (copy != null) {
+            beginAfter(copy, "a snapshot from " + peer.name());
         }
+        return copy != null;
+    }
+
+    private static Path download(
+        final SiteConfig config, final SiteMember peer, final Path snapshots, final long maxSequence) {
+        return PeerCopy.snapshot(config, peer, snapshots, maxSequence, text -> LOGGER.warn(peer.name() + ": " + text));
+    }
+
+    private void beginAfter(final Path copy, final String source) {
         final SnapshotFile snapshot = SnapshotFile.adopt(copy);
         journal.beginAt(snapshot.sequence() + 1, snapshot.chain());
         LOGGER.warn("the other sites have deleted the first records: this site's journal begins with sequence "
-            + (snapshot.sequence() + 1) + ", after a snapshot from " + peer.name());
-        return true;
+            + (snapshot.sequence() + 1) + ", after " + source);
     }
 }

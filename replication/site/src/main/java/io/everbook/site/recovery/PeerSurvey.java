@@ -38,6 +38,7 @@ public final class PeerSurvey implements AutoCloseable {
     private final Aeron aeron;
     private final StatusInquiry inquiry;
     private String refusal;
+    private Boolean hasSnapshot;
     private long nextAskNs = System.nanoTime();
 
     /** Connects to the site's media driver. */
@@ -91,14 +92,28 @@ public final class PeerSurvey implements AutoCloseable {
 
     /** Whether an empty site can replay the whole log. If a member follows a leader, that depends on the leader. */
     public boolean hasWholeLog() {
-        return logStart() == 0 && (answers.values().stream().anyMatch(PeerStatus::leads)
-            || answers.values().stream().noneMatch(each -> each.notReady().isEmpty()));
+        return leader().map(leader -> logStart() == 0 && !mustCopyLog(leader)).orElseGet(
+            () -> logStart() == 0 && answers.values().stream().noneMatch(each -> each.notReady().isEmpty()));
     }
 
-    /** The ready leader, if it has purged the start of its log. */
+    /** The ready leader, if an empty site must start from its log snapshot. */
     public Optional<PeerStatus> seedSource() {
-        return answers.values().stream().filter(PeerStatus::leads).max(Comparator.comparingLong(PeerStatus::epoch))
-            .filter(leader -> leader.notReady().isEmpty() && leader.logStart() > 0);
+        return leader().filter(leader -> leader.notReady().isEmpty() && mustCopyLog(leader));
+    }
+
+    private Optional<PeerStatus> leader() {
+        return answers.values().stream().filter(PeerStatus::leads).max(Comparator.comparingLong(PeerStatus::epoch));
+    }
+
+    /** A later generation's log starts from an engine state, which retention may delete after a log snapshot. */
+    private boolean mustCopyLog(final PeerStatus leader) {
+        if (leader.logStart() > 0 || generation.sequence() == 0) {
+            return leader.logStart() > 0;
+        }
+        if (hasSnapshot == null) {
+            hasSnapshot = LogSeed.hasSnapshot(config, SiteMember.find(config.sites(), leader.name()));
+        }
+        return hasSnapshot;
     }
 
     private long logStart() {
