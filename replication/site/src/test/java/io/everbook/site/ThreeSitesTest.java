@@ -53,6 +53,8 @@ class ThreeSitesTest {
     @Test
     void shouldHaltBeforeAnyLaterRecordWhenTheJournalTakesNone() {
         try (TestCluster sites = new TestCluster("failing").set("durability", "DISK_QUORUM")) {
+            // Periodic reports could reach this sequence before the third site is ready.
+            sites.set("divergence.interval", "0");
             final long failing = 15;
             sites.start(0);
             sites.start(1);
@@ -74,7 +76,7 @@ class ThreeSitesTest {
             sites.awaitReady(2);
             Journals.assertEqual(TestFlow.directories(sites, ALL), 40);
             leaveGracefully(sites);
-            sites.succeeded("in a message, sequence=" + failing);
+            sites.succeeded(", sequence=" + failing + " ");
         }
     }
 
