@@ -2,8 +2,8 @@ package io.everbook.site.log;
 
 import io.aeron.ExclusivePublication;
 import io.aeron.Image;
-import io.aeron.logbuffer.Header;
 import io.aeron.cluster.codecs.SnapshotMarkerDecoder;
+import io.aeron.logbuffer.Header;
 import io.everbook.api.EverbookException;
 import io.everbook.embedded.SnapshotFollower.Finished;
 import io.everbook.protocol.MessageHeaderDecoder;
