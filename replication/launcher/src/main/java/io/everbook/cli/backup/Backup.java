@@ -1,21 +1,21 @@
 package io.everbook.cli.backup;
 
 import io.everbook.api.EverbookException;
+import io.everbook.cli.support.Report;
 import io.everbook.embedded.EngineFile;
 import io.everbook.engine.EngineConfig;
 import io.everbook.engine.MatchingEngine;
 import io.everbook.journal.RecordView;
 
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import java.util.stream.IntStream;
 
-/** The newest history in a target, as it was when the target was opened. Not thread-safe. */
+/** One branch of a target, as it was when the target was opened. Not thread-safe. */
 public final class Backup {
+    private final Branches branches;
     private final Catalogue catalogue;
     private final Point end;
     private final Timeline timeline;
@@ -37,27 +37,28 @@ public final class Backup {
         MatchingEngine engine) {
     }
 
-    private Backup(final Catalogue catalogue) {
-        this.catalogue = catalogue;
-        end = catalogue.points.get(0);
-        timeline = new Timeline(catalogue, end, history(end.generation()));
+    Backup(final Branches branches, final Timeline timeline) {
+        this.branches = branches;
+        this.timeline = timeline;
+        catalogue = branches.catalogue;
+        end = timeline.end;
     }
 
     /**
-     * Lists a target and chooses its newest history.
+     * Lists a target and selects its default branch.
      *
      * @param store the target.
      * @return the backup.
-     * @throws EverbookException if the target fails, holds no backup, or has an unknown format.
+     * @throws EverbookException if the target fails, holds no backup, has an unknown format, or has no default branch.
      */
     public static Backup open(final ObjectStore store) {
-        final boolean isInUse = Catalogue.exchangeOf(store) != 0;
-        final Catalogue catalogue = new Catalogue(store);
-        if (catalogue.points.isEmpty()) {
-            throw new EverbookException("there is no backup in " + store
-                + (isInUse ? ": its first upload has not finished, or its folder 'points' is lost" : ""));
-        }
-        return new Backup(catalogue);
+        return open(store, null, Long.MAX_VALUE, Long.MAX_VALUE);
+    }
+
+    /** Selects the branch with that id or, if the id is null, the obvious one for the limits of {@link #unpack}. */
+    static Backup open(final ObjectStore store, final String branch, final long toSequence, final long toTimeNs) {
+        final Branches branches = new Branches(store);
+        return new Backup(branches, branch == null ? branches.obvious(toSequence, toTimeNs) : branches.named(branch));
     }
 
     /** {@return the sequence of the last record} */
@@ -65,19 +66,44 @@ public final class Backup {
         return end.sequence();
     }
 
-    /** {@return the newest {@code history} file of each generation in the target, even of abandoned ones} */
-    public List<String> histories() {
-        return catalogue.points.stream().map(Point::generation).distinct().map(this::history)
-            .filter(text -> !text.isEmpty()).distinct().toList();
+    String id() {
+        return Branches.id(end);
+    }
+
+    /** Returns the other branches that are neither replaced nor dismissed. */
+    List<Backup> rivals() {
+        return branches.choice.current().stream().filter(each -> each != timeline)
+            .map(each -> new Backup(branches, each)).toList();
+    }
+
+    long sharedWith(final Backup other) {
+        return timeline.sharedWith(other.timeline);
+    }
+
+    /** Names this branch in a report, and lists the others. */
+    void describe(final Report report) {
+        report.field("branch", id()).field("branches", branches.fields());
+        if (branches.all.size() > 1) {
+            report.line("Using the branch %s, of these:%n%s", id(), branches.text());
+        }
+    }
+
+    /** Returns the newest {@code history} file of each generation of this branch. */
+    List<String> histories() {
+        final List<Point> points = timeline.points();
+        return points.stream().map(Point::generation).distinct()
+            .flatMap(number -> catalogue.settings(points.stream().filter(it -> it.generation() == number)).stream())
+            .map(settings -> settings.getOrDefault("history", "")).filter(text -> !text.isEmpty()).distinct().toList();
+    }
+
+    List<String> historiesOfAllBranches() {
+        return branches.all.stream().flatMap(each -> new Backup(branches, each).histories().stream()).distinct()
+            .toList();
     }
 
     EngineConfig engine() {
-        return EngineConfig.ofCanonical(
-            catalogue.settings(any -> true).orElseGet(() -> end.settings(catalogue.store)).get(EngineFile.NAME));
-    }
-
-    private String history(final int generation) {
-        return catalogue.settings(point -> point.generation() == generation).map(it -> it.get("history")).orElse("");
+        return EngineConfig.ofCanonical(catalogue.settings(timeline.points().stream())
+            .orElseGet(() -> end.settings(catalogue.store)).get(EngineFile.NAME));
     }
 
     /**
@@ -104,8 +130,11 @@ public final class Backup {
 
     /** Unlike a restore, this also refuses damage in snapshots that the replay does not need. */
     Unpacked verify(final Path directory, final boolean fromNewestSnapshot) {
-        final long last = end.sequence();
-        return unpack(new Unpacker(catalogue, directory, true), base(last, fromNewestSnapshot), last);
+        return verifyFrom(directory, base(end.sequence(), fromNewestSnapshot));
+    }
+
+    Unpacked verifyFrom(final Path directory, final StoredSnapshot base) {
+        return unpack(new Unpacker(catalogue, directory, true), base, end.sequence());
     }
 
     /**
@@ -144,40 +173,22 @@ public final class Backup {
         return start;
     }
 
-    private StoredSnapshot newestSnapshot(final long maxSequence, final long last) {
+    StoredSnapshot newestSnapshot(final long maxSequence, final long last) {
         return timeline.firstLeadingTo(last, catalogue.snapshots.stream()
             .filter(each -> each.sequence() <= maxSequence && catalogue.isComplete(each))
             .sorted(Comparator.comparingLong(StoredSnapshot::sequence).reversed()));
     }
 
     private Unpacked unpack(final Unpacker unpacker, final StoredSnapshot base, final long last) {
-        final Map<String, String> settings = catalogue
-            .settings(point -> point.generation() == end.generation() && point.sequence() >= last)
+        final Map<String, String> settings = catalogue.settings(timeline.points().stream()
+            .filter(point -> point.generation() == end.generation() && point.sequence() >= last))
             .orElseGet(() -> end.settings(catalogue.store));
         final long first = Math.max(timeline.unbrokenFrom(last), base == null ? 1 : base.sequence());
         return unpacker.unpack(settings, base, timeline.pieces(first, last), last);
     }
 
-    /**
-     * Deletes the objects before the newest snapshot that is old enough, once the rest has been verified without them.
-     * An interruption leaves a valid backup. Returns the number of deleted objects.
-     */
+    /** Prunes the whole target, and returns the number of deleted objects. */
     int prune(final long keepNs, final long nowNs, final Path scratch) {
-        final StoredSnapshot base =
-            newestSnapshot(timeline.sequenceAt(Math.min(nowNs, end.timeNs()) - keepNs), end.sequence());
-        final long first = base == null ? 0 : base.sequence();
-        final List<String> names = new ArrayList<>();
-        catalogue.starts.stream().filter(it -> it.sequence() < first).forEach(it -> names.add(it.startName()));
-        catalogue.points.stream().filter(it -> it.sequence() < first).forEach(it -> names.add(it.name()));
-        catalogue.segments.stream().filter(it -> it.last() < first).forEach(it -> names.add(it.name()));
-        catalogue.snapshots.stream().filter(it -> it.sequence() < first)
-            .flatMap(it -> IntStream.range(0, it.parts()).mapToObj(it::partName))
-            .filter(catalogue.snapshotParts::contains).forEach(names::add);
-        if (!names.isEmpty()) {
-            unpack(new Unpacker(catalogue, scratch, true), base, end.sequence());
-            base.declareStart(catalogue.store);
-            names.forEach(catalogue.store::delete);
-        }
-        return names.size();
+        return new Pruning(branches, keepNs, nowNs).run(scratch);
     }
 }

@@ -20,8 +20,9 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "backup",
     description = "Copy the records, snapshots and engine settings of a site or an embedded exchange to a directory or"
-        + " an S3 bucket. An existing backup is continued.",
-    subcommands = {BackupPruneCommand.class, BackupVerifyCommand.class})
+        + " an S3 bucket. An existing backup is continued. Exits with 1 if a restore without options would not return"
+        + " the copied records.",
+    subcommands = {BackupBranchesCommand.class, BackupPruneCommand.class, BackupVerifyCommand.class})
 public final class BackupCommand implements Callable<Integer> {
     private static final long MAX_INTERVAL_SECONDS = 86_400;
 
@@ -67,15 +68,23 @@ public final class BackupCommand implements Callable<Integer> {
         final ObjectStore store = target.open(to);
         final BackupWriter writer = new BackupWriter(source,
             store instanceof DirectoryStore local ? local.apartFrom(source, this::warn) : store, this::warn);
-        final long last = follow ? follow(writer) : writer.copy();
-        report.line("%s holds sequences up to %d.", to, last);
-        report.field("lastSequence", last).end();
-        return ExitCode.DONE;
+        try {
+            final long last = follow ? follow(writer) : writer.copy();
+            report.line("%s holds sequences up to %d.", to, last);
+            report.field("lastSequence", last).end();
+            return ExitCode.DONE;
+        } catch (final BranchException ex) {
+            report.line("Failed: %s.", ex.getMessage());
+            report.field("lastSequence", writer.lastSequence()).field("reason", ex.getMessage())
+                .field("branches", ex.branches()).end();
+            return ExitCode.CHECK_FAILED;
+        }
     }
 
     private long follow(final BackupWriter writer) {
         long last = 0;
         boolean isCurrent = false;
+        boolean isRefused = false;
         while (!Thread.currentThread().isInterrupted()) {
             try {
                 last = writer.copy();
@@ -84,6 +93,14 @@ public final class BackupCommand implements Callable<Integer> {
                     lastWarning = null;
                 }
                 isCurrent = true;
+                isRefused = false;
+            } catch (final BranchException ex) {
+                // This may be the exchange's real history, so the copy continues.
+                if (!isRefused) {
+                    warn(ex.getMessage() + ". Until then, copies do not count as a backup");
+                }
+                isCurrent = false;
+                isRefused = true;
             } catch (final ForeignTargetException ex) {
                 throw ex;
             } catch (final RuntimeException ex) {

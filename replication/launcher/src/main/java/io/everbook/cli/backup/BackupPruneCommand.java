@@ -14,7 +14,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "prune",
     description = "Delete the objects that a restore to the last days does not need. Verifies the rest first, and"
-        + " exits with 1 without deleting anything if that fails.")
+        + " exits with 1 without deleting anything if that fails, or if there is no default branch.")
 final class BackupPruneCommand implements Callable<Integer> {
     private static final long MAX_DAYS = 36_500;
 
@@ -34,7 +34,7 @@ final class BackupPruneCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         OptionRange.within(spec, 0, MAX_DAYS, "--keep-days");
-        return options.run(report, (backup, scratch) -> {
+        return options.run(report, null, (backup, scratch) -> {
             final int deleted = backup.prune(
                 TimeUnit.DAYS.toNanos(keepDays), TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis()), scratch);
             report.field("deleted", deleted).line("%d objects deleted.", deleted);

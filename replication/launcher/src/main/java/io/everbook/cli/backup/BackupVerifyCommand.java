@@ -11,11 +11,14 @@ import picocli.CommandLine.Option;
 /** {@code everbook backup verify} unpacks and replays a backup with the code that a restore uses. */
 @Command(
     name = "verify",
-    description = "Prove that a backup can be restored, by unpacking and replaying it. Names the missing range and"
-        + " exits with 1 if it is damaged or incomplete.")
+    description = "Prove that a backup can be restored, by unpacking and replaying it. Exits with 1 if it is"
+        + " damaged or incomplete, or has no default branch.")
 final class BackupVerifyCommand implements Callable<Integer> {
     @Mixin
     private CheckOptions options;
+
+    @Option(names = "--branch", paramLabel = "ID", description = "Check this branch instead of the default one.")
+    private String branch;
 
     @Option(names = "--from-newest-snapshot", description = "Check only the newest snapshot and the records after it.")
     private boolean fromNewestSnapshot;
@@ -25,7 +28,8 @@ final class BackupVerifyCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        return options.run(report, (backup, scratch) -> {
+        return options.run(report, branch, (backup, scratch) -> {
+            backup.describe(report);
             final Backup.Unpacked result = backup.verify(scratch, fromNewestSnapshot);
             final long first = Math.max(result.firstSequence(), result.sequence() - result.records());
             final Instant time = Instant.EPOCH.plusNanos(result.timeNs());

@@ -26,6 +26,7 @@ public final class BackupWriter {
     private final ObjectStore store;
     private final Consumer<String> warnings;
     private final int objectBytes;
+    private final BranchWatch watch;
     /** The segments of this history that the target already held, and that the copy has not passed yet. */
     private final Deque<Segment> stored = new ArrayDeque<>();
     private Set<String> storedParts;
@@ -33,6 +34,7 @@ public final class BackupWriter {
     private long next;
     private Point copied;
     private Path copiedSnapshot;
+    private BranchException refusal;
 
     /**
      * Creates a writer.
@@ -52,6 +54,7 @@ public final class BackupWriter {
         this.warnings = warnings;
         this.objectBytes = objectBytes;
         source = new Source(directory);
+        watch = new BranchWatch(store, source);
     }
 
     /**
@@ -59,7 +62,8 @@ public final class BackupWriter {
      *
      * @return the last sequence that was copied.
      * @throws EverbookException if the directory or the target fails; the next call continues. Its category is
-     *     {@code FATAL} if the target belongs to another exchange.
+     *     {@code FATAL} if the target belongs to another exchange. It is also thrown after a complete copy if a restore
+     *     without options would not return the records.
      */
     public long copy() {
         try {
@@ -69,11 +73,19 @@ public final class BackupWriter {
             }
             copyRecords();
             copyNewestSnapshot();
-            return copied.sequence();
         } catch (final RuntimeException ex) {
             copied = null;
             throw ex;
         }
+        if (refusal != null) {
+            throw refusal;
+        }
+        return copied.sequence();
+    }
+
+    /** Returns the last sequence of a copy that has succeeded, or has ended with a {@link BranchException}. */
+    long lastSequence() {
+        return copied.sequence();
     }
 
     private void resume() {
@@ -91,12 +103,6 @@ public final class BackupWriter {
         copied = null;
         copiedSnapshot = null;
         next = Math.max(extent.first(), start(catalogue, extent));
-        final Point newest = catalogue.points.isEmpty() ? extent.end() : catalogue.points.get(0);
-        if (newest.compareTo(extent.end()) > 0 && (newest.generation() != extent.end().generation()
-            || newest.sequence() <= extent.end().sequence())) {
-            warnings.accept(store + " holds a newer history than " + directory + ", which a restore would use:"
-                + " generation " + newest.generation() + " up to sequence " + newest.sequence());
-        }
     }
 
     /** A shared record proves that the exchange is the same, even if its id is no longer known. */
@@ -130,7 +136,7 @@ public final class BackupWriter {
         final long before = extent.first() - 1;
         final Segment first = source.read(extent.first(), extent.first(), 1).segment();
         final Timeline older = new Timeline(catalogue,
-            new Point(before, first.before(), first.end().generation(), first.end().timeNs()), "");
+            new Point(before, first.before(), first.end().generation(), first.end().timeNs()));
         if (older.unbrokenFrom(before) == 1 || older.firstLeadingTo(before, starts.stream()) != null) {
             return extent.first();
         }
@@ -168,9 +174,10 @@ public final class BackupWriter {
         if (!end.equals(copied)) {
             commit(read(end.sequence(), end.sequence()));
         }
+        refusal = watch.check(copied, startMs);
         try {
             // In a directory that was emptied meanwhile, the marker would keep the site from being seeded.
-            if (Files.isDirectory(directory.resolve("journal"))) {
+            if (refusal == null && Files.isDirectory(directory.resolve("journal"))) {
                 new BackupMarker(startMs, end.sequence(), exchange).write(directory);
             }
         } catch (final IOException ex) {

@@ -3,6 +3,8 @@ package io.everbook.cli.backup;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.everbook.api.EverbookException;
+import io.everbook.client.history.Lineage;
+import io.everbook.site.protocol.History;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -11,9 +13,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -33,6 +35,7 @@ final class Catalogue {
     /** Includes those whose upload was interrupted. */
     final List<StoredSnapshot> snapshots;
     final Set<String> snapshotParts;
+    private final Map<Long, List<Segment>> byChecksum;
 
     /** Lists in the opposite order to that of writing, so a concurrent writer cannot make an object seem lost. */
     Catalogue(final ObjectStore store) {
@@ -44,6 +47,7 @@ final class Catalogue {
         final List<String> parts = store.list(StoredSnapshot.FOLDER);
         snapshotParts = Set.copyOf(parts);
         snapshots = parse(parts, StoredSnapshot.ID + "-\\d{6}", StoredSnapshot::parse).distinct().toList();
+        byChecksum = segments.stream().collect(Collectors.groupingBy(each -> each.end().checksum()));
     }
 
     private static <T> Stream<T> parse(
@@ -80,9 +84,41 @@ final class Catalogue {
         return IntStream.range(0, snapshot.parts()).mapToObj(snapshot::partName).allMatch(snapshotParts::contains);
     }
 
-    /** Returns the settings of the newest undamaged point that meets a condition. */
-    Optional<Map<String, String>> settings(final Predicate<Point> condition) {
-        return points.stream().filter(condition).map(this::settingsOrNull).filter(Objects::nonNull).findFirst();
+    List<Segment> endingAt(final long sequence, final long checksum) {
+        return byChecksum.getOrDefault(checksum, List.of()).stream().filter(each -> each.last() == sequence).toList();
+    }
+
+    /** Returns the settings of the first of the points that is not damaged. */
+    Optional<Map<String, String>> settings(final Stream<Point> candidates) {
+        return candidates.map(this::settingsOrNull).filter(Objects::nonNull).findFirst();
+    }
+
+    /** Returns the ancestry of a point's generation, or null if the target does not hold it. */
+    Lineage lineage(final Point point) {
+        final int generation = point.generation();
+        if (generation == 0) {
+            return Lineage.FIRST;
+        }
+        final Lineage stored =
+            settings(Stream.iterate(point, each -> each != null && each.generation() == generation, this::previous))
+                .map(this::historyOrNull).map(History::lineage).orElse(null);
+        // The site may have been in a later generation when the record was copied.
+        return stored == null || stored.kept(generation) == null ? null
+            : new Lineage(0, stored.links().subList(0, stored.links().indexOf(stored.kept(generation)) + 1));
+    }
+
+    private Point previous(final Point point) {
+        return endingAt(point.sequence(), point.checksum()).stream()
+            .flatMap(each -> endingAt(each.first() - 1, each.before()).stream()).map(Segment::end)
+            .findFirst().orElse(null);
+    }
+
+    private History historyOrNull(final Map<String, String> settings) {
+        try {
+            return History.read(name -> settings.getOrDefault(name, ""), store.toString());
+        } catch (final EverbookException damaged) {
+            return null;
+        }
     }
 
     private Map<String, String> settingsOrNull(final Point point) {

@@ -24,22 +24,30 @@ final class CheckOptions {
     @Mixin
     private TargetOptions target;
 
-    /** Runs a check on the backup and an empty directory, ends the report, and returns the exit code. */
-    int run(final Report report, final BiConsumer<Backup, Path> check) {
-        final Backup backup = Backup.open(target.open(from));
+    /**
+     * Runs a check on a branch and an empty directory, ends the report, and returns the exit code. The id of the branch
+     * is null for the default one.
+     */
+    int run(final Report report, final String branch, final BiConsumer<Backup, Path> check) {
+        final ObjectStore store = target.open(from);
         final Path scratch = createScratch();
         try {
-            check.accept(backup, scratch);
+            check.accept(Backup.open(store, branch, Long.MAX_VALUE, Long.MAX_VALUE), scratch);
             report.field("valid", true).end();
             return ExitCode.DONE;
         } catch (final DamagedBackupException ex) {
-            report.line("Refused: %s.", ex.getMessage());
-            report.field("valid", false).field("missingFrom", ex.first()).field("missingTo", ex.last())
-                .field("reason", ex.getMessage()).end();
-            return ExitCode.CHECK_FAILED;
+            return refuse(report.field("missingFrom", ex.first()).field("missingTo", ex.last()), ex);
+        } catch (final BranchException ex) {
+            return refuse(report.field("branches", ex.branches()), ex);
         } finally {
             IoUtil.delete(scratch.toFile(), true);
         }
+    }
+
+    private static int refuse(final Report report, final EverbookException cause) {
+        report.line("Refused: %s.", cause.getMessage());
+        report.field("valid", false).field("reason", cause.getMessage()).end();
+        return ExitCode.CHECK_FAILED;
     }
 
     private Path createScratch() {

@@ -25,7 +25,7 @@ record Point(long sequence, long checksum, int generation, long timeNs) implemen
         List.of(EngineFile.NAME, "engine.policies", "history", "generation", "quarantine", KnownSites.FILE);
     static final String CYCLE = "journal.cycle";
 
-    /** Increases along a history. Across a fork, more promotions win, and then the later record. */
+    /** Increases along a history. It does not rank branches. */
     private static final Comparator<Point> ORDER = Comparator.<Point>comparingInt(it -> it.generation / Epoch.SITES)
         .thenComparingLong(Point::timeNs).thenComparingLong(Point::sequence).thenComparingLong(Point::checksum);
 

@@ -47,10 +47,20 @@ final class RestoreChecks {
         }
     }
 
+    /** A restore of one branch also drops the records of the branches that it is preferred to. */
     static void requireSafeRecords(final Backup backup, final long kept) {
+        requireSafeRecords(backup, kept, "the restore would end at sequence " + kept);
+        for (final Backup rival : backup.rivals()) {
+            final long shared = Math.min(kept, backup.sharedWith(rival));
+            requireSafeRecords(rival, shared, "the restore would drop the branch " + rival.id() + " after sequence "
+                + shared);
+        }
+    }
+
+    private static void requireSafeRecords(final Backup backup, final long kept, final String effect) {
         final LaterRecords later = new LaterRecords();
         if (kept < backup.lastSequence() && !later.readAll(backup, kept) || later.safe > kept) {
-            throw new Refusal("the restore would end at sequence " + kept + ", but " + (later.safe > kept
+            throw new Refusal(effect + ", but " + (later.safe > kept
                 ? "the safe mark is " + later.safe : "the safe mark is unknown, because later records are damaged")
                 + ". Withdrawals in the omitted records may have been paid, which can leave accounts in debt");
         }

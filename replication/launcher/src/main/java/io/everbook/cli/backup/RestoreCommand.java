@@ -55,6 +55,10 @@ public final class RestoreCommand implements Callable<Integer> {
         description = "The backup: a directory, or s3://BUCKET/PREFIX.")
     private String from;
 
+    @Option(names = "--branch", paramLabel = "ID",
+        description = "The history to restore, from 'everbook backup branches' (default: the obvious one, if any).")
+    private String branch;
+
     @Option(names = "--to-sequence", paramLabel = "N", description = "Last record to keep (default: the newest).")
     private Long toSequence;
 
@@ -98,12 +102,15 @@ public final class RestoreCommand implements Callable<Integer> {
             if (directory == null) {
                 restoreSite(SiteConfig.load(config), target.open(from));
             } else {
-                restoreEmbedded(Backup.open(target.open(from)));
+                restoreEmbedded(open(target.open(from)));
             }
             report.field("done", true).end();
             return ExitCode.DONE;
         } catch (final DamagedBackupException ex) {
             report.field("missingFrom", ex.first()).field("missingTo", ex.last());
+            return refuse(ex);
+        } catch (final BranchException ex) {
+            report.field("branches", ex.branches());
             return refuse(ex);
         } catch (final RestoreChecks.Refusal ex) {
             return refuse(ex);
@@ -112,22 +119,41 @@ public final class RestoreCommand implements Callable<Integer> {
         }
     }
 
+    private Backup open(final ObjectStore store) {
+        final Backup backup = Backup.open(store, branch, lastSequence(), lastTimeNs());
+        backup.describe(report);
+        return backup;
+    }
+
+    private long lastSequence() {
+        return toSequence == null ? Long.MAX_VALUE : toSequence;
+    }
+
+    private long lastTimeNs() {
+        return toTime == null ? Long.MAX_VALUE : toTime.timeNs();
+    }
+
+    private List<History> parse(final List<String> histories) {
+        return histories.stream().map(text -> History.parse("a history in " + from, text)).toList();
+    }
+
     private void restoreSite(final SiteConfig site, final ObjectStore store) throws IOException {
         final Attribution mandate = new Attribution("", (force ? "forced restore: " : "restore: ") + reason);
-        final Backup backup = Backup.open(store);
+        final Backup backup = open(store);
         site.engine().requirePolicies();
         RestoreChecks.requireSameEngine(site.engine(), backup.engine());
-        final List<History> known = new ArrayList<>(RestoreLog.read(store));
-        backup.histories().forEach(text -> known.add(History.parse("a history in " + store, text)));
+        final List<History> own = new ArrayList<>(parse(backup.histories()));
+        final List<History> others = new ArrayList<>(RestoreLog.read(store));
+        others.addAll(parse(backup.historiesOfAllBranches()));
         try (RestoreDirectory files = new RestoreDirectory(site.directory())) {
             final Path draft = files.begin();
             if (!force) {
                 RestoreChecks.requireNoSurvivor(site);
             }
             final Backup.Unpacked end = unpack(backup, draft);
-            known.add(History.read(name -> SyncedFile.read(draft.resolve(name)), from));
+            own.add(History.read(name -> SyncedFile.read(draft.resolve(name)), from));
             final Restoration restoration = new Restoration(
-                site.member(), new JournalEnd(end.generation(), end.sequence(), end.checksum(), 0), known);
+                site.member(), new JournalEnd(end.generation(), end.sequence(), end.checksum(), 0), own, others);
             final History next = restoration.next(
                 afterGeneration == null ? restoration.highestPossible() : afterGeneration, end.engine().outage(),
                 mandate, SystemEpochNanoClock.INSTANCE.nanoTime());
@@ -165,8 +191,7 @@ public final class RestoreCommand implements Callable<Integer> {
 
     private Backup.Unpacked unpack(final Backup backup, final Path draft) {
         report.line("Unpacking and replaying %s, which ends at sequence %d.", from, backup.lastSequence());
-        final Backup.Unpacked end = backup.unpack(draft, toSequence == null ? Long.MAX_VALUE : toSequence,
-            toTime == null ? Long.MAX_VALUE : toTime.timeNs(), fromNewestSnapshot);
+        final Backup.Unpacked end = backup.unpack(draft, lastSequence(), lastTimeNs(), fromNewestSnapshot);
         if (!force) {
             RestoreChecks.requireSafeRecords(backup, end.sequence());
         }

@@ -1,41 +1,47 @@
 package io.everbook.cli.backup;
 
+import io.everbook.client.history.Lineage;
+import io.everbook.journal.RecordView;
+import io.everbook.protocol.MessageHeaderDecoder;
+import io.everbook.site.protocol.BranchChoice;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
  * The segments that lead to one record. They are found by following the checksums backwards, which leaves out other
  * branches and the duplicates of other writers. A timeline may have gaps.
  */
-final class Timeline {
-    private static final Pattern LINK = Pattern.compile("(?m)^link=(\\d{1,5}) (\\d{1,18}) .* (kept|abandoned)$");
+final class Timeline implements BranchChoice.Branch<Timeline> {
+    final Point end;
 
     private final Catalogue catalogue;
-    private final Point end;
+    /** Identifies the branch that continues before a gap. It is null if the target no longer holds it. */
+    private final Lineage lineage;
     /** The pieces by their first sequence. */
     private final TreeMap<Long, Piece> pieces = new TreeMap<>();
+    private final Map<Timeline, Long> shared = new HashMap<>();
+    private Segment lastRead;
+    private List<Point> lastReadRecords;
 
     /** The records of a segment up to a sequence. */
     record Piece(Segment segment, long last) {
     }
 
-    /** The text of the site's history file tells which branch continues before a gap. */
-    Timeline(final Catalogue catalogue, final Point end, final String history) {
+    Timeline(final Catalogue catalogue, final Point end) {
         this.catalogue = catalogue;
         this.end = end;
-        final Map<Long, Segment> byChecksum = new HashMap<>();
-        catalogue.segments.forEach(segment -> byChecksum.putIfAbsent(segment.end().checksum(), segment));
+        lineage = catalogue.lineage(end);
         Segment next = new Segment(end.sequence() + 1, end.checksum(), end);
         while (next.first() > 1) {
-            final Segment adjacent = byChecksum.get(next.before());
-            final Segment found = adjacent != null && adjacent.last() == next.first() - 1 ? adjacent : overlap(next);
-            final Piece piece = found == null ? beforeGap(next, history) : new Piece(found, next.first() - 1);
+            final List<Segment> adjacent = catalogue.endingAt(next.first() - 1, next.before());
+            final Segment found = adjacent.isEmpty() ? overlap(next) : adjacent.get(0);
+            final Piece piece = found == null ? beforeGap(next) : new Piece(found, next.first() - 1);
             if (piece == null) {
                 break;
             }
@@ -45,54 +51,225 @@ final class Timeline {
     }
 
     private Segment overlap(final Segment next) {
-        return catalogue.segments.stream().filter(each -> each.first() < next.first() && leadsTo(each, next))
+        return catalogue.segments.stream()
+            .filter(each -> each.first() < next.first() && isIn(each, next.first() - 1, next.before(), false))
             .findFirst().orElse(null);
     }
 
-    private boolean leadsTo(final Segment segment, final Segment next) {
+    private boolean isIn(final Segment segment, final long sequence, final long checksum, final boolean ifDamaged) {
         try {
-            return segment.holds(catalogue.store, next.first() - 1, next.before());
+            return segment.holds(catalogue.store, sequence, checksum);
         } catch (final DamagedBackupException damaged) {
+            return ifDamaged;
+        }
+    }
+
+    private Piece beforeGap(final Segment next) {
+        return catalogue.segments.stream().filter(each -> each.end().compareTo(next.end()) < 0)
+            .map(each -> new Piece(each, Math.min(each.last(), lastKept(each.end().generation()))))
+            .filter(piece -> piece.segment.first() <= piece.last && piece.last < next.first() - 1)
+            .sorted(Comparator.comparing((Piece piece) -> piece.segment.end()).reversed())
+            .filter(piece -> isOfOwnGeneration(piece.segment.end()) && fitsNextGeneration(piece))
+            .findFirst().orElse(null);
+    }
+
+    /** Returns the last sequence that this history has kept of a generation. */
+    private long lastKept(final int generation) {
+        if (lineage == null) {
+            return Long.MAX_VALUE;
+        }
+        if (lineage.kept(generation) == null && !lineage.hasForgotten(generation)) {
+            return 0;
+        }
+        final Lineage.Link next = lineage.after(generation);
+        return next == null ? Long.MAX_VALUE : next.sequence();
+    }
+
+    /** Two promotions that did not know of each other can have the same number. */
+    private boolean isOfOwnGeneration(final Point point) {
+        final Lineage.Link own = lineage == null ? null : lineage.kept(point.generation());
+        final Lineage other = own == null ? null : catalogue.lineage(point);
+        return other == null || other.keeps(own);
+    }
+
+    private boolean fitsNextGeneration(final Piece piece) {
+        final Lineage.Link next = lineage == null ? null : lineage.after(piece.segment.end().generation());
+        return next == null || next.sequence() != piece.last || isIn(piece.segment, piece.last, next.checksum(), true);
+    }
+
+    @Override
+    public Lineage lineage() {
+        return lineage != null ? lineage
+            : new Lineage(0, List.of(new Lineage.Link(end.generation(), 0, 0, 0, false, false)));
+    }
+
+    @Override
+    public long lastSequence() {
+        return end.sequence();
+    }
+
+    /** Whether a record is part of this history. Where no checksum is stored, its generation and time must fit. */
+    boolean holds(final Point point) {
+        if (point.sequence() > end.sequence()) {
             return false;
         }
+        final Long checksum = checksumAt(point.sequence());
+        if (checksum != null) {
+            return checksum == point.checksum();
+        }
+        final Map.Entry<Long, Piece> later = pieces.higherEntry(point.sequence());
+        return point.compareTo(later == null ? end : later.getValue().segment.end()) < 0
+            && point.sequence() <= lastKept(point.generation()) && isOfOwnGeneration(point);
     }
 
-    private Piece beforeGap(final Segment next, final String history) {
-        final Map<Integer, Long> ends = new HashMap<>();
-        return catalogue.segments.stream().filter(each -> each.end().compareTo(next.end()) < 0)
-            .map(each -> new Piece(each, Math.min(each.last(),
-                ends.computeIfAbsent(each.end().generation(), generation -> lastKept(generation, history)))))
-            .filter(piece -> piece.segment.first() <= piece.last && piece.last < next.first() - 1)
-            .max(Comparator.comparing(piece -> piece.segment.end())).orElse(null);
+    /** Whether the stored checksums prove that a record is part of this history. */
+    boolean holds(final long sequence, final long checksum) {
+        return Long.valueOf(checksum).equals(checksumAt(sequence));
     }
 
-    /** Returns the last sequence that a history has kept of a generation. */
-    private static long lastKept(final int generation, final String history) {
-        final Matcher link = LINK.matcher(history);
-        boolean isKept = true;
-        while (link.find()) {
-            final int number = Integer.parseInt(link.group(1));
-            if (number <= generation) {
-                isKept = number == generation && link.group(3).equals("kept");
-            } else if (link.group(3).equals("kept")) {
-                return isKept ? Long.parseLong(link.group(2)) : 0;
+    /** Returns the checksum of a record, or null if the record is missing or damaged. */
+    private Long checksumAt(final long sequence) {
+        final Piece next = pieces.get(sequence + 1);
+        if (next != null) {
+            return next.segment.before();
+        }
+        final Point record = recordAt(sequence);
+        return record == null ? null : record.checksum();
+    }
+
+    /** In a gap, the result is the time before it. Before the first stored record, it is that record's time. */
+    @Override
+    public long timeNs(final long sequence) {
+        final Point record = recordAt(sequence);
+        if (record != null) {
+            return record.timeNs();
+        }
+        if (sequence < first()) {
+            return recordAt(first()) == null ? 0 : timeNs(first());
+        }
+        final Piece before = pieces.floorEntry(sequence).getValue();
+        return timeNs(before.last < sequence ? before.last : before.segment.first() - 1);
+    }
+
+    @Override
+    public long sharedWith(final Timeline other) {
+        return shared.computeIfAbsent(other, this::searchShared);
+    }
+
+    private long searchShared(final Timeline other) {
+        long low = Math.max(first(), other.first()) - 1;
+        long high = Math.min(end.sequence(), other.end.sequence());
+        if (low > high || !agrees(other, low)) {
+            return 0;
+        }
+        while (low < high) {
+            final long middle = high - (high - low) / 2;
+            if (agrees(other, middle)) {
+                low = middle;
+            } else {
+                high = middle - 1;
             }
         }
-        return isKept ? Long.MAX_VALUE : 0;
+        return low;
     }
 
-    /** Returns the last sequence at or before a time. If that may be in a gap, the result is in the gap. */
-    long sequenceAt(final long timeNs) {
+    private boolean agrees(final Timeline other, final long sequence) {
+        final Piece own = pieceAt(sequence);
+        return own != null && own.equals(other.pieceAt(sequence))
+            || Objects.equals(checksumAt(sequence), other.checksumAt(sequence));
+    }
+
+    @Override
+    public boolean isUsedAfter(final long sequence) {
+        long checked = sequence;
+        while (checked < end.sequence()) {
+            final Piece piece = pieceAt(checked + 1);
+            if (piece == null || isUsedAfter(piece, checked)) {
+                return true;
+            }
+            checked = piece.last;
+        }
+        return false;
+    }
+
+    private boolean isUsedAfter(final Piece piece, final long sequence) {
+        final boolean[] isUsed = {false};
+        try {
+            piece.segment.read(catalogue.store, record ->
+                isUsed[0] |= record.sequence() > sequence && record.sequence() <= piece.last && isUse(record));
+            return isUsed[0];
+        } catch (final DamagedBackupException damaged) {
+            return true;
+        }
+    }
+
+    private static boolean isUse(final RecordView record) {
+        return record.commandLength() >= MessageHeaderDecoder.ENCODED_LENGTH && !BranchChoice.isHousekeeping(
+            new MessageHeaderDecoder().wrap(record.buffer(), record.commandOffset()).templateId());
+    }
+
+    /** If the sequence may be in a gap or in a damaged segment, the result is in there. */
+    @Override
+    public long sequenceAt(final long timeNs) {
         for (final Piece piece : pieces.values()) {
             if (timeNs < end.timeNs() && timeNs < piece.segment.end().timeNs()) {
-                final long[] found = {piece.segment.first() - 1};
-                piece.segment.read(catalogue.store, record -> found[0] += record.timeNs() <= timeNs ? 1 : 0);
-                if (found[0] < piece.last) {
-                    return found[0];
+                final List<Point> records = records(piece.segment);
+                final long found =
+                    piece.segment.first() - 1 + records.stream().filter(each -> each.timeNs() <= timeNs).count();
+                if (found < piece.last) {
+                    return records.isEmpty() ? piece.segment.first() : found;
                 }
             }
         }
         return end.sequence();
+    }
+
+    private long first() {
+        return pieces.isEmpty() ? end.sequence() : pieces.firstKey();
+    }
+
+    private Piece pieceAt(final long sequence) {
+        final Map.Entry<Long, Piece> found = pieces.floorEntry(sequence);
+        return found == null || found.getValue().last < sequence ? null : found.getValue();
+    }
+
+    private Point recordAt(final long sequence) {
+        final Piece piece = pieceAt(sequence);
+        if (sequence == end.sequence() || piece == null) {
+            return sequence == end.sequence() ? end : null;
+        }
+        if (sequence == piece.segment.last()) {
+            return piece.segment.end();
+        }
+        final List<Point> records = records(piece.segment);
+        return records.isEmpty() ? null : records.get((int) (sequence - piece.segment.first()));
+    }
+
+    /** Returns no records if the segment is damaged. */
+    private List<Point> records(final Segment segment) {
+        if (!segment.equals(lastRead)) {
+            final List<Point> records = new ArrayList<>();
+            try {
+                segment.read(catalogue.store, record -> records.add(Point.of(record)));
+            } catch (final DamagedBackupException damaged) {
+                records.clear();
+            }
+            lastRead = segment;
+            lastReadRecords = records;
+        }
+        return lastReadRecords;
+    }
+
+    /** Returns the points at which this history has stored its settings, newest first. */
+    List<Point> points() {
+        return Stream.concat(Stream.of(end), pieces.descendingMap().values().stream()
+            .filter(piece -> piece.last == piece.segment.last()).map(piece -> piece.segment.end())).distinct().toList();
+    }
+
+    /** Whether a restore of this history may read a segment. */
+    boolean uses(final Segment segment) {
+        final Piece piece = pieces.get(segment.first());
+        return piece != null && piece.segment.equals(segment);
     }
 
     /** Returns the lowest sequence from which no record is missing up to the given one. */

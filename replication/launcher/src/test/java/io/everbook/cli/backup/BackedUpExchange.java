@@ -2,6 +2,7 @@ package io.everbook.cli.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.everbook.api.AwaitSafe;
 import io.everbook.api.DefineInstrument;
 import io.everbook.api.DefineParticipant;
 import io.everbook.api.DefineSession;
@@ -57,6 +58,12 @@ final class BackedUpExchange implements AutoCloseable, EventListener {
             hashes.put(exchange.sequence(), exchange.fullHash());
         }
         return exchange.sequence();
+    }
+
+    void markSafe() {
+        trader.submit(new AwaitSafe());
+        exchange.commit();
+        trade(1);
     }
 
     /** Trades on the next day and takes a snapshot, after which retention runs. */

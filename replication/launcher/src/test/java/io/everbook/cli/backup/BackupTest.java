@@ -209,23 +209,77 @@ class BackupTest {
         final BackedUpExchange restored = open("new", 1, null);
         restored.trade(6);
         restored.writer(store).copy();
-        old.trade(2);
-        old.writer(store).copy();
 
         assertThat(restored.exchange.sequence()).isBetween(fork + 8, old.exchange.sequence() - 1);
         assertRestores(restored, ALL);
         assertThat(Backup.open(store).verify(scratch(), true).firstSequence()).isOne();
-        assertThat(old.warnings).singleElement().asString().contains("holds a newer history");
+
+        old.trade(2);
+        assertThatThrownBy(old.writer(store)::copy).isInstanceOf(BranchException.class);
+        assertThat(verify()).contains("\"status\":\"undecided\"").endsWith("exit 1");
     }
 
     @Test
-    void shouldPreferAPromotionToLaterRecordsAndNotMistakeDroppedOnesForAGap() {
-        final Segment old = new Segment(1, 0, new Point(60, 6, 0, 900));
+    void shouldNotDropTheSafeRecordsOfAnotherBranchUnlessForced() {
+        final BackedUpExchange old = open("old", 0, null);
+        final long fork = old.trade(5);
+        old.trade(5);
+        old.writer(store).copy();
+        final String restore = "restore --from " + target + " --branch " + Backup.open(store).id() + " --dir ";
+        Backup.open(store).unpack(root.resolve("new"), fork, ALL, false);
+        final BackedUpExchange restored = open("new", 1, null);
+        restored.markSafe();
+        restored.writer(store).copy();
+
+        assertThat(Commands.run(restore + scratch())).contains("would drop the branch", "the safe mark is")
+            .endsWith("exit 1");
+        assertThat(Commands.run(restore + scratch() + " --force")).endsWith("exit 0");
+    }
+
+    @Test
+    void shouldPruneABranchOnlyWhenItsLastRecordIsOldEnough() {
+        final BackedUpExchange site = open("site", 0, null);
+        site.nextDay();
+        site.writer(store).copy();
+        Backup.open(store).unpack(root.resolve("dead"), ALL, ALL, false);
+        final BackedUpExchange dead = open("dead", 3, null);
+        dead.trade(40);
+        dead.writer(store).copy();
+        final String deadId = Backup.open(store).id();
+        site.nextDay();
+        assertThatThrownBy(site.writer(store)::copy).isInstanceOf(BranchException.class);
+        site.nextDay();
+        site.nextDay();
+        assertThatThrownBy(site.writer(store)::copy).isInstanceOf(BranchException.class);
+        final Branches branches = new Branches(store);
+        branches.choose(branches.all.get(0));
+
+        assertThat(Commands.run("backup prune --keep-days 2 --from " + target)).endsWith("exit 0");
+        assertThat(new Catalogue(store).starts).isNotEmpty();
+        assertThat(Commands.run("backup verify --from " + target + " --branch " + deadId)).endsWith("exit 0");
+
+        final Segment lastOfDead = branches.catalogue.segments.get(branches.catalogue.segments.size() - 1);
+        beforeChange = name -> {
+            if (name.equals(lastOfDead.end().name())) {
+                throw new EverbookException("full");
+            }
+        };
+        assertThat(succeeds(() -> Backup.open(store).prune(0, ALL, scratch()))).isFalse();
+        assertRestores(site, ALL);
+        assertThat(Commands.run("backup prune --keep-days 0 --from " + target)).endsWith("exit 0");
+        assertThat(new Catalogue(store).segments).allMatch(each -> each.last() <= site.exchange.sequence());
+        assertThat(verify()).doesNotContain(deadId).endsWith("exit 0");
+    }
+
+    @Test
+    void shouldNotMistakeDroppedRecordsForAGap() {
+        final Segment old = new Segment(1, 0, new Point(60, 6, 0, 400));
         final Segment promoted = new Segment(51, 5, new Point(55, 7, 35, 500));
         for (final Segment segment : List.of(old, promoted)) {
             Catalogue.claim(store, 1);
             store.create(segment.name(), new byte[1]);
-            segment.end().write(store, Map.of("history", "link=0 0 0 0 planned kept\nlink=35 40 4 9 promoted kept\n"));
+            segment.end().write(store, Map.of("history", "exchange=1\nlink=0 0 0 0 planned kept\n"
+                + "link=35 40 4 450 promoted kept\n" + Generation.planned(35, 1, 40, 4).render()));
         }
 
         assertThat(Backup.open(store).lastSequence()).isEqualTo(55);

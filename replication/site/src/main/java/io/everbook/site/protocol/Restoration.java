@@ -11,16 +11,18 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 
 /**
  * Founds the generation that continues a backup. It leaves the files of a site that was stopped just after a forced
  * promotion, so {@link SiteProtocol} needs no rule for a restore.
  *
- * @param site  the restored site, which becomes the only member.
- * @param end   the last restored record.
- * @param known the histories that the backup has stored, including those of earlier restores.
+ * @param site   the restored site, which becomes the only member.
+ * @param end    the last restored record.
+ * @param own    the histories that the restored branch has stored. Another branch may use the same generation numbers.
+ * @param others the histories of the other branches and of earlier restores, which may repeat those.
  */
-public record Restoration(int site, JournalEnd end, List<History> known) {
+public record Restoration(int site, JournalEnd end, List<History> own, List<History> others) {
     /** How many changes of generation a backup may have missed without a number being used twice. */
     public static final int MISSED_GENERATIONS = 8;
 
@@ -46,10 +48,10 @@ public record Restoration(int site, JournalEnd end, List<History> known) {
         }
         final Generation generation = new Generation(
             number, SiteIds.bit(site), end.sequence(), end.checksum(), false, engine.isInForce(), mandate);
-        final List<Lineage.Link> links = known.stream().flatMap(each -> each.lineage().links().stream()).toList();
+        final List<Lineage.Link> links = known().flatMap(each -> each.lineage().links().stream()).toList();
         final Lineage.Link link = new Lineage.Link(number, end.sequence(), end.checksum(),
             links.stream().mapToLong(Lineage.Link::promotedNs).reduce(wallNs, Math::max) + 1, false, false);
-        final long exchange = known.stream().mapToLong(each -> each.lineage().exchangeId()).filter(id -> id != 0)
+        final long exchange = known().mapToLong(each -> each.lineage().exchangeId()).filter(id -> id != 0)
             .findFirst().orElse(0);
         final List<Lineage.Link> ancestors = ancestors();
         return new History(generation, ancestors.isEmpty() ? new Lineage(exchange, List.of(link))
@@ -78,13 +80,17 @@ public record Restoration(int site, JournalEnd end, List<History> known) {
         return stored + next.number();
     }
 
+    private Stream<History> known() {
+        return Stream.concat(own.stream(), others.stream());
+    }
+
     private int highestKnown() {
-        return known.stream().mapToInt(History::number).reduce(end.generation(), Math::max);
+        return known().mapToInt(History::number).reduce(end.generation(), Math::max);
     }
 
     /** The lineage up to the last record's generation. It is empty if no stored history reaches back that far. */
     private List<Lineage.Link> ancestors() {
-        return known.stream().filter(each -> each.lineage().kept(end.generation()) != null)
+        return own.stream().filter(each -> each.lineage().kept(end.generation()) != null)
             .min(Comparator.comparingInt(History::number)).stream().flatMap(each -> each.lineage().links().stream())
             .filter(link -> link.generation() <= end.generation()).toList();
     }

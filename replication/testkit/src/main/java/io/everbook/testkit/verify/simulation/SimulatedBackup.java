@@ -1,13 +1,14 @@
 package io.everbook.testkit.verify.simulation;
 
-import io.everbook.client.history.Lineage;
 import io.everbook.engine.MatchingEngine;
+import io.everbook.site.protocol.BranchChoice;
 import io.everbook.site.protocol.History;
 import io.everbook.site.protocol.Restoration;
 import io.everbook.site.protocol.SiteIds;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
@@ -18,10 +19,9 @@ final class SimulatedBackup {
     int awayUntil;
 
     private final World world;
-    private final List<History> histories = new ArrayList<>();
+    private final List<SimulatedBranch> branches = new ArrayList<>();
     private final List<History> restores = new ArrayList<>();
-    private Chain<StoredRecord> records = StoredRecord.EMPTY_JOURNAL;
-    private int listNumber;
+    private SimulatedBranch storedLast;
 
     SimulatedBackup(final World world) {
         this.world = world;
@@ -34,15 +34,22 @@ final class SimulatedBackup {
             || site.shared.history().lineage().exchangeId() == 0) {
             return;
         }
-        final Lineage.Relation relation = histories.isEmpty() ? Lineage.Relation.OLDER
-            : histories.get(histories.size() - 1).lineage().relationTo(site.shared.history().lineage());
-        if (relation == Lineage.Relation.OLDER) {
-            histories.add(site.shared.history());
-            records = site.disk.journal;
-        } else if (relation == Lineage.Relation.SAME && site.disk.journal.length > records.length) {
-            records = site.disk.journal;
+        final Chain<StoredRecord> journal = site.disk.journal;
+        if (storedLast != null && storedLast.records().last.exchange() != journal.last.exchange()
+            || branches.stream().anyMatch(each -> each.holds(journal))) {
+            return;
         }
-        listNumber = records == site.disk.journal ? site.lists.current().version().number() : listNumber;
+        final List<SimulatedBranch> continued = branches.stream().filter(each -> each.leadsTo(journal)).toList();
+        final Stream<History> earlier = continued.stream().flatMap(each -> each.histories().stream());
+        storedLast = new SimulatedBranch(journal, Stream.concat(earlier, Stream.of(site.shared.history())).distinct()
+            .toList(), site.lists.current().version().number());
+        branches.removeAll(continued);
+        branches.add(storedLast);
+    }
+
+    /** The branch that {@code restore} uses without options, unless it refuses to choose. */
+    Optional<SimulatedBranch> byDefault() {
+        return new BranchChoice<>(branches, each -> false, each -> each == storedLast).byDefault();
     }
 
     /** Sometimes chooses an earlier point, and sometimes overlooks sites that have survived. */
@@ -53,18 +60,23 @@ final class SimulatedBackup {
 
     /** Replaces every machine except the survivors by an empty one, and restores one site without the last records. */
     boolean restore(final int site, final int omitted, final int survivors) {
-        if (records.length < SimulatedService.FIRST_RECORDS + omitted) {
+        // After a refusal, the operator names the branch that was in service last.
+        final SimulatedBranch branch = storedLast == null ? null : byDefault().orElse(storedLast);
+        if (branch == null || branch.lastSequence() < SimulatedService.FIRST_RECORDS + omitted) {
             return false;
         }
-        final Chain<StoredRecord> kept = records.prefix(records.length - omitted);
+        final Chain<StoredRecord> kept = branch.records().prefix(branch.lastSequence() - omitted);
         final MatchingEngine engine = new MatchingEngine(Market.ENGINE);
         kept.after(0).forEach(record -> record.applyTo(engine, world.events));
-        final List<History> known = Stream.concat(histories.stream(), restores.stream()).toList();
-        final Restoration restoration = new Restoration(site, kept.last.end(), known);
+        final List<History> known =
+            Stream.concat(branches.stream().flatMap(each -> each.histories().stream()), restores.stream()).toList();
+        final Restoration restoration = new Restoration(site, kept.last.end(), branch.histories(), known);
         final SimulatedMachine machine = world.machines.get(site);
         final History next =
             restoration.next(restoration.highestPossible(), engine.outage(), Operator.MANDATE, machine.wallNs());
         count("restore-to-earlier-point", omitted > 0);
+        count("restore-among-branches", branches.size() > 1);
+        count("restore-of-named-branch", byDefault().isEmpty());
         count("restore-repeated", !restores.isEmpty());
         count("restore-with-survivors", world.running().stream().anyMatch(
             each -> each.id != site && (survivors >> each.id & 1) != 0));
@@ -79,10 +91,11 @@ final class SimulatedBackup {
         machine.disk.journal = kept;
         machine.disk.journalSynced = kept.length;
         Restoration.write(next, engine.outage(), machine.disk::put);
-        if (listNumber > 0) {
+        if (branch.listNumber() > 0) {
             final int sites = (1 << configured()) - 1;
             machine.disk.list = new SiteIds(
-                new SiteIds.Version(Restoration.listNumber(listNumber, next), sites), SiteIds.of(sites), true);
+                new SiteIds.Version(Restoration.listNumber(branch.listNumber(), next), sites), SiteIds.of(sites),
+                true);
         }
         world.trace(() -> "site" + site + " is restored to sequence " + kept.length + " as " + next.number());
         return true;

@@ -5,6 +5,7 @@ import io.everbook.engine.MatchingEngine;
 import io.everbook.protocol.CancelWithdrawalDecoder;
 import io.everbook.protocol.ClientOrderIdDecoder;
 import io.everbook.protocol.MessageHeaderDecoder;
+import io.everbook.site.protocol.BranchChoice;
 import io.everbook.site.protocol.JournalEnd;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -38,6 +39,10 @@ record StoredRecord(
 
     boolean is(final int templateId) {
         return templateOf(command) == templateId;
+    }
+
+    boolean isHousekeeping() {
+        return BranchChoice.isHousekeeping(templateOf(command));
     }
 
     void applyTo(final MatchingEngine engine, final EventBuffer output) {

@@ -85,6 +85,24 @@ class SimulatedRestoreTest {
         assertThat(world.clients).allMatch(client -> client.lost.isEmpty());
     }
 
+    @Test
+    void shouldHaveNoDefaultBranchAfterAMistakenPromotion() {
+        world.backup.awayUntil = 0;
+        world.run(10);
+        assertThat(world.backup.byDefault()).isPresent();
+        world.network.outOf(1 << STANDBY, link -> link.cutUntil = Integer.MAX_VALUE);
+        world.network.outOf(~(1 << STANDBY), link -> link.cutUntil = Integer.MAX_VALUE);
+        world.run(60);
+        world.operator.ask(site(STANDBY), StandbyAction.PROMOTE, 0, true);
+        world.run(100);
+        assertThat(world.backup.byDefault().orElseThrow().lineage().head().generation()).isPositive();
+        world.machines.get(STANDBY).wipe(1_000);
+        world.run(200);
+
+        assertThat(world.leader().shared.history().number()).isZero();
+        assertThat(world.backup.byDefault()).isEmpty();
+    }
+
     private void restore(final int site, final int omitted, final int survivors) {
         assertThat(world.backup.restore(site, omitted, survivors)).isTrue();
         world.run(150);
