@@ -2,6 +2,7 @@ package io.everbook.engine;
 
 import io.everbook.api.AdjustBalance;
 import io.everbook.api.Bytes32;
+import io.everbook.api.CommitWithdrawal;
 import io.everbook.api.DefineChannel;
 import io.everbook.api.DefineSession;
 import io.everbook.api.Epoch;
@@ -71,7 +72,7 @@ class WalletDriverTest {
     }
 
     @Test
-    void shouldPayOnceWhereverAPromotionInterruptsAndWhateverItLoses() {
+    void shouldPayOnceOrCancelWhereverAPromotionInterruptsAndWhateverItLoses() {
         final int cycles = 12;
         for (int kept = 0; kept < cycles; kept++) {
             for (int reached = kept; reached < cycles; reached++) {
@@ -79,15 +80,17 @@ class WalletDriverTest {
                 run.deposit(QUOTE, 1_000);
                 run.run();
                 final Withdrawal terms = run.request(1, 100);
-                cycle(run, kept);
+                run.cycle(kept);
+                final boolean isCommitKept = run.count(CommitWithdrawal.class) > 0;
                 final WalletRig.Standby standby = run.standby();
-                cycle(run, reached - kept);
+                run.cycle(reached - kept);
                 assertThat(reached < cycles - 1 || run.balance().equals("899/0")).as("covers all steps").isTrue();
+                final boolean isDue = isCommitKept || run.entries.contains(new WalletEntry.Claim(terms));
                 run.promote(standby);
                 run.run();
 
-                assertThat(run.paid).as("kept %d of %d", kept, reached).isEqualTo(Map.of(2L, terms));
-                assertThat(run.balance()).isEqualTo("899/0");
+                assertThat(run.paid).as("kept %d of %d", kept, reached).isEqualTo(isDue ? Map.of(2L, terms) : Map.of());
+                assertThat(run.balance()).isEqualTo(isDue ? "899/0" : "1000/0");
             }
         }
     }
@@ -147,9 +150,8 @@ class WalletDriverTest {
         rig.request(2, 50);
         rig.run();
 
-        assertThat(rig.balance()).isEqualTo("-501/51");
+        assertThat(rig.balance()).isEqualTo("-501/0");
         assertThat(rig.paid.values()).containsExactly(terms);
-        assertThat(rig.errors).singleElement().asString().contains("stays held because of ACCOUNT_DISABLED");
     }
 
     @Test
@@ -208,7 +210,7 @@ class WalletDriverTest {
         rig.screenings.put(terms, () -> null);
         assertSettlesAt("1000/101");
         assertReported("Wallet.screen failed", "it returned null");
-        assertThat(rig.commits).isZero();
+        assertThat(rig.count(CommitWithdrawal.class)).isZero();
         rig.screenings.clear();
 
         rig.outcomes.put(terms, () -> {
@@ -225,8 +227,9 @@ class WalletDriverTest {
     void shouldRetryARejectedCommitWithBackOff() {
         rig.send(OPERATOR, new SetWithdrawalLimit().asset(QUOTE).dailyLimit(0));
         rig.request(1, 100);
-        cycle(rig, 200);
-        assertThat(rig.commits).as("after 0, 1, 3, 7, 15, 31, 63, 127 and 191 intervals").isEqualTo(9);
+        rig.cycle(200);
+        assertThat(rig.count(CommitWithdrawal.class))
+            .as("after 0, 1, 3, 7, 15, 31, 63, 127 and 191 intervals").isEqualTo(9);
         assertThat(rig.errors).singleElement().asString().contains("WITHDRAWAL_LIMIT");
 
         rig.send(OPERATOR, new SetWithdrawalLimit().asset(QUOTE).dailyLimit(100));
@@ -248,15 +251,14 @@ class WalletDriverTest {
 
     @Test
     void shouldResumeAChannelThatAnOperatorRestores() {
-        final DefineChannel channel = new DefineChannel().channel(1).custodySession(MoneyRig.WALLET);
         rig.request(1, 100);
-        rig.send(OPERATOR, channel.suspended(true));
+        rig.suspend(true);
         rig.deposit(QUOTE, 1);
         rig.run();
         assertThat(rig.balance()).isEqualTo("1001/101");
         assertThat(rig.driver.isSynchronised()).isFalse();
 
-        rig.send(OPERATOR, channel.suspended(false));
+        rig.suspend(false);
         assertSettlesAt("900/0");
     }
 
@@ -341,11 +343,5 @@ class WalletDriverTest {
         rig.send(OPERATOR, new AdjustBalance().account(MoneyRig.BOB).asset(MoneyRig.BASE).deposit(10));
         rig.send(201, EngineRig.limit(1, Side.SELL, cost / 10, 10));
         rig.send(101, EngineRig.limit(1, Side.BUY, cost / 10, 10));
-    }
-
-    private static void cycle(final WalletRig run, final int count) {
-        for (int i = 0; i < count; i++) {
-            run.cycle();
-        }
     }
 }

@@ -1,8 +1,9 @@
 package io.everbook.engine;
 
 import io.everbook.api.Bytes32;
+import io.everbook.api.CancelWithdrawal;
 import io.everbook.api.Command;
-import io.everbook.api.CommitWithdrawal;
+import io.everbook.api.DefineChannel;
 import io.everbook.api.Epoch;
 import io.everbook.api.EventDispatcher;
 import io.everbook.api.RequestWithdrawal;
@@ -15,6 +16,7 @@ import io.everbook.api.wallet.WalletDriver;
 import io.everbook.api.wallet.WalletEntry;
 import io.everbook.api.wallet.WalletLog;
 import io.everbook.protocol.EventHeaderDecoder;
+import io.everbook.protocol.GenerationStartedEncoder;
 import io.everbook.protocol.MarkSafeEncoder;
 import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.protocol.MessageHeaderEncoder;
@@ -28,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -50,11 +53,14 @@ final class WalletRig implements Wallet, WalletLog, TradingSession {
     final Map<Withdrawal, Supplier<Screening>> screenings = new HashMap<>();
     final List<String> errors = new ArrayList<>();
     WalletDriver driver;
+    /** The driver's commands, in order. */
+    final List<Command<?>> sent = new ArrayList<>();
     Runnable onListing = () -> { };
+    /** Sees each of the driver's commands just before the engine does. */
+    Consumer<Command<?>> onSubmit = command -> { };
     boolean isMarking = true;
     int steps;
     int crashAt;
-    int commits;
 
     private final EngineRig log = new MoneyRig().log;
     private final EventDispatcher dispatcher = new EventDispatcher();
@@ -105,6 +111,12 @@ final class WalletRig implements Wallet, WalletLog, TradingSession {
         }
     }
 
+    void cycle(final int count) {
+        for (int i = 0; i < count; i++) {
+            cycle();
+        }
+    }
+
     int cycle() {
         if (isMarking && log.engine().money().withdrawals(WithdrawalState.COMMITTED) > 0) {
             log.command.setMemory(0, 128, (byte) 0);
@@ -126,13 +138,33 @@ final class WalletRig implements Wallet, WalletLog, TradingSession {
     }
 
     void promote(final Standby standby) {
+        promote(standby, exchangeGeneration + Epoch.SITES);
+    }
+
+    void promote(final Standby standby, final int generation) {
         log.engine(SnapshotCopy.restore(standby.snapshot(), CONFIG));
         history.subList(standby.events(), history.size()).clear();
         nextNumbers.putAll(standby.nextNumbers());
-        exchangeGeneration += Epoch.SITES;
-        log.generation(0, exchangeGeneration, false);
+        startGeneration(generation, false);
+    }
+
+    void migrate() {
+        startGeneration(exchangeGeneration + Epoch.SITES, true);
+    }
+
+    private void startGeneration(final int generation, final boolean isPlanned) {
+        exchangeGeneration = generation;
+        log.command.setMemory(0, 128, (byte) 0);
+        new GenerationStartedEncoder().wrapAndApplyHeader(log.command, 0, new MessageHeaderEncoder())
+            .generation(generation).planned(isPlanned ? 1 : 0).header().partition(1);
+        log.raw(0, 8 + GenerationStartedEncoder.BLOCK_LENGTH);
         collect();
         logOn();
+    }
+
+    void advanceTime(final long timeNs) {
+        log.timeAdvanced(timeNs);
+        collect();
     }
 
     Receipt deposit(final int asset, final long amount) {
@@ -148,6 +180,18 @@ final class WalletRig implements Wallet, WalletLog, TradingSession {
     Withdrawal request(final long id, final long amount) {
         send(MoneyRig.TREASURER, new RequestWithdrawal().terms(MoneyRig.terms(id, amount)));
         return MoneyRig.terms(id, amount);
+    }
+
+    void cancel(final Withdrawal terms) {
+        send(MoneyRig.TREASURER, new CancelWithdrawal().account(terms.account()).requestId(terms.requestId()));
+    }
+
+    void suspend(final boolean isSuspended) {
+        send(EngineRig.OPERATOR, new DefineChannel().channel(1).custodySession(SESSION).suspended(isSuspended));
+    }
+
+    long count(final Class<?> type) {
+        return sent.stream().filter(type::isInstance).count();
     }
 
     long send(final int session, final Command<?> command) {
@@ -266,8 +310,9 @@ final class WalletRig implements Wallet, WalletLog, TradingSession {
             return WINDOW_FULL;
         }
         step();
+        onSubmit.accept(command);
+        sent.add(command);
         final long number = send(SESSION, command);
-        commits += command instanceof CommitWithdrawal ? 1 : 0;
         unanswered++;
         step();
         if (!isRemote) {

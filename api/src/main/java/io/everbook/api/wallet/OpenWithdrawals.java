@@ -11,6 +11,7 @@ import io.everbook.protocol.WithdrawalUpdatedDecoder;
 
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Objects;
@@ -42,6 +43,10 @@ final class OpenWithdrawals {
             terms = Withdrawal.of(event.terms());
             state = event.state();
             claim = event.claim();
+        }
+
+        private CancelWithdrawal cancellation() {
+            return new CancelWithdrawal().account(terms.account()).requestId(terms.requestId());
         }
     }
 
@@ -76,6 +81,10 @@ final class OpenWithdrawals {
         }
     }
 
+    List<CancelWithdrawal> cancellationsOfHeld() {
+        return schedule.stream().filter(item -> item.state == WithdrawalState.HELD).map(Item::cancellation).toList();
+    }
+
     /**
      * Must be called only while the exchange has applied the whole log. No entry can then have claimed a released
      * withdrawal or settled a claimed one (WDR-5).
@@ -100,8 +109,8 @@ final class OpenWithdrawals {
     private void screen(final Item item) {
         final Wallet.Screening result = call("screen", item, () -> wallet.screen(item.terms), Wallet.Screening.WAIT);
         if (result != Wallet.Screening.WAIT) {
-            outbox.add(result == Wallet.Screening.APPROVE ? new CommitWithdrawal().terms(item.terms)
-                : new CancelWithdrawal().account(item.terms.account()).requestId(item.terms.requestId()),
+            outbox.add(
+                result == Wallet.Screening.APPROVE ? new CommitWithdrawal().terms(item.terms) : item.cancellation(),
                 reason -> onResult(item, reason));
         }
     }

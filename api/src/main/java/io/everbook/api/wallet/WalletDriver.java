@@ -1,5 +1,6 @@
 package io.everbook.api.wallet;
 
+import io.everbook.api.CancelWithdrawal;
 import io.everbook.api.ClaimWithdrawal;
 import io.everbook.api.Command;
 import io.everbook.api.Deposit;
@@ -30,6 +31,9 @@ import java.util.function.Consumer;
  *
  * <p>The driver works in rounds, and begins one only when the exchange has applied its whole log. After any doubt it
  * discards what it knows about the exchange, and starts again as it does after a restart.
+ *
+ * <p>A promotion can lose the cancellation of a withdrawal. The driver therefore cancels the withdrawals that it finds
+ * held before it resumes the channel (rule RES-3).
  *
  * <p>It runs on the session's thread, reads no clock, and blocks only where the wallet or the log does. Its memory is
  * proportional to the channel's open withdrawals.
@@ -193,13 +197,17 @@ public final class WalletDriver implements EventListener {
             }
         } else if (phase == Phase.LISTING) {
             send(new QueryChannel().channel(channel).afterWithdrawal(listedUpTo), this::onPage);
-        } else if (status.state() == ChannelState.NEW || status.state() == ChannelState.CLOSED) {
+        } else if (mustResume()) {
             send(new ResumeChannel().channel(channel).generation(writer.generation()).lastEntry(lastApplied),
                 () -> { });
         } else {
             return serve();
         }
         return 0;
+    }
+
+    private boolean mustResume() {
+        return status.state() == ChannelState.NEW || status.state() == ChannelState.CLOSED;
     }
 
     /** Deposits and withdrawals take separate rounds, because a reversal can cancel a released refund (DEP-3). */
@@ -235,7 +243,19 @@ public final class WalletDriver implements EventListener {
 
     private void onPage() {
         listedUpTo = status.continueAfter();
-        phase = listedUpTo == 0 ? Phase.SERVING : Phase.LISTING;
+        if (listedUpTo == 0) {
+            phase = Phase.SERVING;
+            // A restored channel is NEW even if a promotion fell into its suspension. Only generation 0 rules that out.
+            if (mustResume() && status.generation() > 0) {
+                withdrawals.cancellationsOfHeld().forEach(this::cancel);
+            }
+        }
+    }
+
+    /** The channel stays closed until every result is in. A withdrawal may have expired meanwhile. */
+    private void cancel(final CancelWithdrawal command) {
+        outbox.add(command,
+            reason -> onResult("CancelWithdrawal", reason == Reason.NOT_HELD ? Reason.NONE : reason, () -> { }));
     }
 
     private void send(final Command<?> command, final Runnable onAccepted) {

@@ -51,6 +51,13 @@ final class AncestryCheck {
         return common == null ? seen : common.generation();
     }
 
+    /** Returns whether only planned migrations are known to have followed the generation that both histories share. */
+    boolean isPlannedSince(final int seen) {
+        final int shared = sharedGeneration(seen);
+        return announced != null
+            && announced.links().stream().allMatch(link -> link.generation() <= shared || link.isPlanned());
+    }
+
     /** Returns why no {@link Loss} can describe the difference between the two histories, or null if one can. */
     String conflict() {
         if (!isComparable()) {

@@ -1,6 +1,10 @@
 package io.everbook.client;
 
 import io.everbook.api.Command;
+import io.everbook.protocol.CommandHeaderEncoder;
+import io.everbook.protocol.MessageHeaderDecoder;
+import io.everbook.protocol.RequestWithdrawalDecoder;
+import io.everbook.protocol.ResumeChannelDecoder;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -128,6 +132,22 @@ final class PendingCommands {
     void sendAgainFrom(final long number) {
         cursor = Math.min(next, Math.max(first, number));
         lost.sendAgainFrom(number);
+    }
+
+    /**
+     * Makes the exchange reject with STALE those undecided commands that must not outlive a promotion. It may have
+     * lost a withdrawal together with its cancellation, so a resent request would revive the withdrawal. A resent
+     * ResumeChannel would open the channel of another history that has the same generation number.
+     */
+    void expireAfterPromotion(final long lastDecided) {
+        final MessageHeaderDecoder message = new MessageHeaderDecoder();
+        final CommandHeaderEncoder header = new CommandHeaderEncoder();
+        for (long number = Math.max(first, lastDecided + 1); number < next; number++) {
+            final int template = holds(number) ? message.wrap(bytes, offset(number)).templateId() : 0;
+            if (template == RequestWithdrawalDecoder.TEMPLATE_ID || template == ResumeChannelDecoder.TEMPLATE_ID) {
+                header.wrap(bytes, offset(number) + MessageHeaderDecoder.ENCODED_LENGTH).validUntilNs(1);
+            }
+        }
     }
 
     /** Advances past the session's last decided command, which another process may have submitted. */

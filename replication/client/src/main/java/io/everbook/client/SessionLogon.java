@@ -96,6 +96,9 @@ final class SessionLogon {
             return false;
         }
         pending.lost().add(restated);
+        if (!ancestry.isPlannedSince(generation())) {
+            pending.expireAfterPromotion(answer.lastCommandNumber());
+        }
         events.keep(restated.firstEvent() - 1, restated.lastSequence());
         resumeFromEvent = Math.min(resumeFromEvent, restated.firstEvent());
         config.observer().onNewGeneration(Epoch.generation(answer.epoch()), restated.lastSequence());

@@ -1,13 +1,25 @@
 package io.everbook.client;
 
+import io.everbook.api.Bytes32;
+import io.everbook.api.CancelWithdrawal;
+import io.everbook.api.Epoch;
+import io.everbook.api.RequestWithdrawal;
+import io.everbook.api.ResumeChannel;
+import io.everbook.api.Withdrawal;
+import io.everbook.client.history.Lineage;
+import io.everbook.protocol.CommandHeaderDecoder;
 import io.everbook.protocol.LostCommandDecoder;
+import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.protocol.NewOrderDecoder;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import java.util.stream.Stream;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -79,6 +91,29 @@ class LossTest {
 
         assertThat(losses).isEmpty();
         assertThat(c.listener.answered).containsExactly(1L, 2L, 3L);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 0", "false, 1", ", 1"})
+    void shouldResendARequestOrAResumeAsStaleUnlessTheMigrationWasPlanned(final Boolean isPlanned, final long until) {
+        final RequestWithdrawal request =
+            new RequestWithdrawal().terms(new Withdrawal(new UUID(0, 1), 5, 1, 100, 0, 1, Bytes32.ZERO));
+        final ScriptedClient c = client(telling().inDoubt(InDoubt.ASK_BY_RESEND));
+        c.client.submit(request);
+        c.link.losesEgress = message -> true;
+        c.run(1);
+        c.link.losesEgress = message -> false;
+        List.of(request, new CancelWithdrawal(), new ResumeChannel()).forEach(c.client::submit);
+        exchange.promote(1, 1);
+        exchange.lineage = isPlanned == null ? null
+            : Lineage.FIRST.extend(new Lineage.Link(Epoch.generation(exchange.epoch), 2, 0, 0, isPlanned, false));
+        c.link.lose("new generation");
+        c.run(100);
+
+        assertThat(exchange.commands).map(bytes -> new CommandHeaderDecoder()
+            .wrap(new UnsafeBuffer(bytes), MessageHeaderDecoder.ENCODED_LENGTH).validUntilNs())
+            .containsExactly(0L, until, 0L, until);
+        assertThat(c.client.counter(ClientCounter.REPEATS_ANSWERED)).as("the kept request is unchanged").isOne();
     }
 
     @Test

@@ -2,6 +2,8 @@ package io.everbook.client;
 
 import io.everbook.api.Epoch;
 import io.everbook.client.compact.CommandUnpacker;
+import io.everbook.client.history.Lineage;
+import io.everbook.client.history.LineageCodec;
 import io.everbook.protocol.AlreadyDecidedEncoder;
 import io.everbook.protocol.CommandHeaderDecoder;
 import io.everbook.protocol.CommandRefusedEncoder;
@@ -39,6 +41,8 @@ final class ScriptedExchange {
     long epoch = 1L << 48;
     /** What was kept when the generation last rose: sequence, command and event; null: that isn't told. */
     long[] kept;
+    /** Is announced before each logon response, unless it is null. */
+    Lineage lineage;
     int logons;
     int testRequests;
     int repeats;
@@ -99,6 +103,9 @@ final class ScriptedExchange {
     private void logon(final ScriptedLink link, final long connection) {
         logons++;
         boundConnection = connection;
+        if (lineage != null) {
+            link.deliver(connection, LineageCodec.announcement(lineage).byteArray());
+        }
         if (kept != null && commandHeader.reserved2() < Epoch.generation(epoch)) {
             final SessionRestatedEncoder restated = new SessionRestatedEncoder();
             signal(restated.wrapAndApplyHeader(out, 0, headerEncoder).header());

@@ -45,7 +45,7 @@ final class MoneyChecks {
         figures.put("paidBeforeSafe", paidEarly.size());
     }
 
-    /** Checks that each withdrawal reached the bank once, and ended at the exchange as it did at the bank. */
+    /** Checks that each withdrawal was cancelled, or reached the bank once and has the same result on both sides. */
     void checkPayouts(final List<ModelBank.Payout> payouts, final Map<UUID, WithdrawalState> states) {
         final Map<UUID, WithdrawalState> atBank = new HashMap<>();
         for (final ModelBank.Payout payout : payouts) {
@@ -57,7 +57,9 @@ final class MoneyChecks {
         figures.put("failedPayments", payouts.stream().filter(payout -> !payout.isPaid()).count());
         figures.put("refunds", payouts.stream().filter(payout -> payout.asset() == MoneyMarket.UNKNOWN_ASSET).count());
         figures.put("paidTwice", payouts.size() - atBank.size());
-        figures.put("withdrawalsDifferent", compare("withdrawal", atBank, states, WithdrawalState.NULL_VAL));
+        final Map<UUID, WithdrawalState> due = new HashMap<>(states);
+        due.keySet().removeIf(id -> states.get(id) == WithdrawalState.CANCELLED && !atBank.containsKey(id));
+        figures.put("withdrawalsDifferent", compare("withdrawal", atBank, due, WithdrawalState.NULL_VAL));
     }
 
     /** Computes every balance from the bank's records and the trades, and compares it with the exchange's. */

@@ -22,6 +22,7 @@ enum InjectedBug {
     RELEASE_ON_ACKNOWLEDGEMENT(Safeguard.SYNC_BEFORE_MARK),
     /** See {@link ForgottenCommit}. */
     CANCEL_AFTER_COMMIT(null),
+    HELD_OUTLIVES_PROMOTION(null),
     MARK_WITHOUT_THE_RIGHT(Safeguard.MARK_OF_RIGHT_HOLDER);
 
     final Set<Safeguard> disabled;

@@ -7,6 +7,8 @@ enum MoneyCase {
     WALLET_DIED_AT_A_WRITE,
     /** An unforced promotion has dropped a commit. */
     COMMIT_LOST,
+    /** A promotion has dropped a cancellation, and has kept the held withdrawal. */
+    CANCELLATION_LOST,
     /** A promotion has kept the commit of a paid withdrawal, but not the mark that released it. */
     MARK_LOST_AFTER_PAYMENT,
     PAID_SETTLEMENT_LOST,

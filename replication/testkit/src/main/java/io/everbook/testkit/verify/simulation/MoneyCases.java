@@ -74,6 +74,8 @@ final class MoneyCases {
         for (final DecidedRecord lost : ends.get(start.parent.stored.origin()).without(start)) {
             hasLaterTrade |= lost.hasTrade;
             count(MoneyCase.COMMIT_LOST, !isForced && lost.isCommit());
+            count(MoneyCase.CANCELLATION_LOST, lost.reports(WithdrawalState.CANCELLED)
+                && start.open.stream().anyMatch(each -> each.terms().equals(lost.updates.get(0).terms())));
             count(MoneyCase.MARK_LOST_AFTER_PAYMENT, lost.stored.is(MarkSafeDecoder.TEMPLATE_ID)
                 && lost.updates.stream().anyMatch(
                     each -> start.binds(each.terms()) && world.wallet.outside.paid.containsKey(each.terms())));

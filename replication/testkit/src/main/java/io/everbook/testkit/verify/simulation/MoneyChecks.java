@@ -20,6 +20,7 @@ import java.util.Set;
 /** Checks the invariants of money after every record of every history, and compares the books at the end. */
 final class MoneyChecks {
     final SafeMarkChecks marks;
+    final CancellationChecks cancellations;
 
     private final World world;
     private final Checks checks;
@@ -37,6 +38,7 @@ final class MoneyChecks {
         checks = world.checks;
         cases = new MoneyCases(world);
         marks = new SafeMarkChecks(world, cases);
+        cancellations = new CancellationChecks(world);
     }
 
     /** Only the first site that decides a record is checked, because the others must reach the same checksum. */
@@ -54,6 +56,7 @@ final class MoneyChecks {
                 released.add(update.terms());
             }
         }
+        cancellations.onRecord(record, site.shared.generation().isPlanned());
         if (record.parent != null) {
             cases.onRecord(record, engine);
             checkTotals(record, engine);
@@ -75,6 +78,7 @@ final class MoneyChecks {
     void onPaying(final Withdrawal terms) {
         checks.require(Violation.Check.M4_RELEASED_WHEN_SAFE, released.contains(terms),
             () -> "the wallet service pays without a release: " + terms);
+        cancellations.onPaying(terms);
     }
 
     /** Whether a history has applied the whole log of an idle wallet service, and every withdrawal has ended. */

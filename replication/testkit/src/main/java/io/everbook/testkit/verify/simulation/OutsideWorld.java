@@ -8,10 +8,13 @@ import io.everbook.api.wallet.Wallet;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.UUID;
 
 /** A model of a bank. It keeps its own books, and recognises a repeated payment only by its claim number. */
 final class OutsideWorld implements Wallet {
@@ -22,6 +25,10 @@ final class OutsideWorld implements Wallet {
     final List<Receipt> receipts = new ArrayList<>();
     /** The claim number of each withdrawal that was paid. */
     final Map<Withdrawal, Long> paid = new LinkedHashMap<>();
+    /** The tick until which screening leaves a withdrawal held. */
+    final Map<Withdrawal, Integer> reviewEnds = new HashMap<>();
+    /** The request ids that screening has declined. */
+    final Set<UUID> declined = new HashSet<>();
 
     private final World world;
     private final SplittableRandom random;
@@ -81,7 +88,11 @@ final class OutsideWorld implements Wallet {
 
     @Override
     public Screening screen(final Withdrawal withdrawal) {
+        if (world.tick < reviewEnds.getOrDefault(withdrawal, 0)) {
+            return Screening.WAIT;
+        }
         if (screenings.merge(withdrawal, 1, Integer::sum) > MAX_SCREENINGS || random.nextInt(16) == 0) {
+            declined.add(withdrawal.requestId());
             return Screening.DECLINE;
         }
         return random.nextInt(6) == 0 ? Screening.WAIT : Screening.APPROVE;

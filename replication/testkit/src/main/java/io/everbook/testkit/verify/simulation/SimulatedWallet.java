@@ -1,13 +1,19 @@
 package io.everbook.testkit.verify.simulation;
 
+import io.everbook.api.AwaitSafe;
+import io.everbook.api.Command;
+import io.everbook.api.EverbookException;
+import io.everbook.api.TradingSession;
 import io.everbook.api.wallet.Receipt;
 import io.everbook.api.wallet.WalletDriver;
 import io.everbook.client.ClientConfig;
 import io.everbook.client.ClientCounter;
 import io.everbook.client.ClientState;
 import io.everbook.client.ExchangeClient;
+import org.agrona.concurrent.UnsafeBuffer;
 
 import java.util.Locale;
+import java.util.UUID;
 
 /** The wallet service: the production driver and client, with a supervisor that starts them again. */
 final class SimulatedWallet {
@@ -22,6 +28,7 @@ final class SimulatedWallet {
     private ExchangeClient client;
     private WalletDriver driver;
     private int startAt;
+    private Violation violation;
 
     /** Ends the service wherever it is. The driver would catch an exception. */
     private static final class Crash extends Error {
@@ -29,6 +36,37 @@ final class SimulatedWallet {
 
         Crash() {
             super(null, null, false, false);
+        }
+    }
+
+    /** Injects {@link InjectedBug#HELD_OUTLIVES_PROMOTION}: only the cancellations of screening reach the exchange. */
+    private final class KeepingHeld implements TradingSession {
+        @Override
+        public long submit(final Command<?> command) {
+            final byte[] bytes = new byte[Command.MAX_ENCODED_LENGTH];
+            command.encode(new UnsafeBuffer(bytes), 0, 0, 0, 0, 0);
+            final UUID cancelled = StoredRecord.cancelledRequest(bytes);
+            return client.submit(cancelled == null || outside.declined.contains(cancelled) ? command : new AwaitSafe());
+        }
+
+        @Override
+        public int session() {
+            return client.session();
+        }
+
+        @Override
+        public int poll() {
+            return client.poll();
+        }
+
+        @Override
+        public int unanswered() {
+            return client.unanswered();
+        }
+
+        @Override
+        public void close() {
+            client.close();
         }
     }
 
@@ -78,7 +116,7 @@ final class SimulatedWallet {
     }
 
     private void start() {
-        driver = new WalletDriver(log, outside, error -> world.trace(() -> "wallet: " + error.getMessage()));
+        driver = new WalletDriver(log, outside, this::onError);
         client = link.newClient(new ClientConfig().listener(driver).lossListener(loss -> driver.resynchronise())
             .resumeFromEvent(ClientConfig.NEW_EVENTS));
     }
@@ -90,7 +128,18 @@ final class SimulatedWallet {
             world.coverage.onOutcome("wallet-client-" + client.state().name().toLowerCase(Locale.ROOT));
             kill(0);
         } else {
-            driver.poll(client, world.nowNs());
+            driver.poll(world.bug == InjectedBug.HELD_OUTLIVES_PROMOTION ? new KeepingHeld() : client, world.nowNs());
+        }
+        if (violation != null) {
+            throw violation;
+        }
+    }
+
+    /** The driver catches what the bank's checks throw, like any fault of a wallet. */
+    private void onError(final EverbookException error) {
+        world.trace(() -> "wallet: " + error.getMessage());
+        if (error.getCause() instanceof Violation cause) {
+            violation = cause;
         }
     }
 

@@ -36,6 +36,8 @@ final class Violation extends RuntimeException {
         SAFE_RECORDS_KEPT,
         /** No withdrawal is paid twice. */
         PAID_ONCE,
+        /** A withdrawal that any history has cancelled is not paid. */
+        CANCELLED_NOT_PAID,
         /** In the end, the bank and the exchange agree on what has entered and left each account. */
         BOOKS_AGREE,
         /** The production code throws no exception. */

@@ -84,6 +84,15 @@ class MoneyChecksTest {
     }
 
     @Test
+    void shouldReportACancelledWithdrawalOnlyIfItReachedTheBank() {
+        checks.checkPayouts(bank.payouts(),
+            Map.of(REQUEST, WithdrawalState.CANCELLED, new UUID(2, 2), WithdrawalState.CANCELLED));
+
+        assertThat(checks.failures())
+            .containsExactly("withdrawal " + REQUEST + " is CANCELLED at the exchange, but PAID according to the bank");
+    }
+
+    @Test
     void shouldReportOneUnitInTheWrongAccount() {
         checks.checkBalances(bank, TRADED, Map.of(ALICE, 59L, BOB, 10L, FEES, 1L));
 

@@ -26,9 +26,9 @@ class SimulatedMoneyTest {
 
     @ParameterizedTest
     @CsvSource({"RELEASE_ON_ACKNOWLEDGEMENT, M4_RELEASED_WHEN_SAFE", "CANCEL_AFTER_COMMIT, M3_PAID_IS_GONE",
-        "MARK_WITHOUT_THE_RIGHT, M4_RELEASED_WHEN_SAFE"})
+        "MARK_WITHOUT_THE_RIGHT, M4_RELEASED_WHEN_SAFE", "HELD_OUTLIVES_PROMOTION, CANCELLED_NOT_PAID"})
     void shouldFindAnInjectedBug(final InjectedBug bug, final Violation.Check check) {
-        assertThat(new Campaign(bug).run(1, 200).check()).isEqualTo(check);
+        assertThat(new Campaign(bug).run(1, 1_000).check()).isEqualTo(check);
     }
 
     @Test
