@@ -1,16 +1,21 @@
 package io.everbook.engine;
 
 import io.everbook.api.Bytes32;
+import io.everbook.api.Command;
 import io.everbook.api.Withdrawal;
+import io.everbook.api.internal.Internal;
 import io.everbook.engine.custody.Channel;
 import io.everbook.engine.custody.Column;
 import io.everbook.engine.custody.Custody;
 import io.everbook.engine.custody.SafeMark;
 import io.everbook.engine.custody.Withdrawals;
 import io.everbook.engine.partition.EngineState;
+import io.everbook.engine.state.Hasher;
 import io.everbook.protocol.ChannelState;
+import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.protocol.SafetyLevel;
 import io.everbook.protocol.WithdrawalState;
+import org.agrona.concurrent.UnsafeBuffer;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -205,6 +210,23 @@ public final class MoneyView {
             all.add(new ChannelInfo(each.id(), each.session(), each.state(), each.lastEntry(), each.restated()));
         }
         return all;
+    }
+
+    /**
+     * {@return whether an applied entry is known to have had different content than a command (CHN-2)}
+     *
+     * @param channel the id of an existing channel.
+     * @param entry from 1 to the channel's last entry.
+     * @param command the command that would apply the entry.
+     * @hidden
+     */
+    @Internal
+    public boolean contradicts(final int channel, final long entry, final Command<?> command) {
+        final UnsafeBuffer buffer = new UnsafeBuffer(new byte[Command.MAX_ENCODED_LENGTH]);
+        final int body = MessageHeaderDecoder.ENCODED_LENGTH;
+        final int length = command.encode(buffer, 0, 0, 0, 0, 0);
+        return custody.channel(channel)
+            .contradicts(entry, Channel.digest(new Hasher(), command.templateId(), buffer, body, length - body));
     }
 
     /**

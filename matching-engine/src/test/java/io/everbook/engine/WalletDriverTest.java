@@ -5,6 +5,7 @@ import io.everbook.api.Bytes32;
 import io.everbook.api.CommitWithdrawal;
 import io.everbook.api.DefineChannel;
 import io.everbook.api.DefineSession;
+import io.everbook.api.Deposit;
 import io.everbook.api.Epoch;
 import io.everbook.api.EverbookException.Category;
 import io.everbook.api.SetWithdrawalLimit;
@@ -315,6 +316,48 @@ class WalletDriverTest {
         rig.entries.set(0, Receipt.deposit("1", first.reference(), MoneyRig.BOB, QUOTE, 1_000));
         rig.entries.add(rig.deposit(QUOTE, 1));
         assertStops("entry 1 of the log differs");
+    }
+
+    @Test
+    void shouldStopForADifferentLogWithTheSameLastEntries() {
+        depositMany(4_095);
+        rig.entries.set(0, Receipt.deposit("1", first.reference(), MoneyRig.BOB, QUOTE, 1_000));
+        assertStops("entry 1 of the log differs");
+    }
+
+    @Test
+    void shouldCompareAllEntriesAgainAfterAPromotionAndOtherwiseTheLast() {
+        depositMany(2);
+        rig.entries.set(0, Receipt.deposit("1", first.reference(), MoneyRig.BOB, QUOTE, 1_000));
+        rig.sent.clear();
+        rig.migrate();
+        assertSettlesAt("1002/0");
+        assertThat(rig.count(Deposit.class)).isOne();
+
+        rig.promote(rig.standby());
+        assertThatThrownBy(rig::run).hasMessageContaining("entry 1 of the log differs");
+    }
+
+    @Test
+    void shouldNotPayUnderAnOldClaimNumberThatTheLogUsesForAnotherWithdrawal() {
+        rig.outcomes.put(rig.request(1, 100), () -> Payment.PENDING);
+        rig.run();
+        depositMany(4_096);
+        rig.entries.set(1, new WalletEntry.Claim(MoneyRig.terms(2, 100)));
+        rig.outcomes.clear();
+        rig.restart();
+
+        assertThatThrownBy(() -> rig.cycle(20_000)).hasMessageContaining("entry 2 of the log differs");
+        assertThat(rig.paid).isEmpty();
+    }
+
+    private void depositMany(final int count) {
+        final int expected = rig.entries.size() + count;
+        for (int i = 0; i < count; i++) {
+            rig.deposit(QUOTE, 1);
+        }
+        rig.run();
+        assertThat(rig.entries).hasSize(expected);
     }
 
     private void assertStops(final String message) {

@@ -106,7 +106,7 @@ final class WalletRig implements Wallet, WalletLog, TradingSession {
 
     /** Polls until the driver is idle for longer than its longest back-off. The limit ends endless retries. */
     void run() {
-        for (int idle = 0, polls = 0; idle < IDLE_POLLS && polls < 5_000; polls++) {
+        for (int idle = 0, polls = 0; idle < IDLE_POLLS && polls < 10_000; polls++) {
             idle = cycle() > 0 ? 0 : idle + 1;
         }
     }

@@ -1,5 +1,7 @@
 package io.everbook.api.wallet;
 
+import io.everbook.api.EverbookException;
+
 /** Appends to the log from the position that the driver has compared with the exchange, and notices other writers. */
 final class LogWriter {
     private final WalletLog log;
@@ -34,6 +36,18 @@ final class LogWriter {
 
     void checkPosition() {
         isFenced |= log.lastEntry() != lastEntry;
+    }
+
+    /** Throws an exception unless the log has this entry, which the exchange has applied, under that number. */
+    void require(final long number, final WalletEntry applied) {
+        if (!log.read(number).equals(applied)) {
+            throw mismatch(number);
+        }
+    }
+
+    static EverbookException mismatch(final long number) {
+        return new EverbookException("entry " + number + " of the log differs from the one that the exchange has"
+            + " applied: restore the log that belongs to this exchange");
     }
 
     void append(final WalletEntry entry) {

@@ -124,6 +124,8 @@ final class OpenWithdrawals {
     }
 
     private void pay(final Item item) {
+        // The claim's number is the payment's idempotency key, and may be older than the entries that were compared.
+        writer.require(item.claim, new WalletEntry.Claim(item.terms));
         final Payment payment = call("pay", item, () -> wallet.pay(item.claim, item.terms), Payment.PENDING);
         if (payment.status() != Payment.Status.PENDING) {
             writer.append(

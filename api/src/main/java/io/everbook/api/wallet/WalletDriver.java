@@ -1,16 +1,12 @@
 package io.everbook.api.wallet;
 
 import io.everbook.api.CancelWithdrawal;
-import io.everbook.api.ClaimWithdrawal;
 import io.everbook.api.Command;
-import io.everbook.api.Deposit;
 import io.everbook.api.EventListener;
 import io.everbook.api.EverbookException;
 import io.everbook.api.EverbookException.Category;
 import io.everbook.api.QueryChannel;
 import io.everbook.api.ResumeChannel;
-import io.everbook.api.ReverseDeposit;
-import io.everbook.api.SettleWithdrawal;
 import io.everbook.api.TradingSession;
 import io.everbook.protocol.ChannelState;
 import io.everbook.protocol.ChannelStatusDecoder;
@@ -56,6 +52,8 @@ public final class WalletDriver implements EventListener {
     private Phase phase = Phase.QUERYING;
     private Status status;
     private long lastApplied;
+    private long verifiedUpTo;
+    private boolean isLogVerified;
     private long listedUpTo;
     private boolean isStale = true;
     private boolean isTurnOfWithdrawals;
@@ -68,7 +66,7 @@ public final class WalletDriver implements EventListener {
     private enum Phase {
         /** Asks for the channel's position. Events before the response may be old ones, and are ignored. */
         QUERYING,
-        /** Resends the last applied entry, which the exchange compares with the original. */
+        /** Resends the last applied entries, which the exchange compares with the originals. */
         VERIFYING,
         /** Sends the missing entries, and then lists the open withdrawals. */
         LISTING,
@@ -190,11 +188,9 @@ public final class WalletDriver implements EventListener {
                 send(new QueryChannel().channel(channel), this::onPosition);
             }
         } else if (phase == Phase.VERIFYING) {
-            sendEntry(lastApplied, () -> phase = Phase.LISTING);
+            sendEntries(verifiedUpTo, lastApplied, () -> verifyAfter(verifiedUpTo + 1));
         } else if (lastApplied < writer.lastEntry()) {
-            for (long number = lastApplied + 1; number <= Math.min(writer.lastEntry(), lastApplied + ROUND); number++) {
-                sendEntry(number, () -> lastApplied++);
-            }
+            sendEntries(lastApplied, writer.lastEntry(), () -> lastApplied++);
         } else if (phase == Phase.LISTING) {
             send(new QueryChannel().channel(channel).afterWithdrawal(listedUpTo), this::onPage);
         } else if (mustResume()) {
@@ -237,8 +233,16 @@ public final class WalletDriver implements EventListener {
                 + writer.lastEntry() + ": restore the current log");
         } else {
             deposits.rewind();
-            phase = lastApplied == 0 ? Phase.LISTING : Phase.VERIFYING;
+            // Two logs can end with the same entry. A channel that is not open may be in another history than before.
+            isLogVerified &= status.state() == ChannelState.OPEN;
+            verifyAfter(Math.max(0, lastApplied - (isLogVerified ? 1 : EntryCommands.COMPARABLE)));
         }
+    }
+
+    private void verifyAfter(final long entry) {
+        verifiedUpTo = entry;
+        isLogVerified |= entry == lastApplied;
+        phase = entry == lastApplied ? Phase.LISTING : Phase.VERIFYING;
     }
 
     private void onPage() {
@@ -262,11 +266,16 @@ public final class WalletDriver implements EventListener {
         outbox.add(command, reason -> onResult(command.getClass().getSimpleName(), reason, onAccepted));
     }
 
+    private void sendEntries(final long after, final long last, final Runnable onApplied) {
+        for (long number = after + 1; number <= Math.min(last, after + ROUND); number++) {
+            sendEntry(number, onApplied);
+        }
+    }
+
     private void sendEntry(final long number, final Runnable onApplied) {
-        outbox.add(commandFor(number), reason -> {
+        outbox.add(EntryCommands.of(log, number), reason -> {
             if (reason == Reason.ID_REUSED) {
-                throw new EverbookException("entry " + number + " of the log differs from the one that the exchange"
-                    + " has applied: restore the log that belongs to this exchange");
+                throw LogWriter.mismatch(number);
             }
             onResult("entry " + number, reason, onApplied);
         });
@@ -278,25 +287,6 @@ public final class WalletDriver implements EventListener {
         } else {
             startAgainLater("the exchange rejected " + subject + " with " + reason);
         }
-    }
-
-    private Command<?> commandFor(final long number) {
-        final WalletEntry entry = log.read(number);
-        if (entry instanceof WalletEntry.Claim claim) {
-            return new ClaimWithdrawal().entry(number).terms(claim.withdrawal());
-        }
-        if (entry instanceof WalletEntry.Settlement end) {
-            return new SettleWithdrawal().channel(channel).entry(number).claim(end.claim()).paid(end.isPaid())
-                .reference(end.reference());
-        }
-        final Receipt receipt = (Receipt) entry;
-        if (receipt.isReversal()) {
-            return new ReverseDeposit().channel(channel).entry(number).reference(receipt.reference())
-                .account(receipt.account()).asset(receipt.asset()).amount(receipt.amount())
-                .deposit(log.find(receipt.reference(), false));
-        }
-        return new Deposit().channel(channel).entry(number).reference(receipt.reference())
-            .account(receipt.account()).asset(receipt.asset()).amount(receipt.amount());
     }
 
     private void defer(final Runnable event) {

@@ -1,9 +1,12 @@
 package io.everbook.engine.custody;
 
+import io.everbook.engine.state.Hasher;
 import io.everbook.engine.state.LongTable;
 import io.everbook.engine.state.Words;
 import io.everbook.protocol.ChannelState;
+import io.everbook.protocol.DepositDecoder;
 import io.everbook.protocol.EntryResult;
+import org.agrona.DirectBuffer;
 
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
@@ -67,6 +70,16 @@ public final class Channel {
     /** {@return the net inflow of each asset} */
     public Flows flows() {
         return flows;
+    }
+
+    /** {@return an entry's digest} It leaves out the command header, which differs when the entry is sent again. */
+    public static long digest(
+        final Hasher hasher, final int templateId, final DirectBuffer buffer, final int body, final int blockLength) {
+        hasher.begin(templateId);
+        for (int offset = DepositDecoder.entryEncodingOffset(); offset < blockLength; offset += Long.BYTES) {
+            hasher.add(buffer.getLong(body + offset, DepositDecoder.BYTE_ORDER));
+        }
+        return hasher.value();
     }
 
     /** Counts the next entry as applied. */

@@ -90,13 +90,9 @@ final class WalletEntries {
         };
     }
 
-    /** Leaves out the command header, which differs when an entry is sent again. */
     private long digest(final IncomingCommand command) {
-        hasher.begin(command.templateId());
-        for (int offset = ENTRY; offset < command.blockLength(); offset += Long.BYTES) {
-            hasher.add(command.longAt(offset));
-        }
-        return hasher.value();
+        return Channel.digest(
+            hasher, command.templateId(), command.buffer(), command.bodyOffset(), command.blockLength());
     }
 
     private Reason applyNext(final IncomingCommand command, final Channel channel) {

@@ -2,6 +2,7 @@ package io.everbook.cli.money;
 
 import io.everbook.api.EverbookException;
 import io.everbook.api.Withdrawal;
+import io.everbook.api.wallet.EntryCommands;
 import io.everbook.api.wallet.FileWalletLog;
 import io.everbook.api.wallet.Receipt;
 import io.everbook.api.wallet.WalletEntry;
@@ -20,6 +21,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.stream.LongStream;
 
 /**
  * Compares the exchange's books with the wallet services' logs and holdings. The exchange and the holdings each reflect
@@ -78,6 +80,10 @@ final class WalletComparison {
             faults.accept("channel " + log.channel() + ": the wallet's log ends at entry " + log.lastEntry()
                 + ", but the " + (last == ours ? "exchange has applied" : "holdings include") + " entry " + last);
         }
+        LongStream.rangeClosed(Math.max(0, ours - EntryCommands.COMPARABLE) + 1, Math.min(ours, log.lastEntry()))
+            .filter(entry -> money.contradicts(log.channel(), entry, EntryCommands.of(log, entry))).findFirst()
+            .ifPresent(entry -> faults.accept("channel " + log.channel() + ": entry " + entry + " of the wallet's log"
+                + " differs from the one that the exchange has applied; pass the log that belongs to this exchange"));
         for (long entry = Math.min(ours, theirs) + 1; entry <= Math.min(last, log.lastEntry()); entry++) {
             list(log, entry, entry > ours ? WALLET : EXCHANGE);
         }

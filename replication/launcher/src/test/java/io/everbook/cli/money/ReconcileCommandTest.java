@@ -111,7 +111,8 @@ class ReconcileCommandTest {
         final Path file = directory.resolve("wallet.log");
         final String withLog = " --wallet-log " + file;
         try (Books books = new Books(directory.resolve("exchange")); FileWalletLog log = FileWalletLog.open(file, 1)) {
-            books.wallet(deposit(1, 5, 10_000), deposit(2, 5, 8).asset(9));
+            books.wallet(deposit(1, 5, 10_000).reference(Bytes32.parse("a")),
+                deposit(2, 5, 8).asset(9).reference(Bytes32.parse("b")));
             books.operator(new RequestWithdrawal().terms(terms(1, 100)));
             books.wallet(new CommitWithdrawal().terms(terms(1, 100)));
             assertThat(books.run("reconcile" + withLog))
@@ -142,6 +143,24 @@ class ReconcileCommandTest {
                 .endsWith("the holdings are 99.99, but the books require 100.00\nexit 1");
             assertThat(books.run(holdings("1,1,100,4"))).contains("only the wallet has entries 3 to 4", "exit 1");
             assertThat(books.run("reconcile" + withLog + withLog)).contains("at most one log", "exit 2");
+        }
+    }
+
+    @Test
+    void shouldFailForAnotherLogWithTheSameLengthTotalAndLastEntry() throws IOException {
+        final Path file = directory.resolve("wallet.log");
+        try (Books books = new Books(directory.resolve("exchange")); FileWalletLog log = FileWalletLog.open(file, 1)) {
+            for (int entry = 1; entry <= 3; entry++) {
+                final Bytes32 reference = Bytes32.parse("tx" + entry);
+                books.wallet(deposit(entry, 5, 100).reference(reference));
+                log.append(entry, 0, Receipt.deposit("" + entry, reference, entry == 1 ? 6 : 5, 1, 100));
+            }
+
+            assertThat(books.run(holdings("1,1,3") + " --wallet-log " + file)).endsWith("""
+                The books do not add up:
+                channel 1: entry 1 of the wallet's log differs from the one that the exchange has applied; \
+                pass the log that belongs to this exchange
+                exit 1""");
         }
     }
 
