@@ -55,12 +55,16 @@ final class WalletRig implements Wallet, WalletLog, TradingSession {
     WalletDriver driver;
     /** The driver's commands, in order. */
     final List<Command<?>> sent = new ArrayList<>();
+    /** The cursor of each call of {@link #nextDeposits}. */
+    final List<String> cursors = new ArrayList<>();
     Runnable onListing = () -> { };
     /** Sees each of the driver's commands just before the engine does. */
     Consumer<Command<?>> onSubmit = command -> { };
     boolean isMarking = true;
     int steps;
     int crashAt;
+    /** The result of every submit, unless it is 0. */
+    long refusal;
 
     private final EngineRig log = new MoneyRig().log;
     private final EventDispatcher dispatcher = new EventDispatcher();
@@ -97,7 +101,7 @@ final class WalletRig implements Wallet, WalletLog, TradingSession {
         undelivered.addAll(history);
     }
 
-    private void logOn() {
+    void logOn() {
         undelivered.clear();
         log.logon(SESSION, SESSION);
         collect();
@@ -233,6 +237,7 @@ final class WalletRig implements Wallet, WalletLog, TradingSession {
 
     @Override
     public List<Receipt> nextDeposits(final String cursor) {
+        cursors.add(cursor);
         onListing.run();
         return source.subList(cursor.isEmpty() ? 0 : Integer.parseInt(cursor), source.size());
     }
@@ -306,8 +311,8 @@ final class WalletRig implements Wallet, WalletLog, TradingSession {
 
     @Override
     public long submit(final Command<?> command) {
-        if (unanswered == WINDOW) {
-            return WINDOW_FULL;
+        if (refusal != 0 || unanswered == WINDOW) {
+            return refusal != 0 ? refusal : WINDOW_FULL;
         }
         step();
         onSubmit.accept(command);

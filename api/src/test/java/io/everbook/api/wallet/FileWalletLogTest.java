@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -106,12 +107,91 @@ class FileWalletLogTest {
     }
 
     @Test
+    void shouldAcceptTheChannelsFrom1To1023() {
+        for (final int channel : List.of(1, 1_023)) {
+            final Path path = file.resolveSibling("log" + channel);
+            FileWalletLog.open(path, channel).close();
+            try (FileWalletLog log = FileWalletLog.openReadOnly(path)) {
+                assertThat(List.of(log.channel(), log.generation(), log.lastEntry())).containsExactly(channel, 0, 0L);
+            }
+        }
+        assertThatThrownBy(() -> FileWalletLog.open(file, 1_024)).hasMessageContaining("expected 1 to 1023");
+    }
+
+    @Test
+    void shouldStartAgainIfTheFirstHeaderWasNeverWritten() throws IOException {
+        Files.write(file, new byte[BLOCK]);
+        try (FileWalletLog log = FileWalletLog.open(file, 8)) {
+            assertThat(log.channel()).isEqualTo(8);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void shouldUseTheNewerHeaderAfterACrashBetweenTheCopies(final int old) throws IOException {
+        try (FileWalletLog log = FileWalletLog.open(file, 7)) {
+            log.raiseGeneration(64);
+        }
+        final byte[] raised = Files.readAllBytes(file);
+        System.arraycopy(bytes, old * BLOCK, raised, old * BLOCK, BLOCK);
+        Files.write(file, raised);
+        try (FileWalletLog log = FileWalletLog.openReadOnly(file)) {
+            log.raiseGeneration(64);
+            assertThat(log.generation()).isEqualTo(64);
+        }
+    }
+
+    @Test
+    void shouldNameWhatCannotBeRead() {
+        try (FileWalletLog log = FileWalletLog.openReadOnly(file)) {
+            assertThatThrownBy(() -> log.read(0)).hasMessageContaining("has no entry 0: expected 1 to 4");
+            assertThatThrownBy(() -> log.read(5)).hasMessageContaining("has no entry 5");
+        }
+        assertThatThrownBy(() -> FileWalletLog.openReadOnly(file.resolveSibling("missing")))
+            .hasMessageContaining("cannot open the wallet log");
+        assertThatThrownBy(() -> WalletEntry.decode(new byte[] {4})).hasMessageContaining("has the kind 4");
+        assertThatThrownBy(() -> WalletEntry.decode(new byte[] {3, 0})).hasMessageContaining("truncated after 2 bytes");
+    }
+
+    @Test
     void shouldRefuseReceiptsThatCannotBeStored() {
         for (final String cursor : List.of("", "c".repeat(129), "é")) {
             assertThatThrownBy(() -> DEPOSIT.reversal(cursor)).hasMessageContaining("1 to 128 printable ASCII");
         }
         assertThatThrownBy(() -> Receipt.deposit("1", Bytes32.ZERO, 5, 2, 1)).hasMessageContaining("empty reference");
         assertThatThrownBy(() -> Receipt.deposit("1", DEPOSIT.reference(), 5, 0, 1)).hasMessageContaining("asset 0");
+        assertThatThrownBy(() -> Receipt.deposit("1", DEPOSIT.reference(), 5, 1, 0)).hasMessageContaining("amount 0");
+        assertThat(Receipt.deposit(" ~", DEPOSIT.reference(), 5, 1, 1).cursor()).isEqualTo(" ~");
+    }
+
+    @Test
+    void shouldStoreAFailedPaymentAsFailed() {
+        final WalletEntry failed = new WalletEntry.Settlement(2, false, Bytes32.ZERO);
+        assertThat(WalletEntry.decode(failed.encode())).isEqualTo(failed);
+    }
+
+    @Test
+    void shouldRefuseAWriterInAnotherProcess() throws IOException, InterruptedException {
+        try (FileWalletLog writer = FileWalletLog.open(file, 7)) {
+            final Path output = file.resolveSibling("output");
+            final Process second = new ProcessBuilder(ProcessHandle.current().info().command().orElseThrow(),
+                "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED", "-cp", System.getProperty("java.class.path"),
+                SecondWriter.class.getName(), file.toString(), "" + writer.channel())
+                .redirectErrorStream(true).redirectOutput(output.toFile()).start();
+
+            assertThat(second.waitFor(1, TimeUnit.MINUTES)).isTrue();
+            assertThat(output).content().contains("is in use");
+        }
+    }
+
+    /** Opens a log for writing. */
+    static final class SecondWriter {
+        private SecondWriter() {
+        }
+
+        public static void main(final String[] args) {
+            FileWalletLog.open(Path.of(args[0]), Integer.parseInt(args[1])).close();
+        }
     }
 
     private void assertRefused(final byte[] content, final int channel, final String message) throws IOException {
