@@ -103,9 +103,15 @@ final class CustomerApi {
         AdminError.UNAVAILABLE.unless(terms != null && terms.roles() == Role.ENROL,
             "admin.session=" + session + " must be a session with the role ENROL");
         final CompletableFuture<Reply> reply = new CompletableFuture<>();
-        command.validUntilNs(TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis() + VALID_MS));
+        final long deadlineNs = TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis() + VALID_MS);
         final Memo memo = new Memo().add(Memo.TEXT, "token " + tokenName);
         gateway.correlator().submit(session, command, memo, () -> true, new RequestCallback() {
+            @Override
+            public Verdict check(final Iterable<RequestCallback> inFlight) {
+                gateway.correlator().setDeadline(command, deadlineNs);
+                return Verdict.SEND;
+            }
+
             @Override
             public void onDecided(final Decision decision) {
                 reply.complete(outcome.apply(decision.result().reason()));

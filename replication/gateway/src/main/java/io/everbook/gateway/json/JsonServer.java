@@ -14,6 +14,7 @@ import io.everbook.gateway.transport.KeyWatch;
 import io.everbook.gateway.transport.ProtocolServer;
 import io.everbook.protocol.Side;
 import io.netty.channel.Channel;
+import org.agrona.concurrent.SystemEpochNanoClock;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -49,7 +50,7 @@ public final class JsonServer implements ProtocolServer {
         streams = new Streams(exchange);
         statuses = new OrderStatuses(exchange);
         lists = new OrderLists(exchange);
-        names = new RecentNames(statuses, RecentNames.SESSION_MAX);
+        names = new RecentNames(statuses, RecentNames.SESSION_MAX, SystemEpochNanoClock.INSTANCE, System::nanoTime);
         exchange.checkpointed("json.names", RecentNames.State.class, names::save, names::restore);
         final OrderJsonEncoder encoder = new OrderJsonEncoder(exchange, statuses);
         final OrderChecks checks = new OrderChecks(gateway, names, lists, encoder);

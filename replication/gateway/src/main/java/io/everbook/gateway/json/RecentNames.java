@@ -10,6 +10,8 @@ import io.everbook.gateway.transport.Deadlines;
 import io.everbook.protocol.ExtensionCommandDecoder;
 import io.everbook.protocol.Reason;
 import org.agrona.collections.Int2ObjectHashMap;
+import org.agrona.concurrent.EpochNanoClock;
+import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.util.List;
@@ -21,8 +23,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 /**
  * The client ids that JSON requests have used in the last five minutes. The engine remembers a number of ids, which one
- * mass cancel can flush, so the retry guarantee rests on this class. It follows the journal and its clock alone, and is
- * therefore the same at every gateway.
+ * mass cancel can flush, so the retry guarantee rests on this class. It follows the journal, and is therefore the same
+ * at every gateway.
+ *
+ * <p>Engine time alone would be wrong in two ways if a clock has set it ahead: the jump would end the five minutes
+ * early, and the standstill after it would never end them. An id is therefore dated by its sender too, and forgotten
+ * only when both engine time and this gateway's clock show that it is old enough.
  */
 final class RecentNames {
     static final long WINDOW_NS = TimeUnit.MINUTES.toNanos(5);
@@ -35,25 +41,35 @@ final class RecentNames {
     /** Room for the requests that were in flight when a session reached its limit. */
     private static final int HEADROOM = 16_384;
     private static final long SWEEP_NS = TimeUnit.SECONDS.toNanos(1);
+    /** The longest time from sending a JSON request's command to its decision. */
+    private static final long FLIGHT_MAX_NS = Signatures.WINDOW_MAX_NS + Signatures.AHEAD_MAX_NS;
 
     private final Int2ObjectHashMap<NameWindow> windows = new Int2ObjectHashMap<>();
     /** The windows that are not empty, by the time of their oldest id. */
     private final Deadlines<NameWindow> oldest = new Deadlines<>();
     private final OrderStatuses statuses;
     private final int sessionMax;
+    private final EpochNanoClock wall;
+    private final NanoClock monotonic;
     private long total;
+    private long sweptNs;
     private long sequence;
     private long timeNs;
     /** The time of the first record after records that this gateway has not read; 0 if it has read all. */
     private long gapNs;
+    /** When this gateway noticed the gap or restored it, on the monotonic clock. */
+    private long gapSeenNs;
 
     /** The state that a checkpoint holds. */
     record State(long sequence, long timeNs, long gapNs, List<NameWindow.State> sessions) {
     }
 
-    RecentNames(final OrderStatuses statuses, final int sessionMax) {
+    RecentNames(
+        final OrderStatuses statuses, final int sessionMax, final EpochNanoClock wall, final NanoClock monotonic) {
         this.statuses = statuses;
         this.sessionMax = sessionMax;
+        this.wall = wall;
+        this.monotonic = monotonic;
     }
 
     static long orderKey(final String name) {
@@ -80,21 +96,21 @@ final class RecentNames {
         sequence = state.sequence();
         timeNs = state.timeNs();
         gapNs = state.gapNs();
+        gapSeenNs = monotonic.nanoTime();
         state.sessions().forEach(each -> windows.put(each.session(), new NameWindow(each)));
         total = windows.values().stream().mapToLong(NameWindow::size).sum();
         windows.values().forEach(this::schedule);
     }
 
     void onDecision(final Decision decision) {
-        gapNs = decision.sequence() == sequence + 1 ? gapNs : decision.timeNs();
-        if (decision.timeNs() / SWEEP_NS != timeNs / SWEEP_NS) {
-            for (final NameWindow window : oldest.takeDue(decision.timeNs() - WINDOW_NS)) {
-                trim(window, decision.timeNs() - WINDOW_NS);
-                schedule(window);
-            }
+        if (decision.sequence() != sequence + 1) {
+            gapNs = decision.timeNs();
+            gapSeenNs = monotonic.nanoTime();
         }
         sequence = decision.sequence();
         timeNs = decision.timeNs();
+        sweep(nowNs());
+
         onResult(decision.result());
         for (final Execution each : decision.executions()) {
             final Order order = each.order();
@@ -107,10 +123,24 @@ final class RecentNames {
         }
     }
 
+    private long nowNs() {
+        return Math.min(timeNs, wall.nanoTime());
+    }
+
+    private void sweep(final long nowNs) {
+        if (nowNs / SWEEP_NS != sweptNs / SWEEP_NS) {
+            sweptNs = nowNs;
+            for (final NameWindow window : oldest.takeDue(nowNs - WINDOW_NS)) {
+                trim(window, nowNs - WINDOW_NS);
+                schedule(window);
+            }
+        }
+    }
+
     private void onResult(final CommandResult result) {
         if (result != null && result.template() == ExtensionCommandDecoder.TEMPLATE_ID
             && result.reason() == Reason.NONE && result.memo().number(Memo.REQUEST_DIGEST) != 0) {
-            add(result.session(), result.memo().number(Memo.REQUEST_DIGEST), 0, 0);
+            add(result, result.memo().number(Memo.REQUEST_DIGEST), 0, 0);
         }
     }
 
@@ -123,15 +153,15 @@ final class RecentNames {
             return;
         }
         if (execution.kind() == Execution.Kind.ACCEPTED && order.terms().listId() == order.id()) {
-            add(order.session(), listKey(OrderLists.nameOf(order)), order.id(), order.symbol().id());
+            add(result, listKey(OrderLists.nameOf(order)), order.id(), order.symbol().id());
         }
-        add(order.session(), orderKey(order.terms().name()), order.id(), order.symbol().id());
+        add(result, orderKey(order.terms().name()), order.id(), order.symbol().id());
     }
 
     /** Only imitated memos overflow a window. It then stays full, and refuses, until the dropped ids are too old. */
-    private void add(final int session, final long key, final long orderId, final int instrument) {
-        final NameWindow window = of(session);
-        window.add(key, timeNs, orderId, instrument);
+    private void add(final CommandResult result, final long key, final long orderId, final int instrument) {
+        final NameWindow window = of(result.session());
+        window.add(key, Math.min(timeNs - FLIGHT_MAX_NS, result.sendTimeNs()) + FLIGHT_MAX_NS, orderId, instrument);
         total++;
         trim(window, 0);
         if (window.size() == 1) {
@@ -162,7 +192,7 @@ final class RecentNames {
 
     /** Whether the retry window reaches back to records that this gateway has not read. */
     boolean hasGap() {
-        return gapNs != 0 && timeNs - gapNs <= WINDOW_NS;
+        return gapNs != 0 && nowNs() - gapNs <= WINDOW_NS && monotonic.nanoTime() - gapSeenNs <= WINDOW_NS;
     }
 
     void requireRoom(final int session) {

@@ -16,11 +16,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
  */
 final class Signatures {
     static final String OUTSIDE = "Timestamp for this request is outside of the recvWindow.";
+    static final long WINDOW_MAX_NS = TimeUnit.SECONDS.toNanos(60);
+    static final long AHEAD_MAX_NS = TimeUnit.SECONDS.toNanos(1);
 
     private static final Pattern API_KEY = Pattern.compile("(\\d{1,9})\\.(.{1,64})");
     private static final Pattern WINDOW = Pattern.compile("\\d{1,9}(\\.\\d{1,3})?");
-    private static final long WINDOW_MAX_NS = TimeUnit.SECONDS.toNanos(60);
-    private static final long AHEAD_MAX_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long RETRY_MS = 1_000;
 
     private final CustomerAuthenticator customers;

@@ -22,14 +22,18 @@ final class Submission implements RequestCallback {
     private static final long[] NO_KEYS = {};
 
     private final ApiRequest call;
+    private final Runnable setDeadline;
     private final Consumer<Submission> checks;
     private final Consumer<Decision> then;
     private long[] keys = NO_KEYS;
     private boolean awaitsAll;
     private ApiException refusal;
 
-    private Submission(final ApiRequest call, final Consumer<Submission> checks, final Consumer<Decision> then) {
+    private Submission(
+        final ApiRequest call, final Runnable setDeadline, final Consumer<Submission> checks,
+        final Consumer<Decision> then) {
         this.call = call;
+        this.setDeadline = setDeadline;
         this.checks = checks;
         this.then = then;
     }
@@ -39,8 +43,8 @@ final class Submission implements RequestCallback {
         final RequestCorrelator correlator, final ApiRequest call, final Command<?> command, final Memo memo,
         final Consumer<Submission> checks, final Consumer<Decision> then) {
         call.params.requireAllRead();
-        correlator.submit(call.session(), command.validUntilNs(call.validUntilNs), memo, () -> true,
-            new Submission(call, checks, then));
+        correlator.submit(call.session(), command, memo, () -> true,
+            new Submission(call, () -> correlator.setDeadline(command, call.validUntilNs), checks, then));
     }
 
     /**
@@ -72,6 +76,7 @@ final class Submission implements RequestCallback {
 
     @Override
     public Verdict check(final Iterable<RequestCallback> inFlight) {
+        setDeadline.run();
         refusal = runChecks();
         if (awaitsAll || keys.length > 0) {
             for (final RequestCallback earlier : inFlight) {

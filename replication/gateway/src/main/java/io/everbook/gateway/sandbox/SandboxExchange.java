@@ -40,8 +40,14 @@ public final class SandboxExchange implements AutoCloseable {
     public SandboxExchange(
         final Path directory, final EngineConfig engine, final GatewayConfig settings,
         final Consumer<String> warnings, final Consumer<EmbeddedExchange> market) {
-        exchange = EmbeddedExchange.open(EmbeddedConfig.builder().directory(directory).engine(engine)
-            .messages(warnings).conclude());
+        this(EmbeddedConfig.builder().directory(directory).engine(engine), settings, warnings, market);
+    }
+
+    /** Lets the caller choose all settings of the exchange. */
+    public SandboxExchange(
+        final EmbeddedConfig.Builder config, final GatewayConfig settings, final Consumer<String> warnings,
+        final Consumer<EmbeddedExchange> market) {
+        exchange = EmbeddedExchange.open(config.messages(warnings).conclude());
         Gateway started = null;
         try {
             if (market != null) {

@@ -8,6 +8,7 @@ import io.everbook.protocol.Side;
  *
  * @param id the execution id of the terminal response.
  * @param template the command's template id.
+ * @param sendTimeNs when the command was sent, by the sender's clock.
  * @param memo the command's memo; empty if it has none.
  * @param eventsBefore the number of the session's last event before the terminal response.
  * @param reason NONE if the command was accepted.
@@ -20,8 +21,8 @@ import io.everbook.protocol.Side;
  * @param cancelFailure why the cancel failed in a cancel-replace that still entered its order; otherwise NONE.
  */
 public record CommandResult(
-    long id, int session, int template, Memo memo, long eventsBefore, Reason reason, String name, int instrument,
-    Entry entry, Order order, int cancelled, int remaining, Reason cancelFailure) {
+    long id, int session, int template, long sendTimeNs, Memo memo, long eventsBefore, Reason reason, String name,
+    int instrument, Entry entry, Order order, int cancelled, int remaining, Reason cancelFailure) {
 
     /**
      * The terms that the rejection of a new order repeats.

@@ -59,8 +59,8 @@ final class CommandResultReader implements EventListener {
     CommandResult end(final long executionId, final long eventsBefore) {
         command.wrap(record.buffer(), record.commandOffset() + BLOCK);
         followRequest(exchange.orderCache(command.session()));
-        return new CommandResult(executionId, command.session(), template(), memo, eventsBefore, reason, name,
-            command.instrument(), entry(), order, cancelled, remaining, cancelFailure);
+        return new CommandResult(executionId, command.session(), template(), command.sendTimeNs(), memo, eventsBefore,
+            reason, name, command.instrument(), entry(), order, cancelled, remaining, cancelFailure);
     }
 
     /** Keeps what later FIX requests need to know of this one. */

@@ -216,7 +216,8 @@ public final class ExchangeView {
         for (final ExchangeViewListener listener : listeners) {
             listener.beforeRecord(record);
         }
-        final LostRecords loss = promotions.onRecord(record, engine.logicVersion(), salvagedCaches.values());
+        final LostRecords loss =
+            promotions.onRecord(record, engine.logicVersion(), salvagedCaches.values(), orderCaches);
         if (firstSequence == 0) {
             onFirstRecord(record);
         }

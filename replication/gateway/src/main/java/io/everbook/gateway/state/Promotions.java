@@ -7,6 +7,7 @@ import io.everbook.protocol.MessageHeaderDecoder;
 
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /**
@@ -34,7 +35,8 @@ final class Promotions {
 
     /** Returns the loss if the record begins an unplanned generation, and otherwise null. */
     LostRecords onRecord(
-        final JournalRecord record, final int logicVersion, final Collection<SessionOrderCache> salvagedCaches) {
+        final JournalRecord record, final int logicVersion, final Collection<SessionOrderCache> salvagedCaches,
+        final Map<Integer, SessionOrderCache> keptCaches) {
         final boolean begins = record.connection() == 0 && record.commandLength() >= STARTED_LENGTH
             && header.wrap(record.buffer(), record.commandOffset()).templateId() == GenerationStartedDecoder.TEMPLATE_ID
             && started.wrapAndApplyHeader(record.buffer(), record.commandOffset(), header).generation() > generation;
@@ -49,7 +51,7 @@ final class Promotions {
         }
         final LostRecords loss = salvaged.losses().stream().filter(each -> each.generation() == generation).findAny()
             .map(known -> known.at(timeNs))
-            .orElseGet(() -> loss(kept, kept.idOffset() + record.firstExecutionId(), salvagedCaches));
+            .orElseGet(() -> loss(kept, kept.idOffset() + record.firstExecutionId(), salvagedCaches, keptCaches));
         losses = Stream.concat(losses.stream().skip(losses.size() / LOSSES_KEPT), Stream.of(loss)).toList();
         return loss;
     }
@@ -64,7 +66,8 @@ final class Promotions {
 
     /** The upper half of the old generation's ids is left for the reports that correct the void ones. */
     private LostRecords loss(
-        final State kept, final long firstVoidId, final Collection<SessionOrderCache> salvagedCaches) {
+        final State kept, final long firstVoidId, final Collection<SessionOrderCache> salvagedCaches,
+        final Map<Integer, SessionOrderCache> keptCaches) {
         final boolean hasReadLostRecords = salvaged.generation() < generation && salvaged.sequence() >= sequence;
         final Collection<SessionOrderCache> orderCaches = hasReadLostRecords ? salvagedCaches : List.of();
         return new LostRecords(generation, kept.timeNs(), timeNs, firstVoidId,
@@ -73,7 +76,17 @@ final class Promotions {
                 .toList(),
             orderCaches.stream()
                 .flatMap(cache -> Stream.concat(cache.liveOrders().stream(), cache.endedOrders().stream()))
-                .filter(order -> order.changedNs() > kept.timeNs()).toList());
+                .filter(order -> isVoid(order, kept.timeNs(), keptCaches.get(order.session()))).toList());
+    }
+
+    /** Kept and lost records have the same time if engine time stood still, so the order itself is compared then. */
+    private static boolean isVoid(final Order reported, final long keptNs, final SessionOrderCache keptCache) {
+        if (reported.changedNs() != keptNs) {
+            return reported.changedNs() > keptNs;
+        }
+        final Order kept = keptCache == null ? null : keptCache.order(reported.id());
+        return kept == null || kept.leaves() != reported.leaves() || kept.executed() != reported.executed()
+            || kept.stage() != reported.stage() || !kept.terms().equals(reported.terms());
     }
 
     static long generationsOf(final long ids) {

@@ -1,6 +1,9 @@
 package io.everbook.gateway.upstream;
 
+import io.everbook.api.CancelOrder;
 import io.everbook.api.Command;
+import io.everbook.api.MassCancel;
+import io.everbook.api.Remark;
 import io.everbook.api.SetClientIdWindow;
 import io.everbook.engine.session.Role;
 import io.everbook.gateway.state.CommandResult;
@@ -18,6 +21,7 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 
@@ -76,6 +80,24 @@ public final class RequestCorrelator implements ExchangeViewListener {
         waiting.put(ticket, request);
         link.send(request, back);
         return ticket;
+    }
+
+    /**
+     * Sets a command's deadline from a time on the gateway's clock. Call it before each attempt to send.
+     *
+     * <p>If engine time is already past a deadline that the gateway's clock has not reached, one of the two is wrong.
+     * The command is then valid until the engine time that was read last. It passes only if that time stands still,
+     * which proves that the leader's clock is behind it too. Cancels and remarks add no risk, and pass in any case.
+     */
+    public void setDeadline(final Command<?> command, final long deadlineNs) {
+        final long engineNs = exchange.timeNs();
+        if (engineNs <= deadlineNs || TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis()) > deadlineNs) {
+            command.validUntilNs(deadlineNs);
+        } else {
+            final boolean addsNoRisk =
+                command instanceof CancelOrder || command instanceof MassCancel || command instanceof Remark;
+            command.validUntilNs(addsNoRisk ? 0 : engineNs);
+        }
     }
 
     /** Submits a command whose result is ignored. */

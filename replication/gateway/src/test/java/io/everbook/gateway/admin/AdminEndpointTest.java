@@ -126,6 +126,14 @@ class AdminEndpointTest extends GatewayFixture {
         assertThat(admin("PUT", KEY, "")).startsWith("201 ");
     }
 
+    @Test
+    void shouldCreateAndRevokeKeysWhileEngineTimeIsAhead() {
+        jumpAhead(Duration.ofHours(8));
+
+        assertThat(admin("PUT", KEY, "")).startsWith("201 ");
+        assertThat(admin("DELETE", KEY, "")).isEqualTo("200 {'existed':true}");
+    }
+
     private String admin(final String method, final String path, final String body) {
         return text(send(adminRequest(method, path, body).header("Authorization", "Bearer " + TOKEN)));
     }

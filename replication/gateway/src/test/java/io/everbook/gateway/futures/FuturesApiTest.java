@@ -16,6 +16,7 @@ import io.everbook.site.access.NewKey;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -193,6 +194,17 @@ class FuturesApiTest extends FuturesFixture {
         assertThat(values("price", voided)).containsExactly("100.00", "91.00");
         assertThat(values("clientOrderId", call(BOB, "GET", "/fapi/v1/voidedReports", ""))).hasSize(2)
             .doesNotContainAnyElementsOf(values("clientOrderId", voided));
+    }
+
+    @Test
+    void shouldCancelWhileEngineTimeIsAhead() {
+        accepted(ANN, "POST v1/order side=BUY&type=LIMIT&price=99&quantity=1&newClientOrderId=a");
+        accepted(ANN, "POST v1/order side=BUY&type=LIMIT&price=98&quantity=1");
+        setClockError(Duration.ofHours(8));
+
+        accepted(ANN, "DELETE v1/order origClientOrderId=a");
+        accepted(ANN, "DELETE v1/allOpenOrders");
+        assertThat(accepted(ANN, "GET v1/openOrders")).isEqualTo("200 []");
     }
 
     private JsonClient userStream() {

@@ -37,14 +37,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 class RecentNamesTest implements ExchangeViewListener {
     private static final int ANN = 2;
     private static final int LIMIT = 1_100;
+    private static final long ERROR_NS = TimeUnit.HOURS.toNanos(8);
 
     private final ExchangeView venue = new ExchangeView(Map.of(), 1);
     private final OrderStatuses statuses = new OrderStatuses(venue);
-    private final RecentNames names = new RecentNames(statuses, LIMIT);
+    private long nowNs = TimeUnit.DAYS.toNanos(20_000);
+    private long exchangeErrorNs;
+    private long gatewayErrorNs;
+    private final RecentNames names = new RecentNames(statuses, LIMIT, () -> nowNs + gatewayErrorNs, () -> nowNs);
     private final OrderChecks checks = new OrderChecks(
         new GatewayContext(venue, null, null, null, null), names, new OrderLists(venue),
         new OrderJsonEncoder(venue, statuses));
-    private long nowNs = TimeUnit.DAYS.toNanos(20_000);
     private long unreadRecords;
     private EmbeddedExchange exchange;
     private JournalReader journal;
@@ -52,14 +55,13 @@ class RecentNamesTest implements ExchangeViewListener {
 
     @BeforeEach
     void enterAsManyOrdersAsFit(@TempDir final Path directory) {
-        exchange = EmbeddedExchange.open(
-            EmbeddedConfig.builder().directory(directory).engine(SandboxMarket.engine()).clock(() -> nowNs).conclude());
+        exchange = EmbeddedExchange.open(EmbeddedConfig.builder().directory(directory).engine(SandboxMarket.engine())
+            .clock(() -> nowNs + exchangeErrorNs).conclude());
         final TradingSession operator = exchange.logon(SandboxMarket.OPERATOR, new ExchangeListener() { });
         Stream.concat(SandboxMarket.market().stream(), SandboxMarket.trader(ANN).stream()).forEach(operator::submit);
         ann = exchange.logon(ANN, new ExchangeListener() { });
         for (int i = 0; i < LIMIT; i++) {
-            ann.submit(new NewOrder().instrument(1).clientOrderId("n" + i).limit(100).quantity(SandboxMarket.LOT)
-                .timeInForce(TimeInForce.IOC).memo(new Memo().add(Memo.TICKET, 1).bytes()));
+            enter("n" + i);
         }
         journal = JournalReader.open(directory.resolve("journal"));
         journal.seek(1);
@@ -97,6 +99,48 @@ class RecentNamesTest implements ExchangeViewListener {
     }
 
     @Test
+    void shouldKeepIdsForFiveRealMinutesWhenEngineTimeJumpsAheadAndStandsStill() {
+        jump();
+        enter("later");
+        advance(RecentNames.WINDOW_NS);
+        assertThat(names.of(ANN).size()).isEqualTo(LIMIT + 1);
+
+        advance(TimeUnit.SECONDS.toNanos(2));
+        assertThat(names.of(ANN).size()).isOne();
+        advance(TimeUnit.MINUTES.toNanos(1));
+        assertThat(names.of(ANN).size()).isZero();
+    }
+
+    @Test
+    void shouldKeepIdsThatItReadWhileItsOwnClockWasWrong() {
+        gatewayErrorNs = -ERROR_NS;
+        advance(0);
+        gatewayErrorNs = ERROR_NS;
+        advance(RecentNames.WINDOW_NS);
+
+        assertThat(names.of(ANN).size()).isEqualTo(LIMIT);
+    }
+
+    @Test
+    void shouldCloseAGapAfterFiveRealMinutesWhileEngineTimeStandsStill() {
+        unreadRecords = exchange.sequence();
+        jump();
+        advance(RecentNames.WINDOW_NS);
+        assertThat(names.hasGap()).isTrue();
+
+        advance(1);
+        assertThat(names.hasGap()).isFalse();
+    }
+
+    @Test
+    void shouldNotCloseAGapBecauseEngineTimeJumpsAhead() {
+        unreadRecords = 50;
+        jump();
+
+        assertThat(names.hasGap()).isTrue();
+    }
+
+    @Test
     void shouldShowVoidOrdersToTheirSessionAlone() {
         advance(0);
         final LostRecords loss =
@@ -104,6 +148,17 @@ class RecentNamesTest implements ExchangeViewListener {
 
         assertThat(OrderJsonEncoder.loss(new JsonObject(), loss, ANN).toString()).contains("n1000");
         assertThat(OrderJsonEncoder.loss(new JsonObject(), loss, ANN + 1).toString()).doesNotContain("n1000");
+    }
+
+    private void enter(final String name) {
+        ann.submit(new NewOrder().instrument(1).clientOrderId(name).limit(100).quantity(SandboxMarket.LOT)
+            .timeInForce(TimeInForce.IOC).memo(new Memo().add(Memo.TICKET, 1).bytes()));
+    }
+
+    private void jump() {
+        exchangeErrorNs = ERROR_NS;
+        advance(0);
+        exchangeErrorNs = 0;
     }
 
     private String status(final String name) {

@@ -1,5 +1,7 @@
 package io.everbook.gateway.sandbox;
 
+import io.everbook.embedded.EmbeddedConfig;
+import io.everbook.embedded.SteadyClock;
 import io.everbook.engine.EngineConfig;
 import io.everbook.gateway.GatewayConfig;
 import io.everbook.testing.FreePorts;
@@ -57,6 +59,7 @@ public abstract class GatewayFixture {
     protected SandboxExchange served;
 
     private final List<SocketClient> lines = new ArrayList<>();
+    private volatile long clockErrorNs;
 
     protected GatewayFixture() {
     }
@@ -77,7 +80,7 @@ public abstract class GatewayFixture {
     @BeforeEach
     void open() {
         WARNINGS.clear();
-        served = new SandboxExchange(directory, engineConfig(), gatewayConfig(), GatewayFixture::warn);
+        served = start(gatewayConfig());
         IntStream.of(ANN, BOB).forEach(id -> signers.put(id, served.addTrader(id)));
     }
 
@@ -108,7 +111,30 @@ public abstract class GatewayFixture {
     /** Another gateway, which knows nothing but the journal. */
     protected void restart(final GatewayConfig config) {
         close();
-        served = new SandboxExchange(directory, engineConfig(), config, GatewayFixture::warn);
+        served = start(config);
+    }
+
+    private SandboxExchange start(final GatewayConfig config) {
+        final SteadyClock clock = new SteadyClock();
+        return new SandboxExchange(EmbeddedConfig.builder().directory(directory).engine(engineConfig())
+            .clock(() -> clock.nanoTime() + clockErrorNs()), config, GatewayFixture::warn, null);
+    }
+
+    /** Called on the exchange's thread whenever it reads its clock. */
+    protected long clockErrorNs() {
+        return clockErrorNs;
+    }
+
+    /** Sets the error of the exchange's clock, and returns once the gateway has read a record made with it. */
+    protected void setClockError(final Duration error) {
+        clockErrorNs = error.toNanos();
+        call(BOB, "GET", "account", "");
+    }
+
+    /** Makes engine time jump ahead, and then stand still. */
+    protected void jumpAhead(final Duration error) {
+        setClockError(error);
+        setClockError(Duration.ZERO);
     }
 
     protected <T extends SocketClient> T closedLater(final T line) {
