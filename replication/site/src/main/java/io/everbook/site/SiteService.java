@@ -376,7 +376,7 @@ public final class SiteService implements ClusteredService {
                 new LogState(cluster.logPosition(), timestamp, List.copyOf(cluster.clientSessions()),
                     records.snapshotBeside(cluster.logPosition(), nextConnection)));
         }
-        final long dueNs = records.engine().nextDueNs();
+        final long dueNs = DueTimer.dueNs(records.engine(), timestamp);
         state.workDue(dueNs <= timestamp);
         timer.setTo(cluster, Math.min(dueNs, snapshots.dueNs(state.lastWork())));
         tell();

@@ -49,7 +49,7 @@ public final class Usage {
         if (perSecond == 0) {
             return true;
         }
-        final long owedNs = Math.max(0, paidUntilNs.getPlain() - timeNs) + messages * BURST_NS / perSecond;
+        final long owedNs = owedNs(paidUntilNs.getPlain(), timeNs) + messages * BURST_NS / perSecond;
         paidUntilNs.setRelease(timeNs + Math.min(owedNs, BURST_NS + DEBT_MAX_NS));
         return owedNs <= BURST_NS;
     }
@@ -57,11 +57,16 @@ public final class Usage {
     /** {@return why the participant may not connect at this time, or null if it may} */
     public String refusal(final long timeNs) {
         final Quota now = quota;
-        if (paidUntilNs.get() - timeNs > BURST_NS) {
+        if (owedNs(paidUntilNs.get(), timeNs) > BURST_NS) {
             return "participant " + participant + " has exceeded its limit of " + now.messages()
                 + " messages per second";
         }
         return now.connections() > 0 && connections.get() >= now.connections()
             ? "participant " + participant + " has reached its limit of " + now.connections() + " connections" : null;
+    }
+
+    /** A debt far above the maximum was counted by a clock that was ahead, and is void. */
+    private static long owedNs(final long untilNs, final long timeNs) {
+        return untilNs - timeNs > 2 * DEBT_MAX_NS ? 0 : Math.max(0, untilNs - timeNs);
     }
 }

@@ -65,6 +65,10 @@ public final class LogSnapshots {
      * @param timeNs of the log; the first is where this site begins, and never due.
      */
     public boolean isDue(final long timeNs) {
+        if (intervalNs > 0 && dueNs - timeNs - intervalNs > intervalNs) {
+            // An earlier leader's clock was ahead, so the schedule begins again.
+            dueNs = 0;
+        }
         if (timeNs < dueNs) {
             return false;
         }

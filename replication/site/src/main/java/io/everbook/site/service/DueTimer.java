@@ -2,6 +2,7 @@ package io.everbook.site.service;
 
 import io.aeron.cluster.client.ClusterException;
 import io.aeron.cluster.service.Cluster;
+import io.everbook.engine.MatchingEngine;
 
 /**
  * Schedules one cluster timer for the engine's next timed work or the next snapshot. The timer is only a hint (design
@@ -17,6 +18,15 @@ public final class DueTimer {
 
     private long id;
     private long setToNs = NONE;
+
+    /**
+     * Returns the time of the log at which the engine next has work. Unfinished work is due at engine time, which the
+     * timer would reach hours later if an earlier leader's clock was ahead.
+     */
+    public static long dueNs(final MatchingEngine engine, final long timestamp) {
+        final long dueNs = engine.nextDueNs();
+        return dueNs <= engine.timeNs() ? Math.min(dueNs, timestamp) : dueNs;
+    }
 
     /**
      * Begins a term, whose leader may not know of any timer.

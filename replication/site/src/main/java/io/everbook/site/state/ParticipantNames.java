@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Publishes the participants' names for the key file. It does so at most once per second of engine time, so that
- * naming thousands of objects does not slow the engine. It runs on the engine's thread.
+ * Publishes the participants' names for the key file. It does so at most once per second, so that naming
+ * thousands of objects does not slow the engine. It runs on the engine's thread.
  */
 public final class ParticipantNames {
     private static final long INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
@@ -17,7 +17,7 @@ public final class ParticipantNames {
     private MatchingEngine viewed;
     private VenueView venue;
     private long seen;
-    private long nextNs;
+    private long nextNs = System.nanoTime();
 
     /** Publishes the names if they may have changed. */
     public void update(final MatchingEngine engine, final SiteState state) {
@@ -26,9 +26,9 @@ public final class ParticipantNames {
             venue = engine.venue();
             seen = -1;
         }
-        if (venue.nameChanges() != seen && engine.timeNs() >= nextNs) {
+        if (venue.nameChanges() != seen && System.nanoTime() - nextNs >= 0) {
             seen = venue.nameChanges();
-            nextNs = engine.timeNs() + INTERVAL_NS;
+            nextNs = System.nanoTime() + INTERVAL_NS;
             final Map<Integer, String> names = new NameMap(venue.names(NameKind.PARTICIPANT));
             if (!names.equals(state.participantNames())) {
                 state.participantNames(names);

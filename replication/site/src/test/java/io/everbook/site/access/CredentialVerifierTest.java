@@ -90,6 +90,17 @@ class CredentialVerifierTest {
     }
 
     @Test
+    void shouldNotChargeAParticipantForAClockThatWasAhead() {
+        final Usage usage = new Usage(7);
+        usage.follow(KEYRING);
+        usage.send(1, 8 * 3_600 * SECOND_NS);
+
+        assertThat(usage.refusal(0)).isNull();
+        assertThat(usage.send(10, 0)).isTrue();
+        assertThat(usage.send(1, 0)).isFalse();
+    }
+
+    @Test
     void shouldLetNobodyInByAFileThatIsNotWhole() throws IOException {
         assertThat(new KeyFile(directory).read()).isSameAs(Keyring.NONE);
         new KeyFile(directory).write(KEYRING);

@@ -40,6 +40,16 @@ class LogSnapshotsTest {
     }
 
     @Test
+    void shouldFollowALogWhoseTimeGoesBackFarButNotOneThatGoesBackALittle() {
+        snapshots.isDue(3_000 * INTERVAL_NS);
+
+        assertThat(snapshots.isDue(BEGIN_NS)).isFalse();
+        assertThat(snapshots.isDue(8 * INTERVAL_NS)).isTrue();
+        assertThat(snapshots.isDue(8 * INTERVAL_NS - 1)).isFalse();
+        assertThat(snapshots.isDue(8 * INTERVAL_NS)).isFalse();
+    }
+
+    @Test
     void shouldNeverBeDueWithoutAnInterval() {
         final LogSnapshots none = new LogSnapshots(new SnapshotRule(0, 3), NOWHERE, NOWHERE);
 
