@@ -14,6 +14,10 @@ tests:
       - {series: 'everbook_standby_lag_seconds{site="s"}', values: '1x40'}
       - {series: 'everbook_site_up{site="s",kind="standby"}', values: '1x40'}
       - {series: 'everbook_clock_ahead_seconds{site="a"}', values: '0.04x40'}
+      - {series: 'everbook_site_leader{site="a"}', values: '1x40'}
+      - {series: 'everbook_site_leader{site="b"}', values: '0x40'}
+      - {series: 'everbook_engine_time_ahead_seconds{site="a"}', values: '0.04x40'}
+      - {series: 'everbook_engine_time_ahead_seconds{site="b"}', values: '60x40'}
       - {series: 'everbook_sites_differing{site="a"}', values: '0x40'}
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
@@ -120,6 +124,17 @@ tests:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 30m
         exp_samples: [{labels: '{alertname="EverbookClocksApart"}', value: 1}]
+
+  - name: engine time that is ahead of the leader's clock
+    interval: 1m
+    input_series:
+      - {series: 'everbook_leader_present', values: '1x40'}
+      - {series: 'everbook_site_leader{site="a"}', values: '1x40'}
+      - {series: 'everbook_engine_time_ahead_seconds{site="a"}', values: '28800-60x40'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 30m
+        exp_samples: [{labels: '{alertname="EverbookEngineTimeAhead"}', value: 1}]
 
   - name: diverged journals
     interval: 1m

@@ -142,6 +142,18 @@ groups:
             site, run 'everbook doctor --config FILE'.
           runbook: docs/operate/troubleshooting.md#alerts
 
+      - alert: EverbookEngineTimeAhead
+        expr: max(everbook_engine_time_ahead_seconds and on (site) everbook_site_leader == 1) > 1
+        for: 10s
+        labels:
+          severity: critical
+        annotations:
+          summary: >-
+            Engine time is {{ $value | humanizeDuration }} ahead of the leader's clock, so timers and throttles wait.
+          action: >-
+            Correct the clocks, and decide whether to wait or to restore. Dead man's switches do not fire meanwhile.
+          runbook: docs/operate/troubleshooting.md#engine-time-is-ahead
+
       # The range keeps the alert firing when the site that was backed up no longer responds.
       - alert: EverbookHistoryLagging
         expr: >-

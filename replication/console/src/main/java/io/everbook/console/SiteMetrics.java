@@ -73,6 +73,8 @@ final class SiteMetrics {
         figure("termsLostAlive", 1, "terms_lost_alive_total", "Unplanned elections while the site was the leader.");
         figure("silenceLimitMs", MS, "silence_limit_seconds", "Current heartbeat timeout.");
         figure("clockAheadUs", US, "clock_ahead_seconds", "Offset of the site's clock from its peers' median.");
+        add("engine_time_ahead_seconds", "Time by which engine time is ahead of the site's clock, or 0.",
+            status -> status.engineAheadMs() * MS);
     }
 
     private void ofLog() {

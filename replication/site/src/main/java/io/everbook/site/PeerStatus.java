@@ -17,6 +17,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 
 /**
  * A site's response to a status request.
@@ -133,6 +134,13 @@ public record PeerStatus(
      */
     @Internal
     public static final String REOPENING = "reopening";
+    /**
+     * Metric: engine time, in milliseconds since the epoch.
+     *
+     * @hidden
+     */
+    @Internal
+    public static final String ENGINE_TIME_MS = "engineTimeMs";
 
     /**
      * Creates a status without metrics, as sites of the first release send it.
@@ -234,6 +242,17 @@ public record PeerStatus(
     /** {@return the safe mark and the open withdrawals, or null if the site has no engine yet or an older build} */
     public MoneyStatus money() {
         return MoneyMetrics.decode(figures, clockNs);
+    }
+
+    /**
+     * {@return the milliseconds by which engine time is ahead of the site's clock or its host's; 0 if it is not}
+     *
+     * @hidden
+     */
+    @Internal
+    public long engineAheadMs() {
+        final long nowMs = TimeUnit.NANOSECONDS.toMillis(Math.min(clockNs, wallNs));
+        return Math.max(0, figures.getOrDefault(ENGINE_TIME_MS, nowMs) - nowMs);
     }
 
     /** {@return how many instruments are in OUTAGE, how many in each state of a plan, and how many are HELD} */

@@ -1,6 +1,7 @@
 package io.everbook.gateway.sandbox;
 
 import io.everbook.embedded.EmbeddedConfig;
+import io.everbook.embedded.EmbeddedExchange;
 import io.everbook.embedded.SteadyClock;
 import io.everbook.engine.EngineConfig;
 import io.everbook.gateway.GatewayConfig;
@@ -128,7 +129,10 @@ public abstract class GatewayFixture {
     /** Sets the error of the exchange's clock, and returns once the gateway has read a record made with it. */
     protected void setClockError(final Duration error) {
         clockErrorNs = error.toNanos();
-        call(BOB, "GET", "account", "");
+        // The query makes a record whatever its result is.
+        final long before = served.exchange().call(EmbeddedExchange::sequence).join();
+        call(BOB, "GET", "order", "symbol=BTCUSDT&origClientOrderId=none");
+        assertThat(served.exchange().call(EmbeddedExchange::sequence).join()).isGreaterThan(before);
     }
 
     /** Makes engine time jump ahead, and then stand still. */

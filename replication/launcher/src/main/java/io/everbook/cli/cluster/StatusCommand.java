@@ -2,6 +2,7 @@ package io.everbook.cli.cluster;
 
 import io.everbook.api.Epoch;
 import io.everbook.cli.admin.SiteOptions;
+import io.everbook.cli.support.EngineTime;
 import io.everbook.cli.support.ExitCode;
 import io.everbook.cli.support.LogicVersions;
 import io.everbook.cli.support.MoneySummary;
@@ -75,6 +76,7 @@ public final class StatusCommand implements Callable<Integer> {
         answers.values().stream().filter(each -> each.figures().getOrDefault(PeerStatus.BACKUP_MS, 0L) > 0)
             .max(Comparator.comparing(each -> each.figures().get(PeerStatus.BACKUP_MS))).ifPresent(this::printBackup);
         printDisks(answers, leader);
+        printEngineTime(leader);
         if (leader != null && !leader.reopening().isEmpty()) {
             report.field("reopening", leader.reopening()).line("instruments reopening: %s", leader.reopening());
         }
@@ -125,6 +127,13 @@ public final class StatusCommand implements Callable<Integer> {
         report.field("ordersRefused", refuses);
         if (refuses) {
             report.line("new orders are rejected with NO_SPACE; cancels are accepted");
+        }
+    }
+
+    private void printEngineTime(final PeerStatus leader) {
+        report.field("engineAheadMs", leader == null ? null : leader.engineAheadMs());
+        if (leader != null && new EngineTime(leader).isAhead()) {
+            report.line("%s; %s", new EngineTime(leader).finding(), EngineTime.FIX);
         }
     }
 

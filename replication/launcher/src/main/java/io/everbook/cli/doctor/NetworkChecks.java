@@ -1,5 +1,6 @@
 package io.everbook.cli.doctor;
 
+import io.everbook.cli.support.EngineTime;
 import io.everbook.cli.support.LogicVersions;
 import io.everbook.site.IpEndpoint;
 import io.everbook.site.PeerStatus;
@@ -67,6 +68,8 @@ final class NetworkChecks {
             probePaths();
             LogicVersions.of(running.values()).ifPresent(
                 logic -> findings.add("logic", !logic.isOutdated(), logic.finding(), LogicVersions.FIX));
+            running.values().stream().filter(PeerStatus::leads).map(EngineTime::new)
+                .forEach(time -> findings.add("engine-time", !time.isAhead(), time.finding(), EngineTime.FIX));
         } catch (final IOException ex) {
             findings.wrong("address", "cannot bind to " + config.host() + ": " + ex.getMessage(),
                 "bring up the tunnel or interface with that address, or correct site.member or cluster.members");

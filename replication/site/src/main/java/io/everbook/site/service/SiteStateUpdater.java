@@ -13,6 +13,8 @@ import org.agrona.DirectBuffer;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Publishes the progress of a site's records to its other threads. Used by the thread that applies the records.
@@ -26,6 +28,7 @@ public final class SiteStateUpdater {
     private final OutageView view;
     private final MoneyMetrics money;
     private final ExtensionMetrics extensions;
+    private final AtomicLong engineTimeNs = new AtomicLong();
     private long reopeningChanges = -1;
     private EngineLimits limits;
 
@@ -37,6 +40,8 @@ public final class SiteStateUpdater {
         view = records.engine().outage();
         money = new MoneyMetrics(records.engine().money(), state.figures());
         extensions = new ExtensionMetrics(records.engine(), state.figures());
+        engineTimeNs.set(records.engine().timeNs());
+        state.figures().add(PeerStatus.ENGINE_TIME_MS, () -> TimeUnit.NANOSECONDS.toMillis(engineTimeNs.get()));
         standing.onEngine(records.engine(), records.chain());
         state.disk().onEngine(view);
     }
@@ -61,6 +66,7 @@ public final class SiteStateUpdater {
             lookAtLimits();
         }
         money.publish();
+        engineTimeNs.setRelease(records.engine().timeNs());
         state.update(records.sequence(), records.chain(), records.engine().epoch());
         if (reopeningChanges != view.reopeningChanges()) {
             reopeningChanges = view.reopeningChanges();
