@@ -2,6 +2,7 @@ package io.everbook.testkit.verify.simulation;
 
 import io.everbook.api.Withdrawal;
 import io.everbook.protocol.CancelWithdrawalDecoder;
+import io.everbook.protocol.MarkSafeDecoder;
 import io.everbook.protocol.RequestWithdrawalDecoder;
 import io.everbook.protocol.WithdrawalState;
 
@@ -19,13 +20,16 @@ import java.util.Set;
 final class CancellationChecks {
     private final World world;
     private final Map<Withdrawal, List<DecidedRecord>> cancellations = new HashMap<>();
-    private final Map<Withdrawal, Set<DecidedRecord>> releasedCommits = new HashMap<>();
+    private final Map<Withdrawal, List<Release>> releases = new HashMap<>();
     /** The first records of the generations that did not begin with a planned migration. */
     private final Set<DecidedRecord> cuts = new HashSet<>();
     private final Set<Submission> submissions = new HashSet<>();
 
     /** A request that a customer passed to its client, and the generation to which that client was logged on. */
     private record Submission(Withdrawal terms, int generation) {
+    }
+
+    private record Release(DecidedRecord commit, DecidedRecord mark) {
     }
 
     CancellationChecks(final World world) {
@@ -43,9 +47,9 @@ final class CancellationChecks {
         for (final DecidedRecord.Update update : record.updates) {
             if (update.state() == WithdrawalState.CANCELLED && record.stored.is(CancelWithdrawalDecoder.TEMPLATE_ID)) {
                 cancellations.computeIfAbsent(update.terms(), key -> new ArrayList<>()).add(record);
-            } else if (update.state() == WithdrawalState.RELEASED) {
-                releasedCommits.computeIfAbsent(update.terms(), key -> new HashSet<>())
-                    .add(record.at(update.commitSequence()));
+            } else if (update.state() == WithdrawalState.RELEASED && record.stored.is(MarkSafeDecoder.TEMPLATE_ID)) {
+                releases.computeIfAbsent(update.terms(), key -> new ArrayList<>())
+                    .add(new Release(record.at(update.commitSequence()), record));
             }
         }
     }
@@ -53,7 +57,7 @@ final class CancellationChecks {
     void onPaying(final Withdrawal terms) {
         final Set<String> limits = new HashSet<>();
         for (final DecidedRecord cancellation : cancellations.getOrDefault(terms, List.of())) {
-            releasedCommits.get(terms).forEach(commit -> limits.add(limitFor(terms, cancellation, commit)));
+            releases.get(terms).forEach(release -> limits.add(limitFor(terms, cancellation, release)));
         }
         world.checks.require(Violation.Check.CANCELLED_NOT_PAID, !limits.contains(null),
             () -> "the wallet service pays " + terms + ", which was cancelled by " + cancellations.get(terms));
@@ -61,12 +65,19 @@ final class CancellationChecks {
     }
 
     /** The documented limit that allows both records, or null. */
-    private String limitFor(final Withdrawal terms, final DecidedRecord cancellation, final DecidedRecord commit) {
-        if (commit.without(cancellation).stream().anyMatch(cuts::contains)) {
-            return isRequestedAgain(terms, commit) ? "on-new-request" : null;
+    private String limitFor(final Withdrawal terms, final DecidedRecord cancellation, final Release release) {
+        if (isCutAfterParting(release.commit, cancellation)) {
+            return isRequestedAgain(terms, release.commit) ? "on-new-request" : null;
         }
-        // A promotion has dropped this commit, which is safe. SafeMarkChecks demands a limit for that.
-        return cancellation.without(commit).stream().anyMatch(cuts::contains) ? "after-safe-commit-dropped" : null;
+        if (!isCutAfterParting(cancellation, release.commit)) {
+            return null;
+        }
+        // Without a fork, the generation that cancelled has dropped a safe commit. SafeMarkChecks demands a limit then.
+        return isCutAfterParting(release.mark, cancellation) ? "after-fork" : "after-safe-commit-dropped";
+    }
+
+    private boolean isCutAfterParting(final DecidedRecord record, final DecidedRecord other) {
+        return record.without(other).stream().anyMatch(cuts::contains);
     }
 
     /** Whether the withdrawal began after the last cut, with a request that its customer submitted after that cut. */
