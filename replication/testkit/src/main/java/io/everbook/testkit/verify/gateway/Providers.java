@@ -50,6 +50,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -135,21 +136,28 @@ public final class Providers implements AutoCloseable {
         };
         try (ExchangeClient operator = client(SandboxMarket.OPERATOR, SandboxMarket.OPERATOR, SECRET, listener)) {
             for (final Command<?> command : commands) {
-                Waiting.holds(() -> decide(operator, command) && outcome.get() != Reason.LOGIC_VERSION_UNSUPPORTED,
-                    START_MS);
+                Waiting.holds(() -> {
+                    decide(operator, command);
+                    return outcome.get() != Reason.LOGIC_VERSION_UNSUPPORTED;
+                }, START_MS);
                 SandboxMarket.require(command, outcome.getAndSet(null));
             }
         }
     }
 
-    private static boolean decide(final ExchangeClient client, final Command<?> command) {
-        client.poll();
-        final boolean isSent = client.submit(command) > 0;
-        for (final long endNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(START_MS);
-            client.unanswered() > 0 && System.nanoTime() - endNs < 0; client.poll()) {
+    private static void decide(final ExchangeClient client, final Command<?> command) {
+        pollUntil(client, "to submit " + command, () -> client.submit(command) > 0);
+        pollUntil(client, "for a response to " + command, () -> client.unanswered() == 0);
+    }
+
+    /** A client needs many polls within its connect timeout, so it is polled more often than other conditions. */
+    private static void pollUntil(final ExchangeClient client, final String what, final BooleanSupplier isDone) {
+        for (final long startNs = System.nanoTime(); !isDone.getAsBoolean(); client.poll()) {
+            if (System.nanoTime() - startNs > TimeUnit.MILLISECONDS.toNanos(START_MS)) {
+                throw new EverbookException("the operator's client is " + client.state() + " and still waits " + what);
+            }
             LockSupport.parkNanos(100_000);
         }
-        return isSent;
     }
 
     /**
