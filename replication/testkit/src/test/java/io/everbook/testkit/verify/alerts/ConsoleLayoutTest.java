@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** The console's page in a browser, for real exchanges with two standbys. */
+@Tag(Suite.SYSTEM)
 @Tag(Suite.SLOW)
 class ConsoleLayoutTest {
     private static final List<String> MEMBERS =

@@ -32,12 +32,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
+import java.io.UncheckedIOException;
+import java.net.SocketTimeoutException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
@@ -124,6 +127,7 @@ class SweepOnSitesTest {
     @Tag(Suite.SLOW)
     void shouldServeBothProtocolsOfAGatewayDuringASweep() {
         traders.forEach(trader -> trader.client.close());
+        traders.clear();
         providers.startGateway(0);
         providers.awaitGateway(0);
         try (JsonClient json = JsonClient.loggedOn(providers.jsonPort(0), TAKER, providers.signer(TAKER));
@@ -136,7 +140,7 @@ class SweepOnSitesTest {
             json.send(JsonClient.order("late", 1, "1"), true);
             assertThat(json.receive()).contains("\"id\":\"late\"", "\"status\":503", "-1008", "BUSY");
             fix.send("q", "11=offers|530=1|54=2|55=BTC/USDT|60=" + FixClient.now());
-            assertThat(fix.receive()).as("waits for the sweep").contains("|11=offer|", "|150=4|", "|58=MASS_CANCEL|");
+            assertThat(afterTheSweep(fix)).contains("|11=offer|", "|150=4|", "|58=MASS_CANCEL|");
             assertThat(fix.receive()).contains("|35=r|", "|531=1|", "|533=1|");
 
             assertThat(json.receive().substring(0, 600)).contains("\"id\":\"big\"", "\"FILLED\"");
@@ -145,6 +149,21 @@ class SweepOnSitesTest {
             assertThat(fix.send("H", "11=rests|55=BTC/USDT|54=1").receive()).as("not cancelled on disconnect")
                 .contains("|150=I|39=0|");
         }
+    }
+
+    /** The sweep can take longer than the socket's timeout, and than the interval of heartbeats. */
+    private String afterTheSweep(final FixClient fix) {
+        final AtomicReference<String> report = new AtomicReference<>("");
+        await("a report after the sweep", () -> {
+            try {
+                report.set(fix.receive());
+            } catch (final UncheckedIOException ex) {
+                assertThat(ex).hasCauseInstanceOf(SocketTimeoutException.class);
+                fix.send("0", "112=waiting");
+            }
+            return !report.get().isEmpty() && !report.get().contains("|35=0|");
+        });
+        return report.get();
     }
 
     /** Enters and cancels orders in the other instrument until the maker has received all its fills. */
