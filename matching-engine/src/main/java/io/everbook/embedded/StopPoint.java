@@ -17,5 +17,7 @@ public enum StopPoint {
     /** The snapshot file is partly written and does not have its final name yet. */
     MID_SNAPSHOT,
     /** A site has committed and journaled the command, but has sent none of its events. */
-    AFTER_COMMIT_BEFORE_EGRESS
+    AFTER_COMMIT_BEFORE_EGRESS,
+    /** A member has entered a step of an election. The sequence is the code of Aeron's {@code ElectionState}. */
+    ELECTION_STEP
 }

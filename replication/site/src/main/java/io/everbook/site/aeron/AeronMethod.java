@@ -13,6 +13,7 @@ import java.lang.reflect.Method;
  */
 public enum AeronMethod {
     TRACK_CATCHUP("ConsensusModuleAgent", "trackCatchupCompletion", ClusterMember.class, long.class, short.class),
+    REMOVE_ENTRY("RecordingLog", "removeEntry", long.class, int.class),
     CONNECT("ClusterSession", "asyncConnect", Aeron.class, MutableDirectBuffer.class, int.class),
     IS_CONNECTED("ClusterSession", "isResponsePublicationConnected", Aeron.class, long.class),
     OPENED_POSITION("ClusterSession", "openedLogPosition"),

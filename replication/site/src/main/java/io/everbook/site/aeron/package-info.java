@@ -20,6 +20,8 @@
  * <li>It reads its clock before each duty cycle and after each member's report, which is when the guards run. Without
  *     them it counts logs of any term toward a commit, applies a commit position of any term, and follows an older
  *     leader after a vote: {@code CommitContractTest}, {@code OlderTermTest}.
+ * <li>It reports a log in a new term before it has stored that term, ends a copy only after a commit, and ranks a log
+ *     by a term that it keeps in memory: {@code CommitContractTest}.
  * <li>An exception from a message handler restarts the election, and a leader steps down if its followers' timestamps
  *     are old or it receives a commit position of a newer term: {@code CommitContractTest}.
  * <li>It truncates the log whenever a leader's announcement says so: {@code LateTermTest}.
@@ -47,11 +49,5 @@
  * <li>A catch-up ends when the follower reports the leader's position ({@code CatchupCompletion}).
  * <li>A slow-tick deadline of 0 makes the next duty cycle poll the Aeron client ({@code ElectionClock}).
  * </ul>
- *
- * <h2>Known limit</h2>
- * A new leader applies the records of earlier terms once a quorum holds them, slightly before that quorum has stored
- * the new term. Raft waits for a record of the new term (figure 8 of the Raft paper). If two successive leaders fail
- * within that interval, and the first returns and wins without the second, it can truncate records that the second has
- * journaled. No guard prevents this.
  */
 package io.everbook.site.aeron;

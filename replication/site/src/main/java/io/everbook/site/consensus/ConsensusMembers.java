@@ -2,6 +2,7 @@ package io.everbook.site.consensus;
 
 import io.aeron.cluster.ClusterMember;
 import io.aeron.cluster.ConsensusModule;
+import io.aeron.cluster.ElectionState;
 import io.aeron.logbuffer.FragmentHandler;
 import io.everbook.logging.Log;
 import io.everbook.site.aeron.AeronField;
@@ -24,7 +25,9 @@ public final class ConsensusMembers {
 
     private final int self;
     private volatile ClusterMember[] all;
+    private volatile long logEnd = -1;
     private Object agent;
+    private LogTerm logTerm;
 
     /** Creates the view of the member with this id. */
     public ConsensusMembers(final int self) {
@@ -49,8 +52,9 @@ public final class ConsensusMembers {
             sessions.attachTo(agent, context);
             final Object assembler = AeronField.ASSEMBLER.get(AeronField.CONSENSUS_ADAPTER.get(agent));
             final FragmentHandler adapter = (FragmentHandler) AeronField.ASSEMBLER_DELEGATE.get(assembler);
+            logTerm = new LogTerm(this, context);
             AeronField.ASSEMBLER_DELEGATE.set(assembler,
-                new TermFence(this, context, new CutGuard(this, adapter, LOGGER)));
+                new TermFence(this, context, logTerm, new CutGuard(this, adapter, LOGGER)));
             return module;
         } catch (final Throwable ex) {
             CloseHelper.quietClose(module);
@@ -63,6 +67,30 @@ public final class ConsensusMembers {
     void attachTo(final Object conductor) {
         agent = conductor;
         all = (ClusterMember[]) AeronField.MEMBERS.get(agent);
+    }
+
+    /** An upper bound for the end of the log, or -1 before the first election. Any thread may ask. */
+    public long logEnd() {
+        return logEnd;
+    }
+
+    /** Call it before each duty cycle. The log can grow only once a leader is known. */
+    void onState(final long state) {
+        final Object election = all.length == 0 ? null : election();
+        if (election == null) {
+            return;
+        }
+        logTerm.apply(election, state);
+        if (state == ElectionState.CANVASS.code()) {
+            logEnd = AeronField.ELECTION_APPEND_POSITION.getLong(election);
+        } else if (state > ElectionState.FOLLOWER_BALLOT.code()) {
+            logEnd = Long.MAX_VALUE;
+        }
+    }
+
+    /** Makes a follower that catches up report in its leader's term, instead of the last term that it has applied. */
+    void reportIn(final long term) {
+        AeronField.TERM.setLong(agent, term);
     }
 
     /** Aeron's {@code Election} in progress, or null. */

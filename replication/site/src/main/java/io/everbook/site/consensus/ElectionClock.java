@@ -4,6 +4,8 @@ import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.service.Cluster;
 import io.aeron.cluster.service.ClusterClock;
+import io.everbook.embedded.StopPoint;
+import io.everbook.embedded.StopPoints;
 import io.everbook.logging.Log;
 import io.everbook.site.SiteClock;
 import io.everbook.site.log.LogSnapshots;
@@ -42,6 +44,7 @@ public final class ElectionClock implements ClusterClock {
     private final LogSnapshots snapshots;
     private final ConsensusModule.Context context;
     private final Thread launcher = Thread.currentThread();
+    private StopPoints stopPoints = StopPoints.NONE;
     private long state = -1;
     private long electingNs = System.nanoTime();
     private boolean returned;
@@ -71,6 +74,11 @@ public final class ElectionClock implements ClusterClock {
         this.pauses = pauses;
         this.snapshots = snapshots;
         this.context = context;
+    }
+
+    /** Reports each step of an election to the fault injection points. Call it before the module starts. */
+    public void stopAt(final StopPoints points) {
+        stopPoints = points;
     }
 
     /** The first election is that of a new generation. */
@@ -114,6 +122,7 @@ public final class ElectionClock implements ClusterClock {
         if (nowNs - electingNs < CLIENTS_COME_NS) {
             members.hurry();
         }
+        members.onState(now);
         if (leads()) {
             terms.apply();
         }
@@ -126,6 +135,7 @@ public final class ElectionClock implements ClusterClock {
     }
 
     private void enter(final long now) {
+        stopPoints.reached(StopPoint.ELECTION_STEP, now);
         if (state >= 0 && state != ElectionState.CLOSED.code()) {
             course.left(state, System.nanoTime());
         } else {

@@ -7,9 +7,10 @@ import java.util.concurrent.TimeUnit;
 /**
  * Makes a leader step down that cannot commit the first record of its term.
  *
- * <p>A follower that catches up reports its old term until it has applied that record, and {@link TermGuard} does not
- * count such reports. If the followers that joined in time are lost before they acknowledge the record, leader and
- * follower wait for each other. In a new election the follower copies the log first. Consensus module's thread.
+ * <p>A follower that catches up without having stored the new term reports its old one until it has applied that
+ * record, and {@link TermGuard} does not count such reports. If the followers that joined in time are lost before they
+ * acknowledge the record, leader and follower wait for each other. In a new election the follower copies the log first.
+ * Consensus module's thread.
  */
 final class StalledTerm {
     private static final long LIMIT_NS = TimeUnit.SECONDS.toNanos(5);

@@ -40,10 +40,14 @@ final class TermFence implements FragmentHandler {
         new CommitPositionEncoder().wrapAndApplyHeader(replyBuffer, 0, new MessageHeaderEncoder());
     private final ConsensusMembers members;
     private final ConsensusModule.Context context;
+    private final LogTerm logTerm;
     private final FragmentHandler module;
     private long currentTerm = UNKNOWN;
 
-    TermFence(final ConsensusMembers members, final ConsensusModule.Context context, final FragmentHandler module) {
+    TermFence(
+        final ConsensusMembers members, final ConsensusModule.Context context, final LogTerm logTerm,
+        final FragmentHandler module) {
+        this.logTerm = logTerm;
         this.members = members;
         this.context = context;
         this.module = module;
@@ -65,8 +69,12 @@ final class TermFence implements FragmentHandler {
             default -> true;
         };
         if (isAdmitted) {
+            final long before = state();
             module.onFragment(buffer, offset, length, header);
             trackTerm(election);
+            if (state() != before && messageHeader.templateId() == NewLeadershipTermDecoder.TEMPLATE_ID) {
+                logTerm.onAnnouncement(election, state(), newTerm.commitPosition());
+            }
         }
     }
 

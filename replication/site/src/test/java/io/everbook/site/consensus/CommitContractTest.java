@@ -43,7 +43,7 @@ class CommitContractTest {
 
         final long term = cluster.elect(firstTerm, FAR_AHEAD);
 
-        assertThat(cluster.firstCommits).containsEntry(term, isGuarded ? firstEnd : secondEnd);
+        assertThat(cluster.firstCommits).containsEntry(term, isGuarded ? 0 : secondEnd);
         cluster.join(term, secondEnd);
         assertThat(cluster.committed()).as("once a follower has copied the log").isGreaterThanOrEqualTo(secondEnd);
     }
@@ -85,6 +85,70 @@ class CommitContractTest {
         cluster.await("an acknowledgement, or notice of the newer term",
             () -> !cluster.acknowledged.isEmpty() || cluster.firstCommits.containsKey(firstTerm + 2));
         assertThat(cluster.acknowledged).isEqualTo(isGuarded ? Map.of() : Map.of(firstTerm + 1, firstEnd));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldCommitOnCopiesOfAnOlderTermOnlyWithoutGuards(final boolean isGuarded) {
+        startWithUncommittedRecord(isGuarded);
+
+        final long term = cluster.elect(firstTerm, firstEnd);
+
+        assertThat(cluster.firstCommits).containsEntry(term, isGuarded ? 0 : firstEnd);
+    }
+
+    /** Figure 8 of the Raft paper: the candidate's log has a later term than the reported entries, and lacks them. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldVoteAgainstEntriesThatItHasReportedOnlyWithoutGuards(final boolean isGuarded) {
+        startWithUncommittedRecord(isGuarded);
+        final long secondEnd = cluster.join(cluster.elect(firstTerm, firstEnd), firstEnd);
+        cluster.depose();
+        final long term = firstTerm + 4;
+        cluster.announce(term);
+        cluster.await("a report", () -> cluster.acknowledged.getOrDefault(term, 0L) == secondEnd);
+
+        // A commit position that covers nothing new makes the module canvass again.
+        cluster.commit(term, firstEnd);
+        cluster.await(ElectionState.CANVASS);
+
+        assertThat(cluster.votesFor(term + 1, term - 1, firstEnd)).isEqualTo(!isGuarded);
+    }
+
+    @Test
+    void shouldNotVoteAgainstTheEntriesOfItsOwnElection() {
+        startWithUncommittedRecord(true);
+        vote(firstTerm + 1);
+        final long term = cluster.elect(-1, 0);
+        cluster.depose();
+
+        assertThat(cluster.votesFor(term + 2, firstTerm + 1, 0)).isFalse();
+    }
+
+    @Test
+    void shouldForgetAStoredTermThatBeginsAfterTheEndOfItsTruncatedLog() {
+        startWithUncommittedRecord(true);
+        cluster.elect(-1, 0);
+        cluster.depose();
+        final long stored = firstTerm + 1;
+        cluster.await("a canvass in the stored term", () -> cluster.canvassedTerm == stored);
+
+        cluster.announce(stored + 2, stored, 0, 0);
+
+        cluster.await("a canvass in the first term", () -> cluster.canvassedTerm == firstTerm);
+        assertThat(cluster.context.recordingLog().findLastTerm().logPosition).isZero();
+    }
+
+    @Test
+    void shouldCanvassAgainIfItsLeaderNeverCommits() {
+        startWithUncommittedRecord(true);
+        cluster.join(cluster.elect(firstTerm, firstEnd), firstEnd);
+        cluster.depose();
+
+        cluster.announce(firstTerm + 3);
+
+        cluster.await(ElectionState.FOLLOWER_REPLAY);
+        cluster.await(ElectionState.CANVASS);
     }
 
     @Test

@@ -11,6 +11,7 @@ import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.codecs.AppendPositionDecoder;
 import io.aeron.cluster.codecs.AppendPositionEncoder;
 import io.aeron.cluster.codecs.BooleanType;
+import io.aeron.cluster.codecs.CanvassPositionDecoder;
 import io.aeron.cluster.codecs.CanvassPositionEncoder;
 import io.aeron.cluster.codecs.CommitPositionDecoder;
 import io.aeron.cluster.codecs.CommitPositionEncoder;
@@ -19,6 +20,7 @@ import io.aeron.cluster.codecs.MessageHeaderEncoder;
 import io.aeron.cluster.codecs.NewLeadershipTermEncoder;
 import io.aeron.cluster.codecs.RequestVoteDecoder;
 import io.aeron.cluster.codecs.RequestVoteEncoder;
+import io.aeron.cluster.codecs.VoteDecoder;
 import io.aeron.cluster.codecs.VoteEncoder;
 import io.aeron.cluster.service.ClusteredService;
 import io.aeron.cluster.service.ClusteredServiceContainer;
@@ -65,6 +67,8 @@ final class ScriptedCluster implements AutoCloseable {
     final Map<Long, Long> highestCommits = new HashMap<>();
     /** The latest position that member 1 was sent as a leader in each term. */
     final Map<Long, Long> acknowledged = new HashMap<>();
+    /** The term of the module's log in its latest canvass. */
+    long canvassedTerm;
     final ConsensusModule.Context context = new ConsensusModule.Context();
     final Aeron aeron;
 
@@ -79,6 +83,7 @@ final class ScriptedCluster implements AutoCloseable {
     private long ballot = -1;
     private long logEnd;
     private int commitMessages;
+    private Boolean vote;
 
     /** Starts the module with a site's guards, or as Aeron ships it. */
     ScriptedCluster(final Path directory, final boolean isGuarded) {
@@ -183,11 +188,26 @@ final class ScriptedCluster implements AutoCloseable {
             .protocolVersion(ConsensusModule.Configuration.PROTOCOL_SEMANTIC_VERSION).limit());
     }
 
+    /** Returns the module's vote for member 1 with the given log. */
+    boolean votesFor(final long term, final long logTerm, final long position) {
+        vote = null;
+        send(new RequestVoteEncoder().wrapAndApplyHeader(out, 0, header).logLeadershipTermId(logTerm)
+            .logPosition(position).candidateTermId(term).candidateMemberId(1)
+            .protocolVersion(ConsensusModule.Configuration.PROTOCOL_SEMANTIC_VERSION).limit());
+        await("a vote", () -> vote != null);
+        return vote;
+    }
+
     /** Member 1 announces a term that begins at the end of the module's log, with nothing committed. */
     void announce(final long term) {
-        send(new NewLeadershipTermEncoder().wrapAndApplyHeader(out, 0, header).logLeadershipTermId(ballot)
-            .nextLeadershipTermId(term).nextTermBaseLogPosition(logEnd).nextLogPosition(Aeron.NULL_VALUE)
-            .leadershipTermId(term).termBaseLogPosition(logEnd).logPosition(logEnd).commitPosition(0)
+        announce(term, ballot, logEnd, 0);
+    }
+
+    /** Member 1 announces a term that follows the given term of the module's log at a position. */
+    void announce(final long term, final long logTerm, final long base, final long committed) {
+        send(new NewLeadershipTermEncoder().wrapAndApplyHeader(out, 0, header).logLeadershipTermId(logTerm)
+            .nextLeadershipTermId(term).nextTermBaseLogPosition(base).nextLogPosition(Aeron.NULL_VALUE)
+            .leadershipTermId(term).termBaseLogPosition(base).logPosition(base).commitPosition(committed)
             .leaderMemberId(1).logSessionId(1).appVersion(context.appVersion()).isStartup(BooleanType.FALSE).limit());
     }
 
@@ -226,6 +246,10 @@ final class ScriptedCluster implements AutoCloseable {
             firstCommits.putIfAbsent(commit.leadershipTermId(), commit.logPosition());
             highestCommits.merge(commit.leadershipTermId(), commit.logPosition(), Math::max);
             commitMessages++;
+        } else if (in.templateId() == VoteDecoder.TEMPLATE_ID) {
+            vote = new VoteDecoder().wrapAndApplyHeader(buffer, offset, in).vote() == BooleanType.TRUE;
+        } else if (in.templateId() == CanvassPositionDecoder.TEMPLATE_ID) {
+            canvassedTerm = new CanvassPositionDecoder().wrapAndApplyHeader(buffer, offset, in).logLeadershipTermId();
         } else if (in.templateId() == AppendPositionDecoder.TEMPLATE_ID) {
             final AppendPositionDecoder append = new AppendPositionDecoder().wrapAndApplyHeader(buffer, offset, in);
             acknowledged.put(append.leadershipTermId(), append.logPosition());
