@@ -2020,6 +2020,14 @@
     <field name="marks" id="9" type="count32" description="Bit 0: it started in an empty directory. Bit 1: site.acceptLostTail is set."/>
     <field name="safeSequence" id="10" type="id64" description="The newest safe mark of its generation that the sender knows of."/>
   </sbe:message>
+  <sbe:message name="BeaconSupplement" id="339" sinceVersion="2" description="Embedded, with its header, after BeaconDetails, where older builds skip it.">
+    <field name="checksum" id="1" type="hash64" description="The checksum of the sender's last record."/>
+    <field name="safeChecksum" id="2" type="hash64" description="The checksum of the record at safeSequence."/>
+    <field name="clockOffsetNs" id="3" type="count64" description="The sender's wall clock minus the clock of sentNs."/>
+    <field name="remembered" id="4" type="id64" description="The highest commit position that the receiver has announced to the sender in this generation."/>
+    <field name="dismissed" id="5" type="siteSet" description="The sites that the sender is about to remove from the list."/>
+    <field name="marks" id="6" type="count32" description="Bit 0: the sender has given up the promotion right. Bit 1: other sites have confirmed its clock."/>
+  </sbe:message>
   <sbe:message name="HistoryAnnounced" id="337" sinceVersion="2" description="Announces the exchange's id and recent generations. The leader sends it before the response to a Logon, and it is not journaled.">
     <field name="header" id="1" type="eventHeader"/>
     <field name="ancestry" id="2" type="ancestry"/>

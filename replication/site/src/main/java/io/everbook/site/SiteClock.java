@@ -12,12 +12,14 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * The clock for log timestamps and elections. It is a {@link SteadyClock}, so a step of the machine's clock in either
- * direction neither starts an election nor makes engine time jump. The consensus module's thread advances it, and any
- * thread may read it.
+ * direction neither starts an election nor makes engine time jump. If the other sites contradict the machine's clock,
+ * it follows their time instead. The consensus module's thread advances it, and any thread may read it.
  */
 public final class SiteClock implements ClusterClock {
     private final EpochNanoClock wall;
-    private final SteadyClock steady;
+    private final NanoClock monotonic;
+    private volatile long correctionNs;
+    private volatile SteadyClock steady;
 
     /**
      * Creates a clock on the system's clocks.
@@ -34,7 +36,8 @@ public final class SiteClock implements ClusterClock {
      */
     public SiteClock(final EpochNanoClock wall, final NanoClock monotonic) {
         this.wall = wall;
-        steady = new SteadyClock(wall, monotonic);
+        this.monotonic = monotonic;
+        correct(0, true);
     }
 
     @Override
@@ -45,6 +48,21 @@ public final class SiteClock implements ClusterClock {
     @Override
     public long time() {
         return steady.nanoTime();
+    }
+
+    /**
+     * Sets how far the machine's clock is from the time that this clock follows.
+     *
+     * @param byNs what to add to the machine's clock.
+     * @param jumps whether to take that time at once, which is allowed only while no consensus module runs.
+     * @hidden
+     */
+    @Internal
+    public void correct(final long byNs, final boolean jumps) {
+        correctionNs = byNs;
+        if (jumps) {
+            steady = new SteadyClock(() -> wall.nanoTime() + correctionNs, monotonic);
+        }
     }
 
     /**
@@ -59,7 +77,7 @@ public final class SiteClock implements ClusterClock {
     }
 
     /**
-     * Reads the machine's clock, which this one is slewed toward; any thread.
+     * Reads the machine's clock; any thread.
      *
      * @return nanoseconds since the epoch.
      * @hidden

@@ -2,8 +2,8 @@ package io.everbook.site;
 
 import io.everbook.site.driver.SiteDriver;
 import io.everbook.site.generation.Generation;
-import io.everbook.site.health.ClockSkew;
 import io.everbook.site.lifecycle.TunnelCheck;
+import io.everbook.site.protocol.Clocks;
 import io.everbook.site.recovery.Comparison;
 import io.everbook.site.state.Roster;
 
@@ -20,7 +20,7 @@ public final class SiteRules {
     /** The socket buffer size that a site requests, in bytes. */
     public static final int SOCKET_BUFFER = SiteDriver.SOCKET_BUFFER;
     /** The largest clock offset from its peers at which a site is still ready, in nanoseconds. */
-    public static final long CLOCK_LIMIT_NS = ClockSkew.LIMIT_NS;
+    public static final long CLOCK_LIMIT_NS = Clocks.LIMIT_NS;
 
     private SiteRules() {
     }

@@ -24,7 +24,6 @@ import io.everbook.site.SiteMember;
 import io.everbook.site.driver.DatagramSender;
 import io.everbook.site.driver.PrivateDrivers;
 import io.everbook.site.generation.AdminRequest;
-import io.everbook.site.generation.Attribution;
 import io.everbook.site.generation.MessageAuthenticator;
 import io.everbook.site.state.KnownSites;
 import io.everbook.site.validation.MessageShape;
@@ -85,11 +84,11 @@ final class AdminRequestClient implements AutoCloseable {
     }
 
     /** Sends a site a list, and then the request to put that list in force. */
-    AdminRequest.Response changeList(final SiteMember site, final SiteList list, final Attribution mandate) {
+    AdminRequest.Response changeList(final SiteMember site, final SiteList list, final SiteChange change) {
         final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
         final int length = stamp().put(buffer, list.encode(buffer));
-        return ask(site, new AdminRequest(StandbyAction.CHANGE_LIST, KnownSites.hash(list), false, false, mandate),
-            to -> to.offer(buffer, 0, length) > 0);
+        return ask(site, new AdminRequest(StandbyAction.CHANGE_LIST, KnownSites.hash(list), change.isForced(), false,
+            change.mandate()), to -> to.offer(buffer, 0, length) > 0);
     }
 
     private AdminRequest.Response ask(

@@ -10,7 +10,6 @@ import io.everbook.site.SiteList;
 import io.everbook.site.SiteMember;
 import io.everbook.site.SiteRules;
 import io.everbook.site.generation.AdminRequest;
-import io.everbook.site.generation.Attribution;
 import io.everbook.site.validation.PlainText;
 
 import java.time.Duration;
@@ -39,7 +38,7 @@ public final class Replacement {
     private Consumer<String> progress = line -> { };
     private ReplacementStatusPoller sites;
     private ReplacementProgress told;
-    private Attribution mandate;
+    private SiteChange request;
 
     /**
      * Creates a replacement.
@@ -105,7 +104,7 @@ public final class Replacement {
     public List<SiteMember> run(final SiteChange change) {
         try (ReplacementStatusPoller onlooker = new ReplacementStatusPoller(config, host)) {
             sites = onlooker;
-            mandate = change.mandate();
+            request = change;
             told = new ReplacementProgress(progress, sites);
             final Plan plan = plan(change);
             final SiteSet unlisted = plan.coming().only(site -> !sites.list().sites().contains(site));
@@ -216,7 +215,7 @@ public final class Replacement {
                 mustHear.with(sites.members()).only(sites.members()::has).stream()
                     .filter(site -> sites.of(site).filter(each -> each.figures().containsKey(PeerStatus.PROTOCOL))
                         .isPresent())
-                    .findFirst().ifPresent(site -> await(() -> orders.changeList(site, next, mandate)));
+                    .findFirst().ifPresent(site -> await(() -> orders.changeList(site, next, request)));
                 require(orders.tell(sites.listed().with(wanted).all(), next,
                     () -> sites.look(() -> sites.have(mustHear, next))), "not all of " + mustHear
                         + " accepted the new list of sites: a site is down, or another request is changing the list."

@@ -23,6 +23,7 @@ public final class SiteChange {
     private final List<Matcher> coming = new ArrayList<>();
     private boolean keeps;
     private boolean areStandbys;
+    private boolean isForced;
 
     /**
      * Creates an empty change.
@@ -78,6 +79,22 @@ public final class SiteChange {
     public SiteChange asStandbys(final boolean standbys) {
         areStandbys = standbys;
         return this;
+    }
+
+    /**
+     * Sets whether the standby with the promotion right is removed even if it does not respond. That site must never be
+     * promoted afterwards, because withdrawals no longer wait for it.
+     *
+     * @param force true to remove it.
+     * @return this.
+     */
+    public SiteChange force(final boolean force) {
+        isForced = force;
+        return this;
+    }
+
+    boolean isForced() {
+        return isForced;
     }
 
     Attribution mandate() {

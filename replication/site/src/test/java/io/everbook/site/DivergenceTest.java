@@ -16,7 +16,6 @@ class DivergenceTest {
         try (TestCluster sites = new TestCluster("diverge")) {
             sites.start(0, "plant", "DIVERGENT");
             sites.start(1);
-            sites.awaitLeader();
             sites.start(2);
             TestFlow.ALL.forEach(sites::awaitReady);
             makeLead(sites);

@@ -7,6 +7,7 @@ import io.everbook.protocol.LogicVersionChangedDecoder;
 import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.protocol.OrderAcceptedDecoder;
 import io.everbook.protocol.Reason;
+import io.everbook.standby.Standby;
 import io.everbook.testing.Suite;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Tag;
@@ -72,6 +73,9 @@ class LogicVersionTest {
             sites.start(0);
             sites.start(1);
             final SiteConfig config = SiteConfig.load(sites.writeConfig(0));
+            sites.await(() -> "both to wait", () -> statuses(config)
+                .filter(status -> status.notReady().contains("a new exchange needs all its members")).count() == 2);
+            new Standby(config).override("gamma is new too");
             sites.await(() -> "the wait for gamma",
                 () -> statuses(config).anyMatch(status -> status.notReady().endsWith("waiting for gamma")));
 

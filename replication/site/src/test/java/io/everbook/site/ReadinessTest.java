@@ -1,10 +1,13 @@
 package io.everbook.site;
 
+import io.everbook.journal.JournalReader;
 import io.everbook.testing.Suite;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -28,6 +31,38 @@ class ReadinessTest {
             Journals.assertEqual(TestFlow.directories(sites, TestFlow.ALL), 5);
             List.of(0, 1).forEach(site -> assertThat(sites.process(site).out())
                 .contains("ready=true").doesNotContain("its clock"));
+            sites.succeeded();
+        }
+    }
+
+    /** The follower with the wrong clock has the longer log, so no other member can be elected. */
+    @Test
+    @Tag(Suite.SLOW)
+    void shouldKeepTheTrueTimeWhenOnlyAMemberWithAWrongClockCanLeadAndThenHandOver() {
+        try (TestCluster sites = new TestCluster("clock-ahead")) {
+            sites.start(0);
+            sites.start(1);
+            sites.start(2, "clock", Long.toString(TimeUnit.HOURS.toMillis(8)));
+            TestFlow.ALL.forEach(site -> sites.await(() -> "caught up " + site,
+                () -> sites.process(site).out().contains("CAUGHT_UP")));
+            TestFlow.define(sites);
+            final int leader = sites.awaitLeader();
+            assertThat(leader).isNotEqualTo(2);
+            sites.process(1 - leader).kill();
+            TestFlow.trade(sites, "before", 1, 5);
+            sites.process(leader).kill();
+
+            sites.start(1 - leader);
+            assertThat(sites.awaitLeader()).isEqualTo(2);
+            sites.start(leader);
+            sites.await(() -> "a switchover", () -> sites.process(2).err().contains("hands over to member")
+                && !sites.process(2).role().equals("LEADER"));
+
+            TestFlow.trade(sites, "after", 6, 1);
+            try (JournalReader journal = JournalReader.open(sites.directory(2).resolve("journal"))) {
+                journal.seek(journal.lastSequence());
+                assertThat(Instant.EPOCH.plusNanos(journal.next().timeNs())).isBefore(Instant.now().plusSeconds(1));
+            }
             sites.succeeded();
         }
     }

@@ -58,9 +58,8 @@ class ThreeSitesTest {
             final long failing = 15;
             sites.start(0);
             sites.start(1);
-            List.of(0, 1).forEach(sites::awaitReady);
             sites.start(2, "BEFORE_APPEND", Long.toString(failing));
-            sites.awaitReady(2);
+            TestFlow.ALL.forEach(sites::awaitReady);
             TestFlow.define(sites);
             TestFlow.trade(sites, "trader-1", 1, 1);
 

@@ -42,6 +42,11 @@ public final class ReplaceCommand implements Callable<Integer> {
     @Option(names = "--standby", description = "Add the new sites as standbys instead of voting members.")
     private boolean standby;
 
+    @Option(names = "--force",
+        description = "Remove the standby with the promotion right even if it does not respond. Never promote it"
+            + " afterwards.")
+    private boolean force;
+
     @Option(names = "--wait", paramLabel = "SECONDS", defaultValue = "600",
         description = "Timeout for a new site to start, and again for it to catch up (default: ${DEFAULT-VALUE}).")
     private long waitSeconds;
@@ -68,7 +73,7 @@ public final class ReplaceCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        final SiteChange change = new SiteChange(reason).keep(keep).asStandbys(standby);
+        final SiteChange change = new SiteChange(reason).keep(keep).asStandbys(standby).force(force);
         leaving.forEach(change::without);
         coming.forEach(change::with);
         final List<String> steps = new ArrayList<>();

@@ -143,15 +143,43 @@ class CombinedFaultsTest {
         order();
         Stream.of(0, 1).forEach(site -> sites.process(site).kill());
         restore(1, backup);
-        Stream.of(1, 2).forEach(sites::start);
 
-        awaitOutput(2, "beta may have lost acknowledged commands (its directory is a copy)");
-        sites.start(0);
+        assertLosesNothingWhileAlphaIsAway();
+    }
+
+    @Test
+    @Tag(Suite.SLOW)
+    void shouldElectNobodyFromAMemberThatHasGoneBackUnnoticedAndOneThatWasAway() throws IOException {
+        create("restored-volume").startAll();
+        connect(TestFlow.ALL);
+        sites.process(1).kill();
+        final Path snapshot = backUp(1);
+        Files.delete(snapshot.resolve("original.inodes"));
+        sites.start(1);
         order();
-        sites.awaitReady(1);
-        assertThat(losses).isEmpty();
-        Journals.assertEqual(TestFlow.directories(sites, TestFlow.ALL), 1);
-        sites.succeeded();
+        awaitOutput(1, "CAUGHT_UP");
+        stop(2);
+        order();
+        Stream.of(0, 1).forEach(site -> sites.process(site).kill());
+        restore(1, snapshot);
+
+        assertLosesNothingWhileAlphaIsAway();
+    }
+
+    @Test
+    @Tag(Suite.SLOW)
+    void shouldElectNobodyFromAMemberOfALaterGenerationWithoutItsLogAndOneThatWasAway() {
+        create("lost-log").startAll();
+        connect(TestFlow.ALL);
+        assertThat(at(0, "promote --planned --members alpha,beta,gamma --reason test")).endsWith("exit 0");
+        order();
+        Journals.assertEqual(TestFlow.directories(sites, TestFlow.ALL), 2);
+        sites.process(2).kill();
+        order();
+        Stream.of(0, 1).forEach(site -> sites.process(site).kill());
+        Stream.of("archive", "cluster").forEach(log -> IoUtil.delete(sites.directory(1).resolve(log).toFile(), false));
+
+        assertLosesNothingWhileAlphaIsAway();
     }
 
     @Test
@@ -164,7 +192,7 @@ class CombinedFaultsTest {
         order();
         sites.process(0).kill();
         restore(0, synced);
-        Files.deleteIfExists(sites.directory(0).resolve("original"));
+        Files.deleteIfExists(sites.directory(0).resolve("original.inodes"));
         Files.writeString(sites.directory(0).resolve("running"), "an earlier boot");
         sites.set("site.acceptLostTail", "true").start(0);
 
@@ -190,6 +218,22 @@ class CombinedFaultsTest {
         assertThat(Commands.run("audit " + sites.directory(DELTA).resolve("journal")))
             .containsSubsequence("members=1 kind=OVERRIDE", "reason: unreachable");
         sites.succeeded();
+    }
+
+    private void assertLosesNothingWhileAlphaIsAway() {
+        Stream.of(1, 2).forEach(sites::start);
+        awaitOutput(1, "beta may have lost acknowledged commands");
+        sites.start(0);
+        order();
+        sites.awaitReady(1);
+        assertThat(losses).isEmpty();
+        Journals.assertEqual(TestFlow.directories(sites, TestFlow.ALL), 1);
+        sites.succeeded();
+    }
+
+    private void stop(final int site) {
+        sites.process(site).terminate();
+        await("a stop", () -> !sites.process(site).isAlive());
     }
 
     private TestCluster create(final String name, final String... standbys) {

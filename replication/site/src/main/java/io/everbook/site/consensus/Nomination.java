@@ -22,13 +22,15 @@ import java.util.function.IntSupplier;
  * <p>In a switchover, the target requests votes as soon as Aeron allows, which is when all members have canvassed once.
  * The other members wait for twice the heartbeat timeout.
  *
- * <p>Used by the consensus module's thread, except for {@link #prefer}, {@link #founds} and {@link #hold}.
+ * <p>Used by the consensus module's thread, except for the methods that say otherwise.
  */
 public final class Nomination {
     private static final long ONE_ELECTION_NS = TimeUnit.SECONDS.toNanos(2);
     private static final int NOBODY = -2;
     /** If one of three members does not canvass, the others are nominated only after the heartbeat timeout. */
     private static final int PREFERRED = 2;
+    /** How many rounds a deferred member leaves to the others, whose first ballot may fail. */
+    private static final int LAST = 3;
 
     private final Random chance = new Random();
     private final List<SiteMember> members;
@@ -38,6 +40,7 @@ public final class Nomination {
     private volatile int elected = -1;
     private volatile Preference preference;
     private volatile boolean isHeld;
+    private volatile boolean isLast;
     private long canvassNs;
     private boolean canvassed;
     private volatile boolean isFounding;
@@ -95,6 +98,11 @@ public final class Nomination {
         isHeld = holds;
     }
 
+    /** Lets this site ask for votes only after every other member has had its turn; any thread. */
+    public void defer(final boolean defers) {
+        isLast = defers;
+    }
+
     /** The consensus module's random source, which determines the nomination delay. */
     public Random random() {
         return new Delay();
@@ -123,7 +131,8 @@ public final class Nomination {
         if (isFounding && nowNs - canvassNs < timers.canvassTimeoutNs()) {
             return members.get(0).id();
         }
-        final long waitNs = rank(elected < 0 ? lastLeader.getAsInt() : elected) * ballotNs;
+        final long waitNs =
+            (rank(elected < 0 ? lastLeader.getAsInt() : elected) + (isLast ? LAST * members.size() : 0)) * ballotNs;
         return nowNs - canvassNs < waitNs ? NOBODY : Aeron.NULL_VALUE;
     }
 

@@ -4,6 +4,7 @@ import io.everbook.logging.Log;
 import io.everbook.site.SiteConfig;
 import io.everbook.site.SiteTimers;
 import io.everbook.site.TimerProfile;
+import io.everbook.site.protocol.Clocks;
 
 import java.util.concurrent.TimeUnit;
 
@@ -22,6 +23,7 @@ final class GrayWatch {
     private long warnedNs = windowNs - WARN_INTERVAL_NS;
     private long handedOverNs;
     private long commitNs;
+    private long clockAheadNs;
     private int bad;
     private String reason = "";
 
@@ -34,6 +36,11 @@ final class GrayWatch {
     /** Notes how long a part of the log has been waiting, or had waited, for its commit. */
     void commit(final long waitedNs) {
         commitNs = Math.max(commitNs, waitedNs);
+    }
+
+    /** Notes how far this site's clock is from those of the others. */
+    void clock(final long aheadNs) {
+        clockAheadNs = aheadNs;
     }
 
     /** Whether a full second is ready for evaluation. */
@@ -71,7 +78,8 @@ final class GrayWatch {
             return "it paused for " + TimerProfile.millis(pauseNs) + " ms, gray.pauseMs=" + config.gray().pauseMs();
         }
         return isBeyond(commitNs, config.gray().commitMs())
-            ? "a commit took " + TimerProfile.millis(commitNs) + " ms, gray.commitMs=" + config.gray().commitMs() : "";
+            ? "a commit took " + TimerProfile.millis(commitNs) + " ms, gray.commitMs=" + config.gray().commitMs()
+            : Clocks.describe(clockAheadNs);
     }
 
     private static boolean isBeyond(final long measuredNs, final long limitMs) {

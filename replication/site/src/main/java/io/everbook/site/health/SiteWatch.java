@@ -5,7 +5,6 @@ import io.aeron.archive.client.AeronArchive;
 import io.everbook.logging.Log;
 import io.everbook.site.Halt;
 import io.everbook.site.PeerStatus;
-import io.everbook.site.SiteClock;
 import io.everbook.site.SiteConfig;
 import io.everbook.site.SiteMember;
 import io.everbook.site.consensus.AdaptiveTimeouts;
@@ -19,6 +18,7 @@ import io.everbook.site.inquiry.SystemSession;
 import io.everbook.site.log.LogPurge;
 import io.everbook.site.log.LogRecording;
 import io.everbook.site.log.LogSnapshots;
+import io.everbook.site.protocol.Clocks;
 import io.everbook.site.recovery.LogReach;
 import io.everbook.site.service.LeaderMoves;
 import io.everbook.site.state.DeletedLog;
@@ -38,22 +38,19 @@ import java.util.concurrent.TimeUnit;
  * determine readiness, and reports this site's checksums through the log (design rule 11).
  *
  * <p>A site is ready if it is the leader or a follower that has caught up since its start, and its clock is close to
- * those of its peers (rule 5). Readiness affects only what the site reports.
+ * those of its peers (rule 5). A leader whose clock is not close hands over to a member that is ready.
  */
 public final class SiteWatch implements Agent {
     private static final Log LOGGER = Log.of(SiteWatch.class);
     private static final long ASK_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long ASK_SOON_NS = TimeUnit.MILLISECONDS.toNanos(200);
     private static final long ASK_AT_ONCE_NS = TimeUnit.MILLISECONDS.toNanos(50);
-    private static final int SILENT_QUESTIONS = 5;
+    private static final long UNANSWERED_NS = TimeUnit.SECONDS.toNanos(5);
     private static final long PURGE_DELAY_NS = TimeUnit.SECONDS.toNanos(2);
 
     private final Map<Long, Long> askedNs = new HashMap<>();
-    private final Map<Integer, Integer> unanswered = new HashMap<>();
-    private final ClockSkew skew = new ClockSkew();
     private final SiteConfig config;
     private final SiteState state;
-    private final SiteClock clock;
     private final Aeron aeron;
     private final RoleProbe probe;
     private final StatusInquiry peers;
@@ -77,7 +74,6 @@ public final class SiteWatch implements Agent {
     private long leaderLogStart;
     private long purgedAt;
     private long purgeDueNs;
-    private volatile long clockAheadNs;
 
     /** The parts of a member that the watch reads and maintains. */
     public record Monitored(
@@ -89,7 +85,6 @@ public final class SiteWatch implements Agent {
     public SiteWatch(
         final SiteConfig config,
         final SiteState state,
-        final SiteClock clock,
         final LeaderMoves moves,
         final Nomination nomination,
         final Pauses pauses,
@@ -97,7 +92,6 @@ public final class SiteWatch implements Agent {
         final Halt halt) {
         this.config = config;
         this.state = state;
-        this.clock = clock;
         final Roster roster = Roster.of(config, state.standing().generation());
         others = roster.peers();
         aeron = InquiryClient.connect(config, "watch", halt);
@@ -114,7 +108,6 @@ public final class SiteWatch implements Agent {
         snapshots = monitored.snapshots();
         fit = monitored.fit();
         fit.addTo(state.figures());
-        state.figures().add("clockAheadUs", () -> TimeUnit.NANOSECONDS.toMicros(clockAheadNs));
         purge = new LogPurge(config, monitored.deletedLog());
         mover = new LeaderMover(config, state, moves, nomination, recording, session, LOGGER);
     }
@@ -185,6 +178,7 @@ public final class SiteWatch implements Agent {
         } else {
             commits.reset();
         }
+        gray.clock(state.standing().clockAheadNs());
         if (gray.isDue(nowNs) && gray.judge(nowNs, leads, pauses.take(), views.roundTripNs())) {
             final int target = views.fittest();
             if (target >= 0 && mover.begin(target)) {
@@ -213,11 +207,8 @@ public final class SiteWatch implements Agent {
         publishPeers();
         lastAskNs = nowNs;
         nextAskNs = nowNs + (state.caughtUp() ? ASK_INTERVAL_NS : ASK_SOON_NS) / others.size();
-        askedNs.values().removeIf(asked -> nowNs - asked > SILENT_QUESTIONS * ASK_INTERVAL_NS);
+        askedNs.values().removeIf(asked -> nowNs - asked > UNANSWERED_NS);
         final int peer = others.get(turn++ % others.size()).id();
-        if (unanswered.merge(peer, 1, Integer::sum) > SILENT_QUESTIONS) {
-            skew.forget(peer);
-        }
         askedNs.put(peers.ask(peer), nowNs);
         askedNs.remove(StatusInquiry.NOT_SENT);
     }
@@ -232,12 +223,9 @@ public final class SiteWatch implements Agent {
         if (asked == null || status.generation() != state.standing().generation().number()) {
             return;
         }
-        unanswered.put(status.member(), 0);
         views.onAnswer(status, System.nanoTime(), System.nanoTime() - asked);
         publishPeers();
-        skew.onAnswer(status, clock.readNs(), clock.wallNs(), System.nanoTime() - asked);
         state.figures().replace("roundTripUsTo", views.roundTripsUs());
-        clockAheadNs = skew.ns();
         leaderLogStart = status.leads() ? status.logStart() : leaderLogStart;
         if (status.leads() && probe.isSettled() && state.read().sequence() >= status.sequence()) {
             state.caughtUp(true);
@@ -263,8 +251,6 @@ public final class SiteWatch implements Agent {
         if (!state.caughtUp()) {
             return "catching up with the leader";
         }
-        return skew.isTooLarge() ? "its clock is " + TimeUnit.NANOSECONDS.toMillis(skew.ns())
-            + " ms ahead of its peers' median (negative: behind); the limit is "
-            + TimeUnit.NANOSECONDS.toMillis(ClockSkew.LIMIT_NS) + " ms" : "";
+        return Clocks.describe(state.standing().clockAheadNs());
     }
 }

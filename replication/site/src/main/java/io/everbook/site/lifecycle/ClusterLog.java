@@ -51,10 +51,14 @@ final class ClusterLog implements Ports.Log {
     }
 
     @Override
-    public long open() {
+    public void open() {
         create().start();
         survey = new PeerSurvey(site.config, state.standing().generation(), peers);
-        return state.logEndAtStart();
+    }
+
+    @Override
+    public long end() {
+        return member.logEnd();
     }
 
     @Override
@@ -121,8 +125,8 @@ final class ClusterLog implements Ports.Log {
     }
 
     @Override
-    public void holdElections(final boolean isHeld) {
-        member.poll(isHeld);
+    public void stand(final Ports.Candidacy candidacy) {
+        member.poll(candidacy);
     }
 
     @Override

@@ -24,6 +24,7 @@ import io.everbook.site.idle.ThreadWaker;
 import io.everbook.site.log.ArchiveTail;
 import io.everbook.site.log.ServiceSnapshot;
 import io.everbook.site.protocol.Beacon;
+import io.everbook.site.protocol.Ports;
 import io.everbook.site.recovery.LogSeed;
 import io.everbook.site.service.ClusterSide;
 import io.everbook.site.service.LeaderMoves;
@@ -133,8 +134,9 @@ public final class MemberRuntime implements AutoCloseable {
     }
 
     /** Called in every step of the protocol while the site votes. */
-    void poll(final boolean holdsElections) {
-        nomination.hold(holdsElections);
+    void poll(final Ports.Candidacy candidacy) {
+        nomination.hold(candidacy == Ports.Candidacy.NEVER);
+        nomination.defer(candidacy == Ports.Candidacy.LAST);
         if (standIn != null && standIn.poll(probe.isSettled())) {
             standIn = null;
             allocateErrorLogs();
@@ -145,6 +147,12 @@ public final class MemberRuntime implements AutoCloseable {
     /** The service may not know the leader: it may be replaying an earlier term, or have skipped this term's start. */
     int leader() {
         return probe.isSettled() ? nomination.leader() : Beacon.NONE;
+    }
+
+    /** An upper bound for the end of the log. */
+    long logEnd() {
+        final long end = contexts.logEnd();
+        return end < 0 ? state.logEndAtStart() : end;
     }
 
     /** The longest failover outage that the timers in force promise. */
@@ -184,7 +192,7 @@ public final class MemberRuntime implements AutoCloseable {
 
     private void startWatch() {
         resources.watch(
-            new SiteWatch(config, state, resources.clock, moves, nomination, pauses,
+            new SiteWatch(config, state, moves, nomination, pauses,
                 new SiteWatch.Monitored(contexts.watchArchive(), contexts.receivers(), contexts.snapshots(),
                     contexts.fit(), contexts.deletedLog()), resources.halt));
         resources.answer();

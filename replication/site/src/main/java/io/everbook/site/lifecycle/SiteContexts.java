@@ -208,6 +208,10 @@ public final class SiteContexts {
             .errorHandler(errors("consensus module"));
     }
 
+    long logEnd() {
+        return members.logEnd();
+    }
+
     /** The channel on which members receive commands, without its endpoint. */
     static String ingressChannel(final SiteConfig config) {
         return "aeron:udp?term-length=1m" + (config.standbys().sites().isEmpty() ? "" : FAR);
@@ -216,6 +220,7 @@ public final class SiteContexts {
     private ElectionClock electionClock(final ConsensusModule.Context context) {
         final ElectionClock elections =
             new ElectionClock(clock, nomination, members, sessions, fit, pauses, snapshots, context);
+        elections.stopAt(resources.parts.stopPoints());
         if (isNewGeneration) {
             elections.founds();
         }

@@ -29,7 +29,6 @@ import io.everbook.site.state.DirectoryDisk;
 import io.everbook.site.state.FailureLog;
 import io.everbook.site.state.StatusMetrics;
 import org.agrona.CloseHelper;
-import org.agrona.concurrent.SystemEpochNanoClock;
 
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -97,7 +96,10 @@ public final class SiteRoleAgent implements AutoCloseable {
             LockSupport.unpark(thread);
             CloseHelper.quietClose(thread::join);
         }
-        CloseHelper.quietClose(beacons);
+        if (thread != null && !site.halt.hasFailed()) {
+            CloseHelper.quietClose(protocol::onStop);
+        }
+        CloseHelper.quietCloseAll(beacons, journal);
         if (membership() != null) {
             membership().leave();
         }
@@ -111,8 +113,9 @@ public final class SiteRoleAgent implements AutoCloseable {
         final ProtocolSettings settings = new ProtocolSettings(config.member(),
             config.members().stream().map(SiteMember::id).toList(), Agreement.hash(config.agreement()),
             this::preferredSources, config.acceptsLostTail(), config.standbys().coldOutage(),
-            SiteSeed.read(config.directory()).generation(), config.directory().toString(), site.parts.disabled());
-        final Ports ports = new Ports(SystemEpochNanoClock.INSTANCE::nanoTime,
+            config.initialLogicVersion() > 1, SiteSeed.read(config.directory()).generation(),
+            config.directory().toString(), site.parts.disabled());
+        final Ports ports = new Ports(new ProtocolClock(site.clock),
             new DirectoryDisk(site.directory, config.directory(), config.durability()), journal, log, config.known(),
             new ProtocolReporter(site, journal));
         protocol = new SiteProtocol(settings, ports, shared, peers, System.nanoTime());
@@ -121,6 +124,7 @@ public final class SiteRoleAgent implements AutoCloseable {
         figures.add(PeerStatus.GENERATION, () -> shared.generation().number());
         figures.add(PeerStatus.MEMBERS, () -> shared.generation().members());
         figures.add(PeerStatus.OBSTACLE, () -> obstacle.ordinal());
+        figures.add("clockAheadUs", () -> TimeUnit.NANOSECONDS.toMicros(shared.clockAheadNs()));
         figures.add(PeerStatus.HEIR, shared::heirSite);
         figures.add(PeerStatus.PROVEN, () -> DrillMarker.readMs(config.directory()));
         figures.add(PeerStatus.BACKUP_MS, () -> BackupMarker.read(config.directory()).timeMs());

@@ -29,7 +29,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /** The state machine's view of the site's journal, and the receiving end of its feeds. Used by the protocol thread. */
-public final class LocalJournal implements Ports.Journal {
+public final class LocalJournal implements Ports.Journal, AutoCloseable {
     private static final int FRAGMENT_LIMIT = 32;
     /** One packet can stand for milliseconds of matching, and this thread also runs the protocol. */
     private static final long TURN_NS = TimeUnit.MILLISECONDS.toNanos(10);
@@ -41,6 +41,7 @@ public final class LocalJournal implements Ports.Journal {
     private final SiteState state;
     private final Aeron aeron;
     private final JournalSyncer forcing;
+    private final Checksums checksums;
     private JournalEnd end = JournalEnd.EMPTY;
     private StandbyReplica replica;
     private StandbyFeedReceiver receiver;
@@ -54,6 +55,7 @@ public final class LocalJournal implements Ports.Journal {
         this.aeron = aeron;
         state = site.state;
         forcing = new JournalSyncer(site.directory.journal(), () -> end().sequence());
+        checksums = new Checksums(site.directory.journal());
         if (site.directory.hasJournal()) {
             readEnds();
         }
@@ -61,6 +63,7 @@ public final class LocalJournal implements Ports.Journal {
 
     /** Applies the records that the feed has delivered. */
     public int poll(final long nowNs) {
+        checksums.closeIfIdle(nowNs);
         if (replica == null) {
             return 0;
         }
@@ -102,6 +105,11 @@ public final class LocalJournal implements Ports.Journal {
             end = new JournalEnd(Epoch.generation(now.epoch()), now.sequence(), now.chain(), state.logPosition());
         }
         return end;
+    }
+
+    @Override
+    public long checksum(final long sequence) {
+        return checksums.of(sequence);
     }
 
     @Override
@@ -165,6 +173,11 @@ public final class LocalJournal implements Ports.Journal {
             return PromotionBlocker.QUARANTINED;
         }
         return Files.exists(site.directory.differs()) ? PromotionBlocker.DIFFERS : PromotionBlocker.NONE;
+    }
+
+    @Override
+    public void close() {
+        checksums.close();
     }
 
     /** The writer is opened first, because it cuts off what a power cut has torn. */

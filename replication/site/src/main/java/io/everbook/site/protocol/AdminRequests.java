@@ -16,6 +16,7 @@ import static io.everbook.site.protocol.Procedure.require;
 final class AdminRequests {
     private static final long SECOND_PERSON_NS = TimeUnit.HOURS.toNanos(1);
     private static final long LOG_S = 10;
+    private static final long RENOUNCE_S = 3;
 
     private final SiteProtocol site;
     private final SiteView view;
@@ -102,7 +103,7 @@ final class AdminRequests {
             view.name(to) + " is not a standby or does not respond");
         require(request.isForced() || heir.site() < 0 || heir.site() == view.self, "only " + view.name(heir.site())
             + " can pass on the promotion right. If that site is permanently lost, use --force. Warning: "
-            + PromotionBlocker.RISK);
+            + PromotionBlocker.OF_ANOTHER.risk());
         site.right.renounce();
         view.decree(request.isForced() ? DecreeKind.FORCE_HEIR : DecreeKind.NAME_HEIR, to, 0, request.mandate(), false);
         return new Procedure(view).report("heir", view.name(to)).until(
@@ -136,9 +137,26 @@ final class AdminRequests {
             final ControlCommand audit =
                 view.decree(DecreeKind.OVERRIDE, 0, SiteIds.bits(removed), request.mandate(), false);
             steps.until(() -> !view.shared.decrees().contains(audit), LOG_S,
-                () -> "the log has not recorded the removal of " + view.names(removed) + ": run the command again");
+                () -> "the log has not recorded the removal of " + view.names(removed) + ": run the command again")
+                .then(() -> steps.dismissed = SiteIds.bits(removed))
+                .await(() -> isRightSettled(removed), request.isForced() ? 0 : RENOUNCE_S,
+                    () -> require(request.isForced(), stillHolds()));
         }
         return steps.then(check).then(() -> view.ports.lists().adopt(next));
+    }
+
+    /** The mark stops waiting for a removed holder, which must therefore know that it cannot be promoted. */
+    private boolean isRightSettled(final List<Integer> removed) {
+        final GenerationState.RightHolder heir = view.shared.heir();
+        return !removed.contains(heir.site()) || !site.right.guardsSafeRecords()
+            || heir.site() == view.self && site.right.hasRenounced()
+            || view.shows(heir.site(), peer -> peer.right().hasRenounced() && peer.sequence() >= heir.namedAt());
+    }
+
+    private String stillHolds() {
+        return view.name(view.shared.heir().site()) + " holds the promotion right and has not given it up. If that site"
+            + " is permanently lost, use --force, and never promote it afterwards. Warning: "
+            + PromotionBlocker.MONEY_RISK;
     }
 
     private void requireLog() {

@@ -19,7 +19,7 @@ final class Admission {
     private static final long SETTLE_NS = TimeUnit.SECONDS.toNanos(2);
     /** The same while a member is missing, which may be about to start and may hold more. */
     private static final long SETTLE_INCOMPLETE_NS = TimeUnit.SECONDS.toNanos(10);
-    /** Sites that were added after this one's configuration was written are known only by their beacons. */
+    /** Other sites may remember more than this one, and some of them are known only by their beacons. */
     private static final long LISTEN_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private final SiteView view;
@@ -32,7 +32,7 @@ final class Admission {
     private long settledNs;
     private String waitingFor = "";
 
-    /** What the member does next. An outage is a wait for the standbys alone. */
+    /** What the member does next. An outage is a wait that an operator may override. */
     enum Decision {
         WAIT, OUTAGE, VOTE, RECOVER
     }
@@ -54,14 +54,15 @@ final class Admission {
 
     Decision besideLeader(final Beacon own) {
         settledCount = 0;
-        return isIntact(own) || isCoveredByMajority() ? Decision.VOTE
+        return isIntact(own) || isCoveredByMajority() || !view.applies(Safeguard.COVER_BEFORE_VOTE) ? Decision.VOTE
             : await("a majority of the other members to hold the log entries that this site may have lost");
     }
 
     Decision withoutLeader(final Beacon own) {
         markLeader = Beacon.NONE;
         final boolean needsRecovery = needsRecovery(own);
-        final boolean mayRecover = needsRecovery && hasConsent() && view.anyLeader == Beacon.NONE;
+        final boolean mayRecover = needsRecovery && (hasConsent() || !view.applies(Safeguard.CONSENT))
+            && view.anyLeader == Beacon.NONE;
         final boolean mayBeNew = !needsRecovery && own.recovery().isNew() && own.sequence() == 0;
         if (!mayRecover && !mayBeNew || settledCount != members.size()) {
             settledCount = members.size();
@@ -75,11 +76,12 @@ final class Admission {
                 + " with site.acceptLostTail" + (own.recovery().acceptsLostTail() && isSpent(own)
                 ? ", which takes effect again after one start without it" : ""));
         }
-        waitingFor = fence.waitingFor();
+        waitingFor = mayBeNew && view.settings.awaitsAllMembers() ? fence.waitingForNewExchange() : fence.waitingFor();
         if (!waitingFor.isEmpty()) {
             return Decision.OUTAGE;
         }
-        if (mayBeNew && (view.nowNs - startNs < LISTEN_NS || !doAllAnswer() && view.nowNs - settledNs < SETTLE_NS)) {
+        if (view.nowNs - startNs < LISTEN_NS && (mayBeNew || !doAllAnswer())
+            || mayBeNew && !doAllAnswer() && view.nowNs - settledNs < SETTLE_NS) {
             return await("the other sites, in case one of them holds records");
         }
         return needsRecovery ? recovery(own) : Decision.VOTE;
@@ -104,8 +106,8 @@ final class Admission {
             return await("a site with records to respond. A new exchange needs empty directories on all sites");
         }
         if (view.safe.isOutOfReach()) {
-            return await("a site that holds the safe records up to sequence " + view.safe.sequence() + " to respond."
-                + " If none is left, './everbook promote --force' discards them");
+            return await("a site that holds the safe records up to sequence " + view.safe.mark().sequence() + " to"
+                + " respond. If none is left, './everbook promote --force' discards them");
         }
         if (view.members.stream().anyMatch(id -> id >= Epoch.SITES) || !view.applies(Safeguard.LOST_TAIL_GENERATION)) {
             return Decision.VOTE;
@@ -178,7 +180,7 @@ final class Admission {
             if (!isIntact(member)) {
                 final String cause = switch (member.recovery().trust()) {
                     case POWER_CUT -> "its machine went down";
-                    case COPIED -> "its directory is a copy";
+                    case COPIED -> "its directory is a copy or has gone back";
                     default -> "its directory was empty or restored";
                 };
                 return view.name(member.site()) + " may have lost acknowledged commands (" + cause + ")";

@@ -2,6 +2,8 @@ package io.everbook.site.protocol;
 
 import io.everbook.client.history.Lineage;
 
+import java.util.Map;
+
 /**
  * The protocol's only message between sites: a site's current state, sent ten times a second and after each change.
  *
@@ -9,10 +11,11 @@ import io.everbook.client.history.Lineage;
  * @param hops   0 if it has caught up with a leader, n if its source has n - 1, {@link #NONE} if no new records come.
  * @param leader the leader that it follows or hears itself, or {@link #NONE}.
  * @param called the sites that it asks to keep their journals synced for a planned migration.
+ * @param remembered the highest commit position that each member of its generation has announced to it.
  */
 public record Beacon(
     int site, History history, SiteIds.Version list, long agreement, Position position, int role, int hops, int leader,
-    Want want, int called, Recovery recovery) {
+    Want want, int called, Recovery recovery, Right right, Clock clock, Map<Integer, Long> remembered) {
 
     /** Stands for no site, or no number of hops. */
     public static final int NONE = -1;
@@ -36,12 +39,36 @@ public record Beacon(
     /**
      * How much a site holds.
      *
+     * @param last        its last record.
      * @param logPosition where in the log its last record came from.
      * @param synced      the last sequence that is known to be on its disk.
      * @param logEnd      an upper bound for the end of its log.
      * @param safe        the newest safe mark of its generation that it knows of, which may lie beyond its journal.
      */
-    public record Position(long sequence, long logPosition, long synced, long commitPosition, long logEnd, long safe) {
+    public record Position(
+        RecordId last, long logPosition, long synced, long commitPosition, long logEnd, RecordId safe) {
+    }
+
+    /**
+     * The two steps that precede the removal of the standby with the promotion right.
+     *
+     * @param dismissed    the sites that it is about to remove from the list.
+     * @param hasRenounced whether it has durably given up the promotion right that its last record gives it.
+     */
+    public record Right(int dismissed, boolean hasRenounced) {
+        /** Neither step. */
+        public static final Right NOTHING = new Right(0, false);
+    }
+
+    /**
+     * The machine's clock.
+     *
+     * @param offsetNs    its difference from the monotonic clock that dates the beacon.
+     * @param isConfirmed whether other sites have agreed with it, and it has not been stepped since.
+     */
+    public record Clock(long offsetNs, boolean isConfirmed) {
+        /** An older build announces no clock. */
+        public static final Clock UNKNOWN = new Clock(0, false);
     }
 
     /**
@@ -63,7 +90,7 @@ public record Beacon(
 
     /** The last sequence of its journal. */
     public long sequence() {
-        return position.sequence;
+        return position.last.sequence();
     }
 
     /** The ancestry of its generation. */
@@ -91,7 +118,7 @@ public record Beacon(
     public boolean isNewsAfter(final Beacon last) {
         return last == null || history != last.history || want != last.want || role != last.role || hops != last.hops
             || leader != last.leader || called != last.called || position.synced != last.position.synced
-            || !recovery.equals(last.recovery);
+            || !recovery.equals(last.recovery) || !right.equals(last.right);
     }
 
     boolean isServing() {

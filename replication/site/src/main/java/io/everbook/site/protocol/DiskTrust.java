@@ -21,9 +21,17 @@ final class DiskTrust {
         disk = view.ports.disk();
     }
 
+    /** Call it first, because the log's files are created again if they are missing. */
+    void checkLogFiles() {
+        reload();
+        if (isLaterMember() && view.positions.isStored() && disk.logGeneration() == 0
+            && view.applies(Safeguard.REMEMBERED_POSITIONS)) {
+            lower(Trust.LOST);
+        }
+    }
+
     /** Stores what the directory reveals before that evidence is gone. */
     void start() {
-        reload();
         final boolean isCopy = disk.isCopy() && view.applies(Safeguard.COPY_DETECTION);
         if (isCopy) {
             lower(Trust.COPIED);
@@ -31,7 +39,7 @@ final class DiskTrust {
         if (disk.hasLostUnsyncedLog()) {
             lower(Trust.POWER_CUT);
         }
-        if (hasLostLogAndJournal()) {
+        if (hasLostLog()) {
             lower(Trust.LOST);
         }
         disk.claim();
@@ -61,6 +69,13 @@ final class DiskTrust {
         if (next != spent) {
             spent = next;
             disk.write(SPENT_FILE, next == 0 ? "" : Integer.toBinaryString(next));
+        }
+    }
+
+    /** Compares the end of a member's log with what the sites remember, before the member votes. */
+    void onLogEnd(final long logEnd) {
+        if (trust == Trust.INTACT && logEnd < view.positions.ofSelf() && view.applies(Safeguard.REMEMBERED_POSITIONS)) {
+            lower(logEnd == 0 ? Trust.LOST : Trust.COPIED);
         }
     }
 
@@ -106,10 +121,15 @@ final class DiskTrust {
         return new Beacon.Recovery(trust, isNew, view.settings.acceptsLostTail(), spent, proposal, promise);
     }
 
-    /** A member of a later generation has at least the records from before it. */
-    private boolean hasLostLogAndJournal() {
-        return view.history().generation().sequence() > 0 && view.isMember(view.self) && !disk.hasLog()
-            && view.end.sequence() == 0;
+    /** A member has at least the records from before its generation, and gets the later ones from a log. */
+    private boolean hasLostLog() {
+        return isLaterMember() && !disk.hasLog() && (view.end.sequence() == 0
+            || view.end.generation() == view.history().number() && view.applies(Safeguard.REMEMBERED_POSITIONS));
+    }
+
+    /** In the first generation, a member without a log counts as new. */
+    private boolean isLaterMember() {
+        return view.history().number() > 0 && view.isMember(view.self);
     }
 
     private boolean hasHistory(final Peers.Received heard) {

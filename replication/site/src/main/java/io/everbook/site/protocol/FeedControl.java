@@ -47,7 +47,8 @@ final class FeedControl {
             progressNs = view.nowNs;
         }
         final boolean isLive = source != null && sources.isLive(source) && trouble.isEmpty();
-        isCaughtUp |= isLive && sequence >= source.sequence();
+        isLeftBehind |= isLive && view.differsFrom(source.position().last());
+        isCaughtUp |= isLive && !isLeftBehind && sequence >= source.sequence();
         hops = isLive && isCaughtUp ? source.hops() + 1 : Beacon.NONE;
         view.ports.observer().onCopying(site, view.furthest(), isCaughtUp,
             isLive ? isCaughtUp ? "" : "catching up with its source" : whyNotLive(source));
@@ -61,7 +62,7 @@ final class FeedControl {
         return hops;
     }
 
-    /** Whether a source has shown that this site's last records belong to a generation that ended before them. */
+    /** Whether a source that receives new records has shown that the history lacks this site's last records. */
     boolean isLeftBehind() {
         return isLeftBehind;
     }
@@ -84,7 +85,7 @@ final class FeedControl {
                 }
             }
             case OTHER_CHAIN -> {
-                isLeftBehind = view.end.generation() < view.history().number() && source.beacon().hops() != Beacon.NONE;
+                isLeftBehind = source.beacon().hops() != Beacon.NONE;
                 avoid("has different records up to sequence " + sequence + ": see ./everbook journal diff");
             }
             default -> { }

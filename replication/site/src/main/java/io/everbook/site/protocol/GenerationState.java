@@ -37,6 +37,7 @@ public final class GenerationState {
     private volatile long firstChecksum;
     private volatile int logicVersion = 1;
     private volatile boolean isAbandoned;
+    private volatile long clockAheadNs;
 
     /** The site with the promotion right, since which sequence, and whether the logic version has such a right. */
     record RightHolder(boolean isInForce, int site, long namedAt) {
@@ -81,6 +82,11 @@ public final class GenerationState {
     /** Whether this process has just learnt that an operator has dropped its whole generation for another. */
     public boolean isAbandoned() {
         return isAbandoned;
+    }
+
+    /** How far this site's clock is ahead of the median of the sites' clocks. */
+    public long clockAheadNs() {
+        return clockAheadNs;
     }
 
     /** Whether clients may connect. */
@@ -141,6 +147,10 @@ public final class GenerationState {
 
     void state(final SiteProtocol.State next) {
         state = next;
+    }
+
+    void clockAheadNs(final long aheadNs) {
+        clockAheadNs = aheadNs;
     }
 
     void abandon() {

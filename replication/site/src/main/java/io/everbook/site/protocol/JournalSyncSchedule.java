@@ -49,8 +49,13 @@ final class JournalSyncSchedule {
         return isMoving;
     }
 
-    /** Whether a majority of the members has a record on disk. */
+    /** Whether a majority of the members has one of this site's records on disk. */
     boolean isOnMajority(final long sequence) {
+        return view.isMajority((int) view.members.stream().filter(id -> view.syncedBy(id) >= sequence).count());
+    }
+
+    /** The same without comparing checksums, which a site that lags behind the members cannot do. */
+    boolean isReportedByMajority(final long sequence) {
         return view.isMajority(view.countMembers(peer -> peer.position().synced() >= sequence)
             + (view.isMember(view.self) && view.ports.journal().synced() >= sequence ? 1 : 0));
     }

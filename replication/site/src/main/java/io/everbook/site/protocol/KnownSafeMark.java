@@ -3,6 +3,8 @@ package io.everbook.site.protocol;
 import io.everbook.site.generation.Generation;
 
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * The newest safe mark of this generation that the site has heard of. Only a forced promotion may begin a generation
@@ -15,7 +17,7 @@ final class KnownSafeMark {
 
     private final SiteView view;
     private Generation generation;
-    private long sequence;
+    private RecordId mark = RecordId.NONE;
     private long stored;
     private long storedNs;
 
@@ -26,35 +28,43 @@ final class KnownSafeMark {
     void update() {
         if (generation != view.history().generation()) {
             generation = view.history().generation();
-            final String text = view.ports.disk().read(FILE);
-            stored = text.matches(prefix() + "\\d{1,18}") ? Long.parseLong(text.substring(prefix().length())) : 0;
-            sequence = stored;
+            mark = read();
+            stored = mark.sequence();
         }
-        if (view.end.generation() == generation.number()) {
-            sequence = Math.max(sequence, view.shared.safeMark().sequence());
+        final long own = view.shared.safeMark().sequence();
+        if (view.end.generation() == generation.number() && own > mark.sequence() && own <= view.end.sequence()) {
+            mark = view.record(own);
         }
         for (final Beacon peer : view.current) {
-            sequence = Math.max(sequence, peer.position().safe());
+            mark = peer.position().safe().sequence() > mark.sequence() ? peer.position().safe() : mark;
         }
     }
 
     void store() {
-        if (sequence > Math.max(stored, view.end.sequence()) && !view.shared.state().votes()
-            && !view.shared.state().isFinal()
-            && (stored == 0 || storedNs == 0 || view.nowNs - storedNs >= WRITE_INTERVAL_NS)) {
-            view.ports.disk().write(FILE, prefix() + sequence);
-            stored = sequence;
+        if (mark.sequence() > stored && !view.shared.state().votes() && !view.shared.state().isFinal()
+            && (stored == 0 || storedNs == 0 || view.nowNs - storedNs >= WRITE_INTERVAL_NS) && !view.holds(mark)) {
+            view.ports.disk().write(
+                FILE, prefix() + mark.sequence() + " checksum=" + Long.toHexString(mark.checksum()));
+            stored = mark.sequence();
             storedNs = view.nowNs;
         }
     }
 
-    long sequence() {
-        return sequence;
+    RecordId mark() {
+        return mark;
     }
 
-    /** Whether neither this site nor any that responds holds all safe records. */
+    /** Whether this site lacks safe records, and cannot copy them from a site that responds. */
     boolean isOutOfReach() {
-        return sequence > Math.max(view.end.sequence(), view.highestSequence());
+        return mark.sequence() > Math.max(view.end.sequence(), view.highestSequence()) || view.differsFrom(mark);
+    }
+
+    /** An older build stores no checksum. */
+    private RecordId read() {
+        final Matcher parts = Pattern.compile(prefix() + "(\\d{1,18})(?: checksum=(\\p{XDigit}{1,16}))?")
+            .matcher(view.ports.disk().read(FILE));
+        return !parts.matches() ? RecordId.NONE : new RecordId(
+            Long.parseLong(parts.group(1)), parts.group(2) == null ? 0 : Long.parseUnsignedLong(parts.group(2), 16));
     }
 
     private String prefix() {

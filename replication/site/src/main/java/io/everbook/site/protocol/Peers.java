@@ -21,8 +21,9 @@ public final class Peers {
      *
      * @param isListed whether both sites had the same list of sites. Otherwise the id may mean another site, so the
      *                 beacon is evidence of a history but counts towards no majority.
+     * @param delayNs  an upper bound for the time that this beacon took.
      */
-    public record Received(Beacon beacon, boolean isListed, long sentNs, long atNs, long roundTripNs) {
+    public record Received(Beacon beacon, boolean isListed, long sentNs, long atNs, long roundTripNs, long delayNs) {
         /** Whether the site has not fallen silent since. */
         public boolean isRecent(final long nowNs) {
             return nowNs - atNs < SILENT_NS;
@@ -34,16 +35,16 @@ public final class Peers {
         final Beacon beacon, final boolean isListed, final long sentNs, final long echoNs, final long nowNs) {
         final Received before = of(beacon.site());
         final long knownNs = before == null ? FAR_NS : before.roundTripNs;
-        final long sampleNs = echoNs != 0 && nowNs - echoNs >= 0 ? Math.min(nowNs - echoNs, 2 * FAR_NS) : knownNs;
+        final boolean hasEcho = echoNs != 0 && nowNs - echoNs >= 0;
+        final long sampleNs = hasEcho ? Math.min(nowNs - echoNs, 2 * FAR_NS) : knownNs;
         final Received[] all = heard;
         int place = 0;
         while (place < all.length && (all[place].beacon.site() != beacon.site() || all[place].isListed != isListed)) {
             place++;
         }
         final Received[] next = Arrays.copyOf(all, Math.max(all.length, place + 1));
-        next[place] =
-            new Received(beacon, isListed, sentNs, nowNs,
-                Math.min(sampleNs, knownNs + (sampleNs - knownNs) / SMOOTHING));
+        next[place] = new Received(beacon, isListed, sentNs, nowNs,
+            Math.min(sampleNs, knownNs + (sampleNs - knownNs) / SMOOTHING), hasEcho ? nowNs - echoNs : FAR_NS);
         heard = next;
     }
 

@@ -6,14 +6,31 @@ import io.everbook.site.generation.PromotionBlocker;
 import io.everbook.site.generation.SafeMarkCommand;
 
 import java.util.List;
-import java.util.function.LongSupplier;
 
 /**
  * Everything outside the state machine. All calls come from the thread that polls {@link SiteProtocol}.
- *
- * @param wallClock nanoseconds since the epoch. It dates reports and promotions; no timeout depends on it.
  */
-public record Ports(LongSupplier wallClock, Disk disk, Journal journal, Log log, Lists lists, Observer observer) {
+public record Ports(Clock clock, Disk disk, Journal journal, Log log, Lists lists, Observer observer) {
+    /** When a member may ask for votes. */
+    public enum Candidacy {
+        IN_TURN, LAST, NEVER
+    }
+
+    /**
+     * The site's clocks. Each is given as its difference from the monotonic clock that drives the state machine, so a
+     * reading does not age. No timeout depends on them.
+     */
+    public interface Clock {
+        /** The machine's clock. */
+        long wallOffsetNs();
+
+        /** The clock that stamps the log. It does not follow the steps of the machine's clock. */
+        long logOffsetNs();
+
+        /** Makes the log's clock follow the machine's clock plus a correction, either slowly or at once. */
+        void correct(long byNs, boolean jumps);
+    }
+
     /** The site's directory. Every change is atomic, and synced when the call returns. */
     public interface Disk {
         /** The content of a small file, or an empty string if it does not exist. */
@@ -34,6 +51,9 @@ public record Ports(LongSupplier wallClock, Disk disk, Journal journal, Log log,
         /** Whether the directory has a consensus log of the current generation. */
         boolean hasLog();
 
+        /** The generation that the log's files belong to, or 0 if they are missing. */
+        int logGeneration();
+
         /** Moves the log of any earlier generation aside. */
         void useLogOf(int generation);
     }
@@ -42,6 +62,9 @@ public record Ports(LongSupplier wallClock, Disk disk, Journal journal, Log log,
     public interface Journal {
         /** The last record. */
         JournalEnd end();
+
+        /** The checksum of a record before the last one, or 0 if it is deleted or cannot be read. */
+        long checksum(long sequence);
 
         /** Returns when every record is on the disk. */
         void sync();
@@ -76,8 +99,11 @@ public record Ports(LongSupplier wallClock, Disk disk, Journal journal, Log log,
 
     /** The consensus log of the current generation. It has to give Raft's guarantees and nothing more. */
     public interface Log {
-        /** Opens the stored log without voting, and returns the position of its end. */
-        long open();
+        /** Opens the stored log without voting. */
+        void open();
+
+        /** An upper bound for the end of the open log. It is exact while the site knows no leader. */
+        long end();
 
         /**
          * Whether a majority of the members has been found to have a compatible configuration. An empty log that cannot
@@ -103,8 +129,8 @@ public record Ports(LongSupplier wallClock, Disk disk, Journal journal, Log log,
         /** The position up to which this site holds the log and knows it to be committed. */
         long commitPosition();
 
-        /** Prevents this site from asking for votes, or allows it again. */
-        void holdElections(boolean isHeld);
+        /** Sets when this site may ask for votes. */
+        void stand(Candidacy candidacy);
 
         /** Sends a decree to the leader, repeatedly while it is called with the same one. Null ends that. */
         void propose(ControlCommand decree, boolean isLeaderKnown);

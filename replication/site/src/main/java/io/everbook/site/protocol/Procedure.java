@@ -18,6 +18,8 @@ final class Procedure {
     long proposal;
     /** The sites that it asks to sync their journals. */
     int called;
+    /** The sites that it is about to remove. */
+    int dismissed;
 
     private final Deque<Step> steps = new ArrayDeque<>();
     private final Map<String, Object> report = new LinkedHashMap<>();

@@ -2,6 +2,7 @@ package io.everbook.site.protocol;
 
 import io.everbook.api.Epoch;
 import io.everbook.protocol.DecreeKind;
+import io.everbook.protocol.SafetyLevel;
 import io.everbook.site.generation.Attribution;
 import io.everbook.site.generation.PromotionBlocker;
 
@@ -16,10 +17,12 @@ final class PromotionRight {
     private static final String FILE = "renounced";
 
     private final SiteView view;
+    private final DiskTrust trust;
     private String renounced;
 
-    PromotionRight(final SiteView view) {
+    PromotionRight(final SiteView view, final DiskTrust trust) {
         this.view = view;
+        this.trust = trust;
         renounced = view.ports.disk().read(FILE);
     }
 
@@ -38,11 +41,34 @@ final class PromotionRight {
         if (ofRecords != PromotionBlocker.NONE) {
             return ofRecords;
         }
+        if (view.shared.state().copies()
+            && view.current.stream().anyMatch(peer -> view.differsFrom(peer.position().last()))) {
+            return PromotionBlocker.DIFFERS;
+        }
         if (view.safe.isOutOfReach()) {
             return PromotionBlocker.LACKS_SAFE_RECORDS;
         }
         return view.end.generation() == generation && view.shared.handOver() == null ? right()
             : PromotionBlocker.NOBODY_NAMED;
+    }
+
+    /** Whether anything outside the exchange may have acted on the safe mark. */
+    boolean guardsSafeRecords() {
+        return view.shared.safeMark().hasChannels() || view.shared.safeMark().sequence() > 0
+            || view.safe.mark().sequence() > 0;
+    }
+
+    boolean hasRenounced() {
+        return !renounced.isEmpty() && renounced.equals(naming());
+    }
+
+    /** A holder that is about to be removed may not hear of its removal, so it gives up the right first. */
+    void yieldIfDismissed(final int dismissedHere) {
+        final int dismissed =
+            view.current.stream().mapToInt(peer -> peer.right().dismissed()).reduce(dismissedHere, (a, b) -> a | b);
+        if ((dismissed & SiteIds.bit(view.self)) != 0 && view.shared.heir().site() == view.self && !hasRenounced()) {
+            renounce();
+        }
     }
 
     void renounce() {
@@ -71,13 +97,22 @@ final class PromotionRight {
     private PromotionBlocker right() {
         final int heir = view.shared.heirSite();
         if (heir < 0) {
-            return view.standbys().equals(List.of(view.self)) && view.safe.sequence() == 0
-                && !view.shared.safeMark().hasChannels() ? PromotionBlocker.NONE : PromotionBlocker.NOBODY_NAMED;
+            return view.standbys().equals(List.of(view.self)) && !guardsSafeRecords() ? PromotionBlocker.NONE
+                : PromotionBlocker.NOBODY_NAMED;
         }
         if (heir != view.self) {
             return PromotionBlocker.OF_ANOTHER;
         }
-        return renounced.equals(naming()) ? PromotionBlocker.PASSED_ON : PromotionBlocker.NONE;
+        return hasRenounced() ? PromotionBlocker.PASSED_ON
+            : guardsSafeRecords() ? safeRecords() : PromotionBlocker.NONE;
+    }
+
+    /** The holder has every safe record if the mark has waited for it, and it has lost nothing that it had synced. */
+    private PromotionBlocker safeRecords() {
+        if (view.shared.safeMark().level() == SafetyLevel.DISK) {
+            return PromotionBlocker.NOT_AWAITED;
+        }
+        return trust.trust().compareTo(Trust.POWER_CUT) > 0 ? PromotionBlocker.LOST_RECORDS : PromotionBlocker.NONE;
     }
 
     private String naming() {

@@ -28,7 +28,8 @@ final class SafeMarker {
         sentNs = nowNs;
     }
 
-    void update() {
+    /** The mark waits during a fork, because an operator may drop this branch. */
+    void update(final boolean isForked) {
         if (safe != engine.sequence()) {
             safe = engine.sequence();
             advancedNs = view.nowNs;
@@ -42,7 +43,7 @@ final class SafeMarker {
         if (view.ports.journal().synced() < needed) {
             view.ports.journal().startSync();
         }
-        if (view.ownLeader == view.self && !view.shared.isEnding()
+        if (view.ownLeader == view.self && !view.shared.isEnding() && !isForked
             && view.nowNs - sentNs >= (awaited == sentFor ? RESEND_NS : MIN_INTERVAL_NS)) {
             final SafeMarkCommand mark = mark();
             if (mark.sequence() >= needed) {
@@ -59,23 +60,24 @@ final class SafeMarker {
         if (!view.applies(Safeguard.SYNC_BEFORE_MARK)) {
             return new SafeMarkCommand(generation, view.end.sequence(), holder);
         }
-        final long[] members = view.members.stream().mapToLong(this::synced).sorted().toArray();
+        final long[] members = view.members.stream().mapToLong(view::syncedBy).sorted().toArray();
         final long onMajority = members[(members.length - 1) / 2];
         return engine.level() == SafetyLevel.DISK
             ? new SafeMarkCommand(generation, onMajority, SafeMarkCommand.DISK_ONLY)
             : new SafeMarkCommand(generation, Math.min(onMajority, onStandby(holder)), holder);
     }
 
-    /** The log still names the last standby after an operator has removed it, but nothing waits for it then. */
+    /**
+     * The log still names the last standby after it has left the list or joined the members, and nothing waits for it
+     * then. A holder that has missed its migration still counts itself a standby, and could be promoted.
+     */
     private long onStandby(final int holder) {
         final List<Integer> standbys = view.standbys();
-        return standbys.isEmpty() ? Long.MAX_VALUE : standbys.stream()
+        if (standbys.isEmpty()) {
+            return view.isMember(holder) && !view.positions.hasSeen(holder) ? 0 : Long.MAX_VALUE;
+        }
+        return standbys.stream()
             .filter(id -> id == holder || !view.applies(Safeguard.MARK_OF_RIGHT_HOLDER))
-            .mapToLong(this::synced).max().orElse(0);
-    }
-
-    private long synced(final int site) {
-        return site == view.self ? view.ports.journal().synced() : view.current.stream()
-            .filter(peer -> peer.site() == site).mapToLong(peer -> peer.position().synced()).findAny().orElse(0);
+            .mapToLong(view::syncedBy).max().orElse(0);
     }
 }

@@ -21,5 +21,13 @@ public enum Safeguard {
     /** A record is marked safe when it has been synced, and not as soon as it is acknowledged. */
     SYNC_BEFORE_MARK,
     /** Only the standby that holds the promotion right counts towards the safe mark. */
-    MARK_OF_RIGHT_HOLDER
+    MARK_OF_RIGHT_HOLDER,
+    /** A member notices that its log is missing, or shorter than the sites remember. */
+    REMEMBERED_POSITIONS,
+    /** The log's clock follows the median of the sites' clocks. */
+    AGREED_CLOCK,
+    /** A member that may have lost log entries votes only when the other members cover them. */
+    COVER_BEFORE_VOTE,
+    /** A lost tail is accepted only with an operator's consent. */
+    CONSENT
 }

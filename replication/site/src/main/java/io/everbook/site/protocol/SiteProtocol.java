@@ -1,7 +1,6 @@
 package io.everbook.site.protocol;
 
 import io.everbook.api.Epoch;
-import io.everbook.client.history.Lineage;
 import io.everbook.protocol.DecreeKind;
 import io.everbook.site.generation.Attribution;
 import io.everbook.site.generation.Generation;
@@ -10,7 +9,6 @@ import io.everbook.site.generation.PromotionBlocker;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 /**
  * The state machine of one site. Its inputs are the time, the beacons in {@link Peers}, and the requests and decided
@@ -24,8 +22,6 @@ public final class SiteProtocol {
     private static final long RECENT_NS = TimeUnit.SECONDS.toNanos(5);
     /** How long a site waits for the last records before a move. Opening a new feed would take longer. */
     private static final long DRAIN_NS = TimeUnit.MILLISECONDS.toNanos(500);
-    private static final long PROBE_INTERVAL_NS = TimeUnit.SECONDS.toNanos(10);
-    private static final long PROBE_NS = TimeUnit.SECONDS.toNanos(1);
     private static final String REMOVED = "taken off the list of sites by 'everbook replace': end this site. It comes"
         + " back as a new one does, on an empty directory";
 
@@ -39,6 +35,8 @@ public final class SiteProtocol {
     private final Ports ports;
     private final GenerationState shared;
     private final SafeMarker marker;
+    private final Clocks clocks;
+    private final Listing listing;
     private final Admission admission;
     private final AdminRequests requests;
     private final long startNs;
@@ -101,7 +99,9 @@ public final class SiteProtocol {
         histories = new HistoryComparison(view);
         fence = new StandbyFence(view);
         trust = new DiskTrust(view);
-        right = new PromotionRight(view);
+        right = new PromotionRight(view, trust);
+        clocks = new Clocks(view);
+        listing = new Listing(view, nowNs);
         syncs = new JournalSyncSchedule(view);
         marker = new SafeMarker(view, nowNs);
         admission = new Admission(view, fence, nowNs);
@@ -129,25 +129,16 @@ public final class SiteProtocol {
         return syncs.isMoving() || view.nowNs - witnessedNs < LISTEN_NS && state() == State.CATCHING_UP;
     }
 
-    /**
-     * Whether beacons go to a site. One that is not listed may be serving another branch, so it is answered
-     * whenever it speaks, and probed now and then in case it has removed this site as well.
-     */
+    /** Whether beacons go to a site. */
     public boolean contacts(final int site, final boolean isListed, final long nowNs) {
-        if (shared.state() == State.REMOVED || site == view.self) {
-            return false;
-        }
-        return isListed || (shared.generation().members() & SiteIds.bit(site)) != 0
-            || view.applies(Safeguard.REMOVED_SITES)
-            && ((nowNs - startNs) % PROBE_INTERVAL_NS < PROBE_NS || Stream.of(view.peers.all())
-                .anyMatch(each -> each.beacon().site() == site && nowNs - each.atNs() < RECENT_NS));
+        return listing.contacts(site, isListed, nowNs);
     }
 
     /** Takes one step at a time of a monotonic clock. */
     public void poll(final long nowNs) {
         observe(nowNs);
         final Beacon successor = histories.successor();
-        adoptList(successor == null ? view.history() : successor.history());
+        listing.adopt(successor == null ? view.history() : successor.history());
         if (successor != null) {
             onSuccessor(successor);
         } else if (shared.handOver() != null) {
@@ -165,10 +156,16 @@ public final class SiteProtocol {
             requests.poll();
         }
         right.nameHeir();
+        right.yieldIfDismissed(requests.running().dismissed);
         ports.log().propose(shared.decrees().peek(), view.anyLeader != Beacon.NONE);
         syncs.update(called());
-        marker.update();
-        announce();
+        marker.update(histories.isForked());
+        view.positions.update(announce());
+    }
+
+    /** Stores what the site has kept in memory. Call it after the last step. */
+    public void onStop() {
+        view.positions.store();
     }
 
     long promise() {
@@ -232,8 +229,10 @@ public final class SiteProtocol {
             if (view.history().number() > 0) {
                 view.history().write(ports.disk());
             }
+            trust.checkLogFiles();
             ports.disk().useLogOf(view.history().number());
             trust.start();
+            view.positions.start();
         }
         if (!ended.isEmpty()) {
             transition(ended.equals(REMOVED) ? State.REMOVED : State.SUPERSEDED, ended);
@@ -251,6 +250,7 @@ public final class SiteProtocol {
         for (final Beacon peer : view.current) {
             seenNs[peer.site() % Epoch.SITES] = nowNs;
         }
+        clocks.update();
         trust.update();
         view.safe.store();
         if (view.history().lineage().exchangeId() == 0 && view.end.sequence() > 0) {
@@ -270,20 +270,6 @@ public final class SiteProtocol {
             ports.journal().sync();
             identified.write(ports.disk());
             enter(identified);
-        }
-    }
-
-    /** Only a site of the newest generation can vouch for a list. An empty site waits until a list includes it. */
-    private void adoptList(final History newest) {
-        final Ports.Lists lists = ports.lists();
-        for (final Peers.Received each : view.heard) {
-            final Beacon peer = each.beacon();
-            if (!peer.list().matches(lists.current().version()) && each.isRecent(view.nowNs)
-                && peer.lineage().relationTo(newest.lineage()) == Lineage.Relation.SAME) {
-                lists.offered().stream().filter(list -> list.version().matches(peer.list())
-                    && list.isBetterThan(lists.current(), view.membersOf(newest))
-                    && (list.hasSelf() || view.end.sequence() > 0)).findFirst().ifPresent(lists::adopt);
-            }
         }
     }
 
@@ -338,6 +324,7 @@ public final class SiteProtocol {
         requests.running().proposal = 0;
         requests.running().abstains = false;
         enter(own);
+        view.positions.start();
         histories.update(isWitnessed);
         fence.onNewGeneration();
         syncs.onNewGeneration();
@@ -355,6 +342,9 @@ public final class SiteProtocol {
     private void join() {
         final boolean hasLog = ports.disk().hasLog();
         final long sequence = view.end.sequence();
+        if (!hasLog) {
+            trust.onLogEnd(0);
+        }
         if (!hasLog && sequence > 0 && sequence < view.history().generation().sequence()) {
             transition(State.CATCHING_UP, "it lacks records from before this generation");
         } else if (!hasLog && view.nowNs - witnessedNs < RECENT_NS && trust.trust() == Trust.INTACT
@@ -368,6 +358,7 @@ public final class SiteProtocol {
     private void awaitAdmission() {
         final boolean hasLeader = view.heardLeader != Beacon.NONE;
         final boolean isCompatible = ports.log().isCompatible(trust::markLost);
+        trust.onLogEnd(ports.log().end());
         if (hasLeader ? histories.mustYield() : histories.blocks()) {
             admission.reset();
             ports.observer().onWaiting(histories.isForked() ? "an operator to resolve the fork"
@@ -395,7 +386,8 @@ public final class SiteProtocol {
     private void guardElections() {
         final boolean isLate = fence.isElectionLate();
         final String waitingFor = isLate ? fence.waitingFor() : "";
-        ports.log().holdElections(isLate && (histories.blocks() || !waitingFor.isEmpty()));
+        ports.log().stand(isLate && (histories.blocks() || !waitingFor.isEmpty()) ? Ports.Candidacy.NEVER
+            : clocks.isWrong() ? Ports.Candidacy.LAST : Ports.Candidacy.IN_TURN);
         ports.observer().onWaiting(waitingFor, true);
         if (!isLate || histories.blocks() || view.anyLeader != Beacon.NONE) {
             admission.reset();
@@ -415,8 +407,9 @@ public final class SiteProtocol {
     }
 
     private void supersede(final History by) {
-        end(State.SUPERSEDED, "superseded by generation " + by.number() + ", which "
-            + view.name(by.generation().founder()) + " began after sequence " + by.generation().sequence()
+        end(State.SUPERSEDED, "superseded by " + (view.end.generation() == by.number() ? "the records of its source"
+            : "generation " + by.number() + ", which " + view.name(by.generation().founder()) + " began after sequence "
+            + by.generation().sequence())
             + ". This site's records, up to " + view.end.sequence() + ", are not all part of it. Start it with"
             + " --seed-from, which keeps them as evidence");
     }
@@ -451,11 +444,10 @@ public final class SiteProtocol {
                 to == State.CATCHING_UP ? view.history().generation().sequence() : Long.MAX_VALUE);
             feed = new FeedControl(view);
         } else if (to == State.WAITING) {
-            logEnd = ports.log().open();
+            ports.log().open();
             trust.reload();
         } else if (to == State.VOTING) {
             fence.onAdmitted();
-            logEnd = Long.MAX_VALUE;
             if (from == State.WAITING) {
                 ports.log().vote();
             } else {
@@ -468,13 +460,16 @@ public final class SiteProtocol {
     private Beacon announce() {
         final boolean isLed = view.ownLeader != Beacon.NONE && !shared.isEnding();
         final long committed = state().votes() ? ports.log().commitPosition() : 0;
+        logEnd = state().votes() || state() == State.WAITING ? ports.log().end() : logEnd;
         final int hops = feed != null ? feed.hops() : isLed && ports.log().isCaughtUp() ? 0 : Beacon.NONE;
         final Beacon next = new Beacon(view.self, view.history(), ports.lists().current().version(),
-            view.settings.agreement(), new Beacon.Position(view.end.sequence(), view.end.logPosition(),
-                ports.journal().synced(), committed, logEnd, view.safe.sequence()),
+            view.settings.agreement(), new Beacon.Position(view.record(view.end.sequence()), view.end.logPosition(),
+                ports.journal().synced(), committed, logEnd, view.safe.mark()),
             role(), hops, shared.isEnding() ? Beacon.NONE : view.heardLeader,
             feed == null ? Beacon.Want.NOTHING : feed.want(), called(),
-            trust.describe(requests.running().proposal, promise));
+            trust.describe(requests.running().proposal, promise),
+            new Beacon.Right(requests.running().dismissed, right.hasRenounced()), clocks.describe(),
+            view.positions.all());
         beacon = next;
         return next;
     }

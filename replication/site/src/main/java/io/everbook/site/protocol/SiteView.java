@@ -19,6 +19,7 @@ final class SiteView {
     final Peers peers;
     final int self;
     final KnownSafeMark safe = new KnownSafeMark(this);
+    final MemberPositions positions = new MemberPositions(this);
     /** The sites that are not silent, have the same list and the same generation, and are not superseded. */
     final List<Beacon> current = new ArrayList<>();
     /** The latest beacons of all sites, however old. */
@@ -68,6 +69,38 @@ final class SiteView {
 
     History history() {
         return shared.history();
+    }
+
+    /** The time by the log's clock, in nanoseconds since the epoch. */
+    long timeNs() {
+        return nowNs + ports.clock().logOffsetNs();
+    }
+
+    /** Names one of this site's records. */
+    RecordId record(final long sequence) {
+        return new RecordId(sequence,
+            sequence == end.sequence() ? end.checksum() : sequence == 0 ? 0 : ports.journal().checksum(sequence));
+    }
+
+    /** Whether this site's journal has another record at that sequence. */
+    boolean differsFrom(final RecordId other) {
+        if (other.checksum() == 0 || other.sequence() > end.sequence()) {
+            return false;
+        }
+        final long own = record(other.sequence()).checksum();
+        return own != 0 && own != other.checksum();
+    }
+
+    /** Whether this site's journal includes a record, and therefore all before it. */
+    boolean holds(final RecordId other) {
+        return other.sequence() <= end.sequence() && !differsFrom(other);
+    }
+
+    /** How many of this site's records a site is known to have synced. */
+    long syncedBy(final int site) {
+        return site == self ? ports.journal().synced() : current.stream()
+            .filter(peer -> peer.site() == site && holds(peer.position().last()))
+            .mapToLong(peer -> peer.position().synced()).findAny().orElse(0);
     }
 
     List<Integer> membersOf(final History history) {
@@ -141,7 +174,7 @@ final class SiteView {
     /** Queues a decree, which is sent until the site sees it in the log. */
     ControlCommand decree(
         final DecreeKind kind, final int target, final int sites, final Attribution mandate, final boolean comesFirst) {
-        final ControlCommand decree = new ControlCommand(ports.wallClock().getAsLong(), kind, target, sites,
+        final ControlCommand decree = new ControlCommand(timeNs(), kind, target, sites,
             kind == DecreeKind.NAME_HEIR || kind == DecreeKind.FORCE_HEIR ? shared.heir().namedAt() : 0,
             mandate, comesFirst);
         shared.decrees().add(decree);

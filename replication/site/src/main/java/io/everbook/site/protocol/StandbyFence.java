@@ -59,6 +59,15 @@ final class StandbyFence {
             + " for './everbook standby override'";
     }
 
+    /** The same for an exchange's first election. A silent member may be running an exchange that has no leader. */
+    String waitingForNewExchange() {
+        final List<Integer> silent = isOverridden ? List.of() : view.members.stream()
+            .filter(id -> id != view.self && !view.shows(id, peer -> true)).toList();
+        return silent.isEmpty() ? waitingFor() : view.names(silent) + " to start, because a new exchange needs all its"
+            + " members. './everbook standby override' begins it without them. Warning: if one of them holds an"
+            + " earlier exchange, the two logs can mix and destroy it";
+    }
+
     /** Returns the silent standbys. The log records the override before any client can connect. */
     List<Integer> override(final Attribution mandate) {
         isOverridden = true;

@@ -92,7 +92,7 @@ final class Takeover {
                 && allNewMembers(peer -> peer.sequence() >= drained && peer.recovery().trust() == Trust.INTACT),
                 DRAIN_S, () -> "not all of " + view.names(members) + " have caught up with the members: see 'everbook"
                     + " status'")
-            .until(() -> view.ports.journal().synced() >= drained && site.syncs.isOnMajority(drained)
+            .until(() -> view.ports.journal().synced() >= drained && site.syncs.isReportedByMajority(drained)
                 && allNewMembers(peer -> peer.position().synced() >= drained), DISK_S,
                 () -> "the old or new members did not sync their journals in " + DISK_S + " s: run 'everbook doctor'")
             .await(() -> view.end.sequence() >= view.highestSequence(), DRAIN_S, () -> { })
@@ -177,8 +177,7 @@ final class Takeover {
         require(obstacle == PromotionBlocker.NONE || obstacle.yieldsToForce() && needsNoRight,
             view.name(view.self) + " was not promoted: " + PromotionBlocker.words(obstacle.ordinal())
                 + (obstacle == PromotionBlocker.OF_ANOTHER ? " (" + view.name(view.shared.heirSite()) + ")" : "")
-                + (obstacle.yieldsToForce() ? ". --force overrides this check. Warning: " + PromotionBlocker.RISK
-                : ""));
+                + (obstacle.yieldsToForce() ? ". --force overrides this check. Warning: " + obstacle.risk() : ""));
     }
 
     private void requireNoQuorum() {
@@ -213,7 +212,7 @@ final class Takeover {
     private long promotionTime() {
         return LongStream.concat(site.histories.rivalLinks().stream().mapToLong(Lineage.Link::promotedNs),
             LongStream.of(view.history().lineage().lastPromotionNs(), site.promise()))
-            .reduce(view.ports.wallClock().getAsLong(), Math::max) + 1;
+            .reduce(view.timeNs(), Math::max) + 1;
     }
 
     private void reportSession(final OutageView.SessionEnd session) {
@@ -228,7 +227,7 @@ final class Takeover {
 
     private void writeReport(final Generation generation, final long behind) {
         steps.report("site", view.name(view.self)).report("generation", number).report("members", view.names(members))
-            .report("received", Instant.EPOCH.plusNanos(view.ports.wallClock().getAsLong() - (view.nowNs - sinceNs)))
+            .report("received", Instant.EPOCH.plusNanos(view.timeNs() - (view.nowNs - sinceNs)))
             .report("person", request.mandate().person()).report("reason", request.mandate().reason())
             .report("planned", generation.isPlanned()).report("forced", request.isForced())
             .report("outage", generation.isOutage()).report("lastSequence", generation.sequence())

@@ -13,6 +13,7 @@ import io.everbook.site.inquiry.StatusInquiry;
 import io.everbook.site.protocol.Beacon;
 import io.everbook.site.protocol.History;
 import io.everbook.site.protocol.Peers;
+import io.everbook.site.protocol.RecordId;
 import io.everbook.site.state.Roster;
 import org.agrona.CloseHelper;
 
@@ -148,8 +149,10 @@ public final class PeerSurvey implements AutoCloseable {
 
     private Beacon beaconOf(final PeerStatus status) {
         return new Beacon(status.member(), History.withoutAncestors(generation), config.known().current().version(), 0,
-            new Beacon.Position(status.sequence(), status.logPosition(), 0, status.commitPosition(), Long.MAX_VALUE, 0),
+            new Beacon.Position(new RecordId(status.sequence(), 0), status.logPosition(), 0, status.commitPosition(),
+                Long.MAX_VALUE, RecordId.NONE),
             status.role(), status.notReady().isEmpty() ? 0 : Beacon.NONE, status.leader(),
-            Beacon.Want.NOTHING, 0, Beacon.Recovery.ofOlderBuild(status.fresh()));
+            Beacon.Want.NOTHING, 0, Beacon.Recovery.ofOlderBuild(status.fresh()), Beacon.Right.NOTHING,
+            Beacon.Clock.UNKNOWN, Map.of());
     }
 }

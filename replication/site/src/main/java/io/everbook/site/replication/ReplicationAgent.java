@@ -179,7 +179,7 @@ public final class ReplicationAgent implements Agent {
         if (now.list().number() > 0 && (heard == null || nowNs - heard.atNs() > 2 * INTERVAL_NS)) {
             send(link, listing.encode(buffer));
         }
-        final SiteBeaconEncoder beacon = BeaconCodec.encode(now, buffer)
+        final SiteBeaconEncoder beacon = BeaconCodec.encode(now, link.site, buffer)
             .sentNs(nowNs).echoNs(heard == null ? 0 : heard.sentNs() + nowNs - heard.atNs());
         marks.encode(beacon, heard == null ? Long.MAX_VALUE : heard.beacon().sequence(), round);
         send(link, beacon.limit());
@@ -219,7 +219,7 @@ public final class ReplicationAgent implements Agent {
         }
         final SiteBeaconDecoder from =
             new SiteBeaconDecoder().wrapAndApplyHeader(message, offset, new MessageHeaderDecoder());
-        final Beacon beacon = BeaconCodec.decode(from);
+        final Beacon beacon = BeaconCodec.decode(from, now.site());
         final boolean isListed =
             beacon.list().matches(listing.current().version()) && listing.endpoints().containsKey(beacon.site());
         peers.put(beacon, isListed, from.sentNs(), from.echoNs(), System.nanoTime());

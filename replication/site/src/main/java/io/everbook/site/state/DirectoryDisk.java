@@ -10,17 +10,18 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.UUID;
 
 /**
  * The state machine's view of the site's directory.
  *
- * <p>It recognises a copy by the change time of a file that every start writes again. No tool that copies files can
- * preserve that time. A snapshot of the whole volume does preserve it, and is not recognised.
+ * <p>It recognises a copy by the inode numbers of two files that every start replaces. That reveals a restore of
+ * which no other site can know, such as that of all sites at once. A snapshot of a whole volume keeps its inodes.
  */
 public final class DirectoryDisk implements Ports.Disk {
     private static final String ANCHOR = "original.anchor";
-    private static final String ORIGINAL = "original";
+    private static final String INODES = "original.inodes";
+    /** Releases up to 0.2.0 record the anchor's change time here. */
+    private static final String CHANGE_TIME = "original";
 
     private final SiteDirectory directory;
     private final Path root;
@@ -57,20 +58,24 @@ public final class DirectoryDisk implements Ports.Disk {
 
     @Override
     public boolean isCopy() {
-        final String recorded = read(ORIGINAL);
-        return !recorded.isEmpty() && !recorded.equals(changeTime());
+        final Path record = root.resolve(INODES);
+        return Files.exists(record) && !read(INODES).equals(inodesWith(record))
+            || Files.exists(root.resolve(CHANGE_TIME))
+            && !read(CHANGE_TIME).equals(attribute(root.resolve(ANCHOR), "unix:ctime"));
     }
 
-    /** Without the record the directory counts as the original, so a crash at any point here is harmless. */
+    /** Without a record the directory counts as the original, so a crash at any point here is harmless. */
     @Override
     public void claim() {
-        write(ORIGINAL, "");
+        write(CHANGE_TIME, "");
+        write(INODES, "");
+        write(ANCHOR, "Delete this file to declare that the directory was restored.");
         try {
-            AtomicFiles.force(Files.writeString(root.resolve(ANCHOR), UUID.randomUUID() + "\n"));
+            final Path next = Files.writeString(root.resolve(INODES + ".tmp"), "");
+            AtomicFiles.commit(Files.writeString(next, inodesWith(next) + "\n"), root.resolve(INODES));
         } catch (final IOException ex) {
-            throw new EverbookException("cannot write " + root.resolve(ANCHOR) + ": " + ex, ex);
+            throw new EverbookException("cannot write " + root.resolve(INODES) + ": " + ex, ex);
         }
-        write(ORIGINAL, changeTime());
     }
 
     @Override
@@ -79,17 +84,27 @@ public final class DirectoryDisk implements Ports.Disk {
     }
 
     @Override
+    public int logGeneration() {
+        return directory.logGeneration();
+    }
+
+    @Override
     public void useLogOf(final int generation) {
         directory.useLogOf(generation);
     }
 
-    private String changeTime() {
+    /** A copy could get one freed inode again by chance, but hardly two. */
+    private String inodesWith(final Path record) {
+        return attribute(root.resolve(ANCHOR), "unix:ino") + " " + attribute(record, "unix:ino");
+    }
+
+    private static String attribute(final Path file, final String name) {
         try {
-            return Files.getAttribute(root.resolve(ANCHOR), "unix:ctime").toString();
+            return Files.getAttribute(file, name).toString();
         } catch (final NoSuchFileException missing) {
             return "";
         } catch (final IOException ex) {
-            throw new EverbookException("cannot read " + root.resolve(ANCHOR) + ": " + ex, ex);
+            throw new EverbookException("cannot read " + file + ": " + ex, ex);
         }
     }
 }

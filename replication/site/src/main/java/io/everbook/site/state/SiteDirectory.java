@@ -23,6 +23,7 @@ import java.util.stream.Stream;
  *   incomplete    present while the site may lack acknowledged entries; removed when it is admitted
  *   history          the exchange's id and the ancestry of the generation
  *   original*        reveal whether the directory is a copy
+ *   positions        how far the log of each member is known to have reached
  *   lost-tail-spent  the sites that were in service with site.acceptLostTail still set
  *   engine.*      the engine's settings and later policies, for the journal tools
  *   seed          the peer's state when the site was seeded from it
@@ -200,14 +201,23 @@ public final class SiteDirectory implements AutoCloseable {
         return crashed;
     }
 
-    /** Puts the log of an earlier generation aside. A kill leaves what the next call completes. */
-    public void useLogOf(final int generation) {
+    /** The generation that the log belongs to. A directory without a log has the first. */
+    public int logGeneration() {
         final Path mark = cluster().resolve("generation");
         final String its = Files.exists(mark) ? SyncedFile.read(mark) : "0";
-        if (its.equals(Integer.toString(generation))) {
+        if (!its.matches("[0-9]{1,5}")) {
+            throw new EverbookException(mark + " is damaged; start the site with an empty directory");
+        }
+        return Integer.parseInt(its);
+    }
+
+    /** Puts the log of an earlier generation aside. A kill leaves what the next call completes. */
+    public void useLogOf(final int generation) {
+        final int its = logGeneration();
+        if (its == generation) {
             return;
         }
-        if (!its.matches("[0-9]{1,5}") || Integer.parseInt(its) > generation) {
+        if (its > generation) {
             throw new EverbookException("the log in " + root + " belongs to generation " + its
                 + ", but the site's file 'generation' is missing or older; copy the file from a healthy site");
         }
@@ -220,7 +230,7 @@ public final class SiteDirectory implements AutoCloseable {
         } catch (final IOException ex) {
             throw new EverbookException("cannot move the log in " + root + " aside: " + ex, ex);
         }
-        SyncedFile.write(mark, generation + "\n");
+        SyncedFile.write(cluster().resolve("generation"), generation + "\n");
         OldLogs.prune(root);
         fresh = true;
         rebootedWithoutStop = false;

@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.List;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -41,6 +42,32 @@ class HistoryTest {
     @AfterEach
     void close() {
         directory.close();
+    }
+
+    @Test
+    void shouldTellACopyFromFilesWhoseOwnerWasSetAgain() throws IOException {
+        final Path anchor = root.resolve("original.anchor");
+        disk.claim();
+        final Object changed = Files.getAttribute(anchor, "unix:ctime");
+        while (Files.getAttribute(anchor, "unix:ctime").equals(changed)) {
+            Files.setOwner(anchor, Files.getOwner(anchor));
+        }
+        assertThat(disk.isCopy()).isFalse();
+
+        Files.move(Files.copy(anchor, root.resolve("copy")), anchor, StandardCopyOption.REPLACE_EXISTING);
+        assertThat(disk.isCopy()).isTrue();
+        disk.claim();
+        assertThat(disk.isCopy()).isFalse();
+    }
+
+    @Test
+    void shouldRecogniseTheCopyOfAnEarlierRelease() throws IOException {
+        final Path anchor = Files.writeString(root.resolve("original.anchor"), "released");
+        disk.write("original", Files.getAttribute(anchor, "unix:ctime").toString());
+        assertThat(disk.isCopy()).isFalse();
+
+        disk.write("original", "2026-01-01T00:00:00Z");
+        assertThat(disk.isCopy()).isTrue();
     }
 
     @Test

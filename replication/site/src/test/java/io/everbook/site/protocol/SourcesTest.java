@@ -3,6 +3,7 @@ package io.everbook.site.protocol;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -86,8 +87,9 @@ class SourcesTest {
     private static Beacon beacon(
         final int site, final int hops, final long sequence, final long agreement, final int source) {
         return new Beacon(site, History.FIRST, new SiteIds.Version(0, 0), agreement,
-            new Beacon.Position(sequence, 0, 0, 0, 0, 0), Beacon.FOLLOWER, hops, Beacon.NONE,
-            new Beacon.Want(source, 0, 0, 0), 0, Beacon.Recovery.ofOlderBuild(false));
+            new Beacon.Position(new RecordId(sequence, 0), 0, 0, 0, 0, RecordId.NONE), Beacon.FOLLOWER, hops,
+            Beacon.NONE, new Beacon.Want(source, 0, 0, 0), 0, Beacon.Recovery.ofOlderBuild(false),
+            Beacon.Right.NOTHING, Beacon.Clock.UNKNOWN, Map.of());
     }
 
     private List<Beacon> answering() {

@@ -17,6 +17,14 @@ enum Action {
     MAJORITY_WIPED(Kind.FAULT, 1),
     DISK_RESTORED(Kind.FAULT, 3),
     ALL_DISKS_RESTORED(Kind.FAULT, 1),
+    /** The site loses its log and its vote, and keeps its journal. */
+    LOG_LOST(Kind.FAULT, 2),
+    /** A member's whole volume goes back to a snapshot, which its files do not reveal. */
+    VOLUME_RESTORED(Kind.FAULT, 2),
+    /** The leader is cut off, and each of the next leaders fails at some step of its election. */
+    ELECTIONS_INTERRUPTED(Kind.FAULT, 3),
+    /** The site restarts with a clock that is hours wrong. */
+    CLOCK_WRONG_AT_START(Kind.FAULT, 1),
     SITE_ISOLATED(Kind.FAULT, 3),
     STANDBYS_CUT_OFF(Kind.FAULT, 3),
     PARTITION(Kind.FAULT, 2),

@@ -5,9 +5,11 @@ import io.everbook.client.Loss;
 import io.everbook.client.history.Lineage;
 import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.protocol.OrderExecutedDecoder;
+import io.everbook.site.protocol.Beacon;
 import io.everbook.site.protocol.History;
 import io.everbook.site.protocol.JournalEnd;
 import io.everbook.site.protocol.Peers;
+import io.everbook.site.protocol.Trust;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.nio.ByteBuffer;
@@ -20,7 +22,6 @@ import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 
 /** Watches a whole run and throws a {@link Violation} when an invariant does not hold. */
 final class Checks {
@@ -36,7 +37,6 @@ final class Checks {
     private final Set<Long> cuts = new HashSet<>();
     private final Set<Place> starts = new HashSet<>();
     private boolean hasForked;
-    private boolean hasStartedBlind;
 
     private record Place(long origin, long promotedNs, long sequence) {
     }
@@ -52,29 +52,9 @@ final class Checks {
         }
     }
 
-    /** A site has been admitted to its log. */
-    void onVoting(final SimulatedProcess site) {
-        hasStartedBlind |= !exchanges.isEmpty() && site.shared.history().number() == 0 && site.disk.journal.length == 0
-            && IntStream.range(0, World.SITES).mapToObj(site.peers::of)
-                .allMatch(peer -> peer == null || peer.beacon().sequence() == 0);
-    }
-
-    /**
-     * Recognises a documented limit. Members with empty disks that reach no site with records start a new exchange, and
-     * Raft cannot distinguish its log from that of a former member that is still running.
-     */
-    boolean isBeyondTheGuarantees(final Violation violation) {
-        return hasStartedBlind && violation.check == Violation.Check.ONLY_COMMITTED;
-    }
-
     /** The place of an exchange in the order in which the run created them. */
     int ageOf(final long exchange) {
         return exchanges.indexOf(exchange);
-    }
-
-    void onApplying(final SimulatedProcess site, final LogEntry entry, final int members) {
-        require(Violation.Check.ONLY_COMMITTED, Integer.bitCount(entry.holders) > members / 2,
-            () -> site + " applies log entry " + entry.position + ", which no majority has stored");
     }
 
     void onDecided(final SimulatedProcess site, final StoredRecord record) {
@@ -168,14 +148,28 @@ final class Checks {
     private void onPromotion(final SimulatedProcess site, final History before) {
         final boolean isForced = site.disk.read("promotion-" + site.shared.history().number() + ".txt")
             .contains("forced=true");
-        world.coverage.onOutcome(
-            site.shared.generation().mandate().equals(Operator.MANDATE) ? "promotion" : "recovery");
+        final boolean isRecovery = !site.shared.generation().mandate().equals(Operator.MANDATE);
+        world.coverage.onOutcome(isRecovery ? "recovery" : "promotion");
+        require(Violation.Check.NO_AVOIDABLE_LOSS, !isRecovery || isAccepted(site, before),
+            () -> site + " begins a recovery that no operator has accepted");
         for (int id = 0; id < World.SITES; id++) {
             final Peers.Received peer = site.peers.of(id);
             require(Violation.Check.NO_AVOIDABLE_LOSS, isForced || peer == null || !peer.isRecent(world.nowNs())
                 || !peer.beacon().isOf(before) || peer.beacon().sequence() <= site.disk.journal.length,
                 () -> site + " was promoted with fewer records than site" + peer.beacon().site() + " offered");
         }
+    }
+
+    /** A lost tail needs an operator's setting, unless all members respond and have at worst a copied directory. */
+    private boolean isAccepted(final SimulatedProcess founder, final History before) {
+        final List<Beacon> responding = founder.members().stream().filter(id -> id != founder.id)
+            .map(founder.peers::of).filter(peer -> peer != null && peer.beacon().isOf(before))
+            .map(Peers.Received::beacon).toList();
+        return founder.machine.acceptsLostTail
+            || responding.stream().anyMatch(peer -> peer.recovery().acceptsLostTail())
+            || responding.size() == founder.members().size() - 1 && responding.stream().map(peer -> peer.recovery())
+                .allMatch(state -> state.trust() == Trust.INTACT || state.trust() == Trust.COPIED)
+                && (founder.trustBefore == Trust.INTACT || founder.trustBefore == Trust.COPIED);
     }
 
     /** Empty members can detect an existing exchange only if a site with records responds to them. */

@@ -1,5 +1,6 @@
 package io.everbook.testkit.verify.simulation;
 
+import io.everbook.site.protocol.Peers;
 import io.everbook.site.protocol.SiteIds;
 
 import java.util.List;
@@ -9,9 +10,57 @@ import java.util.concurrent.TimeUnit;
 /** Applies faults. In a covered run it skips those that would damage a second site before the first has recovered. */
 final class Faults {
     private final World world;
+    private SplittableRandom interruptions;
+    private int electionsLeft;
+    private SimulatedMachine elected;
+    private int interruptAt;
+    /** The member whose volume was last restored, while the other sites still remember more than it holds. */
+    private SimulatedMachine restored;
 
     Faults(final World world) {
         this.world = world;
+    }
+
+    void onElected(final SimulatedMachine leader) {
+        if (electionsLeft > 0) {
+            elected = leader;
+            interruptAt = world.tick + interruptions.nextInt(5);
+        }
+    }
+
+    /**
+     * A restart can make a site forget the last positions that it has seen. The manual then tells the operator to
+     * declare a restored volume.
+     */
+    void onStart(final SimulatedMachine machine) {
+        if (restored != null && restored != machine) {
+            if (restored.hasForgotten && restored.disk.read("incomplete").isEmpty()) {
+                world.coverage.onOutcome("volume-declared-by-operator");
+                restored.disk.isCopy(true);
+                restored.kill(0);
+            }
+            restored = null;
+        }
+    }
+
+    void step() {
+        if (elected != null && world.tick >= interruptAt) {
+            final SimulatedMachine victim = elected;
+            final int ticks = interruptions.nextInt(8, 30);
+            world.trace(() -> "the election of site" + victim.id + " is interrupted");
+            if (interruptions.nextInt(3) == 0) {
+                victim.kill(ticks);
+            } else {
+                cut(1 << victim.id, world.tick + ticks);
+            }
+            elected = null;
+            electionsLeft--;
+        }
+    }
+
+    void end() {
+        electionsLeft = 0;
+        elected = null;
     }
 
     /** Returns whether the fault was injected. */
@@ -32,7 +81,20 @@ final class Faults {
             case PROCESS_STALL -> target.stalledUntil = until;
             case JOURNAL_STALL -> world.machines.stream().filter(each -> each != target == (some % 2 == 0))
                 .forEach(each -> each.journalStalledUntil = until);
-            case CLOCK_STEP -> target.clockOffsetNs += TimeUnit.SECONDS.toNanos(random.nextInt(-60, 60));
+            case CLOCK_STEP -> stepClock(target, TimeUnit.SECONDS.toNanos(random.nextInt(-60, 60)));
+            case CLOCK_WRONG_AT_START -> {
+                stepClock(target, TimeUnit.HOURS.toNanos(random.nextInt(4) == 0 ? -8 : 8));
+                target.stop(0);
+            }
+            case ELECTIONS_INTERRUPTED -> {
+                interruptions = random;
+                electionsLeft = random.nextInt(1, 5);
+                cut(1 << (world.leader() == null ? target.id : world.leader().id) | -1 << World.SITES,
+                    world.tick + random.nextInt(8, 30));
+            }
+            case VOLUME_RESTORED -> {
+                return restoreVolume(target, ticks);
+            }
             case RETENTION -> applyRetention(random.nextInt(10, 60));
             case BACKUP_TARGET_AWAY -> world.backup.awayUntil = until + 2 * ticks;
             case WALLET_CRASH -> world.wallet.kill(ticks);
@@ -67,12 +129,44 @@ final class Faults {
                 victim.kill(down);
             } else if (isPowerCut) {
                 victim.damage(victim.disk, down);
+            } else if (action == Action.LOG_LOST) {
+                victim.disk.loseLog();
+                victim.damage(victim.disk, down);
             } else if (action == Action.DISK_RESTORED || action == Action.ALL_DISKS_RESTORED) {
                 victim.damage(victim.backup.copy(), down);
             } else {
                 victim.wipe(down);
             }
         }
+        return true;
+    }
+
+    private void stepClock(final SimulatedMachine machine, final long byNs) {
+        machine.clockOffsetNs += byNs;
+        world.logs.onWrongClock(machine);
+    }
+
+    /** No protocol can detect a snapshot that nobody has seen the member pass, so every other site must have. */
+    private boolean restoreVolume(final SimulatedMachine victim, final int ticks) {
+        final SimulatedProcess leader = world.leader();
+        final SimulatedDisk snapshot = victim.backup.copy();
+        if (restored != null || leader == null || leader.members().size() < 3 || !leader.members().contains(victim.id)
+            || !world.mayDamage(List.of(victim))) {
+            return false;
+        }
+        final long held = snapshot.logGeneration() == leader.shared.history().number() ? snapshot.log.length : 0;
+        for (final SimulatedMachine other : world.machines) {
+            final Peers.Received heard = other.process == null ? null : other.process.peers.of(victim.id);
+            if (other != victim && other.startAt != SimulatedMachine.NEVER && (heard == null
+                || !heard.isRecent(world.nowNs()) || world.tick < other.stalledUntil
+                || !heard.beacon().isOf(leader.shared.history()) || !heard.beacon().isOf(other.process.shared.history())
+                || heard.beacon().position().commitPosition() <= held)) {
+                return false;
+            }
+        }
+        snapshot.isCopy(false);
+        victim.damage(snapshot, ticks / 2);
+        restored = victim;
         return true;
     }
 

@@ -13,6 +13,12 @@ enum InjectedBug {
     HIGHER_NUMBER_WINS(Safeguard.ANCESTRY),
     /** This one is in the model of the log: a new leader counts the stale tail of a voter as a copy of its own log. */
     STALE_TAIL_COUNTED(null),
+    /** So is this: as in Aeron alone, a new leader commits older entries before a majority has stored its term. */
+    COMMIT_BEFORE_TERM(null),
+    LOST_LOG_TRUSTED(Safeguard.REMEMBERED_POSITIONS),
+    EARLY_VOTE(Safeguard.COVER_BEFORE_VOTE),
+    LOSS_WITHOUT_CONSENT(Safeguard.CONSENT),
+    OWN_CLOCK(Safeguard.AGREED_CLOCK),
     STANDBY_RECORDS_IGNORED(Safeguard.STANDBY_RECORDS),
     BACKUP_TRUSTED(Safeguard.COPY_DETECTION),
     SILENT_LOST_TAIL(Safeguard.LOST_TAIL_GENERATION),

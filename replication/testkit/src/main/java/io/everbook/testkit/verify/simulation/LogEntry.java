@@ -14,9 +14,9 @@ final class LogEntry {
     /** The sites that have ever stored it. Only the checks read this. */
     int holders;
 
-    /** What an entry reports. */
+    /** What an entry reports. A stored term is not part of Aeron's log, but ranks it as an entry does. */
     enum Kind {
-        TERM, CONNECT, MESSAGE, DECREE
+        STORED_TERM, TERM, CONNECT, MESSAGE, DECREE
     }
 
     LogEntry(

@@ -87,10 +87,12 @@ final class Operator {
             new AdminRequest(action, sites, isForced, world.tick % 4 != 0, MANDATE), world.nowNs(), false, answer));
     }
 
+    /** The operator heeds the warning, and begins a new exchange only if no member has the log of an earlier one. */
     boolean override() {
         boolean isGiven = false;
         for (final SimulatedProcess site : world.running()) {
-            isGiven |= site.isOutage && ask(site, StandbyAction.OVERRIDE, 0, false);
+            final boolean isNew = site.shared.history().number() == 0 && !site.disk.hasLog();
+            isGiven |= site.isOutage && !(isNew && world.hasFirstLog()) && ask(site, StandbyAction.OVERRIDE, 0, false);
         }
         hasOverridden |= isGiven;
         return isGiven;
@@ -124,8 +126,16 @@ final class Operator {
     }
 
     boolean changeList(final SimulatedProcess leader, final int sites) {
+        return changeList(leader, sites, false);
+    }
+
+    boolean changeList(final SimulatedProcess leader, final int sites, final boolean isForced) {
+        if (isForced) {
+            leader.lists.current().ids().stream().filter(id -> (sites >> id & 1) == 0)
+                .forEach(id -> world.machines.get(id).isOverruled = true);
+        }
         leader.lists.offer(new SiteIds.Version(leader.lists.current().version().number() + 1, sites));
-        return ask(leader, StandbyAction.CHANGE_LIST, sites, false);
+        return ask(leader, StandbyAction.CHANGE_LIST, sites, isForced);
     }
 
     private BooleanSupplier command(final Action action, final SimulatedMachine target, final SplittableRandom random) {
@@ -146,7 +156,7 @@ final class Operator {
             case ACCEPT_LOST_TAIL -> this::acceptLostTail;
             case MOVE -> () -> ask(target.process, StandbyAction.MOVE, aroundTarget, false);
             case REPLACE -> () -> replace(members.get(target.id % members.size()), other);
-            case REMOVE_STANDBYS -> () -> removeStandbys(target, coin ? -1 : 1 << standby.id);
+            case REMOVE_STANDBYS -> () -> removeStandbys(target, coin ? -1 : 1 << standby.id, count == 3);
             case PASS_RIGHT -> () -> ask(standby.process, StandbyAction.PASS_RIGHT, 1 << others.stream()
                 .filter(each -> each != standby && each.process != null).findFirst().orElse(target).id, coin);
             case RESTORE -> () -> world.backup.restore(random);
@@ -171,11 +181,11 @@ final class Operator {
         return leaving != Beacon.NONE;
     }
 
-    private boolean removeStandbys(final SimulatedMachine target, final int which) {
+    private boolean removeStandbys(final SimulatedMachine target, final int which, final boolean isForced) {
         final SimulatedProcess leader =
             target.process != null && target.process.isServing() ? target.process : world.leader();
         return leader != null && changeList(
-            leader, SiteIds.bits(leader.lists.current().ids()) & ~which | SiteIds.bits(leader.members()));
+            leader, SiteIds.bits(leader.lists.current().ids()) & ~which | SiteIds.bits(leader.members()), isForced);
     }
 
     /** A set of sites that includes one. It prefers those that run. */

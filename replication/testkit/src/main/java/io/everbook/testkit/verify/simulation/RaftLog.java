@@ -10,8 +10,10 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * The model of the consensus log: Raft with a pre-vote, and nothing more. It trusts its disk, followers learn of a
- * commit later than the leader, and generations are kept apart only by their numbers.
+ * The model of the consensus log, which follows the steps of Aeron's election with a site's guards. A new leader has
+ * its log copied, commits it, and appends its term's first entry only when a majority has stored the term. The log
+ * trusts its disk, followers learn of a commit later than the leader, and generations are kept apart only by their
+ * numbers.
  */
 final class RaftLog implements Ports.Log {
     private static final int TIMEOUT_TICKS = 4;
@@ -31,7 +33,8 @@ final class RaftLog implements Ports.Log {
     private int committedTerm;
     private int applied;
     private int deadline;
-    private boolean isHeld;
+    private int deferredUntil;
+    private Ports.Candidacy candidacy = Ports.Candidacy.IN_TURN;
     private boolean isCaughtUp;
     private int proposedAt = -RESEND_TICKS;
 
@@ -52,7 +55,7 @@ final class RaftLog implements Ports.Log {
         }
         if (applied < committed && !site.machine.isJournalStalled()) {
             for (final LogEntry entry : disk.log.prefix(committed).after(applied)) {
-                world.checks.onApplying(site, entry, members.size());
+                world.logs.onApplying(site, entry, members.size());
                 site.service.apply(entry);
             }
             applied = committed;
@@ -65,16 +68,19 @@ final class RaftLog implements Ports.Log {
     }
 
     void append(final LogEntry.Kind kind, final long source, final byte[] message) {
-        if (leader == site.id) {
-            store(disk.log.append(
-                new LogEntry(disk.log.length + 1, disk.term, site.machine.wallNs(), kind, source, message)));
+        if (leader == site.id && disk.log.last.term == disk.term && disk.log.last.kind != LogEntry.Kind.STORED_TERM) {
+            write(kind, source, message);
         }
     }
 
     @Override
-    public long open() {
+    public void open() {
         site.machine.crashPoint();
-        return disk.log.length;
+    }
+
+    @Override
+    public long end() {
+        return leader == Beacon.NONE ? disk.log.length : Long.MAX_VALUE;
     }
 
     @Override
@@ -87,7 +93,7 @@ final class RaftLog implements Ports.Log {
         site.machine.crashPoint();
         site.journal.rewindTo(site.shared.generation());
         disk.onVoting();
-        world.checks.onVoting(site);
+        world.logs.onVoting(site);
         generation = site.shared.generation().number();
         members = site.members();
         deadline = world.tick + world.random.nextInt(TIMEOUT_TICKS);
@@ -106,7 +112,7 @@ final class RaftLog implements Ports.Log {
         committed = 0;
         committedTerm = 0;
         applied = 0;
-        isHeld = false;
+        candidacy = Ports.Candidacy.IN_TURN;
         isCaughtUp = false;
     }
 
@@ -126,8 +132,8 @@ final class RaftLog implements Ports.Log {
     }
 
     @Override
-    public void holdElections(final boolean holds) {
-        isHeld = holds;
+    public void stand(final Ports.Candidacy next) {
+        candidacy = next;
     }
 
     /** As on real sites, a decree goes to whichever of the members leads, in whatever generation that is. */
@@ -151,9 +157,10 @@ final class RaftLog implements Ports.Log {
     }
 
     private void canvass() {
+        deferredUntil = leader == Beacon.NONE ? deferredUntil : world.tick + 3 * TIMEOUT_TICKS;
         stepDown();
         restartTimer();
-        if (!isHeld) {
+        if (candidacy == Ports.Candidacy.IN_TURN || candidacy == Ports.Candidacy.LAST && world.tick >= deferredUntil) {
             final Chain<LogEntry> log = disk.log;
             preVotes = 1 << site.id;
             members.forEach(id -> send(id, voter -> {
@@ -167,7 +174,7 @@ final class RaftLog implements Ports.Log {
 
     private void onPreVote(final int from, final int voterTerm) {
         preVotes |= preVotes == 0 ? 0 : 1 << from;
-        if (isMajority(Integer.bitCount(preVotes)) && !isHeld) {
+        if (isMajority(Integer.bitCount(preVotes)) && candidacy != Ports.Candidacy.NEVER) {
             enterTerm(Math.max(disk.term, voterTerm) + 1);
             disk.votedFor = site.id;
             votes = 1 << site.id;
@@ -197,12 +204,20 @@ final class RaftLog implements Ports.Log {
                 votes = 0;
                 leader = site.id;
                 Arrays.fill(answeredAt, world.tick);
-                append(LogEntry.Kind.TERM, site.id, null);
+                if (world.bug != InjectedBug.COMMIT_BEFORE_TERM) {
+                    write(LogEntry.Kind.STORED_TERM, site.id, null);
+                }
+                world.faults.onElected(site.machine);
             }
         }
     }
 
     private void lead() {
+        if (committed == disk.log.length && disk.log.last.term != disk.term) {
+            write(LogEntry.Kind.STORED_TERM, site.id, null);
+        } else if (committed == disk.log.length && disk.log.last.kind == LogEntry.Kind.STORED_TERM) {
+            write(LogEntry.Kind.TERM, site.id, null);
+        }
         matched[site.id] = disk.log.length;
         answeredAt[site.id] = world.tick;
         if (!isMajority(countAtLeast(answeredAt, world.tick - 2 * TIMEOUT_TICKS))) {
@@ -217,10 +232,15 @@ final class RaftLog implements Ports.Log {
                 send(id, follower -> follower.onAppend(site.id, term, log, known));
             }
             if (matched[id] > committed && isMajority(countAtLeast(matched, matched[id]))
-                && log.prefix(matched[id]).last.term == term) {
+                && (log.prefix(matched[id]).last.term == term || log.last.term != term)) {
                 commit(Math.min(log.length, matched[id]));
+                world.logs.onCommit(site, log.prefix(committed));
             }
         }
+    }
+
+    private void write(final LogEntry.Kind kind, final long source, final byte[] message) {
+        store(disk.log.append(new LogEntry(disk.log.length + 1, disk.term, site.clock.logNs(), kind, source, message)));
     }
 
     /** A follower that is far behind catches up over several ticks. */
@@ -259,7 +279,8 @@ final class RaftLog implements Ports.Log {
 
     private void commit(final int position) {
         committed = position;
-        committedTerm = disk.log.prefix(position).last.term;
+        final LogEntry last = disk.log.prefix(position).last;
+        committedTerm = last.kind == LogEntry.Kind.STORED_TERM ? committedTerm : last.term;
     }
 
     private void enterTerm(final int term) {

@@ -146,15 +146,16 @@ final class Runbook {
             listed.stream().filter(id -> leader.members().contains(id) || !world.machines.get(id).isDestroyed).toList();
         final int holder = leader.journal.engine().outage().heir();
         if (!kept.equals(listed)) {
-            operator.changeList(leader, SiteIds.bits(kept));
+            operator.changeList(leader, SiteIds.bits(kept), true);
         } else if (world.wallet.log.generation() > generation.number()) {
             world.coverage.onOutcome("wallet-refuses-older-history");
             operator.ask(leader, StandbyAction.MOVE, 1 << leader.id, false);
         } else if (world.wallet.hasRefusedAHistory()) {
             world.wallet.kill(0);
         } else if (holder != Beacon.NONE && world.machines.get(holder).isDestroyed) {
-            listed.stream().filter(id -> !leader.members().contains(id)).findFirst()
-                .ifPresent(id -> operator.ask(leader, StandbyAction.PASS_RIGHT, 1 << id, true));
+            listed.stream().filter(id -> !leader.members().contains(id)).findFirst().ifPresentOrElse(
+                id -> operator.ask(leader, StandbyAction.PASS_RIGHT, 1 << id, true),
+                () -> operator.ask(leader, StandbyAction.MOVE, 1 << leader.id, false));
         }
     }
 

@@ -33,6 +33,8 @@ final class SafeMarkChecks {
     private final List<Mark> marks = new ArrayList<>();
     /** The reports of the promotions, by the generation and the last sequence that they name. */
     private final Map<String, Founding> reports = new HashMap<>();
+    /** A site that has lost its disk can found a second generation with the same number at the same sequence. */
+    private final Map<String, Founding> foundings = new HashMap<>();
     private final List<Start> starts = new ArrayList<>();
     /** The marks that a leader has submitted while its list had no standby. */
     private final Set<ByteBuffer> withoutStandby = new HashSet<>();
@@ -44,7 +46,7 @@ final class SafeMarkChecks {
     }
 
     /** How a site began a generation, and the set of sites of its history that responded to it then. */
-    private record Founding(Way way, int founder, int responding) {
+    private record Founding(Way way, int founder, int responding, int tick) {
     }
 
     /** The first record of a promoted generation. */
@@ -68,15 +70,20 @@ final class SafeMarkChecks {
         final int responding = IntStream.range(0, World.SITES).mapToObj(site.peers::of)
             .filter(peer -> peer != null && peer.isRecent(world.nowNs()) && peer.beacon().isOf(site.shared.history()))
             .mapToInt(peer -> 1 << peer.beacon().site()).sum() | 1 << site.id;
+        final long known = site.heardSafe();
         if (report.get("planned").equals("false")) {
+            world.checks.require(Violation.Check.SAFE_RECORDS_KEPT,
+                report.get("forced").equals("true") || known <= site.disk.journal.length,
+                () -> site + " begins a generation below the safe mark " + known + ", although it has heard of it");
             reports.put(report.get("generation") + " " + report.get("lastSequence"), new Founding(
-                report.get("forced").equals("true") ? Way.FORCED_PROMOTION : unforced, site.id, responding));
+                report.get("forced").equals("true") ? Way.FORCED_PROMOTION : unforced, site.id, responding,
+                world.tick));
         }
     }
 
     void onRestore(final History next) {
         reports.put(next.number() + " " + next.generation().sequence(),
-            new Founding(Way.RESTORE, next.generation().founder(), 0));
+            new Founding(Way.RESTORE, next.generation().founder(), 0, world.tick));
     }
 
     void onSubmitted(final SimulatedProcess leader, final byte[] mark) {
@@ -169,21 +176,27 @@ final class SafeMarkChecks {
         if (by(Way.FORCED_PROMOTION, all).findAny().isPresent()) {
             return "by-forced-promotion";
         }
-        final boolean isPromoted = by(Way.PROMOTION, all).findAny().isPresent();
-        if (mark.standby == Beacon.NONE) {
-            final boolean isLost = SiteIds.of(mark.safe.syncedBy).stream().anyMatch(id -> hasLostDisk(id, shared))
-                || all.stream().anyMatch(each -> hasLostDisk(each.founder, shared));
-            return isPromoted ? "without-standby" : isLost ? "with-member-disks" : null;
+        if (ofStart.stream().anyMatch(each -> each.tick < mark.record.tick
+            && world.machines.get(each.founder).diskLostAt >= each.tick)) {
+            return "by-forgotten-promotion";
         }
-        if (hasLostDisk(mark.standby, shared)
-            || by(Way.PROMOTION, all).anyMatch(each -> hasLostDisk(each.founder, shared))) {
-            return "with-standby-disk";
+        final List<Founding> promotions = by(Way.PROMOTION, all).toList();
+        if (promotions.isEmpty()) {
+            return byLostTail(mark, shared, all);
         }
-        if (parted.stream().anyMatch(SafeMarkChecks::takesRightByForce)) {
-            return "by-overruling-standby";
+        if (promotions.stream().anyMatch(each -> world.machines.get(each.founder).isOverruled)
+            || parted.stream().anyMatch(record -> takesRightByForce(record)
+            && promotions.stream().anyMatch(each -> each.founder == record.parent.rightHolder))) {
+            return "by-overruled-standby";
         }
-        return by(Way.RECOVERY, ofStart).anyMatch(each -> (each.responding & SiteIds.bit(mark.standby)) == 0)
-            || isPromoted && !ofMark.isEmpty() && by(Way.RECOVERY, all).findAny().isPresent()
+        return by(Way.RECOVERY, all).findAny().isPresent() ? "by-missed-recovery" : null;
+    }
+
+    /** The sites that had synced the record did not respond to the recovery, or had lost their disks. */
+    private String byLostTail(final Mark mark, final DecidedRecord shared, final List<Founding> recoveries) {
+        final List<Integer> holders = SiteIds.of(mark.safe.syncedBy);
+        return recoveries.stream().anyMatch(recovery -> holders.stream()
+            .allMatch(id -> (recovery.responding & SiteIds.bit(id)) == 0 || hasLostDisk(id, shared)))
             ? "by-lost-tail" : null;
     }
 
@@ -194,7 +207,8 @@ final class SafeMarkChecks {
     }
 
     private Founding foundingOf(final Lineage.Link link) {
-        return reports.get(link.generation() + " " + link.sequence());
+        return foundings.computeIfAbsent(link.generation() + " " + link.promotedNs(),
+            key -> reports.get(link.generation() + " " + link.sequence()));
     }
 
     private static boolean lacks(final Lineage lineage, final Lineage.Link link) {

@@ -61,6 +61,9 @@ record Schedule(
         if (!isCovered && random.nextInt(4) == 0) {
             steps.addAll(random.nextInt(steps.size()), disaster(random));
         }
+        if (random.nextInt(8) == 0) {
+            steps.addAll(random.nextInt(steps.size()), behindAndDamaged(random));
+        }
         final Money money = new Money(6 << random.nextInt(4),
             random.nextInt(8) == 0 ? SafetyLevel.DISK : SafetyLevel.STANDBY, random.nextInt(8) == 0 ? 20 : 0);
         final int standbys = Math.min(World.SITES - members, random.nextInt(1, 6) / 2);
@@ -83,6 +86,14 @@ record Schedule(
                 default -> 3;
             })
             .map(action -> new Step(random.nextInt(15), false, action, random.nextLong())).toList();
+    }
+
+    /** One member falls behind, and another then loses data. Few others hold the newest entries at that moment. */
+    private static List<Step> behindAndDamaged(final SplittableRandom random) {
+        final List<Action> losses = List.of(Action.LOG_LOST, Action.DISK_WIPED, Action.DISK_RESTORED, Action.POWER_CUT);
+        return List.of(new Step(0, false, Action.MOVE, random.nextLong()),
+            new Step(random.nextInt(20, 40), false, Action.SITE_ISOLATED, random.nextLong()),
+            new Step(random.nextInt(2, 10), false, losses.get(random.nextInt(losses.size())), random.nextLong()));
     }
 
     /** Removes steps for as long as the schedule still fails. */

@@ -53,6 +53,18 @@ final class SimulatedDisk implements Ports.Disk {
         return copy;
     }
 
+    void loseLog() {
+        logGeneration = 0;
+        log = LogEntry.EMPTY_LOG;
+        term = 0;
+        votedFor = Beacon.NONE;
+    }
+
+    /** Makes the directory count as a copy, or as the original. */
+    void isCopy(final boolean is) {
+        isCopy = is;
+    }
+
     void put(final String name, final String text) {
         files.put(name, text.strip());
     }
@@ -116,16 +128,19 @@ final class SimulatedDisk implements Ports.Disk {
     }
 
     @Override
+    public int logGeneration() {
+        return logGeneration;
+    }
+
+    @Override
     public void useLogOf(final int generation) {
         machine.crashPoint();
         if (generation < logGeneration) {
             throw new IllegalStateException("generation " + generation + " is older than the log's, " + logGeneration);
         }
         if (generation > logGeneration) {
+            loseLog();
             logGeneration = generation;
-            log = LogEntry.EMPTY_LOG;
-            term = 0;
-            votedFor = Beacon.NONE;
             isLogOpen = false;
             hasLostUnsyncedLog = false;
         }

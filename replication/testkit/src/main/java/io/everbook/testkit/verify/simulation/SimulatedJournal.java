@@ -111,6 +111,11 @@ final class SimulatedJournal implements Ports.Journal {
     }
 
     @Override
+    public long checksum(final long sequence) {
+        return sequence < disk.deleted ? 0 : disk.journal.prefix(sequence).last.end().checksum();
+    }
+
+    @Override
     public void sync() {
         site.machine.crashPoint();
         disk.journalSynced = disk.journal.length;

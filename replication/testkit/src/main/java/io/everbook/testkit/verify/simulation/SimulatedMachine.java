@@ -22,9 +22,13 @@ final class SimulatedMachine {
     boolean isDestroyed;
     /** Whether it has lost data and has not caught up since. */
     boolean isDamaged;
+    /** Whether it may have lost log entries and has not been admitted since. */
+    boolean hasForgotten;
     int damagedAt = -1;
     /** When its disk was last wiped or restored, which loses even synced data. */
     int diskLostAt = -1;
+    /** Whether an operator has forced its removal. */
+    boolean isOverruled;
 
     /** Ends the process wherever it is. */
     static final class Crash extends RuntimeException {
@@ -44,6 +48,7 @@ final class SimulatedMachine {
         try {
             if (process == null && world.tick >= startAt && !isDestroyed) {
                 world.network.onStart(id);
+                world.faults.onStart(this);
                 process = new SimulatedProcess(this);
             }
             if (process != null && world.tick >= stalledUntil) {
@@ -72,6 +77,10 @@ final class SimulatedMachine {
 
     void stop(final int downTicks) {
         if (process != null) {
+            final int countdown = crashCountdown;
+            crashCountdown = 0;
+            process.protocol.onStop();
+            crashCountdown = countdown;
             disk.onCleanStop();
         }
         kill(downTicks);
@@ -82,6 +91,7 @@ final class SimulatedMachine {
         diskLostAt = left == disk ? diskLostAt : world.tick;
         disk = left;
         isDamaged = true;
+        hasForgotten = true;
         damagedAt = world.tick;
     }
 

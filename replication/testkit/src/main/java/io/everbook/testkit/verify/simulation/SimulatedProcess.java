@@ -8,10 +8,12 @@ import io.everbook.site.protocol.Ports;
 import io.everbook.site.protocol.ProtocolSettings;
 import io.everbook.site.protocol.SiteIds;
 import io.everbook.site.protocol.SiteProtocol;
+import io.everbook.site.protocol.Trust;
 
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /**
  * One run of a site's process: the production state machine with simulated ports, and the status that it would report.
@@ -27,6 +29,7 @@ final class SimulatedProcess implements Ports.Observer {
     final SimulatedLists lists;
     final SimulatedJournal journal;
     final SimulatedService service;
+    final SimulatedClock clock;
     final RaftLog log;
     final SiteProtocol protocol;
     String waitingFor = "";
@@ -34,6 +37,8 @@ final class SimulatedProcess implements Ports.Observer {
     String fork = "";
     String notReady = "";
 
+    /** What the site announced about its disk before its present step. */
+    Trust trustBefore;
     private History history;
     private boolean wasLeader;
 
@@ -46,11 +51,12 @@ final class SimulatedProcess implements Ports.Observer {
         lists = new SimulatedLists(this);
         journal = new SimulatedJournal(this);
         service = new SimulatedService(this);
+        clock = new SimulatedClock(machine);
         log = new RaftLog(this);
         protocol = new SiteProtocol(
-            new ProtocolSettings(id, world.firstMembers, 0, List::of, machine.acceptsLostTail, false,
+            new ProtocolSettings(id, world.firstMembers, 0, List::of, machine.acceptsLostTail, false, true,
                 disk.seededGeneration, toString(), world.bug == null ? Set.of() : world.bug.disabled),
-            new Ports(machine::wallNs, disk, journal, log, lists, this), shared, peers, world.nowNs());
+            new Ports(clock, disk, journal, log, lists, this), shared, peers, world.nowNs());
         history = shared.history();
     }
 
@@ -58,16 +64,18 @@ final class SimulatedProcess implements Ports.Observer {
         world.network.deliver(id);
         log.step();
         journal.step();
+        trustBefore = protocol.beacon().recovery().trust();
         protocol.poll(world.nowNs());
         if (wasLeader != log.leads()) {
             wasLeader = log.leads();
             world.trace(() -> this + (wasLeader ? " leads" : " stops leading") + " at sequence " + disk.journal.length);
         }
         final Beacon beacon = protocol.beacon();
+        final long sentNs = world.nowNs();
         for (int other = 0; other < World.SITES; other++) {
             if (lists.reaches(other)
                 && protocol.contacts(other, lists.current().ids().contains(other), world.nowNs())) {
-                send(other, to -> to.onBeacon(beacon));
+                send(other, to -> to.onBeacon(beacon, sentNs));
                 final Peers.Received heard = peers.of(other);
                 if (heard != null && heard.isRecent(world.nowNs()) && beacon.feeds(heard.beacon())) {
                     journal.feed(heard.beacon());
@@ -85,6 +93,13 @@ final class SimulatedProcess implements Ports.Observer {
 
     List<Integer> members() {
         return shared.history().number() == 0 ? world.firstMembers : SiteIds.of(shared.generation().members());
+    }
+
+    /** The newest safe mark that the sites of its generation last announced to it. */
+    long heardSafe() {
+        return IntStream.range(0, World.SITES).mapToObj(peers::of)
+            .filter(peer -> peer != null && peer.isRecent(world.nowNs()) && peer.beacon().isOf(shared.history()))
+            .mapToLong(peer -> peer.beacon().position().safe().sequence()).max().orElse(0);
     }
 
     boolean isServing() {
@@ -141,11 +156,11 @@ final class SimulatedProcess implements Ports.Observer {
         return "site" + id;
     }
 
-    private void onBeacon(final Beacon beacon) {
+    private void onBeacon(final Beacon beacon, final long sentNs) {
         final boolean isSameList = beacon.list().matches(lists.current().version());
         if (!isSameList) {
             lists.offer(beacon.list());
         }
-        peers.put(beacon, isSameList && lists.knows(beacon.site()), 0, world.nowNs(), world.nowNs());
+        peers.put(beacon, isSameList && lists.knows(beacon.site()), sentNs, sentNs, world.nowNs());
     }
 }

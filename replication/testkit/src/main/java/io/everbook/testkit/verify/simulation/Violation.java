@@ -14,10 +14,12 @@ final class Violation extends RuntimeException {
         NO_AVOIDABLE_LOSS,
         /** No command is executed twice. */
         EXACTLY_ONCE,
-        /** Journals hold only committed records, and a generation has one record per sequence. */
+        /** No election can drop a committed entry, and a generation has one record per sequence. */
         ONLY_COMMITTED,
         /** Sites that can reach each other serve one history, and only an operator settles a fork. */
         ONE_HISTORY,
+        /** One wrong clock does not move the log's time ahead. */
+        LOG_TIME,
         /** After the faults have ended, the runbook restores the service. */
         RECOVERY,
         /** In each asset, the balances sum to the outstanding amount. */

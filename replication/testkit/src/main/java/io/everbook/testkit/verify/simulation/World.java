@@ -29,6 +29,8 @@ final class World {
     final Coverage coverage;
     final EventBuffer events = new EventBuffer();
     final Checks checks = new Checks(this);
+    final LogChecks logs = new LogChecks(this);
+    final Faults faults = new Faults(this);
     final MoneyChecks money = new MoneyChecks(this);
     final Operator operator = new Operator(this);
     final SimulatedNetwork network = new SimulatedNetwork(this);
@@ -41,7 +43,6 @@ final class World {
     /** The machine that has most recently taken a step towards another generation. */
     SimulatedMachine changing;
 
-    private final Faults faults = new Faults(this);
     private final List<String> trace;
     private boolean isHealed;
 
@@ -71,10 +72,6 @@ final class World {
             coverage.onCheck(Violation.Check.NO_EXCEPTION);
             return null;
         } catch (final Violation violation) {
-            if (checks.isBeyondTheGuarantees(violation)) {
-                coverage.onOutcome("new-exchange-met-a-running-member");
-                return null;
-            }
             return violation;
         } catch (final RuntimeException ex) {
             return new Violation(
@@ -99,6 +96,7 @@ final class World {
             wallet.step();
             backup.step();
             operator.step();
+            faults.step();
         }
     }
 
@@ -127,6 +125,12 @@ final class World {
     /** The members of the highest generation that a running site knows. */
     List<Integer> members() {
         return newest(site -> true).map(SimulatedProcess::members).orElse(firstMembers);
+    }
+
+    /** Whether a member still has a log of the first generation, with which it could vote. */
+    boolean hasFirstLog() {
+        return firstMembers.stream().map(machines::get)
+            .anyMatch(each -> !each.hasForgotten && each.disk.logGeneration() == 0 && each.disk.log.length > 0);
     }
 
     boolean mayDamage(final List<SimulatedMachine> victims) {
@@ -162,6 +166,7 @@ final class World {
         isHealed = true;
         wallet.crashCountdown = 0;
         network.heal();
+        faults.end();
         operator.interrupt();
         for (final SimulatedMachine machine : machines) {
             machine.stalledUntil = 0;

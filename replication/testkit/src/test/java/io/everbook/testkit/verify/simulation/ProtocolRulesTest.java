@@ -50,14 +50,19 @@ class ProtocolRulesTest {
     }
 
     @Test
+    void shouldRecoverByItselfFromSnapshotsOfAllMembersThatTheStandbyHasSeenThemPass() {
+        restoreVolumesOfMembers();
+        world.run(100);
+
+        assertThat(world.leader().shared.history().number()).isPositive();
+        assertThat(world.clients).allMatch(client -> client.answeredAt > 150);
+    }
+
+    @Test
     void shouldNotStartFromUnrecognisedSnapshotsThatLackWhatTheStandbyHolds() {
-        final List<SimulatedMachine> members = world.machines.subList(0, STANDBY);
-        members.forEach(member -> member.backup = member.disk.copy());
-        world.run(50);
-        for (final SimulatedMachine member : members) {
-            member.backup.claim();
-            member.damage(member.backup, 0);
-        }
+        restoreVolumesOfMembers();
+        world.machines.get(STANDBY).kill(0);
+        world.machines.get(STANDBY).disk.put("positions", "");
         world.run(100);
 
         assertThat(world.leader()).isNull();
@@ -96,6 +101,16 @@ class ProtocolRulesTest {
 
         assertThat(site(STANDBY).journal.synced()).isGreaterThanOrEqualTo(written);
         assertThat(site(0).journal.synced()).isZero();
+    }
+
+    private void restoreVolumesOfMembers() {
+        final List<SimulatedMachine> members = world.machines.subList(0, STANDBY);
+        members.forEach(member -> member.backup = member.disk.copy());
+        world.run(50);
+        for (final SimulatedMachine member : members) {
+            member.backup.claim();
+            member.damage(member.backup, 0);
+        }
     }
 
     private SimulatedProcess site(final int id) {

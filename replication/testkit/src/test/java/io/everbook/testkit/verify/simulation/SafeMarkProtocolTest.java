@@ -1,10 +1,18 @@
 package io.everbook.testkit.verify.simulation;
 
 import io.everbook.api.AwaitSafe;
+import io.everbook.embedded.LogCommands;
+import io.everbook.protocol.SafetyLevel;
 import io.everbook.protocol.StandbyAction;
 import io.everbook.site.generation.AdminRequest;
+import io.everbook.site.protocol.SiteIds;
+import io.everbook.site.protocol.SiteProtocol;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -41,7 +49,11 @@ class SafeMarkProtocolTest {
         world.run(20);
         assertThat(world.leader().journal.synced()).isPositive().isEqualTo(synced);
 
-        world.operator.changeList(world.leader(), MEMBERS);
+        world.leader().lists.offer(new SiteIds.Version(1, MEMBERS));
+        assertThat(ask(world.leader().id, StandbyAction.CHANGE_LIST, MEMBERS, false).text())
+            .contains("site3 holds the promotion right", "--force", "a withdrawal that was paid");
+        assertThat(safe()).isLessThan(awaited);
+        world.operator.changeList(world.leader(), MEMBERS, true);
         world.run(40);
 
         assertThat(safe()).isGreaterThanOrEqualTo(awaited);
@@ -105,8 +117,112 @@ class SafeMarkProtocolTest {
         assertThat(ask(0, StandbyAction.PROMOTE, 0, true).isDone()).isTrue();
     }
 
+    @Test
+    void shouldRemoveTheHolderOnlyAfterItHasGivenUpTheRight() {
+        start(1);
+        final SimulatedProcess holder = world.machines.get(HOLDER).process;
+        world.operator.changeList(world.leader(), MEMBERS);
+        while (!holder.protocol.beacon().right().hasRenounced()) {
+            assertThat(world.leader().lists.current().ids()).contains(HOLDER);
+            world.run(1);
+        }
+        isolate(HOLDER);
+        world.run(40);
+        assertThat(world.leader().lists.current().ids()).doesNotContain(HOLDER);
+        loseMembers();
+
+        assertThat(ask(HOLDER, StandbyAction.PROMOTE, 0, false).text()).contains("has passed the promotion right");
+    }
+
+    @Test
+    void shouldWaitForAHolderThatHasMissedItsOwnMigration() {
+        start(2);
+        final int entries = world.leader().disk.log.length;
+        world.operator.ask(world.leader(), StandbyAction.MOVE, 0b11111, false);
+        while (world.leader().disk.log.after(entries).stream().noneMatch(each -> each.kind == LogEntry.Kind.DECREE)) {
+            world.run(1);
+        }
+        isolate(HOLDER);
+        world.run(60);
+        assertThat(world.members()).hasSize(5);
+
+        final long awaited = awaitSafe();
+        assertThat(safe()).isLessThan(awaited);
+        world.network.heal();
+        world.run(60);
+        assertThat(safe()).isGreaterThanOrEqualTo(awaited);
+    }
+
+    @Test
+    void shouldPromoteAStandbyThatTheMarkDoesNotWaitForOnlyByForce() {
+        start(1, SafetyLevel.DISK);
+        loseMembers();
+
+        assertThat(ask(HOLDER, StandbyAction.PROMOTE, 0, false).text())
+            .contains("the safety level is DISK", "--force", "a withdrawal that was paid");
+        assertThat(ask(HOLDER, StandbyAction.PROMOTE, 0, true).isDone()).isTrue();
+    }
+
+    @Test
+    void shouldPromoteARestoredStandbyThatHasNotSeenALeaderOnlyByForce() {
+        start(1);
+        final SimulatedMachine standby = world.machines.get(HOLDER);
+        final SimulatedDisk backup = standby.disk.copy();
+        awaitSafe();
+        loseMembers();
+        standby.damage(backup, 0);
+        world.run(30);
+
+        assertThat(ask(HOLDER, StandbyAction.PROMOTE, 0, false).text()).contains("empty or restored", "--force");
+    }
+
+    /** An earlier release could feed a standby records that the log then dropped. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 500})
+    void shouldNeitherCountNorPromoteAStandbyOnAnotherChain(final int voidRecords) {
+        start(1);
+        final SimulatedMachine standby = world.machines.get(HOLDER);
+        appendVoidRecords(standby.process, voidRecords);
+        world.network.outOf(~(1 << HOLDER), link -> link.cutUntil = world.tick + 100);
+
+        final long awaited = awaitSafe();
+        assertThat(safe()).isLessThan(awaited);
+        world.run(100);
+
+        assertThat(safe()).isLessThan(awaited);
+        assertThat(standby.process.shared.state()).isEqualTo(SiteProtocol.State.SUPERSEDED);
+        loseMembers();
+        assertThat(ask(HOLDER, StandbyAction.PROMOTE, 0, true).isDone()).isFalse();
+    }
+
+    @Test
+    void shouldNotPromoteAStandbyThatASurvivingMemberContradicts() {
+        start(1);
+        appendVoidRecords(world.machines.get(HOLDER).process, 500);
+        isolate(HOLDER);
+        world.run(20);
+        world.machines.subList(1, HOLDER).forEach(member -> member.kill(1_000));
+        world.run(30);
+        world.network.heal();
+
+        assertThat(ask(HOLDER, StandbyAction.PROMOTE, 0, false).text()).contains("differs from that of its source");
+    }
+
+    private static void appendVoidRecords(final SimulatedProcess standby, final int count) {
+        final byte[] tick = new byte[64];
+        final int length = new LogCommands(new UnsafeBuffer(tick), SimulatedService.PARTITION).timeAdvanced();
+        for (int i = 0; i < count; i++) {
+            standby.journal.decide(standby.clock.logNs(), 1, 0, Arrays.copyOf(tick, length));
+        }
+    }
+
     private void start(final int standbys) {
-        world = new World(new Schedule(1, HOLDER, standbys, false, false, List.of()), null, new Coverage(), null);
+        start(standbys, SafetyLevel.STANDBY);
+    }
+
+    private void start(final int standbys, final SafetyLevel level) {
+        world = new World(new Schedule(1, HOLDER, standbys, false, false, new Schedule.Money(0, level, 0), List.of()),
+            null, new Coverage(), null);
         world.machines.subList(0, HOLDER + standbys).forEach(machine -> machine.startAt = 0);
         world.run(50);
     }

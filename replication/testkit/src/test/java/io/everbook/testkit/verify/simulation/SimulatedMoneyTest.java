@@ -83,7 +83,7 @@ class SimulatedMoneyTest {
         quiet.machines.subList(0, OTHER).forEach(machine -> machine.startAt = 0);
         quiet.run(50);
         quiet.operator.ask(quiet.machines.get(0).process, StandbyAction.MOVE, 0b1011, false);
-        while (!standby.process.shared.isEnding()) {
+        while (!standby.process.shared.isEnding() && standby.process.shared.history().number() == 0) {
             assertThat(quiet.tick).isLessThan(200);
             quiet.run(1);
         }

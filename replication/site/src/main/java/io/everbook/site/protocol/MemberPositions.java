@@ -1,0 +1,103 @@
+package io.everbook.site.protocol;
+
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * Remembers the highest commit position that each member of this generation has announced. A log never shrinks below
+ * it, so a member that starts with less has gone back, whatever happened to its disk.
+ *
+ * <p>A position matters when its member is away. It is stored then, when this site stops, and once a minute.
+ */
+final class MemberPositions {
+    private static final String FILE = "positions";
+    private static final Pattern ENTRY = Pattern.compile("(?m)^(\\d{1,9})=(\\d{1,18})$");
+    private static final long AWAY_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final long INTERVAL_NS = TimeUnit.MINUTES.toNanos(1);
+
+    private final SiteView view;
+    private final Map<Integer, Long> positions = new TreeMap<>();
+    private Map<Integer, Long> stored = Map.of();
+    private long storedNs;
+
+    MemberPositions(final SiteView view) {
+        this.view = view;
+    }
+
+    /** Whether this site has prepared a log for its generation before. */
+    boolean isStored() {
+        return view.ports.disk().read(FILE).startsWith(heading());
+    }
+
+    /** Call it when the log's files belong to the site's generation. */
+    void start() {
+        positions.clear();
+        if (isStored()) {
+            ENTRY.matcher(view.ports.disk().read(FILE)).results()
+                .forEach(entry -> positions.put(Integer.valueOf(entry.group(1)), Long.valueOf(entry.group(2))));
+            stored = Map.copyOf(positions);
+            storedNs = view.nowNs;
+        } else {
+            write();
+        }
+    }
+
+    void update(final Beacon own) {
+        remember(own);
+        view.current.forEach(this::remember);
+        final long ageNs = view.nowNs - storedNs;
+        if (ageNs >= INTERVAL_NS || ageNs >= AWAY_NS && positions.keySet().stream().anyMatch(this::isUrgent)) {
+            store();
+        }
+    }
+
+    void store() {
+        if (!positions.equals(stored) && !view.shared.state().isFinal()) {
+            write();
+        }
+    }
+
+    Map<Integer, Long> all() {
+        return Map.copyOf(positions);
+    }
+
+    /** Whether a member is known to have taken part in this generation. */
+    boolean hasSeen(final int member) {
+        return positions.containsKey(member);
+    }
+
+    /** The position that this site's log has reached, as far as it or any site that responds remembers. */
+    long ofSelf() {
+        return view.current.stream()
+            .filter(peer -> view.isMember(peer.site()) || view.applies(Safeguard.STANDBY_RECORDS))
+            .mapToLong(peer -> peer.remembered().getOrDefault(view.self, 0L))
+            .reduce(positions.getOrDefault(view.self, 0L), Math::max);
+    }
+
+    private void remember(final Beacon site) {
+        if (site.position().commitPosition() > 0 && site.history().number() == view.history().number()) {
+            positions.merge(site.site(), site.position().commitPosition(), Math::max);
+        }
+    }
+
+    private boolean isUrgent(final int member) {
+        final Peers.Received heard = view.peers.of(member);
+        return !stored.containsKey(member)
+            || heard != null && view.nowNs - heard.atNs() >= AWAY_NS && stored.get(member) < positions.get(member);
+    }
+
+    private void write() {
+        view.ports.disk().write(FILE, heading() + positions.entrySet().stream()
+            .map(entry -> "\n" + entry.getKey() + "=" + entry.getValue()).collect(Collectors.joining()));
+        stored = Map.copyOf(positions);
+        storedNs = view.nowNs;
+    }
+
+    private String heading() {
+        return "generation=" + view.history().number() + " chain="
+            + Long.toHexString(view.history().generation().chain()) + " positions:";
+    }
+}
