@@ -28,7 +28,7 @@ final class StopGate implements StopPoints {
      * Arms a stop point. Any thread may call this.
      *
      * @param point where to stop next.
-     * @param from  the lowest sequence at which to stop.
+     * @param from  the lowest sequence at which to stop, or the step of an election.
      */
     void arm(final StopPoint point, final long from) {
         firstSequence = from;
@@ -37,7 +37,8 @@ final class StopGate implements StopPoints {
 
     @Override
     public void reached(final StopPoint point, final long sequence) {
-        if (point == armed && sequence >= firstSequence) {
+        if (point == armed
+            && (point == StopPoint.ELECTION_STEP ? sequence == firstSequence : sequence >= firstSequence)) {
             out.println(ControlledSite.STOPPED + " " + point + " sequence=" + sequence);
             out.flush();
             while (point == armed) {

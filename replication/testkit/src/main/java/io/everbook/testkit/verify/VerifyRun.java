@@ -171,7 +171,9 @@ final class VerifyRun implements AutoCloseable {
     }
 
     Map<String, Object> figures() {
-        return stage.figures();
+        final Map<String, Object> figures = new LinkedHashMap<>(stage.figures());
+        rig.electionSteps().interrupted().forEach((step, count) -> figures.put("killed in " + step, count));
+        return figures;
     }
 
     int snapshots() {

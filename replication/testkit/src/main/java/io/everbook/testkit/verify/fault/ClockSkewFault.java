@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * Restarts a follower with a clock that is seconds behind and kills the leader, so that this follower takes over. Log
- * timestamps then decrease, but engine time must not. After both sites have recovered, the follower is restarted with
- * the correct time.
+ * Restarts a follower with a clock that is seconds behind and kills the leader, which leaves two members that disagree
+ * about the time. One of them must lead, and engine time must not decrease. After both sites have recovered, the
+ * follower is restarted with the correct time.
  */
 final class ClockSkewFault extends Fault {
     private static final long MAX_BEHIND_MS = 4_000;

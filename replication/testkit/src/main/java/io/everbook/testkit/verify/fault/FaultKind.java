@@ -30,6 +30,8 @@ public enum FaultKind {
     KILL_IN_RECOVERY(Where.SITE, KillFault::againInRecovery),
     /** Two members are killed, so there is no quorum until they restart. */
     KILL_TWO(Where.SITE, KillTwoFault::of),
+    /** Members are killed at successive steps of their elections. */
+    KILL_IN_ELECTION(Where.SITE, ElectionFault::new),
     /** The leader pauses for less than any timeout. */
     PAUSE_BRIEF(Where.SITE, PauseFault::brief),
     /** The leader pauses for longer than an election takes. */
@@ -65,7 +67,7 @@ public enum FaultKind {
         "FATAL this site, .* and .* are configured differently: .*"),
     /** A site's machine has its clock stepped. */
     CLOCK_STEP(Where.SITE, ClockStepFault::of),
-    /** A site whose clock is behind becomes the leader. */
+    /** The leader is killed while the clock of a follower is behind. */
     CLOCK_SKEW(Where.SITE, ClockSkewFault::of),
     /** A bit flips in a stopped follower's journal. */
     ROTTEN_JOURNAL(Where.SITE, RottenJournalFault::of, "FATAL .* in start, .*"),
@@ -199,7 +201,7 @@ public enum FaultKind {
 
     /** {@return whether there is no quorum while the fault is active} */
     public boolean takesQuorum() {
-        return this == KILL_TWO || this == PROMOTION || strikesAll();
+        return this == KILL_TWO || this == KILL_IN_ELECTION || this == PROMOTION || strikesAll();
     }
 
     /** {@return whether it starts a new generation} */

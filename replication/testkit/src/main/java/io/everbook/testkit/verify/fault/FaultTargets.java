@@ -60,6 +60,7 @@ public final class FaultTargets implements AutoCloseable {
         return thread;
     });
     private final Set<String> meantToBeDown = new TreeSet<>();
+    private final ElectionSteps electionSteps = new ElectionSteps();
     private final SiteGroup sites;
     private final SiteRoles roles;
     private final LinkFaults links;
@@ -95,6 +96,11 @@ public final class FaultTargets implements AutoCloseable {
     /** {@return the links between the hosts} */
     public LinkFaults links() {
         return links;
+    }
+
+    /** {@return the steps at which elections were interrupted} */
+    public ElectionSteps electionSteps() {
+        return electionSteps;
     }
 
     /** {@return which sites vote} */

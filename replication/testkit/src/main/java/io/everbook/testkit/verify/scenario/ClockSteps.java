@@ -5,7 +5,7 @@ import io.everbook.testkit.verify.run.RunContext;
 import io.everbook.testkit.verify.run.RunScript;
 
 /**
- * Wall clocks are stepped, and a site whose clock is behind becomes the leader.
+ * Wall clocks are stepped, and the leader fails while a follower's clock is behind.
  *
  *
  * <p><b>Background.</b> Clock corrections, leap seconds and resumed virtual machines all step the wall clock. Timeouts
@@ -13,7 +13,7 @@ import io.everbook.testkit.verify.run.RunScript;
  *
  *
  * <p><b>Steps.</b> Six times, a site's clock is stepped forwards or backwards by between 0.1 s and one hour. Then a
- * follower restarts with a clock that is seconds behind, and the leader is killed so that this follower takes over.
+ * follower restarts with a clock that is seconds behind, and the leader is killed.
  *
  *
  * <p><b>Checks.</b> No outage exceeds the limit (I28), and record timestamps never decrease (I4).

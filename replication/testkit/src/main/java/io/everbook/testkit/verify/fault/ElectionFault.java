@@ -1,0 +1,82 @@
+package io.everbook.testkit.verify.fault;
+
+import io.aeron.cluster.ElectionState;
+import io.everbook.embedded.StopPoint;
+import io.everbook.testkit.fault.network.ActiveLinkFault;
+import io.everbook.testkit.process.SiteProcess;
+
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Interrupts several elections in a row. The leader is cut off, which leaves it with an uncommitted tail, and the first
+ * member that reaches a given step of the election is killed and started again. The steps take turns through a run.
+ */
+final class ElectionFault extends Fault {
+    private static final long CUT_NS = TimeUnit.MILLISECONDS.toNanos(800);
+    /** Some steps occur only if the logs differ, so the wait for a step is limited. */
+    private static final long STEP_NS = TimeUnit.SECONDS.toNanos(5);
+    private static final long NO_STEP = -1;
+
+    private List<SiteProcess> members = List.of();
+    private ActiveLinkFault cut;
+    private long armedNs;
+
+    ElectionFault(final SplittableRandom random) {
+        super(random, 10_000, 14_000);
+    }
+
+    @Override
+    public void strike(final FaultTargets rig) {
+        members = rig.roles().members();
+        at(rig.leaderNow());
+        interruptNextStep(rig, 0);
+    }
+
+    @Override
+    public void tick(final FaultTargets rig, final long lastNs) {
+        if (lastNs - armedNs > CUT_NS) {
+            heal();
+        }
+        if (restartStopped(rig) || lastNs - armedNs > STEP_NS) {
+            interruptNextStep(rig, lastNs);
+        }
+    }
+
+    @Override
+    public void lift(final FaultTargets rig) {
+        heal();
+        members.forEach(site -> site.arm(StopPoint.ELECTION_STEP, NO_STEP));
+    }
+
+    @Override
+    public boolean isOver(final FaultTargets rig) {
+        return !restartStopped(rig) && members.stream().allMatch(site -> isCaughtUp(rig, site));
+    }
+
+    private void interruptNextStep(final FaultTargets rig, final long lastNs) {
+        final ElectionState step = rig.electionSteps().next();
+        armedNs = lastNs;
+        members.forEach(site -> site.arm(StopPoint.ELECTION_STEP, step.code()));
+        heal();
+        rig.leader().ifPresent(leader -> cut = rig.links().partition(List.of(leader.name()), rig.othersOf(leader)));
+    }
+
+    private boolean restartStopped(final FaultTargets rig) {
+        final List<SiteProcess> stopped = members.stream().filter(SiteProcess::isStopped).toList();
+        for (final SiteProcess site : stopped) {
+            rig.electionSteps().onInterrupted(ElectionState.get(site.stoppedAt()));
+            rig.kill(site);
+            rig.start(site);
+        }
+        return !stopped.isEmpty();
+    }
+
+    private void heal() {
+        if (cut != null) {
+            cut.close();
+            cut = null;
+        }
+    }
+}
