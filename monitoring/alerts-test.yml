@@ -157,6 +157,16 @@ tests:
         eval_time: 30m
         exp_samples: [{labels: '{alertname="EverbookChainsUnequal"}', value: 1}]
 
+  - name: a standby on another chain
+    interval: 1m
+    input_series:
+      - {series: 'everbook_leader_present', values: '1x40'}
+      - {series: 'everbook_site_superseded{site="s"}', values: '1x40'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 30m
+        exp_samples: [{labels: '{alertname="EverbookChainsUnequal"}', value: 1}]
+
   - name: a withdrawal that waits
     interval: 1m
     input_series:

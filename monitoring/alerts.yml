@@ -205,15 +205,15 @@ groups:
           runbook: docs/operate/upgrade.md#upgrade
 
       - alert: EverbookChainsUnequal
-        expr: max(everbook_sites_differing) > 0 or max(everbook_halted_differing) > 0
+        expr: max(everbook_sites_differing) > 0 or max(everbook_halted_differing) > 0 or max(everbook_site_superseded) > 0
         labels:
           severity: critical
         annotations:
           summary: >-
             A site's journal has diverged from the others.
           action: >-
-            Move the halted site's directory aside and keep it. Find the first differing record with 'everbook journal
-            diff DIR DIR'. Restore the site with 'everbook site --config FILE --seed-from PEER'.
+            Move the halted or superseded site's directory aside and keep it. Find the first differing record with
+            'everbook journal diff DIR DIR'. Restore the site with 'everbook site --config FILE --seed-from PEER'.
           runbook: docs/operate/troubleshooting.md#a-site-has-diverged
 
       - alert: EverbookExtensionFailed

@@ -64,6 +64,8 @@ final class SiteMetrics {
     private void ofRoles() {
         add("site_ready", "1 if the site is ready.", status -> status.notReady().isEmpty() ? 1 : 0);
         add("site_leader", "1 if the site is the leader.", status -> status.leads() ? 1 : 0);
+        add("site_superseded", "1 if the site holds records that the exchange's history lacks.",
+            status -> status.roleName().equals("SUPERSEDED") ? 1 : 0);
         add("generation", "The site's generation, which increases with each promotion or planned migration.",
             PeerStatus::generation);
         add("term", "Leadership term of the site's last record.", status -> Epoch.term(status.epoch()));
