@@ -7,12 +7,16 @@ import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.HexFormat;
+import java.util.List;
+import java.util.stream.Stream;
 import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
 
 /**
  * The stored form of a secret: its SHA-256, or a salted PBKDF2 digest that makes offline guessing slow. After the first
- * successful check the secret's SHA-256 is kept in memory, and later checks compare with that. Thread-safe.
+ * successful check the secret's SHA-256 is kept in memory, and later checks compare with that. Until then, the last
+ * mismatches are remembered too: a participant's other secrets are tried against this digest at each of their logons,
+ * and a client's retries would otherwise queue up faster than they are checked. Thread-safe.
  */
 public final class SecretDigest {
     /** The prefix of {@code ITERATIONS:SALT:HASH}. */
@@ -22,11 +26,13 @@ public final class SecretDigest {
     private static final int ITERATIONS_MIN = 1_000;
     private static final int ITERATIONS_MAX = 10_000_000;
     private static final int SALT_LENGTH = 16;
+    private static final int MISMATCHES = 16;
 
     private final int iterations;
     private final byte[] salt;
     private final byte[] hash;
     private volatile byte[] known = {};
+    private volatile List<byte[]> mismatches = List.of();
 
     private SecretDigest(final int iterations, final byte[] salt, final byte[] hash) {
         this.iterations = iterations;
@@ -77,13 +83,26 @@ public final class SecretDigest {
     }
 
     boolean isOf(final byte[] secret) {
-        final boolean isRight = isSlow() && known.length == 0
-            && MessageDigest.isEqual(hash, pbkdf2(secret, salt, iterations));
+        if (!needsSlowCheck(secret)) {
+            return isKnownOf(secret);
+        }
+        final boolean isRight = MessageDigest.isEqual(hash, pbkdf2(secret, salt, iterations));
         // HMAC pads its key with zeros, so a secret with trailing zeros matches too. It must not replace the real one.
         if (isRight && (secret.length == 0 || secret[secret.length - 1] != 0)) {
             known = Proofs.sha256(secret, 0);
+        } else if (!isRight) {
+            mismatches =
+                Stream.concat(Stream.of(Proofs.sha256(secret, 0)), mismatches.stream()).limit(MISMATCHES).toList();
         }
-        return isRight || isKnownOf(secret);
+        return isRight;
+    }
+
+    boolean needsSlowCheck(final byte[] secret) {
+        if (!isSlow() || known.length > 0) {
+            return false;
+        }
+        final byte[] digest = Proofs.sha256(secret, 0);
+        return mismatches.stream().noneMatch(each -> MessageDigest.isEqual(each, digest));
     }
 
     boolean isCheapToCheck() {
