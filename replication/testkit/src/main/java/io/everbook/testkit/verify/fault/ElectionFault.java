@@ -14,33 +14,42 @@ import java.util.concurrent.TimeUnit;
  * member that reaches a given step of the election is killed and started again. The steps take turns through a run.
  */
 final class ElectionFault extends Fault {
-    private static final long CUT_NS = TimeUnit.MILLISECONDS.toNanos(800);
+    /** Longer than the heartbeat timeout, even when the sites have raised it. */
+    private static final long CUT_NS = TimeUnit.MILLISECONDS.toNanos(1_500);
     /** Some steps occur only if the logs differ, so the wait for a step is limited. */
-    private static final long STEP_NS = TimeUnit.SECONDS.toNanos(5);
+    private static final long STEP_NS = TimeUnit.SECONDS.toNanos(4);
     private static final long NO_STEP = -1;
 
     private List<SiteProcess> members = List.of();
     private ActiveLinkFault cut;
-    private long armedNs;
+    private boolean hasCut;
+    private long cutNs;
 
     ElectionFault(final SplittableRandom random) {
-        super(random, 10_000, 14_000);
+        super(random, 20_000, 25_000);
     }
 
     @Override
     public void strike(final FaultTargets rig) {
         members = rig.roles().members();
         at(rig.leaderNow());
-        interruptNextStep(rig, 0);
+        armNextStep(rig);
+        tick(rig, 0);
     }
 
     @Override
     public void tick(final FaultTargets rig, final long lastNs) {
-        if (lastNs - armedNs > CUT_NS) {
+        if (lastNs - cutNs > CUT_NS) {
             heal();
         }
-        if (restartStopped(rig) || lastNs - armedNs > STEP_NS) {
-            interruptNextStep(rig, lastNs);
+        if (restartStopped(rig) || hasCut && lastNs - cutNs > STEP_NS) {
+            armNextStep(rig);
+        } else if (!hasCut && members.stream().allMatch(site -> site.state().caughtUp())) {
+            rig.leader().ifPresent(leader -> {
+                cut = rig.links().partition(List.of(leader.name()), rig.othersOf(leader));
+                hasCut = true;
+                cutNs = lastNs;
+            });
         }
     }
 
@@ -55,12 +64,12 @@ final class ElectionFault extends Fault {
         return !restartStopped(rig) && members.stream().allMatch(site -> isCaughtUp(rig, site));
     }
 
-    private void interruptNextStep(final FaultTargets rig, final long lastNs) {
+    /** The step is reached in the election that is running, in a restarted site's, or in one that a cut starts. */
+    private void armNextStep(final FaultTargets rig) {
         final ElectionState step = rig.electionSteps().next();
-        armedNs = lastNs;
         members.forEach(site -> site.arm(StopPoint.ELECTION_STEP, step.code()));
         heal();
-        rig.leader().ifPresent(leader -> cut = rig.links().partition(List.of(leader.name()), rig.othersOf(leader)));
+        hasCut = false;
     }
 
     private boolean restartStopped(final FaultTargets rig) {
