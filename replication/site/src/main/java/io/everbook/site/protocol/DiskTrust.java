@@ -74,7 +74,7 @@ final class DiskTrust {
 
     /** Compares the end of a member's log with what the sites remember, before the member votes. */
     void onLogEnd(final long logEnd) {
-        if (trust == Trust.INTACT && logEnd < view.positions.ofSelf() && view.applies(Safeguard.REMEMBERED_POSITIONS)) {
+        if (trust == Trust.INTACT && view.positions.hasPassed(logEnd) && view.applies(Safeguard.REMEMBERED_POSITIONS)) {
             lower(logEnd == 0 ? Trust.LOST : Trust.COPIED);
         }
     }
@@ -102,6 +102,14 @@ final class DiskTrust {
     void markLost() {
         isUndecided = false;
         lower(Trust.LOST);
+    }
+
+    /** The member is about to vote. */
+    void onAdmitted() {
+        if (trust != Trust.INTACT) {
+            view.positions.onCovered();
+        }
+        restore();
     }
 
     /** Nothing that the site may have forgotten matters any more. */

@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
 final class MemberPositions {
     private static final String FILE = "positions";
     private static final Pattern ENTRY = Pattern.compile("(?m)^(\\d{1,9})=(\\d{1,18})$");
+    private static final Pattern COVERED = Pattern.compile("(?m)^covered=(\\d{1,18})$");
     private static final long AWAY_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long INTERVAL_NS = TimeUnit.MINUTES.toNanos(1);
 
@@ -22,6 +23,7 @@ final class MemberPositions {
     private final Map<Integer, Long> positions = new TreeMap<>();
     private Map<Integer, Long> stored = Map.of();
     private long storedNs;
+    private long covered;
 
     MemberPositions(final SiteView view) {
         this.view = view;
@@ -35,8 +37,11 @@ final class MemberPositions {
     /** Call it when the log's files belong to the site's generation. */
     void start() {
         positions.clear();
+        covered = 0;
         if (isStored()) {
-            ENTRY.matcher(view.ports.disk().read(FILE)).results()
+            final String text = view.ports.disk().read(FILE);
+            COVERED.matcher(text).results().forEach(entry -> covered = Long.parseLong(entry.group(1)));
+            ENTRY.matcher(text).results()
                 .forEach(entry -> positions.put(Integer.valueOf(entry.group(1)), Long.valueOf(entry.group(2))));
             stored = Map.copyOf(positions);
             storedNs = view.nowNs;
@@ -69,8 +74,18 @@ final class MemberPositions {
         return positions.containsKey(member);
     }
 
-    /** The position that this site's log has reached, as far as it or any site that responds remembers. */
-    long ofSelf() {
+    /** Whether this site's log has reached further than that, as far as it or any site that responds remembers. */
+    boolean hasPassed(final long logEnd) {
+        return ofSelf() > Math.max(logEnd, covered);
+    }
+
+    /** The other members hold what this site has lost, so that loss no longer counts while the site catches up. */
+    void onCovered() {
+        covered = view.current.stream().mapToLong(peer -> peer.position().commitPosition()).reduce(ofSelf(), Math::max);
+        write();
+    }
+
+    private long ofSelf() {
         return view.current.stream()
             .filter(peer -> view.isMember(peer.site()) || view.applies(Safeguard.STANDBY_RECORDS))
             .mapToLong(peer -> peer.remembered().getOrDefault(view.self, 0L))
@@ -90,7 +105,7 @@ final class MemberPositions {
     }
 
     private void write() {
-        view.ports.disk().write(FILE, heading() + positions.entrySet().stream()
+        view.ports.disk().write(FILE, heading() + "\ncovered=" + covered + positions.entrySet().stream()
             .map(entry -> "\n" + entry.getKey() + "=" + entry.getValue()).collect(Collectors.joining()));
         stored = Map.copyOf(positions);
         storedNs = view.nowNs;

@@ -378,7 +378,7 @@ public final class SiteProtocol {
                 && view.countMembers(peer -> peer.role() == Beacon.FOLLOWER || peer.leads()) == 0) {
                 view.decree(DecreeKind.OUTAGE, 0, 0, new Attribution("", "site.coldStart=OUTAGE"), true);
             }
-            trust.restore();
+            trust.onAdmitted();
             transition(State.VOTING, hasLeader ? "a leader responds" : "an intact majority responds");
         }
     }

@@ -74,6 +74,20 @@ class SimulatedHostsTest {
     }
 
     @Test
+    void shouldTrustAMemberThatRestartsBetweenItsAdmissionAndTheEndOfItsCatchUp() {
+        start();
+        bad.wipe(0);
+        while (!bad.disk.hasLog()) {
+            world.run(1);
+        }
+        leader.kill(1_000);
+        bad.kill(0);
+        world.run(60);
+
+        assertThat(world.leader()).as(bad.process.waitingFor).isNotNull();
+    }
+
+    @Test
     void shouldServeAfterTheRestartOfAnIntactMemberWhileAnotherIsDown() {
         start();
         leader.kill(1_000);
