@@ -26,6 +26,8 @@ final class Runbook {
     private final Operator operator;
     private SimulatedProcess leader;
     private Generation generation;
+    private Generation raisedFrom;
+    private int deadline;
     private int changedAt;
     private int actedAt;
     private int oneLeaderAt;
@@ -39,7 +41,7 @@ final class Runbook {
     }
 
     void follow() {
-        final int deadline = world.tick + LIMIT_TICKS;
+        deadline = world.tick + LIMIT_TICKS;
         do {
             world.checks.require(Violation.Check.RECOVERY, world.tick < deadline, () -> "the runbook did not restore"
                 + " the service");
@@ -149,6 +151,9 @@ final class Runbook {
             operator.changeList(leader, SiteIds.bits(kept), true);
         } else if (world.wallet.log.generation() > generation.number()) {
             world.coverage.onOutcome("wallet-refuses-older-history");
+            // Each migration raises the generation by one step, so the time that they take is not limited as a whole.
+            deadline += generation == raisedFrom ? 0 : TWO_LEADERS_TICKS + ELECTION_TICKS;
+            raisedFrom = generation;
             operator.ask(leader, StandbyAction.MOVE, 1 << leader.id, false);
         } else if (world.wallet.hasRefusedAHistory()) {
             world.wallet.kill(0);
