@@ -142,7 +142,7 @@ class SimulatedHostsTest {
         assertThat(world.leader()).isNotNull();
         assertThat(world.running()).allSatisfy(site -> {
             assertThat(site.clock.logNs() / MS).isCloseTo(world.wallNs() / MS, within(200L));
-            assertThat(site.shared.clockAheadNs() / MS).as("neither of two is blamed").isZero();
+            assertThat(site.shared.clockAheadNs() / MS).as("two clocks cannot show which is wrong").isZero();
         });
     }
 
