@@ -32,11 +32,16 @@
 
   <modules>
     <module>bom</module>
-    <module>testing</module>
+    <module>testkit/support</module>
     <module>api</module>
     <module>matching-engine</module>
     <module>perpetuals</module>
     <module>replication</module>
+    <module>services/gateway</module>
+    <module>services/history</module>
+    <module>services/console</module>
+    <module>services/launcher</module>
+    <module>testkit</module>
     <module>examples</module>
     <module>jmh</module>
   </modules>
@@ -169,7 +174,7 @@
       </dependency>
       <dependency>
         <groupId>io.everbook</groupId>
-        <artifactId>everbook-rehearsal</artifactId>
+        <artifactId>everbook-testkit</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -45,7 +45,6 @@
         <include>examples/README.md</include>
         <include>examples/src/main/**</include>
         <include>jmh/results/*.svg</include>
-        <include>monitoring/**</include>
         <include>*.md</include>
         <include>LICENSE</include>
       </includes>

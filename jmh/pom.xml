@@ -40,7 +40,7 @@
     </dependency>
     <dependency>
       <groupId>io.everbook</groupId>
-      <artifactId>everbook-rehearsal</artifactId>
+      <artifactId>everbook-testkit</artifactId>
     </dependency>
     <dependency>
       <groupId>exchange.core2</groupId>
@@ -150,7 +150,7 @@
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
                   <resource>simplelogger.properties</resource>
-                  <file>${maven.multiModuleProjectDirectory}/replication/testkit/src/main/shade/simplelogger.properties</file>
+                  <file>${maven.multiModuleProjectDirectory}/testkit/src/main/shade/simplelogger.properties</file>
                 </transformer>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
                   <mainClass>org.openjdk.jmh.Main</mainClass>

@@ -10,16 +10,11 @@
   <artifactId>everbook-replication-parent</artifactId>
   <packaging>pom</packaging>
   <name>Everbook Replication</name>
-  <description>The parent of the modules for a replicated exchange.</description>
+  <description>The client and the site. The services and the test kit inherit their test set-up from this pom too.</description>
 
   <modules>
     <module>client</module>
     <module>site</module>
-    <module>gateway</module>
-    <module>history</module>
-    <module>console</module>
-    <module>launcher</module>
-    <module>testkit</module>
   </modules>
 
   <dependencies>

@@ -22,7 +22,7 @@ class SupportedApiTest {
     void shouldUseOnlyTheSupportedApi() throws IOException {
         final List<String> supported = new ArrayList<>();
         for (final String module : List.of("api", "matching-engine", "replication/client", "replication/site",
-            "replication/console", "perpetuals")) {
+            "services/console", "perpetuals")) {
             Files.readAllLines(ROOT.resolve(module).resolve("signatures.txt"))
                 .forEach(line -> supported.add(line.substring(0, line.indexOf(':'))));
         }

@@ -1,0 +1,321 @@
+# Run with 'promtool test rules alerts-test.yml'. Each case lists all alerts that fire after 30 minutes.
+rule_files: [alerts.yml]
+evaluation_interval: 1m
+tests:
+  - name: a healthy cluster near every threshold
+    interval: 1m
+    input_series:
+      - {series: 'everbook_leader_present', values: '1x40'}
+      - {series: 'everbook_members_spare', values: '1x40'}
+      - {series: 'everbook_terms_lost_alive_total{site="a"}', values: '2x40'}
+      - {series: 'everbook_disk_free_bytes{site="a"}', values: '100000-10x40'}
+      - {series: 'everbook_records_total{site="a"}', values: '0+100x40'}
+      - {series: 'everbook_reader_records_total{site="a",reader="r"}', values: '0x10 100+100x29'}
+      - {series: 'everbook_standby_lag_seconds{site="s"}', values: '1x40'}
+      - {series: 'everbook_site_up{site="s",kind="standby"}', values: '1x40'}
+      - {series: 'everbook_clock_ahead_seconds{site="a"}', values: '0.04x40'}
+      - {series: 'everbook_site_leader{site="a"}', values: '1x40'}
+      - {series: 'everbook_site_leader{site="b"}', values: '0x40'}
+      - {series: 'everbook_engine_time_ahead_seconds{site="a"}', values: '0.04x40'}
+      - {series: 'everbook_engine_time_ahead_seconds{site="b"}', values: '60x40'}
+      - {series: 'everbook_sites_differing{site="a"}', values: '0x40'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 30m
+        exp_samples: []
+
+  - name: a lost majority
+    interval: 1m
+    input_series:
+      - {series: 'everbook_leader_present', values: '0x40'}
+      - {series: 'everbook_members_spare', values: '-1x40'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 30m
+        exp_samples: [{labels: '{alertname="EverbookNoLeader"}', value: 1}]
+
+  - name: an election in progress with a bare majority
+    interval: 1m
+    input_series:
+      - {series: 'everbook_leader_present', values: '0x40'}
+      - {series: 'everbook_members_spare', values: '0x40'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 30m
+        exp_samples: [{labels: '{alertname="EverbookNoLeader"}', value: 1}]
+
+  - name: a lost member
+    interval: 1m
+    input_series:
+      - {series: 'everbook_members_spare', values: '0x40'}
+      - {series: 'everbook_leader_present', values: '1x40'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 30m
+        exp_samples: [{labels: '{alertname="EverbookOneLossFromStop"}', value: 1}]
+
+  - name: one isolated console while another sees the leader
+    interval: 1m
+    input_series:
+      - {series: 'everbook_leader_present{instance="cut"}', values: '0x40'}
+      - {series: 'everbook_leader_present{instance="healthy"}', values: '1x40'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 30m
+        exp_samples: []
+
+  - name: an election while the leader is running
+    interval: 1m
+    input_series:
+      - {series: 'everbook_leader_present', values: '1x40'}
+      - {series: 'everbook_terms_lost_alive_total{site="a"}', values: '0x25 1x14'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 30m
+        exp_samples: [{labels: '{alertname="EverbookElectionsWithLivingLeader"}', value: 1}]
+
+  - name: a disk that fills
+    interval: 1m
+    input_series:
+      - {series: 'everbook_leader_present', values: '1x40'}
+      - {series: 'everbook_disk_free_bytes{site="a"}', values: '100000-300x40'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 30m
+        exp_samples: [{labels: '{alertname="EverbookDiskFillsUp"}', value: 1}]
+
+  - name: a stalled reader
+    interval: 1m
+    input_series:
+      - {series: 'everbook_leader_present', values: '1x40'}
+      - {series: 'everbook_records_total{site="a"}', values: '0+100x40'}
+      - {series: 'everbook_reader_records_total{site="a",reader="r"}', values: '500x40'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 30m
+        exp_samples: [{labels: '{alertname="EverbookReaderBehind"}', value: 1}]
+
+  - name: a standby that lags
+    interval: 1m
+    input_series:
+      - {series: 'everbook_leader_present', values: '1x40'}
+      - {series: 'everbook_standby_lag_seconds{site="s"}', values: '6x40'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 30m
+        exp_samples: [{labels: '{alertname="EverbookStandbyBehind"}', value: 1}]
+
+  - name: an unreachable standby
+    interval: 1m
+    input_series:
+      - {series: 'everbook_leader_present', values: '1x40'}
+      - {series: 'everbook_site_up{site="s",kind="standby"}', values: '0x40'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 30m
+        exp_samples: [{labels: '{alertname="EverbookStandbyBehind"}', value: 1}]
+
+  - name: a clock that is behind
+    interval: 1m
+    input_series:
+      - {series: 'everbook_leader_present', values: '1x40'}
+      - {series: 'everbook_clock_ahead_seconds{site="a"}', values: '-0.06x40'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 30m
+        exp_samples: [{labels: '{alertname="EverbookClocksApart"}', value: 1}]
+
+  - name: engine time that is ahead of the leader's clock
+    interval: 1m
+    input_series:
+      - {series: 'everbook_leader_present', values: '1x40'}
+      - {series: 'everbook_site_leader{site="a"}', values: '1x40'}
+      - {series: 'everbook_engine_time_ahead_seconds{site="a"}', values: '28800-60x40'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 30m
+        exp_samples: [{labels: '{alertname="EverbookEngineTimeAhead"}', value: 1}]
+
+  - name: diverged journals
+    interval: 1m
+    input_series:
+      - {series: 'everbook_leader_present', values: '1x40'}
+      - {series: 'everbook_sites_differing{site="a"}', values: '1x40'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 30m
+        exp_samples: [{labels: '{alertname="EverbookChainsUnequal"}', value: 1}]
+
+  - name: a site that halted before the others detected its divergence
+    interval: 1m
+    input_series:
+      - {series: 'everbook_leader_present', values: '1x40'}
+      - {series: 'everbook_sites_differing{site="a"}', values: '0x40'}
+      - {series: 'everbook_halted_differing{site="b"}', values: '1x40'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 30m
+        exp_samples: [{labels: '{alertname="EverbookChainsUnequal"}', value: 1}]
+
+  - name: a standby on another chain
+    interval: 1m
+    input_series:
+      - {series: 'everbook_leader_present', values: '1x40'}
+      - {series: 'everbook_site_superseded{site="s"}', values: '1x40'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 30m
+        exp_samples: [{labels: '{alertname="EverbookChainsUnequal"}', value: 1}]
+
+  - name: a withdrawal that waits
+    interval: 1m
+    input_series:
+      - {series: 'everbook_leader_present', values: '1x40'}
+      - {series: 'everbook_site_leader{site="a"}', values: '1x40'}
+      - {series: 'everbook_withdrawal_wait_seconds{site="a"}', values: '61x40'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 30m
+        exp_samples: [{labels: '{alertname="EverbookWithdrawalsWaiting"}', value: 1}]
+
+  - name: a channel that stays closed
+    interval: 1m
+    input_series:
+      - {series: 'everbook_leader_present', values: '1x40'}
+      - {series: 'everbook_site_leader{site="a"}', values: '1x40'}
+      - {series: 'everbook_channels_closed{site="a"}', values: '1x40'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 30m
+        exp_samples: [{labels: '{alertname="EverbookChannelClosed"}', value: 1}]
+
+  - name: a current backup of one site
+    interval: 1m
+    input_series:
+      - {series: 'everbook_leader_present', values: '1x40'}
+      - {series: 'everbook_backup_timestamp_seconds{site="a"}', values: '0+60x40'}
+      - {series: 'everbook_backup_timestamp_seconds{site="b"}', values: '0x40'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 30m
+        exp_samples: []
+
+  - name: no backup was ever made
+    interval: 1m
+    input_series:
+      - {series: 'everbook_leader_present', values: '1x40'}
+      - {series: 'everbook_backup_timestamp_seconds{site="a"}', values: '0x40'}
+      - {series: 'everbook_backup_timestamp_seconds{site="b"}', values: '0x40'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 30m
+        exp_samples: []
+
+  - name: the site that was backed up is lost
+    interval: 1m
+    input_series:
+      - {series: 'everbook_leader_present', values: '1x40'}
+      - {series: 'everbook_backup_timestamp_seconds{site="a"}', values: '0+60x5'}
+      - {series: 'everbook_backup_timestamp_seconds{site="b"}', values: '0x40'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 30m
+        exp_samples: [{labels: '{alertname="EverbookBackupOld"}', value: 1}]
+
+  - name: the last site is upgraded after 90 minutes, and the upgrade is not committed
+    interval: 1m
+    input_series:
+      - {series: 'everbook_leader_present', values: '1x180'}
+      - {series: 'everbook_logic_version{site="a"}', values: '6x180'}
+      - {series: 'everbook_logic_version_supported{site="a"}', values: '7x180'}
+      - {series: 'everbook_logic_version_supported{site="b"}', values: '6x89 7x90'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 80m
+        exp_samples: []
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 170m
+        exp_samples: [{labels: '{alertname="EverbookLogicOutdated"}', value: 1}]
+
+  - name: withdrawals and channels as a stale site last saw them
+    interval: 1m
+    input_series:
+      - {series: 'everbook_leader_present', values: '1x40'}
+      - {series: 'everbook_site_leader{site="a"}', values: '1x40'}
+      - {series: 'everbook_withdrawal_wait_seconds{site="a"}', values: '60x40'}
+      - {series: 'everbook_site_leader{site="b"}', values: '0x40'}
+      - {series: 'everbook_withdrawal_wait_seconds{site="b"}', values: '900x40'}
+      - {series: 'everbook_channels_closed{site="b"}', values: '1x40'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 30m
+        exp_samples: []
+
+  - name: the history writer keeps up, lags, recovers and disappears
+    interval: 1m
+    input_series:
+      - {series: 'everbook_history_lag_seconds', values: '0x9 60x9 0x9'}
+    promql_expr_test:
+      - expr: count(ALERTS{alertname="EverbookHistoryLagging", alertstate="firing"})
+        eval_time: 8m
+        exp_samples: []
+      - expr: count(ALERTS{alertname="EverbookHistoryLagging", alertstate="firing"})
+        eval_time: 18m
+        exp_samples: [{labels: '{}', value: 1}]
+      - expr: count(ALERTS{alertname="EverbookHistoryLagging", alertstate="firing"})
+        eval_time: 28m
+        exp_samples: []
+      - expr: count(ALERTS{alertname="EverbookHistoryLagging", alertstate="firing"})
+        eval_time: 45m
+        exp_samples: [{labels: '{}', value: 1}]
+
+  - name: a majority is short of disk space
+    interval: 1m
+    input_series:
+      - {series: 'everbook_leader_present', values: '1x40'}
+      - {series: 'everbook_site_leader{site="a"}', values: '1x40'}
+      - {series: 'everbook_disk_short{site="a"}', values: '1x40'}
+      - {series: 'everbook_orders_refused{site="a"}', values: '1x40'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 30m
+        exp_samples:
+          - {labels: '{alertname="EverbookDiskShort"}', value: 1}
+          - {labels: '{alertname="EverbookOrdersRefused"}', value: 1}
+
+  - name: sign-ups approach a limit
+    interval: 1m
+    input_series:
+      - {series: 'everbook_leader_present', values: '1x40'}
+      - {series: 'everbook_gateway_limit_used_ratio{limit="engine.maxSessions"}', values: '0.8x40'}
+      - {series: 'everbook_gateway_limit_used_ratio{limit="engine.maxOrders"}', values: '0.79x40'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 30m
+        exp_samples: [{labels: '{alertname="EverbookLimitNear"}', value: 1}]
+
+  - name: one extension has failed and one perpetual is unpriced
+    interval: 1m
+    input_series:
+      - {series: 'everbook_leader_present', values: '1x40'}
+      - {series: 'everbook_site_leader{site="a"}', values: '1x40'}
+      - {series: 'everbook_extension_failed{site="a",extension="100"}', values: '1x40'}
+      - {series: 'everbook_extension_failed{site="a",extension="1"}', values: '0x40'}
+      - {series: 'everbook_extension_failed{site="behind",extension="1"}', values: '1x40'}
+      - {series: 'everbook_perpetual_priced{instrument="BTC-PERP"}', values: '0x40'}
+      - {series: 'everbook_perpetual_priced{instrument="ETH-PERP"}', values: '1x40'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 30m
+        exp_samples:
+          - {labels: '{alertname="EverbookExtensionFailed"}', value: 1}
+          - {labels: '{alertname="EverbookInstrumentUnpriced"}', value: 1}
+
+  - name: no console
+    interval: 1m
+    input_series:
+      - {series: 'up', values: '0x40'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 30m
+        exp_samples: [{labels: '{alertname="EverbookUnwatched"}', value: 1}]
