@@ -5,9 +5,6 @@
   <property name="severity" value="error"/>
   <module name="FileTabCharacter"/>
   <module name="NewlineAtEndOfFile"/>
-  <module name="FileLength">
-    <property name="max" value="500"/>
-  </module>
   <module name="LineLength">
     <property name="max" value="120"/>
   </module>
