@@ -99,7 +99,7 @@ final class Dispatch {
 
     /** Before logic version 7 these are unknown commands, which are counted. */
     private void routeSinceVersion7() {
-        if (!state.isBounded()) {
+        if (state.awaitsItsRules(command.templateId())) {
             decideNext();
         } else if (command.templateId() == MarkSafeDecoder.TEMPLATE_ID) {
             money.onMark(command);

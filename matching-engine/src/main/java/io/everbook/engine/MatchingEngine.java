@@ -2,6 +2,7 @@ package io.everbook.engine;
 
 import io.everbook.api.EverbookException;
 import io.everbook.api.RiskPolicy;
+import io.everbook.api.internal.Feature;
 import io.everbook.api.internal.Internal;
 import io.everbook.engine.admin.PolicyCommands;
 import io.everbook.engine.admin.SiteCommands;
@@ -44,7 +45,7 @@ public final class MatchingEngine {
     public static final int MAX_COMMAND_LENGTH = IncomingCommand.MAX_LENGTH;
 
     /** The newest logic version that this build supports. The log determines which version is in force. */
-    public static final int LOGIC_VERSION = EngineState.LOGIC_VERSION;
+    public static final int LOGIC_VERSION = Feature.NEWEST_VERSION;
 
     private final EngineState state;
     private final IncomingCommand command;

@@ -1,5 +1,6 @@
 package io.everbook.engine;
 
+import io.everbook.api.internal.Feature;
 import io.everbook.engine.book.Instrument;
 import io.everbook.engine.partition.EngineState;
 import io.everbook.engine.partition.Reopening;
@@ -45,7 +46,7 @@ public final class OutageView {
 
     /** {@return whether the logic version supports designated standbys, planned migrations and reopenings} */
     public boolean isInForce() {
-        return state.hasVenueRules();
+        return state.has(Feature.VENUE_RULES);
     }
 
     /** {@return the id of the designated standby, which holds the promotion right, or -1 if there is none} */

@@ -4,6 +4,7 @@ import io.everbook.api.EverbookException;
 import io.everbook.api.EverbookException.Category;
 import io.everbook.api.JvmFlags;
 import io.everbook.api.Xxh64;
+import io.everbook.api.internal.Feature;
 import io.everbook.api.internal.Internal;
 import io.everbook.protocol.RecordHeaderDecoder;
 import org.agrona.CloseHelper;
@@ -29,7 +30,6 @@ import java.nio.file.Path;
  * allocates only when it starts a new file.
  */
 public final class JournalWriter implements AutoCloseable {
-    private static final int COMPACT_SINCE_LOGIC_VERSION = 7;
     private static final long SPACE_CHECK_INTERVAL = 4L << 20;
     private static final System.Logger LOGGER = System.getLogger(JournalWriter.class.getName());
 
@@ -168,7 +168,7 @@ public final class JournalWriter implements AutoCloseable {
      */
     @Internal
     public void onLogicVersion(final int logicVersion) {
-        isCompact |= logicVersion >= COMPACT_SINCE_LOGIC_VERSION;
+        isCompact |= Feature.COMPACT_RECORDS.isIn(logicVersion);
     }
 
     /** A compact record of the same history proves that the logic version allows the format. */

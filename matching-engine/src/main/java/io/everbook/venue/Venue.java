@@ -1,6 +1,7 @@
 package io.everbook.venue;
 
 import io.everbook.api.EverbookException;
+import io.everbook.api.internal.Feature;
 import io.everbook.api.internal.Internal;
 import io.everbook.embedded.EmbeddedExchange;
 import io.everbook.engine.session.Operator;
@@ -23,8 +24,6 @@ import java.util.function.Consumer;
  * {@link EmbeddedExchange#call}; other commands wait meanwhile.
  */
 public final class Venue {
-    private static final int LOGIC_VERSION = 7;
-
     private final VenueLink link;
     private boolean resumesWithdrawals;
 
@@ -133,10 +132,10 @@ public final class Venue {
 
     private Difference compare(final VenueFile file, final Instant now) {
         final Target target = new Target(PageReader.read(link), now);
-        if (target.live.logicVersion < LOGIC_VERSION) {
-            throw new EverbookException("a venue file needs logic version " + LOGIC_VERSION + ", but the exchange runs"
-                + " version " + target.live.logicVersion + "; run 'everbook upgrade commit', or send ChangeLogicVersion"
-                + " to an embedded exchange");
+        if (!Feature.VENUE_FILES.isIn(target.live.logicVersion)) {
+            throw new EverbookException("a venue file needs logic version " + Feature.VENUE_FILES.since()
+                + ", but the exchange runs version " + target.live.logicVersion
+                + "; run 'everbook upgrade commit', or send ChangeLogicVersion to an embedded exchange");
         }
         new VenueReader(target, resumesWithdrawals).read(file);
         return new Difference(target);

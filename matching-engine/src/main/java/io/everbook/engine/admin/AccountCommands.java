@@ -1,5 +1,6 @@
 package io.everbook.engine.admin;
 
+import io.everbook.api.internal.Feature;
 import io.everbook.engine.book.OrderSlab;
 import io.everbook.engine.command.IncomingCommand;
 import io.everbook.engine.event.AccountPublisher;
@@ -157,6 +158,6 @@ public final class AccountCommands {
 
     /** Whether a firm's RISK cannot undo what the command sets. */
     private boolean isExchange(final IncomingCommand command) {
-        return state.areRightsStrict() && command.session().hasAnyOf(Role.SYSTEM);
+        return state.has(Feature.STRICT_RIGHTS) && command.session().hasAnyOf(Role.SYSTEM);
     }
 }

@@ -1,5 +1,6 @@
 package io.everbook.engine.admin;
 
+import io.everbook.api.internal.Feature;
 import io.everbook.engine.book.Instrument;
 import io.everbook.engine.book.InstrumentRules;
 import io.everbook.engine.book.InstrumentTerms;
@@ -78,14 +79,14 @@ final class AssetUnits {
     }
 
     private void keepDecimals(final int asset) {
-        if (state.isBounded() && asset != 0) {
+        if (state.has(Feature.ASSETS) && asset != 0) {
             assets.define(asset, decimals(asset));
         }
     }
 
     /** Checks rules that name an asset for the first time. */
     Reason fault(final Instrument instrument, final InstrumentRules next) {
-        return state.hasVenueRules() && !next.allow(instrument.rules())
+        return state.has(Feature.VENUE_RULES) && !next.allow(instrument.rules())
             ? fault(instrument, next, instrument.terms()) : Reason.NONE;
     }
 
@@ -102,7 +103,8 @@ final class AssetUnits {
     private Reason fault(final Instrument instrument, final InstrumentRules rules, final InstrumentTerms terms) {
         final int base = rules.baseAsset();
         final int quote = rules.quoteAsset();
-        if (state.isBounded() && (breaksDefinition(base, baseUnit(terms)) || breaksDefinition(quote, quoteUnit(terms))
+        if (state.has(Feature.ASSETS)
+            && (breaksDefinition(base, baseUnit(terms)) || breaksDefinition(quote, quoteUnit(terms))
             || base != 0 && base == quote && terms.base().decimals() != terms.quote().decimals())) {
             return Reason.ASSET_UNITS_DIFFER;
         }
@@ -131,7 +133,7 @@ final class AssetUnits {
         final AssetUses known = find(asset);
         final int opposite = unit == AssetUses.QUANTITIES ? AssetUses.NOTIONALS : AssetUses.QUANTITIES;
         return known.hasOtherDecimalsThan(unit) || unit >= AssetUses.QUANTITIES
-            && (known.isListedIn(opposite) || state.isBounded() && known.wasListedIn(opposite))
+            && (known.isListedIn(opposite) || state.has(Feature.ASSETS) && known.wasListedIn(opposite))
             && RegisteredPolicies.SPOT.equals(state.policies().nameOf(PolicyKind.RISK));
     }
 

@@ -1,5 +1,6 @@
 package io.everbook.engine.admin;
 
+import io.everbook.api.internal.Feature;
 import io.everbook.engine.book.Instrument;
 import io.everbook.engine.book.InstrumentRules;
 import io.everbook.engine.book.InstrumentTerms;
@@ -179,7 +180,8 @@ public final class InstrumentCommands {
         if (instrument == null) {
             return Reason.UNKNOWN_INSTRUMENT;
         }
-        if (state.isBounded() && state.ledger().allPositions().openIn(instrument.id()) > 0) {
+        if (state.has(Feature.POSITIONS_KEEP_INSTRUMENTS)
+            && state.ledger().allPositions().openIn(instrument.id()) > 0) {
             return Reason.OPEN_POSITIONS;
         }
         state.directory().calendars().unassign(instrument);

@@ -1,6 +1,7 @@
 package io.everbook.engine.admin;
 
 import io.everbook.api.extension.Debit;
+import io.everbook.api.internal.Feature;
 import io.everbook.engine.book.Instrument;
 import io.everbook.engine.command.IncomingCommand;
 import io.everbook.engine.event.BalancePublisher;
@@ -66,7 +67,7 @@ public final class LedgerCommands {
         if (asset <= 0 || amount == 0) {
             return Reason.INVALID_FIELD;
         }
-        if (state.isBounded() && amount > 0 && !(ledger.assets().admits(asset, amount)
+        if (state.has(Feature.CHECKED_AMOUNTS) && amount > 0 && !(ledger.assets().admits(asset, amount)
             && WideSums.fits(ledger.balances().balance(adjust.account(), asset), amount))) {
             return Reason.AMOUNT_OVERFLOW;
         }
@@ -81,8 +82,10 @@ public final class LedgerCommands {
         changes.cause(0, 0, 0).describe(BalanceChange.CORRECTION, ledger.balances().observer());
         ledger.balances().add(adjust.account(), asset, amount);
         ledger.balances().endCause();
-        if (state.isBounded()) {
+        if (state.has(Feature.ASSETS)) {
             ledger.assets().add(asset, amount);
+        }
+        if (state.has(Feature.BALANCE_EVENTS)) {
             changes.changed(BalanceChange.CORRECTION, adjust.account(), asset, amount);
         }
         publisher.adjusted(command, adjust.account(), asset);

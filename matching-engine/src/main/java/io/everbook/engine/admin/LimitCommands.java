@@ -1,6 +1,7 @@
 package io.everbook.engine.admin;
 
 import io.everbook.api.SetBustWindow;
+import io.everbook.api.internal.Feature;
 import io.everbook.engine.book.Instrument;
 import io.everbook.engine.book.OrderLimits;
 import io.everbook.engine.command.IncomingCommand;
@@ -33,7 +34,7 @@ public final class LimitCommands {
         raise.wrap(command.buffer(), command.bodyOffset(), RaiseLimitsDecoder.BLOCK_LENGTH, command.version());
         final Limits wanted = wanted(state.limits());
         if (!wanted.areValid() || !wanted.areAtLeast(state.limits())
-            || !state.isBounded() && raise.maxAccounts() > Limits.MOST) {
+            || !state.has(Feature.RETAIL_CUSTOMERS) && raise.maxAccounts() > Limits.MOST) {
             return Reason.INVALID_FIELD;
         }
         if (!wanted.equals(state.limits())) {

@@ -2,6 +2,7 @@ package io.everbook.engine.admin;
 
 import io.everbook.api.EverbookException;
 import io.everbook.api.EverbookException.Category;
+import io.everbook.api.internal.Feature;
 import io.everbook.engine.command.IncomingCommand;
 import io.everbook.engine.event.DefinitionPublisher;
 import io.everbook.engine.partition.EngineState;
@@ -15,9 +16,6 @@ import io.everbook.protocol.SiteReportDecoder;
  * Handles the sites' reports of their capabilities, and the logic version change that depends on those reports.
  */
 public final class SiteCommands {
-    /** Builds that support this logic version know the initial version in a report. Older ones ignore it. */
-    private static final int INITIAL_VERSION_SINCE = 7;
-
     private final EngineState state;
     private final DefinitionPublisher publisher;
     private final SiteReportDecoder report = new SiteReportDecoder();
@@ -45,7 +43,7 @@ public final class SiteCommands {
         if (state.policyFaults().areHandled()) {
             state.sitePolicies().put(report.member(), report.pad1());
         }
-        if (wasNew && state.siteVersions().allKnow(INITIAL_VERSION_SINCE)) {
+        if (wasNew && state.siteVersions().allKnow(Feature.INITIAL_VERSION.since())) {
             start(report.header().reserved2());
         }
     }
@@ -63,7 +61,7 @@ public final class SiteCommands {
     public Reason changeLogicVersion(final IncomingCommand command) {
         change.wrap(command.buffer(), command.bodyOffset(), ChangeLogicVersionDecoder.BLOCK_LENGTH, 1);
         final int version = change.logicVersion();
-        if (state.isBounded() && version > 1 && version <= state.logicVersion()) {
+        if (state.has(Feature.INITIAL_VERSION) && version > 1 && version <= state.logicVersion()) {
             // Programs that set up a new cluster request every version in turn.
             publisher.logicVersionChanged(command, state.logicVersion());
             return Reason.NONE;

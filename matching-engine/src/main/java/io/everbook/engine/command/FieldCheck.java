@@ -1,5 +1,6 @@
 package io.everbook.engine.command;
 
+import io.everbook.api.internal.Feature;
 import io.everbook.engine.book.SpecialTerms;
 import io.everbook.engine.session.Role;
 import io.everbook.protocol.Allocation;
@@ -41,7 +42,7 @@ import io.everbook.protocol.SteerReopeningDecoder;
 import io.everbook.protocol.Steering;
 import io.everbook.protocol.TimeInForce;
 
-import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 
 /**
  * Validates the raw enum and bit set fields of a command against the schema, so that later decoding sees only known
@@ -72,13 +73,11 @@ public final class FieldCheck {
     private final ChangeInstrumentStateDecoder changeState = new ChangeInstrumentStateDecoder();
     private final ScheduleInstrumentStateDecoder scheduleState = new ScheduleInstrumentStateDecoder();
     private final ConnectionClosedDecoder connectionClosed = new ConnectionClosedDecoder();
-    private final BooleanSupplier hasVenueRules;
-    private final BooleanSupplier isVersion7;
+    private final Predicate<Feature> inForce;
 
-    /** The values of logic versions 4 and 7 are invalid before those versions, as they are for older builds. */
-    public FieldCheck(final BooleanSupplier hasVenueRules, final BooleanSupplier isVersion7) {
-        this.isVersion7 = isVersion7;
-        this.hasVenueRules = hasVenueRules;
+    /** The values of a feature are invalid until it is in force, as they are for older builds. */
+    public FieldCheck(final Predicate<Feature> inForce) {
+        this.inForce = inForce;
     }
 
     /** {@return INVALID_FIELD where an enum or a set has a value that the schema does not name, else NONE} */
@@ -125,7 +124,7 @@ public final class FieldCheck {
     private boolean isValidPolicy(final IncomingCommand command) {
         final int kind = command.byteAt(ChangePolicyDecoder.policyEncodingOffset());
         return kind >= PolicyKind.RISK.value() && kind <= PolicyKind.ALLOCATION.value()
-            || kind == PolicyKind.EXTENSION.value() && isVersion7.getAsBoolean();
+            || kind == PolicyKind.EXTENSION.value() && inForce.test(Feature.EXTENSIONS);
     }
 
     /**
@@ -181,7 +180,7 @@ public final class FieldCheck {
 
     private boolean isValidSession(final IncomingCommand command) {
         defineSession.wrap(command.buffer(), command.bodyOffset(), DefineSessionDecoder.BLOCK_LENGTH, 1);
-        return defineSession.roles().getRaw() <= (isVersion7.getAsBoolean() ? Role.ALL : Role.CUSTODY - 1);
+        return defineSession.roles().getRaw() <= (inForce.test(Feature.SERVICE_ROLES) ? Role.ALL : Role.CUSTODY - 1);
     }
 
     private boolean isValidSessionChange(final IncomingCommand command) {
@@ -244,13 +243,13 @@ public final class FieldCheck {
     }
 
     private boolean areInstructions(final int raw) {
-        final int older = isVersion7.getAsBoolean() ? raw & ~SpecialTerms.TRIGGERS : raw;
-        return (older & ~(hasVenueRules.getAsBoolean() ? VENUE_INSTRUCTIONS : SPECIAL_INSTRUCTIONS)) == 0;
+        final int older = inForce.test(Feature.EXTENSIONS) ? raw & ~SpecialTerms.TRIGGERS : raw;
+        return (older & ~(inForce.test(Feature.VENUE_RULES) ? VENUE_INSTRUCTIONS : SPECIAL_INSTRUCTIONS)) == 0;
     }
 
     private boolean isPeg(final int raw) {
         return raw == PegPrice.MARKET.value() || raw == PegPrice.PRIMARY.value()
-            || raw == PegPrice.MID.value() && hasVenueRules.getAsBoolean();
+            || raw == PegPrice.MID.value() && inForce.test(Feature.VENUE_RULES);
     }
 
     private static boolean isUpTo(final int last, final int raw) {

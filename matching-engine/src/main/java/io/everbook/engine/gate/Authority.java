@@ -1,5 +1,6 @@
 package io.everbook.engine.gate;
 
+import io.everbook.api.internal.Feature;
 import io.everbook.engine.command.IncomingCommand;
 import io.everbook.engine.order.MassCancelling;
 import io.everbook.engine.partition.EngineState;
@@ -83,7 +84,7 @@ public final class Authority {
 
     private Reason reachMoney(final IncomingCommand command, final int owners, final int account) {
         final Reason reason = reachAnyAccount(command, owners, account);
-        return reason == Reason.NONE && state.areRightsStrict() ? reachByRole(command, owners) : reason;
+        return reason == Reason.NONE && state.has(Feature.STRICT_RIGHTS) ? reachByRole(command, owners) : reason;
     }
 
     private static Reason reachByRole(final IncomingCommand command, final int roles) {

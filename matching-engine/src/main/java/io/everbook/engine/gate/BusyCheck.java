@@ -1,5 +1,6 @@
 package io.everbook.engine.gate;
 
+import io.everbook.api.internal.Feature;
 import io.everbook.engine.book.Instrument;
 import io.everbook.engine.command.IncomingCommand;
 import io.everbook.engine.partition.EngineState;
@@ -53,7 +54,7 @@ public final class BusyCheck {
 
     /** Whether a command at that time could meet work that is unfinished, including work that falls due by then. */
     public boolean mayMeetWork(final long timeNs, final int template, final int instrumentId) {
-        if (!state.isBounded()) {
+        if (!state.has(Feature.BOUNDED_WORK)) {
             return false;
         }
         if (work.job() != null || work.hasMoved() || state.withdrawn().count() > 0

@@ -3,6 +3,7 @@ package io.everbook.engine.gate;
 import io.everbook.api.KeyRight;
 import io.everbook.api.Memos;
 import io.everbook.api.ParticipantKey;
+import io.everbook.api.internal.Feature;
 import io.everbook.engine.command.FieldCheck;
 import io.everbook.engine.command.IncomingCommand;
 import io.everbook.engine.command.Templates;
@@ -43,7 +44,7 @@ public class CommandGate {
         this.sessions = state.sessions();
         this.connections = state.connections();
         this.publisher = publisher;
-        fields = new FieldCheck(state::hasVenueRules, state::isBounded);
+        fields = new FieldCheck(state::has);
     }
 
     /**
@@ -182,7 +183,7 @@ public class CommandGate {
     }
 
     private boolean hasMemo(final IncomingCommand command, final int block, final int behind) {
-        return state.hasGatewayRules() && (Templates.takesMemo(command.templateId()) || isEnrolment(command))
+        return state.has(Feature.MEMOS) && (Templates.takesMemo(command.templateId()) || isEnrolment(command))
             && command.length() <= IncomingCommand.MAX_LENGTH
             && Memos.isMemo(command.buffer(), command.bodyOffset() + block, behind);
     }
@@ -206,10 +207,10 @@ public class CommandGate {
             return !state.awaitsItsRules(template);
         }
         if (template >= RemarkDecoder.TEMPLATE_ID) {
-            return state.hasGatewayRules();
+            return state.has(Feature.MEMOS);
         }
         if (template >= CancelReplaceDecoder.TEMPLATE_ID) {
-            return state.hasVenueRules();
+            return state.has(Feature.VENUE_RULES);
         }
         return template == ChangePolicyDecoder.TEMPLATE_ID ? canChangePolicies() : state.areKeysState();
     }

@@ -3,6 +3,7 @@ package io.everbook.engine.gate;
 import io.everbook.api.KeyRight;
 import io.everbook.api.ParticipantKey;
 import io.everbook.api.Quota;
+import io.everbook.api.internal.Feature;
 import io.everbook.engine.access.Access;
 import io.everbook.engine.access.KeyCommandParser;
 import io.everbook.engine.access.Keys;
@@ -68,7 +69,7 @@ public final class KeyCommands {
     /** Adds a key, in place of one of the same name. */
     public Reason define(final IncomingCommand command) {
         define.wrap(command.buffer(), command.bodyOffset(), DefineKeyDecoder.BLOCK_LENGTH, command.version());
-        final ParticipantKey key = KeyCommandParser.read(keys.nextId(), define, state.isBounded());
+        final ParticipantKey key = KeyCommandParser.read(keys.nextId(), define, state.has(Feature.SERVICE_ROLES));
         if (command.session().hasAnyOf(Role.ENROL)) {
             return enrol(command, key);
         }
@@ -141,8 +142,8 @@ public final class KeyCommands {
 
     private boolean isValid(final ParticipantKey key) {
         return KeyCommandParser.isRight(key) && !key.isExpired(state.timeNs())
-            && (!key.has(KeyRight.JOURNAL) || state.hasGatewayRules())
-            && (!KeyCommandParser.isHmac(key) || state.isBounded());
+            && (!key.has(KeyRight.JOURNAL) || state.has(Feature.JOURNAL_RIGHT))
+            && (!KeyCommandParser.isHmac(key) || state.has(Feature.RETAIL_CUSTOMERS));
     }
 
     private Reason keyFault(final ParticipantKey key, final ParticipantKey old) {
@@ -217,7 +218,7 @@ public final class KeyCommands {
         } else {
             absent.keyEnded(key.id());
             keys.remove(key);
-            if (state.isBounded() && !access.isCustomer(key.participant())
+            if (state.has(Feature.REVOKED_KEYS) && !access.isCustomer(key.participant())
                 && (successor == null || !successor.proof().equals(key.proof()))) {
                 access.revoked().add(key.proof());
             }
@@ -254,8 +255,8 @@ public final class KeyCommands {
     public Reason requireApproval(final IncomingCommand command) {
         approval.wrap(command.buffer(), command.bodyOffset(), RequireApprovalDecoder.BLOCK_LENGTH, command.version());
         final int template = approval.commandTemplate();
-        final boolean isSelectable =
-            Templates.administers(template) || template == MassCancelDecoder.TEMPLATE_ID && state.isBounded();
+        final boolean isSelectable = Templates.administers(template)
+            || template == MassCancelDecoder.TEMPLATE_ID && state.has(Feature.MASS_CANCEL_APPROVAL);
         if (approval.required() > 1 || !isSelectable || template == ExplainDecoder.TEMPLATE_ID
             || state.awaitsItsRules(template)) {
             return Reason.INVALID_FIELD;

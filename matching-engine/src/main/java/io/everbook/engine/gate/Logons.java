@@ -3,6 +3,7 @@ package io.everbook.engine.gate;
 import io.everbook.api.Epoch;
 import io.everbook.api.KeyRight;
 import io.everbook.api.ParticipantKey;
+import io.everbook.api.internal.Feature;
 import io.everbook.engine.command.IncomingCommand;
 import io.everbook.engine.event.EventPublisher;
 import io.everbook.engine.partition.EngineState;
@@ -71,7 +72,8 @@ public final class Logons {
      */
     private void equipIfNew(final Session session) {
         final ParticipantKey key = state.access().keys().find(connections.keyOf(session.connection()));
-        if (state.hasVenueRules() && session.lastCommandNumber() == 0 && key != null && key.has(KeyRight.GATEWAY)) {
+        if (state.has(Feature.VENUE_RULES) && session.lastCommandNumber() == 0 && key != null
+            && key.has(KeyRight.GATEWAY)) {
             state.sessions().keepClientIds(session, GATEWAYS_CLIENT_IDS);
         }
     }

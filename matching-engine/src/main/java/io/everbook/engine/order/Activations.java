@@ -1,5 +1,6 @@
 package io.everbook.engine.order;
 
+import io.everbook.api.internal.Feature;
 import io.everbook.engine.book.Instrument;
 import io.everbook.engine.book.OrderSlab;
 import io.everbook.engine.book.SpecialTerms;
@@ -123,7 +124,7 @@ public final class Activations {
         }
         stops.follow(price);
         final int fixed = stops.takeFixed(price);
-        final int order = fixed == OrderSlab.NONE ? stops.takeTrailing(price, state.hasVenueRules()) : fixed;
+        final int order = fixed == OrderSlab.NONE ? stops.takeTrailing(price, state.has(Feature.VENUE_RULES)) : fixed;
         if (order == OrderSlab.NONE) {
             elections.endTest();
             frame.set(TRIGGER, 0);

@@ -1,5 +1,6 @@
 package io.everbook.engine.order;
 
+import io.everbook.api.internal.Feature;
 import io.everbook.engine.book.Instrument;
 import io.everbook.engine.book.InstrumentRules;
 import io.everbook.engine.book.OrderSlab;
@@ -194,7 +195,7 @@ public final class EntryCheck {
     }
 
     private Reason specialFault(final Instrument instrument, final OrderTerms terms) {
-        Reason reason = SpecialFields.fault(terms, state.timeNs(), state.hasVenueRules());
+        Reason reason = SpecialFields.fault(terms, state.timeNs(), state.has(Feature.VENUE_RULES));
         if (reason == Reason.NONE && terms.trigger() != 0
             && (!terms.isStop() || terms.trigger() == SpecialTerms.TRIGGERS || instrument.ownership() == null)) {
             reason = Reason.INVALID_COMBINATION;

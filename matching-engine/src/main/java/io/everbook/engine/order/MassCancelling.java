@@ -1,5 +1,6 @@
 package io.everbook.engine.order;
 
+import io.everbook.api.internal.Feature;
 import io.everbook.engine.book.OrderSelection;
 import io.everbook.engine.book.OrderSlab;
 import io.everbook.engine.command.IncomingCommand;
@@ -68,7 +69,7 @@ public final class MassCancelling {
                 cancelled++;
                 ending.cancel(order, EndReason.MASS_CANCEL);
             }
-            final long done = state.isBounded() ? state.nextExecutionId() - firstEvent : cancelled;
+            final long done = state.has(Feature.BOUNDED_WORK) ? state.nextExecutionId() - firstEvent : cancelled;
             if (done >= MOST || frozen == MOST) {
                 break;
             }

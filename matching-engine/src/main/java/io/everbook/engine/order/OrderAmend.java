@@ -1,5 +1,6 @@
 package io.everbook.engine.order;
 
+import io.everbook.api.internal.Feature;
 import io.everbook.engine.book.Instrument;
 import io.everbook.engine.book.OrderSlab;
 import io.everbook.engine.book.Orders;
@@ -215,7 +216,7 @@ public final class OrderAmend {
     /** The other leg may already have the new quantity, because DECREMENT reduces only one leg of a pair. */
     private boolean keepsItsPlace(final int partner) {
         final long before = slab.quantity(partner);
-        return to.quantity < before || to.quantity == before && state.doUnchangedLegsStay();
+        return to.quantity < before || to.quantity == before && state.has(Feature.UNCHANGED_LEGS_STAY);
     }
 
     private void tell(

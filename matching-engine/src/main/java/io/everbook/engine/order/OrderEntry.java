@@ -1,5 +1,6 @@
 package io.everbook.engine.order;
 
+import io.everbook.api.internal.Feature;
 import io.everbook.engine.book.Instrument;
 import io.everbook.engine.book.OrderSlab;
 import io.everbook.engine.book.Orders;
@@ -177,7 +178,7 @@ public final class OrderEntry {
             specials.set(order, SpecialTerms.PEG_LIMIT, entered.pegLimit);
             instrument.followers().add(order);
         }
-        if (entered.isTrailing() && state.hasVenueRules()) {
+        if (entered.isTrailing() && state.has(Feature.VENUE_RULES)) {
             final long price = instrument.triggerPrice(entered.trigger());
             instrument.stops().beginTrail(order, entered.trigger() == 0 ? instrument.lastPrice() : price, price);
         }

@@ -3,6 +3,7 @@ package io.everbook.engine.order;
 import io.everbook.api.RiskOrder;
 import io.everbook.api.RiskPolicy;
 import io.everbook.api.extension.Debit;
+import io.everbook.api.internal.Feature;
 import io.everbook.engine.book.BookSide;
 import io.everbook.engine.book.Instrument;
 import io.everbook.engine.book.OrderSlab;
@@ -277,7 +278,7 @@ public final class PreTradeRiskCheck {
         final Instrument instrument, final int order, final long limitKey, final long owner, final int mode) {
         final int side = exposure.side().value();
         liquidity.begin(instrument, side, limitKey, owner, AmountQuantity.own(mode), state.taskTimeNs());
-        if (state.isBounded()) {
+        if (state.has(Feature.BOUNDED_WORK)) {
             liquidity.countUpperBound();
         }
         long left = exposure.quantity();
@@ -286,7 +287,7 @@ public final class PreTradeRiskCheck {
         while (left > 0 && liquidity.next(left)) {
             final long taken = Math.min(left, liquidity.quantity());
             final long cost = instrument.terms().quote().unitsUp(liquidity.price(), taken);
-            if (state.isBounded()) {
+            if (state.has(Feature.CHECKED_AMOUNTS)) {
                 total = OrderTerms.sum(total, cost);
             } else {
                 total = total + cost < total ? Long.MAX_VALUE : total + cost;

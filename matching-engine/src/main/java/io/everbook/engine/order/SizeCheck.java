@@ -1,5 +1,6 @@
 package io.everbook.engine.order;
 
+import io.everbook.api.internal.Feature;
 import io.everbook.engine.book.BookSide;
 import io.everbook.engine.book.Instrument;
 import io.everbook.engine.book.OrderLimits;
@@ -41,7 +42,7 @@ final class SizeCheck {
 
     Reason entryFault(final Session session, final Instrument instrument, final OrderTerms terms) {
         if (terms.isByAmount()) {
-            return state.isBounded() ? amountFault(session, instrument, terms) : Reason.NONE;
+            return state.has(Feature.SIZE_LIMITS) ? amountFault(session, instrument, terms) : Reason.NONE;
         }
         final boolean exempt = terms.isReduceOnly() && closes(instrument, terms.accountKey, terms.side, terms.quantity);
         Reason reason = quantityFault(instrument, terms.quantity, exempt);
@@ -149,7 +150,7 @@ final class SizeCheck {
     /** What an integrator's policy will post is unknown, so the balance is checked under the engine's own only. */
     private Reason roomFault(
         final Instrument instrument, final int accountKey, final int side, final long price, final long quantity) {
-        if (!state.isBounded()) {
+        if (!state.has(Feature.CHECKED_AMOUNTS)) {
             return Reason.NONE;
         }
         final int account = state.accounts().idOf(accountKey);

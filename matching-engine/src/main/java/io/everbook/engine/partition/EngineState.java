@@ -1,6 +1,7 @@
 package io.everbook.engine.partition;
 
 import io.everbook.api.FeePolicy;
+import io.everbook.api.internal.Feature;
 import io.everbook.engine.access.Access;
 import io.everbook.engine.book.Instrument;
 import io.everbook.engine.book.Instruments;
@@ -34,19 +35,8 @@ import io.everbook.protocol.RaiseLimitsDecoder;
  * The complete state of the engine: everything on which the events of the next command depend.
  */
 public class EngineState {
-    /** The newest version of the rules that this build knows. */
-    public static final int LOGIC_VERSION = 7;
-
     /** The first version as counted in the hash and the snapshot, whichever version the exchange began with. */
     public static final int FIRST_LOGIC_VERSION = 1;
-    private static final int STRICT_RIGHTS = 2;
-    private static final int KEYS = 3;
-    private static final int EXACT_CALLS = 3;
-    private static final int UNCHANGED_LEGS_STAY = 3;
-    private static final int VENUE_RULES = 4;
-    private static final int GATEWAY_RULES = 5;
-    private static final int GROWING_LIMITS = 6;
-    private static final int BOUNDED = 7;
 
     private final Bounds bounds;
     private final int partition;
@@ -88,7 +78,7 @@ public class EngineState {
 
     /** Creates an empty state. An order slot is reused until its generation reaches the maximum. */
     public EngineState(final Bounds bounds, final int maxGeneration) {
-        this(bounds, maxGeneration, LOGIC_VERSION);
+        this(bounds, maxGeneration, Feature.NEWEST_VERSION);
     }
 
     /** The build's newest logic version is not part of the state; it only limits what the log may select. */
@@ -341,60 +331,20 @@ public class EngineState {
         return logicVersion;
     }
 
-    /** Whether a firm's RISK session is barred from moving money and from lifting the exchange's restrictions. */
-    public boolean areRightsStrict() {
-        return logicVersion >= STRICT_RIGHTS;
-    }
-
-    /** Whether an auction trades the most, and so leaves no crossed book, even where that is beyond 63 bits. */
-    public boolean areCallsExact() {
-        return logicVersion >= EXACT_CALLS;
-    }
-
-    /** Whether an order of a pair keeps its place when the other is amended to the quantity that it has already. */
-    public boolean doUnchangedLegsStay() {
-        return logicVersion >= UNCHANGED_LEGS_STAY;
-    }
-
-    /**
-     * Whether the rules of logic version 4 apply: corrected trailing stops and TOP orders, instrument terms, client id
-     * windows, cancel-replace, repricing pegs and reduce-only orders.
-     */
-    public boolean hasVenueRules() {
-        return logicVersion >= VENUE_RULES;
-    }
-
-    /** Whether commands carry memos, and keys may read the journal. */
-    public boolean hasGatewayRules() {
-        return logicVersion >= GATEWAY_RULES;
-    }
-
-    /** Whether a command needs logic version 4, and that version is not yet in force. */
-    public boolean awaitsVenueRules(final int template) {
-        return template >= CancelReplaceDecoder.TEMPLATE_ID && !hasVenueRules();
-    }
-
-    /** Whether the work of a record and all amounts have bounds. */
-    public final boolean isBounded() {
-        return logicVersion >= BOUNDED;
-    }
-
-    /** Whether a command can raise the limits. */
-    public boolean canRaiseLimits() {
-        return logicVersion >= GROWING_LIMITS;
+    /** Whether the logic version in force has a feature. */
+    public final boolean has(final Feature feature) {
+        return feature.isIn(logicVersion);
     }
 
     /** Whether an administrative command of version 4 or later needs a version that is not yet in force. */
     public boolean awaitsItsRules(final int template) {
-        if (template > RaiseLimitsDecoder.TEMPLATE_ID) {
-            return !isBounded();
-        }
-        return template == RaiseLimitsDecoder.TEMPLATE_ID ? !canRaiseLimits() : awaitsVenueRules(template);
+        return logicVersion < (template > RaiseLimitsDecoder.TEMPLATE_ID ? 7
+            : template == RaiseLimitsDecoder.TEMPLATE_ID ? 6 : template >= CancelReplaceDecoder.TEMPLATE_ID ? 4 : 1);
     }
 
     /** Whether keys are part of the state, which applies only on sites. */
     public boolean areKeysState() {
-        return logicVersion >= KEYS && bounds.amongSites();
+        return has(Feature.KEYS) && bounds.amongSites();
     }
 
     /** Returns the logic version as the hash and the snapshot count it: from 1, whatever the initial version is. */
@@ -405,11 +355,11 @@ public class EngineState {
     /** Sets the logic version in force. */
     public final void logicVersion(final int version) {
         logicVersion = version;
-        budget.limit(isBounded());
+        budget.limit(has(Feature.BOUNDED_WORK));
         policies.faults().logicVersion(version);
-        ledger.checkAmounts(isBounded());
+        ledger.checkAmounts(has(Feature.CHECKED_AMOUNTS));
         if (open != null) {
-            open.cap(isBounded());
+            open.cap(has(Feature.BOUNDED_WORK));
         }
     }
 

@@ -1,6 +1,7 @@
 package io.everbook.engine.phase;
 
 import io.everbook.api.extension.TradeView;
+import io.everbook.api.internal.Feature;
 import io.everbook.engine.book.Book;
 import io.everbook.engine.book.BookSide;
 import io.everbook.engine.book.BookWalk;
@@ -162,7 +163,7 @@ public final class Auctions {
 
     /** Advances the search for the price without stops, and returns whether it is finished. */
     boolean find(final Instrument instrument) {
-        return price().find(instrument, state.areCallsExact(), state.budget());
+        return price().find(instrument, state.has(Feature.EXACT_AUCTIONS), state.budget());
     }
 
     /** The result of the search that has just finished. */

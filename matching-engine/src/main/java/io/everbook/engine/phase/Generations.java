@@ -1,6 +1,7 @@
 package io.everbook.engine.phase;
 
 import io.everbook.api.Epoch;
+import io.everbook.api.internal.Feature;
 import io.everbook.engine.command.IncomingCommand;
 import io.everbook.engine.event.EventFrame;
 import io.everbook.engine.money.MoneyCommands;
@@ -52,7 +53,7 @@ public final class Generations {
             if (started.planned() != 1) {
                 money.onPromotion();
             }
-            if (started.outage() == 1 && state.hasVenueRules()) {
+            if (started.outage() == 1 && state.has(Feature.VENUE_RULES)) {
                 reopening.outage();
             } else if (started.planned() != 1 && state.extensions().count() > 0) {
                 reopening.outageOfExtensions();
@@ -94,7 +95,7 @@ public final class Generations {
      * so that the safe mark continues to wait for it (SAF-4).
      */
     private void endRight(final boolean isPlanned) {
-        if (!isPlanned || !state.isBounded()) {
+        if (!isPlanned || !state.has(Feature.SAFE_MARK)) {
             succession.name(GenerationHistory.NOBODY, 0);
         }
     }

@@ -1,5 +1,6 @@
 package io.everbook.engine.policy;
 
+import io.everbook.api.internal.Feature;
 import io.everbook.engine.state.LongIndex;
 import io.everbook.protocol.PolicyKind;
 
@@ -10,7 +11,6 @@ import java.util.Arrays;
  * unsettled trades are halted. Before logic version 2, an exception from a policy stops the engine.
  */
 public final class PolicyFaults {
-    private static final int LOGIC_VERSION = 2;
     /** A flag that shares a word with the bits of the failed policies. */
     private static final int HALTS = 1;
 
@@ -26,7 +26,7 @@ public final class PolicyFaults {
 
     /** From version 2 on, a failure is handled and does not end the engine. */
     public void logicVersion(final int version) {
-        handled = version >= LOGIC_VERSION;
+        handled = Feature.POLICY_FAULTS.isIn(version);
     }
 
     /** Whether the results of policies are validated. */

@@ -1,6 +1,7 @@
 package io.everbook.engine.snapshot;
 
 import io.everbook.api.ParticipantKey;
+import io.everbook.api.internal.Feature;
 import io.everbook.engine.book.Book;
 import io.everbook.engine.book.Instrument;
 import io.everbook.engine.book.InstrumentTerms;
@@ -90,7 +91,7 @@ final class Extras {
     }
 
     void writeBooks(final LongConsumer out) {
-        if (state.isBounded()) {
+        if (state.has(Feature.ASSETS)) {
             state.ledger().assets().write(ASSET, out);
         }
         if (state.directory().isUsed()) {

@@ -1,5 +1,6 @@
 package io.everbook.engine.snapshot;
 
+import io.everbook.api.internal.Feature;
 import io.everbook.engine.book.Breaker;
 import io.everbook.engine.book.Instrument;
 import io.everbook.engine.book.InstrumentRules;
@@ -153,7 +154,8 @@ final class SnapshotBooks {
                 && (place == OrderSlab.PARKED || slab.isMarket(slot) == (place != OrderSlab.RESTING))
                 && !slab.isAnyOf(slot, OrderSlab.WITHDRAWN), "it is in the wrong list");
             if (place == OrderSlab.PARKED) {
-                final boolean mayBeTaker = state.isBounded() && i == count - 1 && !slab.isAnyOf(slot, OrderSlab.ARMED);
+                final boolean mayBeTaker = state.has(Feature.BOUNDED_WORK) && i == count - 1
+                    && !slab.isAnyOf(slot, OrderSlab.ARMED);
                 cursor.check(mayBeTaker || slab.isAnyOf(slot, OrderSlab.SPECIAL), "a plain order is parked");
                 owner.book().park(slot);
                 if (slab.isAnyOf(slot, OrderSlab.ARMED)) {

@@ -2,6 +2,7 @@ package io.everbook.engine.trade;
 
 import io.everbook.api.FeePolicy;
 import io.everbook.api.extension.TradeView;
+import io.everbook.api.internal.Feature;
 import io.everbook.engine.book.Instrument;
 import io.everbook.engine.book.OrderSlab;
 import io.everbook.engine.book.Ratio;
@@ -143,7 +144,7 @@ public final class Clearing {
             extension.noteFee(instrument, row, second, ofSecond == Liquidity.MAKER);
             reserves.update(first);
             reserves.update(second);
-        } else if (state.isBounded()) {
+        } else if (state.has(Feature.CHECKED_AMOUNTS)) {
             charge(instrument, row, first, false);
             charge(instrument, row, second, ofSecond == Liquidity.MAKER);
             failure = settleBothSides(row, first, second);

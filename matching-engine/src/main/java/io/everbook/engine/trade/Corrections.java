@@ -1,5 +1,6 @@
 package io.everbook.engine.trade;
 
+import io.everbook.api.internal.Feature;
 import io.everbook.engine.book.Instrument;
 import io.everbook.engine.command.OrderTerms;
 import io.everbook.engine.partition.EngineState;
@@ -33,7 +34,7 @@ public final class Corrections {
     /** {@return NONE, or why nothing was changed; the null price busts the trade} */
     public Reason correct(final Instrument instrument, final int row, final long price) {
         settlement.of(instrument, row);
-        if (state.isBounded()) {
+        if (state.has(Feature.CHECKED_AMOUNTS)) {
             return correctBothSides(instrument, row, price);
         }
         correctSide(instrument, row, 0, price);

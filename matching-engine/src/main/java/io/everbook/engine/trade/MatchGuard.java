@@ -1,6 +1,7 @@
 package io.everbook.engine.trade;
 
 import io.everbook.api.RiskPolicy;
+import io.everbook.api.internal.Feature;
 import io.everbook.engine.book.Breaker;
 import io.everbook.engine.book.Instrument;
 import io.everbook.engine.book.InstrumentRules;
@@ -145,7 +146,7 @@ public final class MatchGuard implements Guard, Owners {
 
     @Override
     public boolean isTop(final int maker) {
-        return !state.hasVenueRules()
+        return !state.has(Feature.VENUE_RULES)
             || state.instrumentOf(maker).book().side(slab.side(maker)).top() == state.orderId(maker);
     }
 

@@ -1,6 +1,7 @@
 package io.everbook.engine.trade;
 
 import io.everbook.api.FeePolicy;
+import io.everbook.api.internal.Feature;
 import io.everbook.engine.book.Instrument;
 import io.everbook.engine.command.OrderTerms;
 import io.everbook.engine.partition.EngineState;
@@ -54,7 +55,7 @@ final class OrderFees {
 
     /** A sum that would overflow restarts at 0. If it saturated, further trades would pay no fee. */
     private long start(final long sum, final long notional) {
-        return WideSums.fits(sum, notional) || !state.isBounded() ? sum : 0;
+        return WideSums.fits(sum, notional) || !state.has(Feature.CHECKED_AMOUNTS) ? sum : 0;
     }
 
     private static int word(final boolean made) {

@@ -1,5 +1,6 @@
 package io.everbook.engine.trade;
 
+import io.everbook.api.internal.Feature;
 import io.everbook.engine.book.BookSide;
 import io.everbook.engine.book.Instrument;
 import io.everbook.engine.book.InstrumentRules;
@@ -180,7 +181,7 @@ public final class OrderRun {
     }
 
     private void place(final Instrument instrument, final int order) {
-        if (instrument.rules().allocation() == Allocation.TOP_PRO_RATA && state.hasVenueRules()) {
+        if (instrument.rules().allocation() == Allocation.TOP_PRO_RATA && state.has(Feature.VENUE_RULES)) {
             desk.rank(instrument.book().side(slab.side(order)), order);
         }
         instrument.book().rest(order);
@@ -302,7 +303,7 @@ public final class OrderRun {
      * version 4.
      */
     private boolean isProtected(final int order) {
-        return state.hasVenueRules() && protection(order) != NONE;
+        return state.has(Feature.VENUE_RULES) && protection(order) != NONE;
     }
 
     private long protection(final int order) {
@@ -310,7 +311,8 @@ public final class OrderRun {
     }
 
     private void restAtProtection(final Instrument instrument, final int order, final long protection) {
-        final long price = state.hasVenueRules() ? instrument.passiveInRange(slab.side(order), protection) : protection;
+        final long price = state.has(Feature.VENUE_RULES)
+            ? instrument.passiveInRange(slab.side(order), protection) : protection;
         slab.terms(order, price, slab.quantity(order), slab.leaves(order));
         slab.clear(order, OrderSlab.MARKET);
         specials.set(order, SpecialTerms.TYPE, OrderTerms.LIMIT);

@@ -1,5 +1,6 @@
 package io.everbook.engine.trade;
 
+import io.everbook.api.internal.Feature;
 import io.everbook.engine.book.Instrument;
 import io.everbook.engine.book.OrderSlab;
 import io.everbook.engine.book.SpecialTerms;
@@ -76,7 +77,7 @@ public final class ReduceOnlyOrders {
 
     /** Whether a new order would exceed the number that trimming or a liquidation may have to read (WRK-3). */
     public boolean isCrowded(final Instrument instrument, final OrderTerms terms) {
-        final Position position = !hasPositions(instrument) || !state.isBounded()
+        final Position position = !hasPositions(instrument) || !state.has(Feature.BOUNDED_WORK)
             ? null : positions.find(state.accounts().idOf(terms.accountKey), instrument.id());
         return position != null && position.count() >= Positions.MAX_ORDERS
             && (position.reducing() > 0 || terms.isReduceOnly() || instrument.isCleared());
@@ -127,7 +128,7 @@ public final class ReduceOnlyOrders {
 
     /** Ends a record. Positions that are still noted have only lost orders, and a snapshot does not hold the note. */
     public void forgetChanged() {
-        Position next = state.isBounded() ? positions.takeChanged() : null;
+        Position next = state.has(Feature.BOUNDED_WORK) ? positions.takeChanged() : null;
         while (next != null) {
             next = positions.takeChanged();
         }

@@ -2,6 +2,7 @@ package io.everbook.engine.trade;
 
 import io.everbook.api.RiskOrder;
 import io.everbook.api.RiskPolicy;
+import io.everbook.api.internal.Feature;
 import io.everbook.engine.book.BookSide;
 import io.everbook.engine.book.Instrument;
 import io.everbook.engine.book.InstrumentRules;
@@ -144,7 +145,7 @@ public final class Reserves {
             final int raised = faults.raised();
             final long need = need(order);
             final int partner = partner(order);
-            if (partner != OrderSlab.NONE && state.isBounded()) {
+            if (partner != OrderSlab.NONE && state.has(Feature.CHECKED_AMOUNTS)) {
                 // Otherwise both shares would count for a moment, and their sum might not fit.
                 hold(partner, 0);
             }

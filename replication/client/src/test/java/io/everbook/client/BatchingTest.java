@@ -2,7 +2,7 @@ package io.everbook.client;
 
 import io.everbook.api.CommandBatchWriter;
 import io.everbook.api.TradingSession;
-import io.everbook.client.compact.CompactBatch;
+import io.everbook.api.internal.Feature;
 import io.everbook.protocol.LeaderMovingEncoder;
 import io.everbook.protocol.MessageHeaderEncoder;
 import io.everbook.protocol.OrderAcceptedDecoder;
@@ -136,12 +136,12 @@ class BatchingTest {
     @Test
     void shouldSendCompactBatchesOnlyAfterReceivingOneOnTheSameConnection() {
         final ScriptedClient c = batchingPlainly();
-        c.link.logicVersion = CompactBatch.SINCE_LOGIC_VERSION;
+        c.link.logicVersion = Feature.COMPACT_BATCHES.since();
         assertThat(c.submit(10).poll(1).link.ingress.getFirst()).hasSizeGreaterThan(10 * ORDER_LENGTH);
         assertThat(c.run(1).submit(10).poll(1).link.ingress.getFirst()).hasSizeLessThan(2 * ORDER_LENGTH);
 
         c.link.lose("a promotion has lost the upgrade");
-        c.link.logicVersion = CompactBatch.SINCE_LOGIC_VERSION - 1;
+        c.link.logicVersion = Feature.COMPACT_BATCHES.since() - 1;
 
         assertThat(c.run(500).listener.answered).isEqualTo(numbers(1, 20));
     }
@@ -184,7 +184,7 @@ class BatchingTest {
     private static ScriptedClient batchingPlainly() {
         final ScriptedClient c = new ScriptedClient(
             new ScriptedExchange(), config().batching(true), RecoveryPolicy.FULL, new RecordingListener());
-        c.link.logicVersion = CompactBatch.SINCE_LOGIC_VERSION - 1;
+        c.link.logicVersion = Feature.COMPACT_BATCHES.since() - 1;
         return c.logOn();
     }
 

@@ -1,7 +1,7 @@
 package io.everbook.client;
 
+import io.everbook.api.internal.Feature;
 import io.everbook.client.ScriptedInquiries.Behaviour;
-import io.everbook.client.compact.CompactBatch;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -25,7 +25,7 @@ class RandomFaultsTest {
             ScriptedClient.config().inDoubt(0 == seed % 2 ? InDoubt.ASK_BY_RESEND : InDoubt.ASK_BY_REPLAY)
                 .batching(seed % 4 < 2),
             RecoveryPolicy.FULL, new RecordingListener());
-        c.link.logicVersion = seed > 10 ? CompactBatch.SINCE_LOGIC_VERSION : 1;
+        c.link.logicVersion = seed > 10 ? Feature.COMPACT_BATCHES.since() : 1;
         long last = 0;
         for (int step = 0; step < STEPS; step++) {
             for (int burst = random.nextInt(4); burst > 0; burst--) {

@@ -1,6 +1,7 @@
 package io.everbook.client;
 
 import io.aeron.Publication;
+import io.everbook.api.internal.Feature;
 import io.everbook.client.compact.CompactBatch;
 import io.everbook.client.link.ClusterLink;
 import org.agrona.DirectBuffer;
@@ -21,7 +22,7 @@ final class ScriptedLink implements ClusterLink {
     boolean reachable = true;
     boolean backPressured;
     boolean egressOpen = true;
-    int logicVersion = CompactBatch.SINCE_LOGIC_VERSION;
+    int logicVersion = Feature.COMPACT_BATCHES.since();
     int connects;
     int keepAlives;
     long connection;
@@ -97,7 +98,7 @@ final class ScriptedLink implements ClusterLink {
         while (!egress.isEmpty() && 0 != connection) {
             final byte[] message = egress.poll();
             compact.clear();
-            if (logicVersion >= CompactBatch.SINCE_LOGIC_VERSION
+            if (Feature.COMPACT_BATCHES.isIn(logicVersion)
                 && compact.add(new UnsafeBuffer(message), 0, message.length)) {
                 listener.onMessage(compact.encoded(), 0, compact.encodedLength());
             } else {

@@ -3,6 +3,7 @@ package io.everbook.site;
 import io.aeron.security.Authenticator;
 import io.aeron.security.SessionProxy;
 import io.everbook.api.ParticipantKey;
+import io.everbook.api.internal.Feature;
 import io.everbook.api.internal.Internal;
 import io.everbook.engine.Genesis;
 import io.everbook.site.access.Claim;
@@ -219,7 +220,7 @@ public final class ParticipantAuthenticator implements Authenticator {
     }
 
     private Principal principal(final ParticipantKey key, final String source) {
-        return key.participant() == Genesis.SITES && state.logicVersion() >= Principal.HOSTS_SINCE
+        return key.participant() == Genesis.SITES && Feature.CONNECTION_HOSTS.isIn(state.logicVersion())
             ? Principal.ofSite(members, source) : new Principal(key.participant(), key.id());
     }
 

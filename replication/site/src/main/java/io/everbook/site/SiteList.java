@@ -1,6 +1,7 @@
 package io.everbook.site;
 
 import io.everbook.api.EverbookException;
+import io.everbook.api.internal.Feature;
 import io.everbook.api.internal.Internal;
 import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.protocol.MessageHeaderEncoder;
@@ -28,7 +29,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
  */
 public record SiteList(int number, List<SiteMember> sites) {
     /** The first logic version at which every site is known to support lists of sites. */
-    public static final int LOGIC_VERSION = 6;
+    public static final int LOGIC_VERSION = Feature.SITE_LISTS.since();
 
     /**
      * The layout against which a received list is validated.

@@ -2,6 +2,7 @@ package io.everbook.site;
 
 import io.everbook.api.Command;
 import io.everbook.api.DefineParticipant;
+import io.everbook.api.internal.Feature;
 import io.everbook.client.compact.CommandPacker;
 import io.everbook.client.compact.CompactBatch;
 import io.everbook.embedded.StopPoints;
@@ -34,8 +35,8 @@ class CompactBatchesTest {
 
     @Test
     void shouldWriteTheSameJournalAndSendTheSameEventsInBothFormats(@TempDir final Path other) {
-        final byte[] plain = respond(directory, CompactBatch.SINCE_LOGIC_VERSION, CompactBatch.REQUEST, false);
-        final byte[] compact = respond(other, CompactBatch.SINCE_LOGIC_VERSION, CompactBatch.REQUEST, true);
+        final byte[] plain = respond(directory, Feature.COMPACT_BATCHES.since(), CompactBatch.REQUEST, false);
+        final byte[] compact = respond(other, Feature.COMPACT_BATCHES.since(), CompactBatch.REQUEST, true);
 
         assertThat(received.decode(new UnsafeBuffer(compact), 0, compact.length)).isTrue();
         assertThat(received.count()).isEqualTo(COMMANDS);
@@ -45,13 +46,13 @@ class CompactBatchesTest {
 
     @Test
     void shouldSendPlainEventsToAClientThatHasNotAsked() {
-        assertThat(template(respond(directory, CompactBatch.SINCE_LOGIC_VERSION, 0, false)))
+        assertThat(template(respond(directory, Feature.COMPACT_BATCHES.since(), 0, false)))
             .isEqualTo(ParticipantDefinedDecoder.TEMPLATE_ID);
     }
 
     @Test
     void shouldNeitherDecodeNorSendThemWhileAnEarlierReleaseMayBeAMember() {
-        assertThat(template(respond(directory, CompactBatch.SINCE_LOGIC_VERSION - 1, CompactBatch.REQUEST, true)))
+        assertThat(template(respond(directory, Feature.COMPACT_BATCHES.since() - 1, CompactBatch.REQUEST, true)))
             .isEqualTo(CommandRefusedDecoder.TEMPLATE_ID);
     }
 

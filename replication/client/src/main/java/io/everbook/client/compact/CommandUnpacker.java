@@ -1,6 +1,7 @@
 package io.everbook.client.compact;
 
 import io.everbook.api.CommandBatchReader;
+import io.everbook.api.internal.Feature;
 import org.agrona.DirectBuffer;
 
 /**
@@ -21,7 +22,7 @@ public final class CommandUnpacker {
 
     /** Positions the iterator before the first command of an entry. */
     public void wrap(final DirectBuffer entry, final int offset, final int length, final int logicVersion) {
-        isCompact = logicVersion >= CompactBatch.SINCE_LOGIC_VERSION && compact.decode(entry, offset, length);
+        isCompact = Feature.COMPACT_BATCHES.isIn(logicVersion) && compact.decode(entry, offset, length);
         buffer = isCompact ? compact.messages() : entry;
         index = -1;
         plain.wrap(entry, offset, length);

@@ -21,8 +21,6 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
  * thread safe and does not allocate after construction.
  */
 public final class CompactBatch {
-    /** The first logic version at which all sites decode compact batches. */
-    public static final int SINCE_LOGIC_VERSION = 7;
     /** The value of a Logon's reserved field with which a client asks for compact batches. */
     public static final int REQUEST = CompactBatchEncoder.TEMPLATE_ID;
     /** The maximum number of messages, which bounds the work that one log entry causes. */

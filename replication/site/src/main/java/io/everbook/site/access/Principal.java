@@ -22,9 +22,6 @@ import java.util.stream.Stream;
  * @param hosted the members from whose address a connection with the cluster secret was opened.
  */
 public record Principal(int participant, int key, int voting, List<Integer> hosted) {
-    /** The logic version from which every member can decode {@link #hosted}. */
-    public static final int HOSTS_SINCE = 7;
-
     private static final int FIRST_HOSTED = 3;
 
     /** Creates a principal that speaks for no member. */

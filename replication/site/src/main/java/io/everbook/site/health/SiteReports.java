@@ -1,5 +1,6 @@
 package io.everbook.site.health;
 
+import io.everbook.api.internal.Feature;
 import io.everbook.site.SiteConfig;
 import io.everbook.site.generation.SafeMarkCommand;
 import io.everbook.site.inquiry.SystemSession;
@@ -14,7 +15,6 @@ import java.util.concurrent.TimeUnit;
  * Reports can be lost, so any change causes all policies to be reported again. Not thread safe.
  */
 final class SiteReports {
-    private static final int DISK_REPORTS_SINCE = 7;
     private static final long DISK_RESEND_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private final SiteConfig config;
@@ -80,7 +80,7 @@ final class SiteReports {
 
     /** The report is repeated until this site's own engine shows it. */
     private void reportDisk(final long nowNs) {
-        if (state.logicVersion() >= DISK_REPORTS_SINCE && state.disk().needsReport(config.member())
+        if (Feature.DISK_REPORTS.isIn(state.logicVersion()) && state.disk().needsReport(config.member())
             && nowNs - nextDiskNs >= 0 && session.reportDisk(state.disk().missingBytes())) {
             nextDiskNs = nowNs + DISK_RESEND_NS;
         }

@@ -1,5 +1,6 @@
 package io.everbook.site.recovery;
 
+import io.everbook.api.internal.Feature;
 import io.everbook.site.Agreement;
 import io.everbook.site.Difference;
 import io.everbook.site.PeerStatus;
@@ -27,8 +28,6 @@ public final class Comparison {
         Pattern.compile("timers\\..*|durability|divergence\\.interval|log\\.termLength|auth.*|cluster\\.secret.*");
     /** With fewer heartbeats per timeout, a healthy leader would be voted out. */
     private static final int HEARTBEATS_A_TIMEOUT = 3;
-    /** Builds from this logic version on allow rolling settings to differ. Older builds refuse to start. */
-    private static final int ROLLS_SINCE = 6;
 
     private final Map<String, String> here;
     private final Map<String, String> there;
@@ -64,7 +63,7 @@ public final class Comparison {
         if (!ROLLING.matcher(key).matches()) {
             return wayToChange(key);
         }
-        if (other.maxLogicVersion() < ROLLS_SINCE) {
+        if (!Feature.ROLLING_SETTINGS.isIn(other.maxLogicVersion())) {
             return other.name() + " runs an older build, which requires identical settings: upgrade all sites first";
         }
         if (key.startsWith(SECRET) && !(accepts(here, there) && accepts(there, here))) {

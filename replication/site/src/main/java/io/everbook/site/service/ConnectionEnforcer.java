@@ -3,6 +3,7 @@ package io.everbook.site.service;
 import io.aeron.cluster.client.ClusterException;
 import io.aeron.cluster.service.ClientSession;
 import io.aeron.cluster.service.Cluster;
+import io.everbook.api.internal.Feature;
 import io.everbook.logging.Log;
 import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.protocol.RecoverKeyDecoder;
@@ -99,7 +100,7 @@ public final class ConnectionEnforcer {
     public long origin(final long connection, final DirectBuffer command, final int offset, final int length) {
         if (length < MessageHeaderDecoder.ENCODED_LENGTH + RecoverKeyDecoder.BLOCK_LENGTH
             || header.wrap(command, offset).templateId() != RecoverKeyDecoder.TEMPLATE_ID
-            || records.engine().logicVersion() < Principal.HOSTS_SINCE) {
+            || !Feature.CONNECTION_HOSTS.isIn(records.engine().logicVersion())) {
             return connection;
         }
         approval.wrapAndApplyHeader(command, offset, header);

@@ -3,6 +3,7 @@ package io.everbook.site.service;
 import io.aeron.Publication;
 import io.everbook.api.CommandBatchWriter;
 import io.everbook.api.EventCursor;
+import io.everbook.api.internal.Feature;
 import io.everbook.client.compact.CompactBatch;
 import io.everbook.client.connection.Mtu;
 import io.everbook.protocol.CommandHeaderDecoder;
@@ -110,7 +111,7 @@ public final class EgressPublisher {
         for (int list = 0; list < pending.lists(); list++) {
             final long connection = pending.connection(list);
             final boolean isCompact =
-                compactConnections.contains(connection) && logicVersion.getAsInt() >= CompactBatch.SINCE_LOGIC_VERSION;
+                compactConnections.contains(connection) && Feature.COMPACT_BATCHES.isIn(logicVersion.getAsInt());
             int event = pending.first(list);
             while (event != PendingEvents.END) {
                 event = isCompact && pending.length(event) <= CompactBatch.MAX_MESSAGE_LENGTH

@@ -1,5 +1,6 @@
 package io.everbook.site.service;
 
+import io.everbook.api.internal.Feature;
 import io.everbook.engine.MatchingEngine;
 import io.everbook.protocol.MessageHeaderEncoder;
 import io.everbook.site.PeerStatus;
@@ -25,8 +26,6 @@ final class SnapshotSharing {
     /** Limits the traffic, and the time for which the writer's service thread hashes the state. */
     static final long MAX_BYTES = 32L << 20;
 
-    private static final int SINCE_LOGIC_VERSION = 7;
-
     /** What a member does about a snapshot that it expects from the writer. */
     enum Step { WAIT, FETCH, COMPUTE }
 
@@ -41,7 +40,7 @@ final class SnapshotSharing {
 
     /** Each site loads its own copy of a custom risk policy, so each must test that its snapshots restore it. */
     static boolean allows(final MatchingEngine engine) {
-        return engine.logicVersion() >= SINCE_LOGIC_VERSION && engine.riskPolicy() == null;
+        return Feature.SHARED_SNAPSHOTS.isIn(engine.logicVersion()) && engine.riskPolicy() == null;
     }
 
     /**

@@ -3,6 +3,7 @@ package io.everbook.gateway.json;
 import com.google.gson.JsonObject;
 import io.everbook.api.EventCursor;
 import io.everbook.api.JournalRecord;
+import io.everbook.api.internal.Feature;
 import io.everbook.gateway.state.Decision;
 import io.everbook.gateway.state.ExchangeView;
 import io.everbook.gateway.state.Execution;
@@ -34,7 +35,6 @@ import java.util.function.Predicate;
  */
 final class UserStreams {
     private static final int SUBSCRIPTIONS_MAX = 1_000;
-    private static final int BALANCE_EVENTS_VERSION = 7;
 
     private final Map<Integer, Set<Subscription>> bySession = new HashMap<>();
     private final Map<Integer, Set<Subscription>> byAccount = new HashMap<>();
@@ -161,7 +161,7 @@ final class UserStreams {
             if (events.templateId() == BalanceChangedDecoder.TEMPLATE_ID) {
                 onChanged(new BalanceChangedDecoder().wrapAndApplyHeader(events.buffer(), events.offset(), header));
             } else if (events.templateId() == BalanceAdjustedDecoder.TEMPLATE_ID && events.header().flags().terminal()
-                && exchange.engine().logicVersion() < BALANCE_EVENTS_VERSION) {
+                && !Feature.BALANCE_EVENTS.isIn(exchange.engine().logicVersion())) {
                 final AdjustBalanceDecoder command =
                     new AdjustBalanceDecoder().wrapAndApplyHeader(record.buffer(), record.commandOffset(), header);
                 sendChange(command.account(), command.asset(), command.amount(), record.timeNs());

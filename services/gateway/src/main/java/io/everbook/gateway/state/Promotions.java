@@ -2,6 +2,7 @@ package io.everbook.gateway.state;
 
 import io.everbook.api.Epoch;
 import io.everbook.api.JournalRecord;
+import io.everbook.api.internal.Feature;
 import io.everbook.protocol.GenerationStartedDecoder;
 import io.everbook.protocol.MessageHeaderDecoder;
 
@@ -15,7 +16,6 @@ import java.util.stream.Stream;
  * unplanned promotion has made void.
  */
 final class Promotions {
-    private static final int UNIQUE_IDS_SINCE = 7;
     private static final long IDS_PER_GENERATION = 100_000_000_000_000L;
     private static final int LOSSES_KEPT = 8;
     private static final int STARTED_LENGTH =
@@ -44,7 +44,7 @@ final class Promotions {
         generation = begins ? started.generation() : Epoch.generation(record.epoch());
         sequence = record.sequence();
         timeNs = record.timeNs();
-        idOffset = logicVersion < UNIQUE_IDS_SINCE ? 0 : generation / Epoch.SITES * IDS_PER_GENERATION;
+        idOffset = Feature.UNIQUE_IDS.isIn(logicVersion) ? generation / Epoch.SITES * IDS_PER_GENERATION : 0;
         if (!begins || started.planned() == 1) {
             dateLastLoss();
             return null;

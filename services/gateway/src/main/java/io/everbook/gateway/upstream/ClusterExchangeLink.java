@@ -6,11 +6,11 @@ import io.aeron.driver.ThreadingMode;
 import io.everbook.api.EventCursor;
 import io.everbook.api.EverbookException;
 import io.everbook.api.Xxh64;
+import io.everbook.api.internal.Feature;
 import io.everbook.client.ClientConfig;
 import io.everbook.client.JournalClient;
 import io.everbook.client.JournalDiscontinuityException;
 import io.everbook.client.ResumingJournalListener;
-import io.everbook.client.compact.CompactBatch;
 import io.everbook.embedded.SnapshotFile;
 import io.everbook.engine.EngineConfig;
 import io.everbook.engine.MatchingEngine;
@@ -154,7 +154,7 @@ public final class ClusterExchangeLink extends ExchangeLink implements ResumingJ
     }
 
     private boolean isCompactAllowed() {
-        return exchange.engine().logicVersion() >= CompactBatch.SINCE_LOGIC_VERSION;
+        return Feature.COMPACT_BATCHES.isIn(exchange.engine().logicVersion());
     }
 
     /** Serves the sessions' queues round-robin, so that a busy session cannot starve the others. */

@@ -1,6 +1,7 @@
 package io.everbook.gateway.upstream;
 
 import io.everbook.api.JournalRecord;
+import io.everbook.api.internal.Feature;
 import io.everbook.gateway.state.ExchangeView;
 import io.everbook.gateway.state.Memo;
 import io.everbook.gateway.state.RemarkRecord;
@@ -24,7 +25,6 @@ import java.util.function.Predicate;
  * recorded twice and must be idempotent. It runs on the gateway's thread.
  */
 public final class GatewayRemarks {
-    private static final int SINCE_LOGIC_VERSION = 7;
     private static final long RESEND_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private final Deque<Pending> urgent = new ArrayDeque<>();
@@ -45,7 +45,7 @@ public final class GatewayRemarks {
 
     /** Whether the logic version and the gateway's key allow remarks, as far as is known. */
     public boolean isAvailable() {
-        return !isRefused && exchange.engine().logicVersion() >= SINCE_LOGIC_VERSION;
+        return !isRefused && Feature.GATEWAY_REMARKS.isIn(exchange.engine().logicVersion());
     }
 
     /** Submits a memo and returns its ticket. The callback runs after its record, even if it was refused. */
@@ -133,7 +133,6 @@ public final class GatewayRemarks {
     private record Pending(
         long ticket, UnsafeBuffer command, boolean isUrgent, BooleanSupplier isWanted, Runnable onRecorded,
         long sentNs) {
-
         Pending sentAt(final long nowNs) {
             return new Pending(ticket, command, isUrgent, isWanted, onRecorded, nowNs);
         }

@@ -5,6 +5,7 @@ import io.everbook.api.Command;
 import io.everbook.api.MassCancel;
 import io.everbook.api.Remark;
 import io.everbook.api.SetClientIdWindow;
+import io.everbook.api.internal.Feature;
 import io.everbook.engine.session.Role;
 import io.everbook.gateway.state.CommandResult;
 import io.everbook.gateway.state.Decision;
@@ -31,7 +32,6 @@ import java.util.function.BooleanSupplier;
  */
 public final class RequestCorrelator implements ExchangeViewListener {
     private static final long TICKETS = 100_000_000_000_000_000L;
-    private static final int MEMOS_SINCE = 5;
     private static final RequestCallback NO_OP = new RequestCallback() {
         @Override
         public void onDecided(final Decision decision) {
@@ -62,8 +62,8 @@ public final class RequestCorrelator implements ExchangeViewListener {
         if (!link.isCaughtUp()) {
             return "the gateway has no leader, or is reading the journal";
         }
-        return exchange.engine().logicVersion() >= MEMOS_SINCE ? null
-            : "gateways need logic version " + MEMOS_SINCE + ": run './everbook upgrade commit'";
+        return Feature.MEMOS.isIn(exchange.engine().logicVersion()) ? null
+            : "gateways need logic version " + Feature.MEMOS.since() + ": run './everbook upgrade commit'";
     }
 
     /** Submits a command for an existing session, and returns its ticket. */

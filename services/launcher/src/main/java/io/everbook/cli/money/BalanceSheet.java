@@ -2,6 +2,7 @@ package io.everbook.cli.money;
 
 import io.everbook.api.Balances;
 import io.everbook.api.extension.ExtensionIds;
+import io.everbook.api.internal.Feature;
 import io.everbook.cli.support.Report;
 import io.everbook.engine.MatchingEngine;
 import io.everbook.engine.MoneyView;
@@ -21,8 +22,6 @@ import java.util.stream.Stream;
 
 /** Adds up all balances of an engine per asset in one pass, with exact sums, and checks M1 and M5. */
 final class BalanceSheet {
-    private static final int CHECKED_SINCE = 7;
-
     /** The totals of an asset. The withdrawal states are parts of the balances. */
     private enum Item {
         POSITIVE, NEGATIVE, FEES, SUSPENSE, EXTENSIONS, INFLOW, HELD, COMMITTED, RELEASED, CLAIMED, REFUNDS
@@ -117,7 +116,7 @@ final class BalanceSheet {
     }
 
     BigInteger outstanding(final int asset) {
-        return engine.logicVersion() < CHECKED_SINCE
+        return !Feature.ASSETS.isIn(engine.logicVersion())
             ? balances(asset) : BigInteger.valueOf(engine.venue().outstanding(asset));
     }
 
@@ -127,8 +126,8 @@ final class BalanceSheet {
     }
 
     void print(final Report report) {
-        report.field("balances", balanceCount).field("outstandingRecorded", engine.logicVersion() >= CHECKED_SINCE);
-        if (engine.logicVersion() < CHECKED_SINCE) {
+        report.field("balances", balanceCount).field("outstandingRecorded", Feature.ASSETS.isIn(engine.logicVersion()));
+        if (!Feature.ASSETS.isIn(engine.logicVersion())) {
             report.line("Logic version %d records no outstanding amounts, so the sums of the balances are shown instead"
                 + " and cannot differ.", engine.logicVersion());
         }

@@ -1,5 +1,6 @@
 package io.everbook.cli.support;
 
+import io.everbook.api.internal.Feature;
 import io.everbook.site.MoneyStatus;
 import io.everbook.site.PeerStatus;
 
@@ -8,8 +9,6 @@ import java.util.Map;
 
 /** Shows a site's safe mark and open withdrawals. */
 public final class MoneySummary {
-    private static final int SINCE_LOGIC_VERSION = 7;
-
     private MoneySummary() {
     }
 
@@ -19,7 +18,7 @@ public final class MoneySummary {
      * @param status the site's status.
      */
     public static boolean isIn(final PeerStatus status) {
-        return status.money() != null && status.logicVersion() >= SINCE_LOGIC_VERSION;
+        return status.money() != null && Feature.SAFE_MARK.isIn(status.logicVersion());
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.everbook.testkit.bench.cluster;
 
 import io.everbook.api.EverbookException;
+import io.everbook.api.internal.Feature;
 import io.everbook.cli.admin.OperatorOptions;
 import io.everbook.cli.admin.OperatorSession;
 import io.everbook.cli.admin.SiteOptions;
@@ -47,7 +48,6 @@ public final class ClusterCommand implements Callable<Integer> {
     private static final int IDS = 100_000_000;
     /** A generous allowance for the journal and the Raft log. */
     private static final int DISK_BYTES_PER_COMMAND = 500;
-    private static final int KEYS_SINCE_VERSION = 3;
     private static final long STATUS_TIMEOUT_MS = 5_000;
     private static final long KEY_MARGIN_SECONDS = 3_600;
 
@@ -159,8 +159,8 @@ public final class ClusterCommand implements Callable<Integer> {
         final Collection<PeerStatus> statuses = sites.statuses(operator.credentials(), STATUS_TIMEOUT_MS).values();
         final PeerStatus leader = statuses.stream().filter(PeerStatus::leads).findAny().orElseThrow(
             () -> new EverbookException("no leader reported its status; check the sites with 'everbook status'"));
-        if (leader.logicVersion() < KEYS_SINCE_VERSION) {
-            throw new EverbookException("the benchmark needs logic version " + KEYS_SINCE_VERSION + " or later, but"
+        if (!Feature.KEYS.isIn(leader.logicVersion())) {
+            throw new EverbookException("the benchmark needs logic version " + Feature.KEYS.since() + " or later, but"
                 + " the exchange is at " + leader.logicVersion() + "; run 'everbook upgrade commit' first");
         }
         report.field("leader", leader.name()).field("logicVersion", leader.logicVersion())
