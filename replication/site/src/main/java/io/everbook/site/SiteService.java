@@ -7,24 +7,17 @@ import io.aeron.cluster.service.ClientSession;
 import io.aeron.cluster.service.Cluster;
 import io.aeron.cluster.service.ClusteredService;
 import io.aeron.logbuffer.Header;
-import io.aeron.logbuffer.LogBufferDescriptor;
 import io.everbook.api.Epoch;
 import io.everbook.api.EverbookException;
 import io.everbook.api.EverbookException.Category;
-import io.everbook.api.KeyRight;
 import io.everbook.api.internal.Internal;
 import io.everbook.client.compact.CommandUnpacker;
 import io.everbook.embedded.StopPoint;
 import io.everbook.embedded.StopPoints;
-import io.everbook.engine.EventBuffer;
-import io.everbook.engine.Genesis;
 import io.everbook.engine.MatchingEngine;
 import io.everbook.journal.RecordTooLargeException;
-import io.everbook.protocol.ExchangeMovedEncoder;
 import io.everbook.protocol.LeaderMoveDecoder;
-import io.everbook.protocol.LogonDecoder;
 import io.everbook.protocol.MessageHeaderDecoder;
-import io.everbook.protocol.MessageHeaderEncoder;
 import io.everbook.protocol.MoveLeaderDecoder;
 import io.everbook.protocol.SiteDecreeDecoder;
 import io.everbook.protocol.SiteReportDecoder;
@@ -34,12 +27,11 @@ import io.everbook.site.health.DivergenceWatch;
 import io.everbook.site.log.LogSnapshots;
 import io.everbook.site.log.LogState;
 import io.everbook.site.log.ServiceSnapshot;
+import io.everbook.site.service.ClientEgress;
 import io.everbook.site.service.ClusterSide;
 import io.everbook.site.service.ConnectionEnforcer;
 import io.everbook.site.service.DueTimer;
-import io.everbook.site.service.EgressPublisher;
 import io.everbook.site.service.LeaderMoves;
-import io.everbook.site.service.RecordEgress;
 import io.everbook.site.service.SiteRecords;
 import io.everbook.site.service.SiteStateUpdater;
 import io.everbook.site.service.Terms;
@@ -48,12 +40,9 @@ import io.everbook.site.state.CommandTimes;
 import io.everbook.site.state.FailureLog;
 import io.everbook.site.state.SiteState;
 import org.agrona.DirectBuffer;
-import org.agrona.ExpandableArrayBuffer;
 
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 
 /**
@@ -76,8 +65,6 @@ public final class SiteService implements ClusteredService {
     /** The id used when Aeron supplies no connection for a message. It is bound to no session. */
     private static final long UNKNOWN_CONNECTION = -1;
     private static final long LOG = 0;
-    /** At the end of a term buffer, the last committed bytes may be padding instead of a message. */
-    private static final int TERM_LENGTH_MIN = LogBufferDescriptor.TERM_MIN_LENGTH;
 
     private final SiteRecords.Factory factory;
     private final SiteState state;
@@ -95,13 +82,10 @@ public final class SiteService implements ClusteredService {
     private final CommandTimes times;
     private final Terms terms;
     private SiteRecords records;
-    private EgressPublisher.Egress streams;
-    private EgressPublisher egress;
-    private RecordEgress followers;
-    private ConnectionEnforcer bouncer;
-    private SiteStateUpdater outlook;
+    private ClientEgress egress;
+    private ConnectionEnforcer enforcer;
+    private SiteStateUpdater updater;
     private Cluster cluster;
-    private LongSupplier committed;
     private SiteState.Hashed hashed;
     private long nextConnection = 1;
 
@@ -154,16 +138,12 @@ public final class SiteService implements ClusteredService {
                 nextConnection = snapshot.nextConnection();
                 snapshots.isDue(cluster.time());
             }
-            outlook = new SiteStateUpdater(records, state);
-            committed = side.committed().apply(cluster);
-            streams = side.egress().apply(cluster);
-            followers = new RecordEgress(streams);
-            egress = new EgressPublisher(streams, this::listenerOf, records.engine()::logicVersion);
-            cluster.clientSessions().forEach(this::lookAtRights);
-            bouncer = new ConnectionEnforcer(cluster, records, state, this::silence);
+            updater = new SiteStateUpdater(records, state);
+            egress = new ClientEgress(cluster, side, records, state);
+            enforcer = new ConnectionEnforcer(cluster, records, state, egress::close);
             noteHash(cluster.time());
-            tellClients();
-            tell();
+            publishClients();
+            publishState();
         } catch (final Throwable ex) {
             fail("start", ex);
         }
@@ -174,10 +154,10 @@ public final class SiteService implements ClusteredService {
         try {
             final Principal principal = Principal.decode(session.encodedPrincipal());
             nextConnection = Math.max(nextConnection, session.id() + 1);
-            tellClients();
+            publishClients();
             process(timestamp, records.commands().opened(session.id(), principal.participant(), principal.key()));
-            bouncer.opened(session, timestamp);
-            lookAtRights(session);
+            enforcer.opened(session, timestamp);
+            egress.onOpened(session.id());
         } catch (final Throwable ex) {
             fail("the opening of a connection", ex);
         }
@@ -186,12 +166,11 @@ public final class SiteService implements ClusteredService {
     @Override
     public void onSessionClose(final ClientSession session, final long timestamp, final CloseReason closeReason) {
         try {
-            tellClients();
-            followers.follows(session.id(), false);
+            publishClients();
+            egress.onClosing(session.id());
             process(timestamp, records.commands().closed(session.id(), reason(closeReason)));
             egress.onClosed(session.id());
-            streams.close(session.id());
-            bouncer.closed(session);
+            enforcer.closed(session);
         } catch (final Throwable ex) {
             fail("the closing of a connection", ex);
         }
@@ -217,7 +196,7 @@ public final class SiteService implements ClusteredService {
                 process(timestamp, connection, commands.buffer(), commands.offset(),
                     Math.min(commands.length(), SiteConfig.MAX_MESSAGE_LENGTH));
             }
-            bouncer.sent(session, (int) (records.sequence() - before), timestamp);
+            enforcer.sent(session, (int) (records.sequence() - before), timestamp);
             complete(timestamp);
         } catch (final Throwable ex) {
             fail("a message", ex);
@@ -240,7 +219,7 @@ public final class SiteService implements ClusteredService {
                 cluster.role() == Cluster.Role.LEADER, moves.newest());
             beginTerm(timestamp, leadershipTermId, leaderMemberId);
             state.leader(leaderMemberId);
-            bouncer.termStarted();
+            enforcer.termStarted();
         } catch (final Throwable ex) {
             fail("the start of a term", ex);
         }
@@ -273,13 +252,7 @@ public final class SiteService implements ClusteredService {
     @Override
     public void onRoleChange(final Cluster.Role newRole) {
         try {
-            egress.drop();
-            followers.drop();
-            times.drop();
-            state.egressDropped(egress.dropped());
-            if (newRole != Cluster.Role.LEADER) {
-                streams.closeAll();
-            }
+            egress.onRoleChange(newRole);
         } catch (final Throwable ex) {
             fail("a change of role", ex);
         }
@@ -287,8 +260,8 @@ public final class SiteService implements ClusteredService {
 
     @Override
     public int doBackgroundWork(final long nowNs) {
-        if (streams != null) {
-            streams.prepareFor(moves.newest(), nowNs);
+        if (egress != null) {
+            egress.streams().prepareFor(moves.newest(), nowNs);
         }
         // Another thread takes the engine over when the generation ends.
         return records == null || state.standing().isEnding() ? 0 : state.reads().poll(records.engine(), nowNs);
@@ -326,7 +299,7 @@ public final class SiteService implements ClusteredService {
 
     /** A log event may close a connection, so its pending events are sent first. */
     private void process(final long timestamp, final int length) {
-        flush();
+        egress.flush();
         process(timestamp, LOG, records.commands().buffer(), 0, length);
         complete(timestamp);
     }
@@ -336,17 +309,20 @@ public final class SiteService implements ClusteredService {
         if (state.standing().isEnding()) {
             return;
         }
-        decide(timestamp, bouncer.origin(connection, buffer, offset, length), buffer, offset, length);
+        decide(timestamp, enforcer.origin(connection, buffer, offset, length), buffer, offset, length);
         divergence.applied(records.sequence(), records.chain());
-        bouncer.look();
-        if (cluster.role() == Cluster.Role.LEADER) {
-            publish(connection, buffer, offset, length);
-        }
+        enforcer.look();
         final int taken = records.engine().templateTaken();
-        if (taken == SiteDecreeDecoder.TEMPLATE_ID && records.engine().outage().nextGeneration() != 0) {
-            sendAway();
+        if (cluster.role() == Cluster.Role.LEADER) {
+            if (records.events().eventsLength() > 0) {
+                stopPoints.reached(StopPoint.AFTER_COMMIT_BEFORE_EGRESS, records.sequence());
+            }
+            egress.publish(connection, buffer, offset, length);
+            if (taken == SiteDecreeDecoder.TEMPLATE_ID && records.engine().outage().nextGeneration() != 0) {
+                egress.redirect();
+            }
         }
-        outlook.onApplied(buffer, offset);
+        updater.onApplied(buffer, offset);
         if (taken == LeaderMoveDecoder.TEMPLATE_ID && isMoved(timestamp, buffer, offset)) {
             return;
         }
@@ -364,12 +340,12 @@ public final class SiteService implements ClusteredService {
     /** Runs once per message, however many commands it contained. */
     private void complete(final long timestamp) {
         if (state.standing().isEnding()) {
-            tell();
+            publishState();
             return;
         }
         noteHash(timestamp);
         if (cluster.role() == Cluster.Role.LEADER) {
-            flushAtEnd();
+            egress.flushIfCaughtUp();
         }
         if (snapshots.isDue(timestamp)) {
             snapshots.take(records.sequence(),
@@ -379,45 +355,7 @@ public final class SiteService implements ClusteredService {
         final long dueNs = DueTimer.dueNs(records.engine(), timestamp);
         state.workDue(dueNs <= timestamp);
         timer.setTo(cluster, Math.min(dueNs, snapshots.dueNs(state.lastWork())));
-        tell();
-    }
-
-    /** Most of a site's own commands, such as reports, produce no events for clients. */
-    private void publish(final long connection, final DirectBuffer command, final int offset, final int commandLength) {
-        final EventBuffer events = records.events();
-        if (events.eventsLength() > 0) {
-            stopPoints.reached(StopPoint.AFTER_COMMIT_BEFORE_EGRESS, records.sequence());
-            if (records.engine().templateTaken() == LogonDecoder.TEMPLATE_ID) {
-                egress.onLogon(command, offset, connection);
-                egress.begin(state.standing().announcement(), connection);
-            }
-            egress.publish(events.buffer(), events.eventsOffset(), events.eventsLength(), connection);
-        }
-        followers.publish(records.sequence(), events, commandLength, records.chain());
-    }
-
-    private void lookAtRights(final ClientSession session) {
-        followers.follows(session.id(), records.engine().venue().hasRight(session.id(), KeyRight.JOURNAL));
-    }
-
-    /** A connection that subscribes to records already receives the events inside them. */
-    private long listenerOf(final int session) {
-        final long connection = records.engine().connectionOf(session);
-        return followers.follows(connection) ? 0 : connection;
-    }
-
-    private void flush() {
-        egress.flush();
-        followers.flush();
-        times.onSent();
-    }
-
-    /** Events are sent together as long as more of the log is committed, and is therefore about to be applied. */
-    private void flushAtEnd() {
-        final long end = committed.getAsLong();
-        if (cluster.logPosition() >= end || (end & TERM_LENGTH_MIN - 1) == 0) {
-            flush();
-        }
+        publishState();
     }
 
     private void decide(
@@ -437,30 +375,10 @@ public final class SiteService implements ClusteredService {
 
     /** Clients are asked to pause only after the events of earlier commands have been sent. */
     private boolean isMoved(final long timestamp, final DirectBuffer buffer, final int offset) {
-        flush();
-        final boolean takesTwo = state.keyring().view().approvals().contains(MoveLeaderDecoder.TEMPLATE_ID);
-        return moves.onApplied(cluster, streams, records.sequence(), timestamp, buffer, offset, takesTwo);
-    }
-
-    /** After the last events, redirects clients to the next generation. Sites already know it. */
-    private void sendAway() {
-        if (cluster.role() == Cluster.Role.LEADER) {
-            flush();
-            final ExpandableArrayBuffer moved = new ExpandableArrayBuffer();
-            final byte[] members = SiteMember.renderAll(records.nextMembers()).getBytes(StandardCharsets.UTF_8);
-            final int length = new ExchangeMovedEncoder().wrapAndApplyHeader(moved, 0, new MessageHeaderEncoder())
-                .putMembers(members, 0, members.length).limit();
-            for (final ClientSession session : cluster.clientSessions()) {
-                if (Principal.decode(session.encodedPrincipal()).participant() != Genesis.SITES) {
-                    streams.offer(session.id(), moved, 0, length);
-                }
-            }
-        }
-    }
-
-    private void silence(final long connection) {
-        flush();
-        streams.close(connection);
+        egress.flush();
+        final boolean needsApproval = state.keyring().view().approvals().contains(MoveLeaderDecoder.TEMPLATE_ID);
+        return moves.onApplied(
+            cluster, egress.streams(), records.sequence(), timestamp, buffer, offset, needsApproval);
     }
 
     /** Engine snapshots complete on another thread. */
@@ -472,11 +390,11 @@ public final class SiteService implements ClusteredService {
         }
     }
 
-    private void tell() {
-        outlook.tell(cluster.logPosition());
+    private void publishState() {
+        updater.publish(cluster.logPosition());
     }
 
-    private void tellClients() {
+    private void publishClients() {
         state.clients(ClientStream.some(cluster.clientSessions()));
     }
 

@@ -84,6 +84,7 @@ final class SiteMetrics {
         add("log_bytes_total", "Bytes of the Raft log that the site has applied.", PeerStatus::logPosition);
         add("lag_bytes", "Bytes that the site knows to be committed but has not applied.", ClusterView::lagBytes);
         figure("sitesDiffering", 1, "sites_differing", "Number of sites whose records differ from this site's.");
+        figure("egressDropped", 1, "egress_dropped_total", "Messages to clients that the leader could not send.");
         figure("diskShort", 1, "disk_short", "1 if the site is short of disk space.");
         figure("ordersRefused", 1, "orders_refused", "1 if new orders are rejected for lack of disk space.");
         figure("archiveLongestTurnUs", US, "archive_longest_turn_seconds", "Longest duty cycle of the Aeron archive.");

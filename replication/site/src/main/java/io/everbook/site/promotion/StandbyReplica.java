@@ -32,7 +32,7 @@ final class StandbyReplica implements StandbyFeedReceiver.Sink {
     private final LogSnapshots snapshots;
     private final long limit;
     private SiteRecords records;
-    private SiteStateUpdater outlook;
+    private SiteStateUpdater updater;
     private Throwable failure;
     private boolean hasAgreed;
     private long logPosition;
@@ -75,7 +75,7 @@ final class StandbyReplica implements StandbyFeedReceiver.Sink {
             return false;
         }
         logPosition = position;
-        outlook.onApplied(command, offset);
+        updater.onApplied(command, offset);
         if (state.caughtUp() && snapshots.isDue(timeNs)) {
             records.snapshotBeside(position, 0);
         }
@@ -91,7 +91,7 @@ final class StandbyReplica implements StandbyFeedReceiver.Sink {
 
     /** Call it after each batch of records. */
     void applied() {
-        outlook.tell(logPosition);
+        updater.publish(logPosition);
     }
 
     /** Call it only when the standby has caught up. Before that, it would reinstate revoked keys. */
@@ -128,7 +128,7 @@ final class StandbyReplica implements StandbyFeedReceiver.Sink {
 
     private void open() {
         records = resources.records();
-        outlook = new SiteStateUpdater(records, state);
-        outlook.tell(logPosition);
+        updater = new SiteStateUpdater(records, state);
+        updater.publish(logPosition);
     }
 }

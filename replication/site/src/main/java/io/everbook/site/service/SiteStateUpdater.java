@@ -58,7 +58,7 @@ public final class SiteStateUpdater {
     }
 
     /** Call it after each batch of records. */
-    public void tell(final long logPosition) {
+    public void publish(final long logPosition) {
         state.logPosition(logPosition);
         state.logicVersions(records.engine().logicVersion(), records.engine().maxLogicVersion());
         state.firstStart().onReports(records.engine().firstReports());

@@ -40,7 +40,6 @@ public final class SiteState {
     private long epoch;
     private final AtomicReference<SafeMarkCommand> mark = new AtomicReference<>();
     private volatile int leader = -1;
-    private volatile long egressDropped;
     private volatile Hashed hashed = new Hashed(0, 0);
     private volatile Hashed reportedHash = hashed;
     private volatile long snapshotSequence;
@@ -75,18 +74,9 @@ public final class SiteState {
         leader = member;
     }
 
-    /** Publishes the number of dropped egress messages. */
-    public void egressDropped(final long count) {
-        egressDropped = count;
-    }
-
     /** The member id of the last known leader. */
     public int leader() {
         return leader;
-    }
-
-    long egressDropped() {
-        return egressDropped;
     }
 
     /** Publishes the log position that the service has applied. */

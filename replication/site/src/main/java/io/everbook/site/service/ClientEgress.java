@@ -1,0 +1,139 @@
+package io.everbook.site.service;
+
+import io.aeron.cluster.service.ClientSession;
+import io.aeron.cluster.service.Cluster;
+import io.aeron.logbuffer.LogBufferDescriptor;
+import io.everbook.api.KeyRight;
+import io.everbook.engine.EventBuffer;
+import io.everbook.engine.Genesis;
+import io.everbook.protocol.ExchangeMovedEncoder;
+import io.everbook.protocol.LogonDecoder;
+import io.everbook.protocol.MessageHeaderEncoder;
+import io.everbook.site.SiteMember;
+import io.everbook.site.access.Principal;
+import io.everbook.site.state.SiteState;
+import org.agrona.DirectBuffer;
+import org.agrona.ExpandableArrayBuffer;
+
+import java.nio.charset.StandardCharsets;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
+
+/**
+ * Everything that the leader sends to its clients: the events of each session, the records for subscribers, and the
+ * address of the next generation. It decides who receives what, and when a batch is sent. Runs on the service's thread.
+ */
+public final class ClientEgress {
+    /** At the end of a term buffer, the last committed bytes may be padding instead of a message. */
+    private static final int TERM_LENGTH_MIN = LogBufferDescriptor.TERM_MIN_LENGTH;
+
+    private final Cluster cluster;
+    private final SiteRecords records;
+    private final SiteState state;
+    private final LongSupplier committed;
+    private final EgressPublisher.Egress streams;
+    private final EgressPublisher events;
+    private final RecordEgress subscribers;
+    private final AtomicLong dropped = new AtomicLong();
+
+    /** Creates the egress for the connections that the cluster has, and for those that it will open. */
+    public ClientEgress(
+        final Cluster cluster, final ClusterSide side, final SiteRecords records, final SiteState state) {
+        this.cluster = cluster;
+        this.records = records;
+        this.state = state;
+        committed = side.committed().apply(cluster);
+        streams = side.egress().apply(cluster);
+        subscribers = new RecordEgress(streams);
+        events = new EgressPublisher(streams, this::listenerOf, records.engine()::logicVersion);
+        cluster.clientSessions().forEach(session -> onOpened(session.id()));
+        state.figures().add("egressDropped", dropped::get);
+    }
+
+    /** {@return the streams to the connections} */
+    public EgressPublisher.Egress streams() {
+        return streams;
+    }
+
+    /** Subscribes a connection to the records if its key may read the journal. */
+    public void onOpened(final long connection) {
+        subscribers.follows(connection, records.engine().venue().hasRight(connection, KeyRight.JOURNAL));
+    }
+
+    /** Ends a connection's subscription before the record of its closing is decided. */
+    public void onClosing(final long connection) {
+        subscribers.follows(connection, false);
+    }
+
+    /** Releases a closed connection. */
+    public void onClosed(final long connection) {
+        events.onClosed(connection);
+        streams.close(connection);
+    }
+
+    /** Drops what has not been sent. Clients recover it from the journal. */
+    public void onRoleChange(final Cluster.Role role) {
+        events.drop();
+        subscribers.drop();
+        state.times().drop();
+        dropped.setRelease(events.dropped());
+        if (role != Cluster.Role.LEADER) {
+            streams.closeAll();
+        }
+    }
+
+    /** Buffers the newest record. Most of a site's own commands, such as reports, produce no events for clients. */
+    public void publish(final long connection, final DirectBuffer command, final int offset, final int commandLength) {
+        final EventBuffer decided = records.events();
+        if (decided.eventsLength() > 0) {
+            if (records.engine().templateTaken() == LogonDecoder.TEMPLATE_ID) {
+                events.onLogon(command, offset, connection);
+                events.begin(state.standing().announcement(), connection);
+            }
+            events.publish(decided.buffer(), decided.eventsOffset(), decided.eventsLength(), connection);
+        }
+        subscribers.publish(records.sequence(), decided, commandLength, records.chain());
+    }
+
+    /** Sends what is buffered. */
+    public void flush() {
+        events.flush();
+        subscribers.flush();
+        state.times().onSent();
+        dropped.setRelease(events.dropped());
+    }
+
+    /** Sends what is buffered, unless more of the log is committed and is therefore about to be applied. */
+    public void flushIfCaughtUp() {
+        final long end = committed.getAsLong();
+        if (cluster.logPosition() >= end || (end & TERM_LENGTH_MIN - 1) == 0) {
+            flush();
+        }
+    }
+
+    /** Sends a connection its last events, and nothing afterwards. */
+    public void close(final long connection) {
+        flush();
+        streams.close(connection);
+    }
+
+    /** After the last events, redirects clients to the next generation. Sites already know it. */
+    public void redirect() {
+        flush();
+        final ExpandableArrayBuffer moved = new ExpandableArrayBuffer();
+        final byte[] members = SiteMember.renderAll(records.nextMembers()).getBytes(StandardCharsets.UTF_8);
+        final int length = new ExchangeMovedEncoder().wrapAndApplyHeader(moved, 0, new MessageHeaderEncoder())
+            .putMembers(members, 0, members.length).limit();
+        for (final ClientSession session : cluster.clientSessions()) {
+            if (Principal.decode(session.encodedPrincipal()).participant() != Genesis.SITES) {
+                streams.offer(session.id(), moved, 0, length);
+            }
+        }
+    }
+
+    /** A connection that subscribes to records already receives the events inside them. */
+    private long listenerOf(final int session) {
+        final long connection = records.engine().connectionOf(session);
+        return subscribers.follows(connection) ? 0 : connection;
+    }
+}
