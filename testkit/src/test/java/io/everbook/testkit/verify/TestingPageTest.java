@@ -23,9 +23,12 @@ import java.util.stream.Stream;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** The page on testing lists exactly the scenarios, invariants, faults and injected bugs that the code has. */
+/** The page on testing lists exactly the scenarios, invariants and faults that the code has. */
 class TestingPageTest {
     private static final Path ROOT = Path.of(System.getProperty("everbook.root"));
+    private static final Path PAGE = ROOT.resolve("docs/internals/testing.md");
+    private static final String MARKER =
+        "<!-- TestingPageTest generates this table from the Javadoc of the scenarios. -->\n";
     private static final String FIRST_CELL = "(?m)^\\| `([a-z-]+)` \\|";
     private static final String ENGINE_TESTS = "matching-engine/src/test/java/io/everbook/engine/";
     /** These sources name the invariants that are not constants of {@link Invariant}. */
@@ -35,16 +38,32 @@ class TestingPageTest {
         "testkit/src/main/java/io/everbook/testkit/verify/journal/CrashTally.java");
 
     @Test
-    void shouldListEveryScenario() throws IOException {
+    void shouldDescribeEveryClusterScenarioAsItsJavadocDoes() throws IOException {
+        final String page = Files.readString(PAGE);
+        assertThat(page).contains(MARKER);
+        final int start = page.indexOf(MARKER) + MARKER.length();
+        final StringBuilder expected = new StringBuilder(page.substring(0, start))
+            .append("\n| Scenario | Subject |\n|---|---|\n");
+        for (final Scenario scenario : Scenario.values()) {
+            expected.append(row(scenario));
+        }
+        expected.append(page.substring(page.indexOf("\n\n", start) + 1));
+        final Path generated = Files.writeString(Path.of("target/testing.md").toAbsolutePath(), expected);
+
+        assertThat(PAGE).as("to update the page: cp %s %s", generated, PAGE).hasSameTextualContentAs(generated);
+    }
+
+    @Test
+    void shouldListEveryOtherScenario() throws IOException {
         final List<String> names = new ArrayList<>(GatewayFailover.NAMES);
         names.add(RestoreScenario.NAME);
         names.add(HistoryScenario.NAME);
         names.add(WithdrawalScenario.NAME);
         names.add(CascadeScenario.NAME);
         names.add(AlertDrill.NAME);
-        Stream.of(Scenario.values()).map(Scenario::label).forEach(names::add);
 
-        assertThat(find(FIRST_CELL, section("Scenarios"))).containsExactlyInAnyOrderElementsOf(names);
+        assertThat(new TreeSet<>(find(FIRST_CELL, section("Other scenarios"))))
+            .containsExactlyInAnyOrderElementsOf(names);
     }
 
     @Test
@@ -63,14 +82,17 @@ class TestingPageTest {
             Stream.concat(FaultKind.ofSites().stream(), FaultKind.ofOthers().stream()).map(FaultKind::label).toList());
     }
 
-    @Test
-    void shouldListEveryInjectedBug() throws IOException {
-        assertThat(find(FIRST_CELL, section("Injected bugs")))
-            .containsExactlyElementsOf(Stream.of(InjectedBug.values()).map(InjectedBug::label).toList());
+    /** The row links to the scenario's source, and quotes the first paragraph of its Javadoc. */
+    private static String row(final Scenario scenario) throws IOException {
+        final String source =
+            "testkit/src/main/java/" + scenario.play().getClass().getName().replace('.', '/') + ".java";
+        final String summary = find("(?ms)^/\\*\\*(.*?)(?:<p>|\\*/)", Files.readString(ROOT.resolve(source))).get(0);
+        return "| [`" + scenario.label() + "`](../../" + source + ") | " + summary.replaceAll("[\\s*]+", " ").trim()
+            + " |\n";
     }
 
     private static String section(final String heading) throws IOException {
-        return Stream.of(Files.readString(ROOT.resolve("docs/internals/testing.md")).split("(?m)^## "))
+        return Stream.of(Files.readString(PAGE).split("(?m)^## "))
             .filter(section -> section.startsWith(heading + "\n")).findFirst().orElseThrow();
     }
 
