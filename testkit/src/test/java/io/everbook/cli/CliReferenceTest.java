@@ -9,7 +9,9 @@ import picocli.CommandLine.Model.OptionSpec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -24,12 +26,38 @@ class CliReferenceTest {
     private static final String MARKER = "<!-- CliReferenceTest generates the rest from the help texts. -->\n";
     private static final Set<String> COMMON = Set.of("--help", "--version", "--json");
     private static final CommandSpec ROOT = Everbook.commandLine().getCommandSpec();
+    /** A command refers to the first of two overlapping groups whose options it has. */
+    private static final List<Group> GROUPS = List.of(
+        Group.of("admin options", "AdminCommandRunner"), Group.of("lookup options", "QueryOptions"),
+        Group.of("standby options", "StandbyOptions"), Group.of("drill options", "DrillOptions"),
+        Group.of("S3 options", "TargetOptions"), Group.of("engine options", "EngineSettings"),
+        Group.of("feed options", "SubscriberOptions"), Group.of("order filters", "OrderFilter"),
+        Group.of("record filters", "RecordFilter"));
+
+    /** The options of a mixin, which the page lists once. */
+    private record Group(String name, List<String> rows) {
+        static Group of(final String name, final String mixinClass) {
+            return new Group(name, rowsOf(commands(ROOT).flatMap(CliReferenceTest::mixins)
+                .filter(mixin -> mixin.userObject() != null
+                    && mixin.userObject().getClass().getSimpleName().equals(mixinClass))
+                .findFirst().orElseThrow(() -> new AssertionError("no command has the mixin " + mixinClass))));
+        }
+
+        String section() {
+            return "\n### " + Character.toUpperCase(name.charAt(0)) + name.substring(1) + "\n" + table(rows);
+        }
+
+        String link() {
+            return "[" + name + "](#" + name.toLowerCase(Locale.ROOT).replace(' ', '-') + ")";
+        }
+    }
 
     @Test
     void shouldDescribeEveryCommandAndOptionAsItsHelpDoes() throws IOException {
         final String page = Files.readString(PAGE);
         assertThat(page).contains(MARKER);
         final String expected = page.substring(0, page.indexOf(MARKER)) + MARKER
+            + GROUPS.stream().map(Group::section).collect(Collectors.joining()) + "\n## All commands\n"
             + commands(ROOT).map(CliReferenceTest::section).collect(Collectors.joining());
         final Path generated = Files.writeString(Path.of("target/cli.md").toAbsolutePath(), expected);
 
@@ -53,14 +81,33 @@ class CliReferenceTest {
             .flatMap(command -> Stream.concat(Stream.of(command), commands(command)));
     }
 
+    private static Stream<CommandSpec> mixins(final CommandSpec parent) {
+        return parent.mixins().values().stream().flatMap(mixin -> Stream.concat(Stream.of(mixin), mixins(mixin)));
+    }
+
     private static String section(final CommandSpec command) {
-        final List<String> rows = Stream.concat(
+        final List<String> rows = new ArrayList<>(rowsOf(command));
+        final List<String> links = new ArrayList<>();
+        for (final Group group : GROUPS) {
+            if (rows.containsAll(group.rows())) {
+                rows.removeAll(group.rows());
+                links.add(group.link());
+            }
+        }
+        return (command.parent() == ROOT ? "\n### " : "\n#### ") + command.qualifiedName().replace("everbook ", "")
+            + "\n\n" + markdown(command.usageMessage().description())
+            + (links.isEmpty() ? "" : " Takes the " + String.join(" and the ", links) + ".") + "\n" + table(rows);
+    }
+
+    private static List<String> rowsOf(final CommandSpec command) {
+        return Stream.concat(
             command.positionalParameters().stream().map(parameter -> row(parameter.paramLabel(), parameter)),
             command.options().stream().filter(option -> !COMMON.contains(option.longestName()))
                 .map(option -> row(syntax(option), option)).sorted()).toList();
-        return (command.parent() == ROOT ? "\n### " : "\n#### ") + command.qualifiedName().replace("everbook ", "")
-            + "\n\n" + markdown(command.usageMessage().description()) + "\n"
-            + (rows.isEmpty() ? "" : "\n| Argument | Description |\n|---|---|\n" + String.join("", rows));
+    }
+
+    private static String table(final List<String> rows) {
+        return rows.isEmpty() ? "" : "\n| Argument | Description |\n|---|---|\n" + String.join("", rows);
     }
 
     private static String syntax(final OptionSpec option) {
