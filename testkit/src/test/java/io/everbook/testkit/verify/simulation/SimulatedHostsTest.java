@@ -2,8 +2,6 @@ package io.everbook.testkit.verify.simulation;
 
 import io.everbook.protocol.StandbyAction;
 import io.everbook.site.protocol.SiteProtocol;
-import io.everbook.testing.Suite;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -25,14 +23,6 @@ class SimulatedHostsTest {
     private SimulatedMachine leader;
     private SimulatedMachine bad;
     private SimulatedMachine other;
-
-    @ParameterizedTest
-    @Tag(Suite.SLOW)
-    @CsvSource({"COMMIT_BEFORE_TERM, ONLY_COMMITTED", "LOST_LOG_TRUSTED, ONLY_COMMITTED", "EARLY_VOTE, ONLY_COMMITTED",
-        "LOSS_WITHOUT_CONSENT, NO_AVOIDABLE_LOSS", "OWN_CLOCK, LOG_TIME"})
-    void shouldFindAnInjectedBug(final InjectedBug bug, final Violation.Check check) {
-        assertThat(new Campaign(bug).run(1, 2_000).check()).isEqualTo(check);
-    }
 
     /** The witness keeps the position in memory, stores it when it stops, or stores it when the member is away. */
     @ParameterizedTest

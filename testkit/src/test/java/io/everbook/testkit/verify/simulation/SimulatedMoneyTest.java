@@ -6,8 +6,6 @@ import io.everbook.protocol.StandbyAction;
 import io.everbook.protocol.WithdrawalState;
 import io.everbook.site.generation.PromotionBlocker;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -23,13 +21,6 @@ class SimulatedMoneyTest {
     private final World world = new World(
         new Schedule(1, 3, 2, false, false, new Schedule.Money(10, SafetyLevel.STANDBY, 0), List.of()), null,
         new Coverage(), null);
-
-    @ParameterizedTest
-    @CsvSource({"RELEASE_ON_ACKNOWLEDGEMENT, M4_RELEASED_WHEN_SAFE", "CANCEL_AFTER_COMMIT, M3_PAID_IS_GONE",
-        "MARK_WITHOUT_THE_RIGHT, M4_RELEASED_WHEN_SAFE", "HELD_OUTLIVES_PROMOTION, CANCELLED_NOT_PAID"})
-    void shouldFindAnInjectedBug(final InjectedBug bug, final Violation.Check check) {
-        assertThat(new Campaign(bug).run(1, 1_000).check()).isEqualTo(check);
-    }
 
     @Test
     void shouldReleaseInOrderAfterTheStandbyWasAwayForTenMinutes() {

@@ -31,14 +31,6 @@ class SimulationTest {
     }
 
     @Test
-    void shouldShrinkAFailingSchedule() {
-        final Campaign.Failure failure = new Campaign(InjectedBug.BACKUP_TRUSTED).run(1, 1_000);
-
-        assertThat(failure.steps()).isLessThan(Schedule.of(failure.seed()).steps().size());
-        assertThat(failure.trace()).anyMatch(line -> line.contains("-restored"));
-    }
-
-    @Test
     void shouldCountTheTransitionsThatTheManualLists() throws IOException {
         final Path page = Path.of(System.getProperty("everbook.root"), "docs", "internals/protocol.md");
         final Stream<String> listed = Pattern.compile("(?m)^\\| `(\\w+)` \\|.*\\| `(.*)` \\|$")

@@ -1,0 +1,16 @@
+package io.everbook.testkit.verify.simulation;
+
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Shows in the fast suite that the simulator can fail. Mutation tests leave it out, because it expects a failure. */
+class InjectedBugShrinkTest {
+    @Test
+    void shouldFindAnInjectedBugAndShrinkItsSchedule() {
+        final Campaign.Failure failure = new Campaign(InjectedBug.RELEASE_ON_ACKNOWLEDGEMENT).run(1, 100);
+
+        assertThat(failure.check()).isEqualTo(Violation.Check.M4_RELEASED_WHEN_SAFE);
+        assertThat(failure.steps()).isLessThan(Schedule.of(failure.seed()).steps().size());
+    }
+}
