@@ -25,6 +25,9 @@ class RightsTest {
     private static final List<String> ROLES =
         List.of("TRADER", "RISK", "MARKET_OPS", "SYSTEM", "CUSTODY", "WITHDRAW", "ENROL", "PRICES");
     private static final List<String> SINCE_VERSION_7 = List.of("CUSTODY", "WITHDRAW", "ENROL", "PRICES");
+    private static final List<String> OF_THE_FIRM_IN_VERSION_1 =
+        List.of("ChangeAccount", "ChangeSession", "AdjustBalance", "SetFees");
+    private static final int LAST_OF_VERSION_1 = 46;
     private static final String TITLE = row("command", ROLES);
     /** A batch has no row, because its commands are checked individually. */
     private static final String BATCH = "CommandBatch";
@@ -44,6 +47,11 @@ class RightsTest {
             given.put(command.getAttribute("name"),
                 ROLES.stream().filter(role -> roles.contains(role) || roles.contains("ANY")).toList());
         }
+        given.values().removeIf(List::isEmpty);
+        // The schema also names RISK for these two, which only logic version 1 accepts.
+        for (final String name : List.of("AdjustBalance", "SetFees")) {
+            listed.put(name, Stream.concat(Stream.of("RISK"), listed.get(name).stream()).toList());
+        }
         assertThat(listed).isEqualTo(given);
     }
 
@@ -51,20 +59,25 @@ class RightsTest {
     void shouldTellWhomTheEngineLetsEachRoleAloneReach() throws Exception {
         final List<String> answered = new ArrayList<>();
         for (final Element command : schema()) {
-            answered.add(row(command.getAttribute("name"), ROLES.stream().map(role -> cell(command, role)).toList()));
+            final List<String> cells = ROLES.stream().map(role -> cell(command, role)).toList();
+            if (!cells.stream().allMatch(String::isEmpty)) {
+                answered.add(row(command.getAttribute("name"), cells));
+            }
         }
         assertThat(String.join("\n", table())).isEqualTo(String.join("\n", answered));
     }
 
-    /** The newest rules, and those of logic version 1 where they differ. */
+    /** Returns the reach under the newest rules, after checking that of logic version 1 against it. */
     private static String cell(final Element command, final String role) {
+        final String name = command.getAttribute("name");
         final String newest = reach(command, role, MatchingEngine.LOGIC_VERSION);
-        final String first = SINCE_VERSION_7.contains(role) ? newest : reach(command, role, 1);
-        if (newest.equals(first)) {
-            return newest;
+        if (!SINCE_VERSION_7.contains(role)) {
+            final boolean isLater = Integer.parseInt(command.getAttribute("id")) > LAST_OF_VERSION_1;
+            final boolean wasWider = "RISK".equals(role) && OF_THE_FIRM_IN_VERSION_1.contains(name);
+            assertThat(reach(command, role, 1)).as("%s from %s at logic version 1", name, role)
+                .isEqualTo(isLater ? Reach.NOBODY : wasWider ? "firm" : newest);
         }
-        return newest.isEmpty() ? "version 1: " + first
-            : newest + " (version 1: " + (first.isEmpty() ? "none" : first) + ")";
+        return newest;
     }
 
     private static String reach(final Element command, final String role, final int logicVersion) {
