@@ -47,7 +47,7 @@ class ModulesTest {
     /** From the top down. The root package holds both entry points and value types, so it has no place here. */
     private static final List<String> SITE_LAYERS = List.of(
         "lifecycle", "promotion", "health", "service", "recovery", "inquiry", "query", "consensus", "log", "driver",
-        "state", "idle", "replication", "protocol", "generation", "access", "validation", "aeron");
+        "state", "idle", "replication", "protocol", "generation", "config", "access", "validation", "aeron");
 
     @ArchTest
     static final LayeredArchitecture PACKAGES_POINT_ONE_WAY = layeredArchitecture()

@@ -37,14 +37,4 @@ public record OutcomeLimits(int perSession, int tradesPerInstrument, int endedOr
             throw new EverbookException("outcomes." + name + "=" + value + " must be " + expected);
         }
     }
-
-    OutcomeLimits with(final String key, final int value) {
-        return switch (key) {
-            case "outcomes.perSession" -> new OutcomeLimits(value, tradesPerInstrument, endedOrders, endedOrdersMs);
-            case "outcomes.tradesPerInstrument" -> new OutcomeLimits(perSession, value, endedOrders, endedOrdersMs);
-            case "outcomes.endedOrders" -> new OutcomeLimits(perSession, tradesPerInstrument, value, endedOrdersMs);
-            case "outcomes.endedOrdersMs" -> new OutcomeLimits(perSession, tradesPerInstrument, endedOrders, value);
-            default -> throw new EverbookException("the configuration has an unknown key: " + key);
-        };
-    }
 }

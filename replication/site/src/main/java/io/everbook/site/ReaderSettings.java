@@ -1,7 +1,5 @@
 package io.everbook.site;
 
-import io.everbook.api.EverbookException;
-
 import java.util.Set;
 
 /**
@@ -27,30 +25,5 @@ public record ReaderSettings(
      */
     public String aeronDirectory(final SiteConfig site) {
         return aeronDirectory == null ? site.aeronDirectory() + "-readers" : aeronDirectory;
-    }
-
-    static boolean isKey(final String key) {
-        return key.equals("readers") || key.startsWith("readers.");
-    }
-
-    ReaderSettings with(final String key, final String value) {
-        return switch (key) {
-            case "readers" -> new ReaderSettings(ReaderKind.parseAll(value), aeronDirectory, live, requests, outcomes);
-            case "readers.aeronDir" -> new ReaderSettings(inProcess, value, live, requests, outcomes);
-            case "readers.live" ->
-                new ReaderSettings(inProcess, aeronDirectory, checked(key, value), requests, outcomes);
-            case "readers.requests" ->
-                new ReaderSettings(inProcess, aeronDirectory, live, checked(key, value), outcomes);
-            default -> throw new EverbookException("the configuration has an unknown key: " + key);
-        };
-    }
-
-    ReaderSettings with(final OutcomeLimits limits) {
-        return new ReaderSettings(inProcess, aeronDirectory, live, requests, limits);
-    }
-
-    private static String checked(final String key, final String endpoint) {
-        IpEndpoint.check(key, endpoint);
-        return endpoint;
     }
 }

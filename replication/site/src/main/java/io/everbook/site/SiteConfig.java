@@ -7,6 +7,7 @@ import io.everbook.embedded.Retention;
 import io.everbook.engine.EngineConfig;
 import io.everbook.engine.MatchingEngine;
 import io.everbook.journal.JournalCycle;
+import io.everbook.site.config.ConfigValues;
 import io.everbook.site.state.KnownSites;
 
 import java.nio.file.Path;
@@ -70,7 +71,7 @@ public final class SiteConfig {
      * @param engine registers the policies, after the file's settings have been applied.
      */
     public static SiteConfig load(final Path file, final Consumer<EngineConfig.Builder> engine) {
-        return SiteProperties.load(file, engine).conclude();
+        return SiteProperties.of(ConfigValues.load(file), engine).conclude();
     }
 
     /**

@@ -7,6 +7,7 @@ import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.protocol.MessageHeaderEncoder;
 import io.everbook.protocol.SiteListDecoder;
 import io.everbook.protocol.SiteListEncoder;
+import io.everbook.site.config.ValueType;
 import io.everbook.site.validation.MessageShape;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
@@ -183,7 +184,7 @@ public record SiteList(int number, List<SiteMember> sites) {
     @Internal
     public static SiteList parse(final String text) {
         final String[] parts = text.split(" ", 2);
-        return new SiteList(SiteProperties.number("a list of sites", parts[0]),
+        return new SiteList(ValueType.INTEGER.parse("a list of sites", parts[0]),
             SiteMember.parseAll(parts.length > 1 ? parts[1] : ""));
     }
 

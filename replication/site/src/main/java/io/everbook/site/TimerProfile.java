@@ -1,9 +1,7 @@
 package io.everbook.site;
 
-import io.everbook.api.EverbookException;
 import io.everbook.api.internal.Internal;
 
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -114,15 +112,6 @@ public enum TimerProfile {
             }
         }
         return null;
-    }
-
-    static TimerProfile of(final String name) {
-        for (final TimerProfile profile : values()) {
-            if (profile.name().equals(name)) {
-                return profile;
-            }
-        }
-        throw new EverbookException("timers.profile=" + name + " must be one of " + Arrays.toString(values()));
     }
 
     Map<String, Long> milliseconds() {

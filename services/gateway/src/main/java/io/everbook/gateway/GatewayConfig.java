@@ -15,6 +15,7 @@ import io.everbook.gateway.proxy.Cors;
 import io.everbook.gateway.state.SymbolName;
 import io.everbook.logging.Log;
 import io.everbook.site.access.Proofs;
+import io.everbook.site.config.ConfigValues;
 
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -78,7 +79,7 @@ public final class GatewayConfig {
      * @throws EverbookException if the file cannot be read or has an invalid setting; the message names the problem.
      */
     public static GatewayConfig load(final Path file) {
-        return GatewayProperties.load(file);
+        return GatewayProperties.of(ConfigValues.load(file));
     }
 
     /**

@@ -1,12 +1,14 @@
 package io.everbook.gateway;
 
+import io.everbook.api.EverbookException;
+import io.everbook.api.internal.Internal;
 import io.everbook.api.internal.IpSyntax;
-import io.everbook.client.ClientConfig;
-import io.everbook.client.Credentials;
-import io.everbook.client.connection.Mtu;
-import io.everbook.engine.EngineConfig;
 import io.everbook.gateway.keys.MasterKey;
-import io.everbook.site.access.SavedText;
+import io.everbook.gateway.upstream.UpstreamKeys;
+import io.everbook.site.config.ConfigKey;
+import io.everbook.site.config.ConfigValues;
+import io.everbook.site.config.KeyTable;
+import io.everbook.site.config.ValueType;
 
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -14,120 +16,185 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Properties;
-import java.util.TreeMap;
-import java.util.function.Consumer;
 import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import static io.everbook.site.config.ValueType.FLAG;
+import static io.everbook.site.config.ValueType.INTEGER;
+import static io.everbook.site.config.ValueType.PATH;
+import static io.everbook.site.config.ValueType.SECRET_FILE;
+import static io.everbook.site.config.ValueType.TEXT;
+
 /**
- * Reads a gateway's properties file.
+ * Declares the keys of a gateway's configuration file, and builds a {@link GatewayConfig} from their values. Stateless.
+ *
+ * @hidden
  */
-final class GatewayProperties {
-    private static final Pattern CREDENTIALS = Pattern.compile("(\\d{1,9}):(" + Credentials.KEY + ".*)");
+@Internal
+public final class GatewayProperties {
+    private static final GatewayConfig DEFAULTS = new GatewayConfig();
+    private static final ValueType<String[]> LIST = (key, text) -> text.split("[,;\\h]+");
+    private static final ValueType<Duration> SECONDS = (key, text) -> Duration.ofSeconds(INTEGER.parse(key, text));
+    private static final ValueType<InetSocketAddress> ENDPOINT = GatewayProperties::endpoint;
 
-    private final GatewayConfig config = new GatewayConfig();
-    private final Map<String, String> unread = new TreeMap<>();
+    private static final KeyTable KEYS = new KeyTable("Gateway");
+    private static final ConfigKey<Path> DIRECTORY = KEYS.add("gateway.dir", PATH,
+        "A dedicated directory on a persistent disk, for checkpoints, stored FIX messages and the media driver.")
+        .required();
+    private static final UpstreamKeys UPSTREAM = new UpstreamKeys(KEYS, "gateway");
+    private static final ConfigKey<Integer> CONNECTIONS = KEYS.add("gateway.maxConnections", INTEGER,
+        "The maximum number of connections; further ones [can only"
+            + " cancel](../operate/load-balancer.md#connection-limits).").byDefault(DEFAULTS.maxConnections);
+    private static final ConfigKey<Integer> PER_ADDRESS = KEYS.add("gateway.maxConnectionsPerAddress", INTEGER,
+        "The same limit for one IP address.").byDefault(DEFAULTS.maxConnectionsOfAddress);
+    private static final ConfigKey<Duration> DRAIN_DELAY = KEYS.add("gateway.drainDelaySeconds", SECONDS,
+        "How long a [draining](../operate/load-balancer.md#drain-a-gateway) gateway keeps serving while its health"
+            + " check fails.").byDefault(DEFAULTS.balancer.drainDelay.toSeconds());
+    private static final ConfigKey<Duration> DRAIN_TIMEOUT = KEYS.add("gateway.drainTimeoutSeconds", SECONDS,
+        "How long it then waits for requests in flight.").byDefault(DEFAULTS.balancer.drainTimeout.toSeconds());
+    private static final ConfigKey<Boolean> SPIN = KEYS.add("gateway.spin", FLAG,
+        "Whether to [busy-spin](../operate/sizing.md#idle-strategies) on one core.").byDefault(DEFAULTS.spins);
+    private static final ConfigKey<Path> CERTIFICATE = KEYS.add("tls.certificate", PATH,
+        "The certificate for FIX, JSON and the administration endpoint, as a PEM file.").whenAbsent("No TLS");
+    private static final ConfigKey<Path> PRIVATE_KEY = KEYS.add("tls.key", PATH,
+        "Its private key, as a PKCS#8 PEM file.").whenAbsent("No TLS");
+    private static final ConfigKey<List<String>> MASTER_KEYS =
+        KEYS.add("hmac.masterKeyFiles", GatewayProperties::masterKeys,
+        "The files of the [master keys](../operate/security.md#hmac-keys), separated by commas; new keys use the"
+            + " first.").whenAbsent("No HMAC keys");
+    private static final ConfigKey<String[]> PROXIES = KEYS.add("proxy.trusted", LIST,
+        "The addresses or networks of [proxies](../operate/load-balancer.md) that may state a customer's address,"
+            + " separated by commas.").whenAbsent("None");
 
-    private GatewayProperties(final Properties properties) {
-        properties.stringPropertyNames().forEach(key -> unread.put(key, properties.getProperty(key)));
+    private static final ConfigKey<InetSocketAddress> ADMIN = KEYS.add("admin.listen", ENDPOINT,
+        "The `IP:PORT` of the [administration endpoint](../integrate/customers.md).").whenAbsent("Disabled");
+    private static final ConfigKey<Integer> ADMIN_SESSION = KEYS.add("admin.session", INTEGER,
+        "This gateway's session with the role `ENROL`.").whenAbsent("Required with `admin.listen`");
+    private static final ConfigKey<String> ADMIN_TOKENS = KEYS.add("admin.tokenFile.NAME", SECRET_FILE,
+        "The file with a bearer token, which the audit trail calls `NAME`.").whenAbsent("Required with `admin.listen`");
+
+    private static final ConfigKey<InetSocketAddress> FIX = KEYS.add("fix.listen", ENDPOINT,
+        "The `IP:PORT` of the FIX acceptor.").whenAbsent("Disabled");
+    private static final ConfigKey<Boolean> FIX_PROXY = KEYS.add("fix.proxyProtocol", FLAG,
+        "Whether the trusted proxies send the PROXY protocol to the FIX port.")
+        .byDefault(DEFAULTS.balancer.hasFixHeader);
+    private static final ConfigKey<String> COMP_ID = KEYS.add("fix.compId", TEXT,
+        "The gateway's CompID.").byDefault(DEFAULTS.compId);
+    private static final ConfigKey<Integer> SESSIONS = KEYS.add("fix.session.NAME", INTEGER,
+        "The session for the SenderCompID `NAME`, as in `fix.session.ACME=7`; numeric CompIDs remain valid.");
+    private static final ConfigKey<Integer> DROP_COPIES = KEYS.add("fix.dropCopy.NAME", INTEGER,
+        "The participant for the SenderCompID `NAME` of a drop copy.");
+    private static final ConfigKey<Integer> RESEND_AGE = KEYS.add("fix.maxResendAgeSeconds", INTEGER,
+        "The age above which a resent order is rejected as stale; 0 means no limit.")
+        .byDefault(DEFAULTS.maxResendAgeSeconds);
+    private static final ConfigKey<Boolean> MICROSECONDS = KEYS.add("fix.microseconds", FLAG,
+        "Whether outgoing timestamps have microseconds, which FIX 4.4 does not define and older engines reject.")
+        .byDefault(DEFAULTS.hasMicroseconds);
+    private static final ConfigKey<Integer> SPOOL_MB = KEYS.add("fix.spoolMb", INTEGER,
+        "The disk space for resendable messages of all sessions, at about 250 bytes each.").byDefault(DEFAULTS.spoolMb);
+
+    private static final ConfigKey<InetSocketAddress> JSON = KEYS.add("json.listen", ENDPOINT,
+        "The `IP:PORT` of the HTTP and WebSocket endpoint.").whenAbsent("Disabled");
+    private static final ConfigKey<Boolean> JSON_PROXY = KEYS.add("json.proxyProtocol", FLAG,
+        "Whether the trusted proxies send the PROXY protocol to the JSON port.")
+        .byDefault(DEFAULTS.balancer.hasJsonHeader);
+    private static final ConfigKey<Integer> WEIGHT = KEYS.add("json.weight", INTEGER,
+        "The rate limit in request weight per IP address per minute; 0 means no limit.")
+        .byDefault(DEFAULTS.weightLimit);
+    private static final ConfigKey<Integer> KEY_WEIGHT = KEYS.add("json.keyWeight", INTEGER,
+        "The same limit per API key.").whenAbsent("That of `json.weight`");
+    private static final ConfigKey<Integer> ORDERS = KEYS.add("json.orders", INTEGER,
+        "The rate limit in orders per session per 10 s; 0 means no limit.").byDefault(DEFAULTS.orderLimit);
+    private static final ConfigKey<String[]> ORIGINS = KEYS.add("json.corsOrigins", LIST,
+        "The origins of [web pages](../operate/load-balancer.md#cors) that may call the API, separated by commas, or"
+            + " `*`.").whenAbsent("None");
+
+    private static final ConfigKey<String> URL = KEYS.add("history.url", TEXT,
+        "The JDBC URL of the [history database](../operate/history.md).").whenAbsent("No database");
+    private static final ConfigKey<String> USER = KEYS.add("history.user", TEXT,
+        "The database user, who needs only `SELECT`.");
+    private static final ConfigKey<String> PASSWORD = KEYS.add("history.passwordFile", SECRET_FILE,
+        "The file with that user's password.");
+    private static final ConfigKey<Integer> THREADS = KEYS.add("history.threads", INTEGER,
+        "The threads and connections for signed queries; public queries have as many more.")
+        .byDefault(HistorySettings.DEFAULT_THREADS);
+    private static final ConfigKey<Integer> TIMEOUT_MS = KEYS.add("history.timeoutMs", INTEGER,
+        "The timeout of a query, including its wait for a thread and for the database to catch up.")
+        .byDefault(HistorySettings.DEFAULT_TIMEOUT_MS);
+    private static final ConfigKey<Instant> SINCE = KEYS.add("history.since", GatewayProperties::instant,
+        "The time at which the published history begins, such as `2026-03-01T09:30:00Z`.");
+
+    private GatewayProperties() {
     }
 
-    static GatewayConfig load(final Path file) {
-        return new GatewayProperties(SavedText.properties("the configuration", file)).read();
+    /** {@return all keys} */
+    public static List<KeyTable> tables() {
+        return List.of(KEYS);
     }
 
-    private GatewayConfig read() {
-        config.directory(Path.of(required("gateway.dir"))).sites(sites()).engine(engine())
-            .maxConnections(number("gateway.maxConnections", config.maxConnections),
-                number("gateway.maxConnectionsPerAddress", config.maxConnectionsOfAddress))
-            .spoolMb(number("fix.spoolMb", config.spoolMb))
-            .jsonLimits(number("json.weight", config.weightLimit), number("json.orders", config.orderLimit));
-        optional("fix.listen", text -> config.fix(endpoint("fix.listen", text)));
-        optional("json.listen", text -> config.json(endpoint("json.listen", text)));
-        optional("json.keyWeight", text -> config.jsonKeyWeight(parse("json.keyWeight", text)));
-        optional("json.corsOrigins", text -> config.corsOrigins(list(text)));
-        config.loadBalancer(loadBalancer());
-        optional("fix.compId", config::compId);
-        optional("fix.microseconds", text -> config.fixMicroseconds(flag("fix.microseconds", text)));
-        config.fixMaxResendAgeSeconds(number("fix.maxResendAgeSeconds", config.maxResendAgeSeconds));
-        all("fix.session.").forEach((name, id) -> config.fixSession(name, parse("fix.session." + name, id)));
-        all("fix.dropCopy.").forEach((name, id) -> config.fixDropCopy(name, parse("fix.dropCopy." + name, id)));
-        optional("gateway.spin", text -> config.spins(flag("gateway.spin", text)));
-        if (unread.containsKey("tls.certificate") || unread.containsKey("tls.key")) {
-            config.tls(Path.of(required("tls.certificate")), Path.of(required("tls.key")));
+    static GatewayConfig of(final ConfigValues values) {
+        values.refuseUnknownKeys(tables());
+        final GatewayConfig config = new GatewayConfig()
+            .directory(values.get(DIRECTORY))
+            .sites(UPSTREAM.client(values))
+            .engine(UPSTREAM.engine(values))
+            .maxConnections(values.get(CONNECTIONS), values.get(PER_ADDRESS))
+            .loadBalancer(loadBalancer(values))
+            .spins(values.get(SPIN))
+            .compId(values.get(COMP_ID))
+            .fixMaxResendAgeSeconds(values.get(RESEND_AGE))
+            .fixMicroseconds(values.get(MICROSECONDS))
+            .spoolMb(values.get(SPOOL_MB))
+            .jsonLimits(values.get(WEIGHT), values.get(ORDERS));
+        UPSTREAM.symbols(values).forEach(config::symbol);
+        values.find(MASTER_KEYS).ifPresent(config::hmacMasterKeys);
+        values.find(FIX).ifPresent(config::fix);
+        values.byName(SESSIONS).forEach(config::fixSession);
+        values.byName(DROP_COPIES).forEach(config::fixDropCopy);
+        values.find(JSON).ifPresent(config::json);
+        values.find(KEY_WEIGHT).ifPresent(config::jsonKeyWeight);
+        values.find(ORIGINS).ifPresent(config::corsOrigins);
+        // Even an empty key asks for its feature, so that an unfilled template cannot silently disable TLS.
+        if (values.mentions("tls.")) {
+            config.tls(values.get(CERTIFICATE), values.get(PRIVATE_KEY));
         }
-        optional("hmac.masterKeyFiles", files -> config.hmacMasterKeys(Stream.of(files.split(","))
-            .map(file -> MasterKey.read("hmac.masterKeyFiles", Path.of(file.strip())).text()).toList()));
-        if (unread.keySet().stream().anyMatch(key -> key.startsWith("history."))) {
-            config.history(history());
+        if (values.mentions("admin.")) {
+            config.admin(values.get(ADMIN), values.get(ADMIN_SESSION), values.byName(ADMIN_TOKENS));
         }
-        if (unread.keySet().stream().anyMatch(key -> key.startsWith("admin."))) {
-            admin();
+        if (values.mentions("history.")) {
+            config.history(history(values));
         }
-        all("symbol.").forEach((id, name) -> config.symbol(parse("symbol." + id, id), name));
-        GatewayConfig.require(unread.isEmpty(), "the configuration has unknown keys: " + unread.keySet());
         return config;
     }
 
-    private ClientConfig sites() {
-        final Path file = Path.of(required("gateway.credentialsFile"));
-        final Matcher key = CREDENTIALS.matcher(SavedText.secret("gateway.credentialsFile", file));
-        GatewayConfig.require(key.matches(), file + " does not contain an Ed25519 key as written by './everbook key'");
-        final ClientConfig client = new ClientConfig().members(required("cluster.members"))
-            .localAddress(required("gateway.host")).participant(Integer.parseInt(key.group(1))).secret(key.group(2));
-        optional("cluster.standbys", client::standbys);
-        return client.mtu(Mtu.checked("gateway.mtu", number("gateway.mtu", Mtu.DEFAULT)));
-    }
-
-    private LoadBalancerSettings loadBalancer() {
-        final LoadBalancerSettings settings = new LoadBalancerSettings();
-        optional("proxy.trusted", text -> settings.trustedProxies(list(text)));
-        optional("fix.proxyProtocol", text -> settings.fixProxyProtocol(flag("fix.proxyProtocol", text)));
-        optional("json.proxyProtocol", text -> settings.jsonProxyProtocol(flag("json.proxyProtocol", text)));
-        optional("gateway.drainDelaySeconds",
-            text -> settings.drainDelay(Duration.ofSeconds(parse("gateway.drainDelaySeconds", text))));
-        optional("gateway.drainTimeoutSeconds",
-            text -> settings.drainTimeout(Duration.ofSeconds(parse("gateway.drainTimeoutSeconds", text))));
+    private static LoadBalancerSettings loadBalancer(final ConfigValues values) {
+        final LoadBalancerSettings settings = new LoadBalancerSettings()
+            .fixProxyProtocol(values.get(FIX_PROXY)).jsonProxyProtocol(values.get(JSON_PROXY))
+            .drainDelay(values.get(DRAIN_DELAY)).drainTimeout(values.get(DRAIN_TIMEOUT));
+        values.find(PROXIES).ifPresent(settings::trustedProxies);
         settings.check();
         return settings;
     }
 
-    private static String[] list(final String text) {
-        return text.split("[,;\\h]+");
-    }
-
-    private HistorySettings history() {
-        final HistorySettings history = new HistorySettings(required("history.url"));
-        optional("history.user", history::user);
-        optional("history.passwordFile",
-            file -> history.password(SavedText.secret("history.passwordFile", Path.of(file))));
-        optional("history.threads", text -> history.threads(parse("history.threads", text)));
-        optional("history.timeoutMs", text -> history.timeoutMs(parse("history.timeoutMs", text)));
-        optional("history.since", text -> {
-            try {
-                history.since(Instant.parse(text.contains("T") ? text : text + "T00:00:00Z"));
-            } catch (final DateTimeParseException ex) {
-                GatewayConfig.require(false, "history.since=" + text + " is not a time such as 2026-03-01T09:30:00Z");
-            }
-        });
+    private static HistorySettings history(final ConfigValues values) {
+        final HistorySettings history =
+            new HistorySettings(values.get(URL)).threads(values.get(THREADS)).timeoutMs(values.get(TIMEOUT_MS));
+        values.find(USER).ifPresent(history::user);
+        values.find(PASSWORD).ifPresent(history::password);
+        values.find(SINCE).ifPresent(history::since);
         return history;
     }
 
-    private void admin() {
-        final Map<String, String> tokens = all("admin.tokenFile.");
-        tokens.replaceAll((name, file) -> SavedText.secret("admin.tokenFile." + name, Path.of(file)));
-        config.admin(endpoint("admin.listen", required("admin.listen")),
-            parse("admin.session", required("admin.session")), tokens);
+    private static List<String> masterKeys(final String key, final String files) {
+        return Stream.of(files.split(",")).map(file -> MasterKey.read(key, Path.of(file.strip())).text()).toList();
     }
 
-    private EngineConfig engine() {
-        return EngineConfig.ofCanonical(all("engine.").entrySet().stream()
-            .map(setting -> setting.getKey() + '=' + setting.getValue()).collect(Collectors.joining("\n")));
+    private static Instant instant(final String key, final String text) {
+        try {
+            return Instant.parse(text.contains("T") ? text : text + "T00:00:00Z");
+        } catch (final DateTimeParseException ex) {
+            throw new EverbookException(key + "=" + text + " is not a time such as 2026-03-01T09:30:00Z", ex);
+        }
     }
 
     private static InetSocketAddress endpoint(final String key, final String text) {
@@ -135,36 +202,5 @@ final class GatewayProperties {
         GatewayConfig.require(endpoint.matches() && Integer.parseInt(endpoint.group("port")) <= IpSyntax.MAX_PORT,
             key + "=" + text + " is not a valid IP address and port, such as 0.0.0.0:9880 or [::1]:9880");
         return new InetSocketAddress(endpoint.group("host"), Integer.parseInt(endpoint.group("port")));
-    }
-
-    /** Returns the properties that have a prefix, keyed by the rest of their names. */
-    private Map<String, String> all(final String prefix) {
-        final Map<String, String> found = new TreeMap<>();
-        List.copyOf(unread.keySet()).stream().filter(key -> key.startsWith(prefix))
-            .forEach(key -> found.put(key.substring(prefix.length()), unread.remove(key)));
-        return found;
-    }
-
-    private String required(final String key) {
-        GatewayConfig.require(!unread.getOrDefault(key, "").isEmpty(), key + " is required");
-        return unread.remove(key);
-    }
-
-    private void optional(final String key, final Consumer<String> setter) {
-        Optional.ofNullable(unread.remove(key)).filter(text -> !text.isEmpty()).ifPresent(setter);
-    }
-
-    private int number(final String key, final int otherwise) {
-        return unread.containsKey(key) ? parse(key, unread.remove(key)) : otherwise;
-    }
-
-    private static boolean flag(final String key, final String text) {
-        GatewayConfig.require(text.matches("(?i)true|false"), key + " must be true or false, but is '" + text + "'");
-        return Boolean.parseBoolean(text);
-    }
-
-    private static int parse(final String key, final String text) {
-        GatewayConfig.require(text.matches("\\d{1,9}"), key + ": '" + text + "' is not an integer from 0 to 999999999");
-        return Integer.parseInt(text);
     }
 }

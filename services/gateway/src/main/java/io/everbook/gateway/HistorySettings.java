@@ -14,14 +14,16 @@ import java.util.ServiceLoader;
  * throws an {@link EverbookException} if its value is invalid. This class is not thread safe.
  */
 public final class HistorySettings {
+    static final int DEFAULT_THREADS = 2;
+    static final int DEFAULT_TIMEOUT_MS = 5_000;
     private static final int THREADS_MAX = 64;
     private static final int TIMEOUT_MAX_MS = 60_000;
 
     private final String url;
     private String user;
     private String password;
-    private int threads = 2;
-    private int timeoutMs = 5_000;
+    private int threads = DEFAULT_THREADS;
+    private int timeoutMs = DEFAULT_TIMEOUT_MS;
     private long sinceNs;
 
     /**

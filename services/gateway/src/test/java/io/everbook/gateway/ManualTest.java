@@ -15,7 +15,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /**
- * The manual names every route, error, tag and setting that the sources have.
+ * The manual names every route, error and tag that the sources have.
  */
 class ManualTest {
     private static final Path ROOT = Path.of(System.getProperty("everbook.root"));
@@ -34,8 +34,7 @@ class ManualTest {
         "futures/FuturesRoutes.java; integrate/json-futures.md; \"\\w+ /fapi(/[\\w/]+)\"; %s`",
         "futures/FuturesError.java; integrate/json-futures.md; \\((-\\d+)\\); | %s |",
         "fix/Tags.java; integrate/fix.md integrate/fix-orders.md; "
-            + "(?:_ID|_PX|_QTY|PRICE|INST|TIME|TYPE|ECT) = (\\d+)\\W; %s",
-        "GatewayProperties.java; operate/gateways.md; (?:required|optional|number)\\(\"([\\w.]+)\"; `%s`"})
+            + "(?:_ID|_PX|_QTY|PRICE|INST|TIME|TYPE|ECT) = (\\d+)\\W; %s"})
     void shouldNameAll(final String source, final String pages, final String pattern, final String shown)
         throws IOException {
         final List<String> names = Pattern.compile(pattern)

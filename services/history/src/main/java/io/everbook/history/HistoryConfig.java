@@ -5,6 +5,7 @@ import io.everbook.client.ClientConfig;
 import io.everbook.engine.EngineConfig;
 import io.everbook.gateway.state.SymbolName;
 import io.everbook.logging.Log;
+import io.everbook.site.config.ConfigValues;
 
 import java.nio.file.Path;
 import java.util.Map;
@@ -35,7 +36,7 @@ public final class HistoryConfig {
      * @throws EverbookException if the file cannot be read or has an invalid setting.
      */
     public static HistoryConfig load(final Path file) {
-        return HistoryProperties.load(file);
+        return HistoryProperties.of(ConfigValues.load(file));
     }
 
     /**

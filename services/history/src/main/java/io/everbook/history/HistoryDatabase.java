@@ -1,9 +1,7 @@
 package io.everbook.history;
 
 import io.everbook.api.EverbookException;
-import io.everbook.api.internal.Internal;
 import io.everbook.journal.Platform;
-import io.everbook.site.access.SavedText;
 import org.postgresql.Driver;
 import org.sqlite.JDBC;
 import org.sqlite.SQLiteConfig;
@@ -14,7 +12,6 @@ import java.net.URLDecoder;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.regex.Matcher;
@@ -83,22 +80,6 @@ public final class HistoryDatabase {
         HistoryConfig.require(isSqlite ? !url.matches(SQLITE + "(:memory:)?") : new Driver().acceptsURL(url),
             "history.url is '" + url + "'; expected jdbc:postgresql://HOST:PORT/DATABASE or jdbc:sqlite:FILE");
         return new HistoryDatabase(url, user, password);
-    }
-
-    /**
-     * {@return the database of the keys history.url, history.user and history.passwordFile}
-     *
-     * @param keys the keys of a configuration file, from which these three are removed.
-     * @throws EverbookException if the URL is missing or invalid, or the password cannot be read.
-     * @hidden
-     */
-    @Internal
-    public static HistoryDatabase of(final Map<String, String> keys) {
-        final String url = keys.remove("history.url");
-        final String file = keys.remove("history.passwordFile");
-        HistoryConfig.require(url != null, "history.url is required");
-        return of(url, keys.remove("history.user"),
-            file == null || file.isEmpty() ? null : SavedText.secret("history.passwordFile", Path.of(file)));
     }
 
     /** {@return the JDBC URL, which contains no password} */

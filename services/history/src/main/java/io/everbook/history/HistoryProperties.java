@@ -1,78 +1,66 @@
 package io.everbook.history;
 
-import io.everbook.client.ClientConfig;
-import io.everbook.client.Credentials;
-import io.everbook.client.connection.Mtu;
-import io.everbook.engine.EngineConfig;
-import io.everbook.site.access.SavedText;
+import io.everbook.api.internal.Internal;
+import io.everbook.gateway.upstream.UpstreamKeys;
+import io.everbook.site.config.ConfigKey;
+import io.everbook.site.config.ConfigValues;
+import io.everbook.site.config.KeyTable;
 
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Properties;
-import java.util.TreeMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
-/** Reads a history writer's properties file. An empty value counts as absent. */
-final class HistoryProperties {
-    private static final Pattern CREDENTIALS = Pattern.compile("(\\d{1,9}):(" + Credentials.KEY + ".*)");
+import static io.everbook.site.config.ValueType.FLAG;
+import static io.everbook.site.config.ValueType.PATH;
+import static io.everbook.site.config.ValueType.SECRET_FILE;
+import static io.everbook.site.config.ValueType.TEXT;
 
-    private final Map<String, String> unread = new TreeMap<>();
+/**
+ * Declares the keys of a history writer's configuration file, and builds a {@link HistoryConfig} from their values.
+ * Stateless.
+ *
+ * @hidden
+ */
+@Internal
+public final class HistoryProperties {
+    private static final KeyTable KEYS = new KeyTable("History writer");
+    private static final ConfigKey<String> URL = KEYS.add("history.url", TEXT,
+        "`jdbc:postgresql://HOST:PORT/DATABASE` or `jdbc:sqlite:FILE`.").required();
+    private static final ConfigKey<String> USER = KEYS.add("history.user", TEXT,
+        "The database user, who must be allowed to create tables.").whenAbsent("The system's user name");
+    private static final ConfigKey<String> PASSWORD = KEYS.add("history.passwordFile", SECRET_FILE,
+        "The file with that user's password.").whenAbsent("No password");
+    private static final ConfigKey<Boolean> ACCEPT_GAP = KEYS.add("history.acceptGap", FLAG,
+        "Whether to continue a database that ends before the oldest record of the journal.").byDefault(false);
+    private static final ConfigKey<Path> DIRECTORY = KEYS.add("history.dir", PATH,
+        "A dedicated directory on a persistent disk, for checkpoints and the media driver.").required();
+    private static final UpstreamKeys UPSTREAM = new UpstreamKeys(KEYS, "history");
 
-    private HistoryProperties(final Properties properties) {
-        properties.stringPropertyNames().forEach(key -> unread.put(key, properties.getProperty(key)));
-        unread.values().removeIf(String::isEmpty);
+    private HistoryProperties() {
     }
 
-    static HistoryConfig load(final Path file) {
-        return new HistoryProperties(SavedText.properties("the configuration", file)).read();
+    /** {@return all keys} */
+    public static List<KeyTable> tables() {
+        return List.of(KEYS);
     }
 
-    private HistoryConfig read() {
-        final HistoryConfig config = new HistoryConfig().database(HistoryDatabase.of(unread))
-            .directory(Path.of(required("history.dir"))).sites(sites())
-            .engine(EngineConfig.ofCanonical(all("engine.").entrySet().stream()
-                .map(setting -> setting.getKey() + '=' + setting.getValue()).collect(Collectors.joining("\n"))));
-        optional("history.acceptGap").ifPresent(text -> {
-            HistoryConfig.require(
-                text.matches("(?i)true|false"), "history.acceptGap must be true or false, but is '" + text + "'");
-            config.acceptGap(Boolean.parseBoolean(text));
-        });
-        all("symbol.").forEach((id, name) -> config.symbol(number("symbol." + id, id), name));
-        HistoryConfig.require(unread.isEmpty(), "the configuration has unknown keys: " + unread.keySet());
+    /**
+     * {@return the database that a configuration names}
+     *
+     * @param values those of a history writer or of a gateway; other keys are ignored.
+     */
+    public static HistoryDatabase database(final ConfigValues values) {
+        return HistoryDatabase.of(values.get(URL), values.find(USER).orElse(null), values.find(PASSWORD).orElse(null));
+    }
+
+    static HistoryConfig of(final ConfigValues values) {
+        values.refuseUnknownKeys(tables());
+        final HistoryConfig config = new HistoryConfig()
+            .database(database(values))
+            .acceptGap(values.get(ACCEPT_GAP))
+            .directory(values.get(DIRECTORY))
+            .sites(UPSTREAM.client(values))
+            .engine(UPSTREAM.engine(values));
+        UPSTREAM.symbols(values).forEach(config::symbol);
         return config;
-    }
-
-    private ClientConfig sites() {
-        final Path file = Path.of(required("history.credentialsFile"));
-        final Matcher key = CREDENTIALS.matcher(SavedText.secret("history.credentialsFile", file));
-        HistoryConfig.require(key.matches(), file + " does not contain an Ed25519 key as written by './everbook key'");
-        final ClientConfig client = new ClientConfig().members(required("cluster.members"))
-            .localAddress(required("history.host")).participant(Integer.parseInt(key.group(1))).secret(key.group(2));
-        optional("cluster.standbys").ifPresent(client::standbys);
-        optional("history.mtu").ifPresent(text -> client.mtu(Mtu.checked("history.mtu", number("history.mtu", text))));
-        return client;
-    }
-
-    private Map<String, String> all(final String prefix) {
-        return List.copyOf(unread.keySet()).stream().filter(key -> key.startsWith(prefix))
-            .collect(Collectors.toMap(key -> key.substring(prefix.length()), unread::remove));
-    }
-
-    private Optional<String> optional(final String key) {
-        return Optional.ofNullable(unread.remove(key));
-    }
-
-    private String required(final String key) {
-        HistoryConfig.require(unread.containsKey(key), key + " is required");
-        return unread.remove(key);
-    }
-
-    private static int number(final String key, final String text) {
-        HistoryConfig.require(text.matches("\\d{1,9}"), key + ": '" + text + "' is not an integer from 0 to 999999999");
-        return Integer.parseInt(text);
     }
 }

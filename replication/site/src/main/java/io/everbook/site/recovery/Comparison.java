@@ -5,7 +5,7 @@ import io.everbook.site.Agreement;
 import io.everbook.site.Difference;
 import io.everbook.site.PeerStatus;
 import io.everbook.site.SiteList;
-import io.everbook.site.SiteProperties;
+import io.everbook.site.config.ValueType;
 
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -97,8 +97,8 @@ public final class Comparison {
     }
 
     private static boolean hears(final Map<String, String> site, final Map<String, String> from) {
-        return SiteProperties.number(TIMEOUT, site.get(TIMEOUT))
-            >= (long) HEARTBEATS_A_TIMEOUT * SiteProperties.number(INTERVAL, from.get(INTERVAL));
+        return ValueType.INTEGER.parse(TIMEOUT, site.get(TIMEOUT))
+            >= (long) HEARTBEATS_A_TIMEOUT * ValueType.INTEGER.parse(INTERVAL, from.get(INTERVAL));
     }
 
     private static Map<String, String> parse(final String text) {

@@ -7,8 +7,9 @@ import io.everbook.cli.support.Report;
 import io.everbook.files.AtomicFiles;
 import io.everbook.files.PrivateDirectories;
 import io.everbook.history.HistoryDatabase;
+import io.everbook.history.HistoryProperties;
 import io.everbook.history.query.DayReport;
-import io.everbook.site.access.SavedText;
+import io.everbook.site.config.ConfigValues;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -29,7 +30,6 @@ import java.time.LocalDate;
 import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -121,13 +121,7 @@ final class ExportCommand implements Callable<Integer> {
         if ((config == null) == (url == null)) {
             throw new ParameterException(spec.commandLine(), "Specify either --config or --database.");
         }
-        if (url != null) {
-            return HistoryDatabase.of(url);
-        }
-        final Map<String, String> keys = new HashMap<>();
-        SavedText.properties("the configuration", config)
-            .forEach((key, value) -> keys.put(key.toString(), value.toString()));
-        return HistoryDatabase.of(keys);
+        return url != null ? HistoryDatabase.of(url) : HistoryProperties.database(ConfigValues.load(config));
     }
 
     private void draft(final String kind, final LocalDate day, final Content content) throws IOException, SQLException {

@@ -1,7 +1,7 @@
 package io.everbook.testkit.bench.cluster;
 
 import io.everbook.client.connection.Mtu;
-import io.everbook.site.SiteProperties;
+import io.everbook.site.config.ValueType;
 
 import java.util.HashMap;
 import java.util.Map;
@@ -31,7 +31,7 @@ record ReplicationSettings(
     }
 
     int clientMtu() {
-        return sites.containsKey(CLIENT_MTU) ? SiteProperties.number(CLIENT_MTU, sites.get(CLIENT_MTU)) : Mtu.DEFAULT;
+        return sites.containsKey(CLIENT_MTU) ? ValueType.INTEGER.parse(CLIENT_MTU, sites.get(CLIENT_MTU)) : Mtu.DEFAULT;
     }
 
     /** Another build runs at its default MTU, which it may be unable to change. */
