@@ -9,7 +9,6 @@ import io.everbook.site.aeron.AeronRelease;
 import io.everbook.site.consensus.Nomination;
 import io.everbook.site.consensus.Pauses;
 import io.everbook.site.lifecycle.SiteContexts;
-import io.everbook.site.lifecycle.SiteDriverClaim;
 import io.everbook.site.log.ArchiveTail;
 import io.everbook.site.service.SiteResources;
 import io.everbook.site.state.SiteParts;
@@ -26,7 +25,6 @@ import org.agrona.CloseHelper;
  */
 public final class BareSite implements AutoCloseable {
     private final SiteResources resources;
-    private SiteDriverClaim claim;
     private Archive archive;
     private ConsensusModule consensusModule;
     private ClusteredServiceContainer container;
@@ -56,8 +54,8 @@ public final class BareSite implements AutoCloseable {
     }
 
     private void start(final ClusteredService service) {
-        claim = new SiteDriverClaim(resources);
-        claim.launchDriver();
+        resources.claimDriverDirectory();
+        resources.launchDriver();
         final SiteContexts contexts =
             new SiteContexts(
                 resources, new Nomination(resources.roster(), resources.config.timers(), () -> -1), new Pauses());
@@ -69,6 +67,6 @@ public final class BareSite implements AutoCloseable {
     @Override
     public void close() {
         resources.beginClosing();
-        CloseHelper.quietCloseAll(consensusModule, container, archive, resources, claim);
+        CloseHelper.quietCloseAll(consensusModule, container, archive, resources);
     }
 }

@@ -12,7 +12,6 @@ import io.everbook.site.aeron.AeronRelease;
 import io.everbook.site.lifecycle.JitWarmUp;
 import io.everbook.site.lifecycle.MemberRuntime;
 import io.everbook.site.lifecycle.ReaderLauncher;
-import io.everbook.site.lifecycle.SiteDriverClaim;
 import io.everbook.site.lifecycle.SiteRoleAgent;
 import io.everbook.site.lifecycle.TunnelCheck;
 import io.everbook.site.protocol.GenerationState;
@@ -48,7 +47,6 @@ public final class Site implements AutoCloseable {
     private final CountDownLatch ended = new CountDownLatch(1);
     private final SiteResources resources;
     private final SiteRoleAgent duties;
-    private SiteDriverClaim claim;
     private AutoCloseable readers;
 
     private Site(final SiteConfig config, final SiteParts parts) {
@@ -252,7 +250,7 @@ public final class Site implements AutoCloseable {
         synchronized (ended) {
             if (!resources.isClosing()) {
                 resources.beginClosing();
-                CloseHelper.closeAll(duties, readers, resources, claim);
+                CloseHelper.closeAll(duties, readers, resources);
             }
         }
         ended.countDown();
@@ -275,10 +273,10 @@ public final class Site implements AutoCloseable {
 
     private void start() {
         new TunnelCheck().run(resources.config, resources.reporter, LOGGER);
-        claim = new SiteDriverClaim(resources);
+        resources.claimDriverDirectory();
         readers = ReaderLauncher.launchConfigured(resources.config);
         warmUp();
-        claim.launchDriver();
+        resources.launchDriver();
         duties.start();
     }
 

@@ -8,6 +8,7 @@ import io.everbook.engine.EngineConfig;
 import io.everbook.engine.MatchingEngine;
 import io.everbook.journal.JournalCycle;
 import io.everbook.site.config.ConfigValues;
+import io.everbook.site.idle.CpuPlan;
 import io.everbook.site.state.KnownSites;
 
 import java.nio.file.Path;
@@ -17,7 +18,10 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** A site's settings. One thread sets them and calls {@link #conclude()}, after which they cannot change. */
+/**
+ * A site's settings. One thread sets them and calls {@link #conclude()}, after which they cannot change. A setter
+ * checks its own value, and {@link #conclude()} checks that the settings are complete and fit together.
+ */
 public final class SiteConfig {
     /** The maximum length in bytes of a message for the engine. Longer messages are truncated. */
     public static final int MAX_MESSAGE_LENGTH = 1_032;
@@ -154,7 +158,13 @@ public final class SiteConfig {
 
     /** {@return the configured members and standbys, or the newer list from {@code replace}} */
     public List<SiteMember> sites() {
-        return known == null ? KnownSites.configured(this) : known.list().sites();
+        return known == null ? configuredSites() : known.list().sites();
+    }
+
+    /** {@return the configured members, then the configured standbys} */
+    @Internal
+    public List<SiteMember> configuredSites() {
+        return topology().sites();
     }
 
     /** {@return the saved list of sites} */
@@ -165,7 +175,7 @@ public final class SiteConfig {
 
     /** {@return this site's entry in the list of sites} */
     public SiteMember self() {
-        return SiteMember.find(KnownSites.configured(this), member);
+        return topology().self();
     }
 
     /**
@@ -288,7 +298,7 @@ public final class SiteConfig {
      * @param milliseconds the interval, or 0 to report only once per connection to a leader.
      */
     public SiteConfig divergenceIntervalMs(final long milliseconds) {
-        return set(() -> divergenceIntervalNs = SiteChecks.nanos("divergence.interval", milliseconds));
+        return set(() -> divergenceIntervalNs = nanos("divergence.interval", milliseconds));
     }
 
     /**
@@ -311,7 +321,8 @@ public final class SiteConfig {
      * @param microseconds from 1 to 10,000. New work wakes a thread early, so a lower value mainly uses more CPU.
      */
     public SiteConfig idleUs(final int microseconds) {
-        return set(() -> idleNs = SiteChecks.idleNs(microseconds));
+        check("site.idleUs", microseconds, microseconds >= 1 && microseconds <= 10_000, "from 1 to 10000");
+        return set(() -> idleNs = TimeUnit.MICROSECONDS.toNanos(microseconds));
     }
 
     /**
@@ -329,7 +340,7 @@ public final class SiteConfig {
      * @param milliseconds the duration, or 0 for no warm-up; the default is 3,000.
      */
     public SiteConfig warmUpMs(final long milliseconds) {
-        return set(() -> warmUpNs = SiteChecks.nanos("site.warmUp", milliseconds));
+        return set(() -> warmUpNs = nanos("site.warmUp", milliseconds));
     }
 
     /**
@@ -337,7 +348,8 @@ public final class SiteConfig {
      * @param list six CPUs, such as {@code 2-7}: receiver, sender, conductor, consensus module, archive and service.
      */
     public SiteConfig cpus(final String list) {
-        return set(() -> cpus = SiteChecks.cpus(list));
+        CpuPlan.parse(list);
+        return set(() -> cpus = list);
     }
 
     /** {@return the CPUs of the pinned threads; empty by default} */
@@ -388,7 +400,8 @@ public final class SiteConfig {
      * @param minutes the period, by both record time and the machine's clock; 0, the default, keeps everything.
      */
     public SiteConfig retention(final long minutes) {
-        return set(() -> retentionMinutes = SiteChecks.must("retention.minutes", minutes, minutes >= 0, "0 or more"));
+        check("retention.minutes", minutes, minutes >= 0, "0 or more");
+        return set(() -> retentionMinutes = minutes);
     }
 
     /** {@return the journal's retention policy, or null if nothing is deleted} */
@@ -403,7 +416,7 @@ public final class SiteConfig {
      * @return this.
      */
     public SiteConfig diskReserveMb(final int size) {
-        SiteChecks.must("site.diskReserveMb", size, size == 0 || size >= 16, "0 or at least 16");
+        check("site.diskReserveMb", size, size == 0 || size >= 16, "0 or at least 16");
         return set(() -> diskReserveMb = size);
     }
 
@@ -417,7 +430,9 @@ public final class SiteConfig {
      * @param length in bytes, a power of two from 64 KiB to 1 GiB.
      */
     public SiteConfig logTermLength(final int length) {
-        return set(() -> logTermLength = SiteChecks.termLength(length));
+        check("log.termLength", length, Integer.bitCount(length) == 1 && length >= 1 << 16,
+            "a power of two from 65536 to 1073741824");
+        return set(() -> logTermLength = length);
     }
 
     /** {@return the length of the log's Aeron term buffers, in bytes} */
@@ -456,7 +471,9 @@ public final class SiteConfig {
      * @param version the same on all members; the default is the newest. An existing exchange ignores it.
      */
     public SiteConfig initialLogicVersion(final int version) {
-        return set(() -> initialLogicVersion = SiteChecks.logicVersion(version));
+        check("cluster.initialLogicVersion", version, version >= 1 && version <= MatchingEngine.LOGIC_VERSION,
+            "from 1 to " + MatchingEngine.LOGIC_VERSION);
+        return set(() -> initialLogicVersion = version);
     }
 
     /** {@return the highest logic version at which a new exchange starts} */
@@ -474,7 +491,12 @@ public final class SiteConfig {
      * @throws EverbookException if a setting is missing or invalid; the message names its key.
      */
     public SiteConfig conclude() {
-        SiteChecks.whole(this, !secretDigests.isEmpty());
+        requireSet("site.name", name);
+        requireSet("site.dir", directory);
+        requireSet("site.aeronDir", aeronDirectory);
+        requireSet("cluster.secret", clusterSecret);
+        topology().check();
+        require(!secretDigests.isEmpty(), "no auth.<participant> is set, so no client could connect; set at least one");
         participants = Participants.of(secretDigests);
         quarantine = Quarantine.load(directory);
         known = new KnownSites(this);
@@ -493,9 +515,32 @@ public final class SiteConfig {
         return self().inquiryHost();
     }
 
+    private SiteTopology topology() {
+        return new SiteTopology(name, member, members, standbys);
+    }
+
     private SiteConfig set(final Runnable change) {
-        SiteChecks.require(agreement == null, "the site's configuration is concluded and cannot be changed");
+        require(agreement == null, "the site's configuration is concluded and cannot be changed");
         change.run();
         return this;
+    }
+
+    private static long nanos(final String key, final long milliseconds) {
+        check(key, milliseconds, milliseconds >= 0, "at least 0");
+        return TimeUnit.MILLISECONDS.toNanos(milliseconds);
+    }
+
+    private static void check(final String key, final long value, final boolean holds, final String expected) {
+        require(holds, key + "=" + value + " must be " + expected);
+    }
+
+    private static void requireSet(final String key, final Object value) {
+        require(value != null && !value.toString().isBlank(), key + " must be set");
+    }
+
+    private static void require(final boolean holds, final String otherwise) {
+        if (!holds) {
+            throw new EverbookException(otherwise);
+        }
     }
 }

@@ -4,9 +4,7 @@ import io.everbook.api.EverbookException;
 import io.everbook.api.internal.Internal;
 
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -117,21 +115,6 @@ public record SiteMember(
     public static SiteMember find(final List<SiteMember> members, final String name) {
         return members.stream().filter(each -> each.name.equals(name)).findFirst().orElseThrow(
             () -> new EverbookException("there is no site " + name + " among cluster.members"));
-    }
-
-    /** Checks that the ids are unique and that this site is listed under its own name. */
-    static void check(final List<SiteMember> members, final int self, final String selfName) {
-        final Set<Integer> ids = new HashSet<>();
-        for (final SiteMember each : members) {
-            if (!ids.add(each.id)) {
-                throw new EverbookException("cluster.members: id " + each.id + " is used twice");
-            }
-        }
-        final String name = find(members, self).name;
-        if (!name.equals(selfName)) {
-            throw new EverbookException(
-                "site.name=" + selfName + ", but the name of member " + self + " in cluster.members is " + name);
-        }
     }
 
     /**

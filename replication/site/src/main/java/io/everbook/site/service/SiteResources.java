@@ -6,6 +6,7 @@ import io.everbook.embedded.EngineFile;
 import io.everbook.logging.Log;
 import io.everbook.site.SiteClock;
 import io.everbook.site.SiteConfig;
+import io.everbook.site.driver.DriverDirectory;
 import io.everbook.site.driver.DriverMetrics;
 import io.everbook.site.driver.PathMtuAgent;
 import io.everbook.site.driver.ReceiverLiveness;
@@ -58,6 +59,7 @@ public final class SiteResources implements AutoCloseable {
     private final Slot watch = new Slot();
     private final PartThreads driverThreads = new PartThreads(() -> partEnded("driver"));
     private volatile boolean isTerminated;
+    private DriverDirectory driverDirectory;
     private SocketSleeper driverSleeper;
     private MediaDriver driver;
     private AgentRunner inquiry;
@@ -113,13 +115,20 @@ public final class SiteResources implements AutoCloseable {
         return config.warmUpNs() > 0 && !directory.hasCrashed();
     }
 
-    /** Starts the site's media driver. */
+    /** Claims {@code site.aeronDir} until the resources are closed. Throws if another driver uses it. */
+    public void claimDriverDirectory() {
+        driverDirectory = DriverDirectory.claim("site.aeronDir", config.aeronDirectory());
+    }
+
+    /** Starts the site's media driver in the claimed directory. The site halts if that directory is deleted. */
     public void launchDriver() {
         driverSleeper = waker.add(new SocketSleeper(waker));
         final MediaDriver.Context context = SiteDriver.context(
             config, state.figures(), receivers, owners, driverSleeper, driverThreads, errors("driver"));
         driver = MediaDriver.launch(SiteDriver.dedicate(context, cpus, driverThreads));
         DriverMetrics.add(state.figures(), driver);
+        driverDirectory.watch(cause -> fail(cause + ": the site halts. Find what deleted it"
+            + " (for example RemoveIPC in logind.conf), and start the site again"));
     }
 
     /** The idle strategy of the driver's thread. */
@@ -225,6 +234,10 @@ public final class SiteResources implements AutoCloseable {
 
     @Override
     public void close() {
+        CloseHelper.closeAll(this::closeParts, driverDirectory);
+    }
+
+    private void closeParts() {
         beginClosing();
         CloseHelper.quietCloseAll(records, inquiry, driver);
         halt.closeAbortedAgents(factory -> true);

@@ -45,7 +45,7 @@ public final class KnownSites implements SiteListSource, Ports.Lists {
     /** Reads the stored list, if there is one. */
     public KnownSites(final SiteConfig config) {
         this.config = config;
-        configured = new SiteList(0, configured(config));
+        configured = new SiteList(0, config.configuredSites());
         file = config.directory().resolve(FILE);
         final List<String> lines = SyncedFile.read(file).lines().toList();
         try {
@@ -54,11 +54,6 @@ public final class KnownSites implements SiteListSource, Ports.Lists {
         } catch (final EverbookException ex) {
             throw new EverbookException(file + " is not a valid list of sites; copy the file from a healthy site", ex);
         }
-    }
-
-    /** The sites as the properties name them: the members, then the standbys. */
-    public static List<SiteMember> configured(final SiteConfig config) {
-        return Stream.concat(config.members().stream(), config.standbys().sites().stream()).toList();
     }
 
     /** The sites of both lists. Where both have an id, the newer list counts. */

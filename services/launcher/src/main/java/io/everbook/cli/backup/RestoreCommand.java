@@ -171,7 +171,7 @@ public final class RestoreCommand implements Callable<Integer> {
 
     private static void replaceList(final SiteConfig site, final Path file, final History next) {
         SyncedFile.read(file).lines().findFirst().map(SiteList::parse).ifPresent(old -> SyncedFile.write(file,
-            new SiteList(Restoration.listNumber(old.number(), next), KnownSites.configured(site)).render() + '\n'));
+            new SiteList(Restoration.listNumber(old.number(), next), site.configuredSites()).render() + '\n'));
     }
 
     /** The directory appears only when it is complete, because an embedded exchange opens whatever it finds. */
