@@ -695,6 +695,8 @@
                       <fileset dir="src/main/java" erroronmissingdir="false" includes="io/everbook/cli/Everbook.java"/>
                       <fileset dir="${project.build.directory}/generated-sources/sbe" erroronmissingdir="false"
                                includes="io/everbook/protocol/*.java"/>
+                      <fileset dir="${project.build.directory}/generated-sources/messages" erroronmissingdir="false"
+                               includes="io/everbook/api/*.java"/>
                       <filterchain>
                         <replaceregex pattern="^\s*@Internal$" replace="/** @hidden */"/>
                       </filterchain>

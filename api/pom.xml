@@ -89,6 +89,17 @@
               <sourceRoot>${project.build.directory}/generated-sources/sbe</sourceRoot>
             </configuration>
           </execution>
+          <execution>
+            <id>generate-messages</id>
+            <phase>generate-sources</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>${java.home}/bin/java</executable>
+              <commandlineArgs>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC src/build/GenerateMessages.java src/main/sbe/everbook.xml target/generated-sources/messages</commandlineArgs>
+            </configuration>
+          </execution>
         </executions>
         <dependencies>
           <dependency>
@@ -103,7 +114,7 @@
         <artifactId>build-helper-maven-plugin</artifactId>
         <executions>
           <execution>
-            <id>add-codecs</id>
+            <id>add-generated-sources</id>
             <phase>generate-sources</phase>
             <goals>
               <goal>add-source</goal>
@@ -111,6 +122,7 @@
             <configuration>
               <sources>
                 <source>${project.build.directory}/generated-sources/sbe</source>
+                <source>${project.build.directory}/generated-sources/messages</source>
               </sources>
             </configuration>
           </execution>

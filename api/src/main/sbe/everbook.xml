@@ -9,8 +9,8 @@
   The semanticType of a command lists the roles that may send it; any one of them is sufficient. Three senders are not
   sessions: LOG is the log itself, SITE is a site on its own connection, and GATEWAY is a gateway outside its sessions.
 
-  Template ids are 1 to 99 for commands, 100 to 199 for events, 200 to 299 for snapshots, 300 to 399 for requests to a
-  site, 400 to 449 for market data, and 450 to 469 for drop copy. An id is never reassigned.
+  Template ids are 1 to 99 and 500 to 999 for commands, 100 to 199 for events, 200 to 299 for snapshots, 300 to 399 for
+  requests to a site, 400 to 449 for market data, and 450 to 469 for drop copy. An id is never reassigned.
 
   Version 2 adds messages, enumerated values, and fields at the end of a block or in place of padding that was always 0.
   A version 1 reader skips what it does not know by using each message's block length.
@@ -18,7 +18,20 @@
   An addition that depends on a logic version stays in version 2 and raises only semanticVersion. An older site would
   refuse every command of a higher version, and the sites' journals, which store each event's version, must stay equal.
 
-  MessagesPageTest generates docs/reference/messages.md from the descriptions in this file.
+  SBE has no attributes for the following facts, so a message states them in the processing instruction 'everbook',
+  which SBE tools ignore:
+
+    logicVersion=N   The first logic version that has the message. Every command states it; for an event it defaults to 1.
+    unnumbered       The command has no command number. This is implied for the senders LOG, SITE and GATEWAY.
+    memo             A Memo may follow the command. This is implied for a numbered command that TRADER may send.
+    replicated       Only a replicated exchange has the command.
+    outsideEngine    The engine neither accepts nor publishes the message, and EventListener has no method for it.
+    generateClass    The build generates the command's class, with one setter for each field or choice of a set.
+    response=EVENT   The event that confirms the command, for the Javadoc of that class.
+    default.FIELD=V  The value of a field of that class until it is set, instead of zero.
+
+  api/src/build/GenerateMessages.java reads these facts, and takes the Javadoc from the descriptions. MessagesPageTest
+  generates docs/reference/messages.md from both.
 -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe" package="io.everbook.protocol" id="17730" version="2"
                    semanticVersion="1.2" description="Everbook" byteOrder="littleEndian">
@@ -229,14 +242,14 @@
       <choice name="feeInReceivedAsset">4</choice>
     </set>
     <set name="Roles" encodingType="uint8" description="The roles of a session, which determine the commands that it may send.">
-      <choice name="trader">0</choice>
-      <choice name="risk">1</choice>
-      <choice name="marketOps">2</choice>
-      <choice name="system">3</choice>
-      <choice name="custody" description="Since logic version 7.">4</choice>
-      <choice name="withdraw" description="Since logic version 7.">5</choice>
-      <choice name="enrol" description="Since logic version 7.">6</choice>
-      <choice name="prices" description="Since logic version 7.">7</choice>
+      <choice name="trader" description="Whether the session has the TRADER role.">0</choice>
+      <choice name="risk" description="Whether the session has the RISK role.">1</choice>
+      <choice name="marketOps" description="Whether the session has the MARKET_OPS role.">2</choice>
+      <choice name="system" description="Whether the session has the SYSTEM role.">3</choice>
+      <choice name="custody" description="Whether the session has the CUSTODY role, which is for a wallet service. It excludes all other roles, so clear 'trader'. Since logic version 7.">4</choice>
+      <choice name="withdraw" description="Whether the session has the WITHDRAW role, which may request withdrawals and transfers. Since logic version 7.">5</choice>
+      <choice name="enrol" description="Whether the session has the ENROL role, which may create retail customers and manage their keys (ENR-1). It excludes all other roles, so clear 'trader'. Since logic version 7.">6</choice>
+      <choice name="prices" description="Whether the session has the PRICES role, which is for a price feed. It excludes all other roles, so clear 'trader'. Since logic version 7.">7</choice>
     </set>
     <set name="EventFlags" encodingType="uint8" description="The flags of an event.">
       <choice name="terminal" description="The event is the single terminal response of a decided command.">0</choice>
@@ -549,12 +562,15 @@
 
   <!-- Commands -->
   <sbe:message name="Logon" id="1" semanticType="ANY" description="Binds a session to the connection on which the command arrives. It is unnumbered.">
+    <?everbook logicVersion=1 unnumbered?>
     <field name="header" id="1" type="commandHeader"/>
   </sbe:message>
   <sbe:message name="TestRequest" id="2" semanticType="ANY" description="Requests the session's latest command and event numbers. It is unnumbered.">
+    <?everbook logicVersion=1 unnumbered?>
     <field name="header" id="1" type="commandHeader"/>
   </sbe:message>
   <sbe:message name="NewOrder" id="10" semanticType="TRADER" description="Enters a plain limit or market order (LIM-1, MKT-1).">
+    <?everbook logicVersion=1?>
     <field name="header" id="1" type="commandHeader"/>
     <field name="clientOrderId" id="2" type="clientOrderId"/>
     <field name="price" id="3" type="optionalPrice" description="The limit price; null for a market order."/>
@@ -566,11 +582,13 @@
     <field name="account" id="9" type="id32" description="The account; 0 for the session's default. Reserved in schema version 1."/>
   </sbe:message>
   <sbe:message name="CancelOrder" id="11" semanticType="TRADER" description="Cancels one order, identified by its order id or client order id.">
+    <?everbook logicVersion=1?>
     <field name="header" id="1" type="commandHeader"/>
     <field name="orderId" id="2" type="id64" description="The order's id; 0 to identify it by clientOrderId."/>
     <field name="clientOrderId" id="3" type="clientOrderId"/>
   </sbe:message>
   <sbe:message name="AmendOrder" id="12" semanticType="TRADER" description="Changes an order's price, total quantity or client order id (AMD-1, AMD-2).">
+    <?everbook logicVersion=1?>
     <field name="header" id="1" type="commandHeader"/>
     <field name="orderId" id="2" type="id64" description="The order's id; 0 to identify it by clientOrderId."/>
     <field name="clientOrderId" id="3" type="clientOrderId"/>
@@ -579,6 +597,7 @@
     <field name="quantity" id="6" type="optionalQuantity" description="The new total, including the executed quantity; null keeps the current one."/>
   </sbe:message>
   <sbe:message name="MassCancel" id="13" semanticType="TRADER RISK MARKET_OPS SYSTEM" description="Cancels up to 10,000 of a session's orders. Instrument 0 selects all instruments (MAS-1).">
+    <?everbook logicVersion=1?>
     <field name="header" id="1" type="commandHeader"/>
     <field name="targetSession" id="2" type="id32" description="The session whose orders are cancelled; 0 for the sender. Another session of the participant needs RISK, and any other needs MARKET_OPS or SYSTEM."/>
     <field name="side" id="3" type="Side" presence="optional" description="The side to cancel; null for both."/>
@@ -588,6 +607,7 @@
     <field name="pad3" id="7" type="pad32" sinceVersion="2"/>
   </sbe:message>
   <sbe:message name="NewSpecialOrder" id="14" semanticType="TRADER" sinceVersion="2" description="Enters an order with terms that NewOrder lacks, such as a stop price, a peg, a display quantity or an expiry.">
+    <?everbook logicVersion=1?>
     <field name="header" id="1" type="commandHeader"/>
     <field name="clientOrderId" id="2" type="clientOrderId"/>
     <field name="price" id="3" type="optionalPrice" description="The limit price; null for a type without one. Since logic version 4, it is also the optional limit of a pegged order."/>
@@ -610,6 +630,7 @@
     <field name="pad1" id="20" type="pad16"/>
   </sbe:message>
   <sbe:message name="NewOrderList" id="15" semanticType="TRADER" sinceVersion="2" description="Enters two or three linked orders in one instrument (OCO-1, OTO-1).">
+    <?everbook logicVersion=1?>
     <field name="header" id="1" type="commandHeader"/>
     <field name="contingency" id="2" type="Contingency"/>
     <field name="pad1" id="3" type="pad8"/>
@@ -620,6 +641,7 @@
     <field name="leg3" id="8" type="orderLeg" description="OTOCO: the pending stop; else all zero."/>
   </sbe:message>
   <sbe:message name="AmendSpecialOrder" id="16" semanticType="TRADER" sinceVersion="2" description="Amends an order, including its stop price, type, display quantity, time in force or expiry (AMD-1).">
+    <?everbook logicVersion=1?>
     <field name="header" id="1" type="commandHeader"/>
     <field name="orderId" id="2" type="id64" description="The order's id; 0 to identify it by clientOrderId."/>
     <field name="clientOrderId" id="3" type="clientOrderId"/>
@@ -635,6 +657,7 @@
     <field name="pad2" id="13" type="pad32"/>
   </sbe:message>
   <sbe:message name="MassQuote" id="17" semanticType="TRADER" sinceVersion="2" description="Replaces the session's bid and offer in up to eight instruments (MMP-1).">
+    <?everbook logicVersion=1?>
     <field name="header" id="1" type="commandHeader"/>
     <field name="quoteId" id="2" type="id64" description="The high half of the quotes' client order ids. The low half is twice the instrument id for a bid, and one more for an offer."/>
     <field name="account" id="3" type="id32" description="The account; 0 for the session's default."/>
@@ -648,30 +671,35 @@
     <field name="quote7" id="11" type="quote"/>
     <field name="quote8" id="12" type="quote"/>
   </sbe:message>
-  <sbe:message name="SetDeadMansSwitch" id="18" semanticType="TRADER" sinceVersion="2" description="Starts, restarts or clears a countdown after which the session's orders are cancelled (DMS-1).">
+  <sbe:message name="SetDeadMansSwitch" id="18" semanticType="TRADER" sinceVersion="2" description="Starts, restarts or clears a countdown after which all of the session's orders are cancelled (DMS-1).">
+    <?everbook logicVersion=1 generateClass response=DeadMansSwitchSet?>
     <field name="header" id="1" type="commandHeader"/>
-    <field name="timeoutNs" id="2" type="count64" description="The time from this command until the orders are cancelled; 0 clears the switch."/>
+    <field name="timeoutNs" id="2" type="count64" description="The timeout in nanoseconds of engine time, measured from this command; 0 clears the switch."/>
   </sbe:message>
   <sbe:message name="SetMarketMakerProtection" id="19" semanticType="TRADER" sinceVersion="2" description="Limits the quantity that the session's quotes may trade in an instrument, and resets a triggered protection (MMP-1).">
+    <?everbook logicVersion=1?>
     <field name="header" id="1" type="commandHeader"/>
     <field name="windowNs" id="2" type="count64" description="The length of the rolling window."/>
     <field name="quantityLimit" id="3" type="quantity" description="The executed quantity within the window that triggers the protection; 0 for no protection."/>
   </sbe:message>
   <sbe:message name="DefineParticipant" id="20" semanticType="SYSTEM" description="Creates a participant, which is a firm that owns sessions and accounts.">
+    <?everbook logicVersion=1 generateClass response=ParticipantDefined?>
     <field name="header" id="1" type="commandHeader"/>
-    <field name="participant" id="2" type="id32"/>
+    <field name="participant" id="2" type="id32" description="The id of the new participant, above 0."/>
     <field name="pad1" id="3" type="pad32"/>
   </sbe:message>
   <sbe:message name="DefineSession" id="21" semanticType="SYSTEM" description="Creates a session for a participant, with its roles.">
+    <?everbook logicVersion=1 generateClass response=SessionDefined default.window=64 default.trader=true?>
     <field name="header" id="1" type="commandHeader"/>
-    <field name="newSession" id="2" type="id32"/>
-    <field name="participant" id="3" type="id32"/>
-    <field name="window" id="4" type="count32" description="The number of decided commands that are remembered, which is also the in-flight limit. It is a power of two from 1 to 4,096."/>
+    <field name="newSession" id="2" type="id32" description="The id of the new session, above 0."/>
+    <field name="participant" id="3" type="id32" description="The owning participant, which must be defined."/>
+    <field name="window" id="4" type="count32" description="The number of decided commands that are remembered in order to detect duplicates, which is also the in-flight limit. It is a power of two from 1 to 4,096."/>
     <field name="roles" id="5" type="Roles"/>
     <field name="pad1" id="6" type="pad8"/>
     <field name="pad2" id="7" type="pad16"/>
   </sbe:message>
   <sbe:message name="DefineInstrument" id="22" semanticType="MARKET_OPS" description="Creates the instrument named in the header, with its filters and initial state (INS-1).">
+    <?everbook logicVersion=1?>
     <field name="header" id="1" type="commandHeader"/>
     <field name="tickSize" id="2" type="price"/>
     <field name="lotSize" id="3" type="quantity"/>
@@ -685,18 +713,21 @@
     <field name="pad3" id="11" type="pad32"/>
   </sbe:message>
   <sbe:message name="ChangeInstrumentState" id="23" semanticType="MARKET_OPS" description="Moves an instrument to another trading state (STA-2).">
+    <?everbook logicVersion=1?>
     <field name="header" id="1" type="commandHeader"/>
     <field name="state" id="2" type="InstrumentState"/>
     <field name="pad1" id="3" type="pad8"/>
     <field name="pad2" id="4" type="pad16"/>
     <field name="pad3" id="5" type="pad32"/>
   </sbe:message>
-  <sbe:message name="ChangeLogicVersion" id="24" semanticType="MARKET_OPS SYSTEM" description="Raises the version of the matching rules by one, from the next command on. From logic version 7, a request for a version from 2 to the current one succeeds without effect.">
+  <sbe:message name="ChangeLogicVersion" id="24" semanticType="MARKET_OPS SYSTEM" description="Raises the version of the matching rules by one, from the next command on. It is rejected with INVALID_FIELD for any other version, and with LOGIC_VERSION_UNSUPPORTED until every member has reported support. From logic version 7, a request for a version from 2 to the current one succeeds without effect, and its response states the current version.">
+    <?everbook logicVersion=1 generateClass response=LogicVersionChanged?>
     <field name="header" id="1" type="commandHeader"/>
-    <field name="logicVersion" id="2" type="count32" description="The requested version, at most the current one plus one (design rule 20)."/>
+    <field name="logicVersion" id="2" type="count32" description="The new logic version, which is the current one plus one (design rule 20)."/>
     <field name="pad1" id="3" type="pad32"/>
   </sbe:message>
   <sbe:message name="ChangeInstrument" id="25" semanticType="MARKET_OPS" sinceVersion="2" description="Replaces an instrument's tick size, lot size and ranges, and cancels the orders that no longer fit (INS-1).">
+    <?everbook logicVersion=1?>
     <field name="header" id="1" type="commandHeader"/>
     <field name="tickSize" id="2" type="price"/>
     <field name="lotSize" id="3" type="quantity"/>
@@ -706,6 +737,7 @@
     <field name="maxQuantity" id="7" type="quantity"/>
   </sbe:message>
   <sbe:message name="ChangeInstrumentRules" id="26" semanticType="MARKET_OPS" sinceVersion="2" description="Replaces an instrument's bands, circuit breaker, auction timing, order limits, allocation method and assets.">
+    <?everbook logicVersion=1?>
     <field name="header" id="1" type="commandHeader"/>
     <field name="staticPrice" id="2" type="optionalPrice" description="The reference price before the first trade; null for none (BND-1)."/>
     <field name="minNotional" id="3" type="quantity" description="The smallest order value; 0 for no minimum."/>
@@ -727,9 +759,11 @@
     <field name="pad3" id="19" type="pad32"/>
   </sbe:message>
   <sbe:message name="RemoveInstrument" id="27" semanticType="MARKET_OPS" sinceVersion="2" description="Removes an instrument and cancels its orders. Its id cannot be used again (INS-1).">
+    <?everbook logicVersion=1?>
     <field name="header" id="1" type="commandHeader"/>
   </sbe:message>
   <sbe:message name="ScheduleInstrumentState" id="28" semanticType="MARKET_OPS" sinceVersion="2" description="Schedules an instrument's next state transition, replacing any earlier schedule (STA-2).">
+    <?everbook logicVersion=1?>
     <field name="header" id="1" type="commandHeader"/>
     <field name="atNs" id="2" type="timeNs" description="The engine time of the transition; 0 clears the schedule."/>
     <field name="state" id="3" type="InstrumentState"/>
@@ -738,12 +772,14 @@
     <field name="pad3" id="6" type="pad32"/>
   </sbe:message>
   <sbe:message name="ConnectionOpened" id="30" semanticType="LOG" description="Records that a client has connected and authenticated.">
+    <?everbook logicVersion=1?>
     <field name="header" id="1" type="commandHeader"/>
     <field name="connection" id="2" type="id64"/>
     <field name="participant" id="3" type="id32" description="The participant as which the connection authenticated."/>
     <field name="pad1" id="4" type="pad32" description="The number of the key used; 0 for credentials from the configuration. The field was padding in the first release and keeps that name."/>
   </sbe:message>
   <sbe:message name="ConnectionClosed" id="31" semanticType="LOG" description="Records that a connection has closed, which logs off its sessions (COD-1).">
+    <?everbook logicVersion=1?>
     <field name="header" id="1" type="commandHeader"/>
     <field name="connection" id="2" type="id64"/>
     <field name="reason" id="3" type="CloseReason"/>
@@ -752,6 +788,7 @@
     <field name="pad3" id="6" type="pad32"/>
   </sbe:message>
   <sbe:message name="TermStarted" id="32" semanticType="LOG" description="Records the start of a leadership term.">
+    <?everbook logicVersion=1?>
     <field name="header" id="1" type="commandHeader"/>
     <field name="epoch" id="2" type="id64"/>
     <field name="leader" id="3" type="id32"/>
@@ -759,6 +796,7 @@
   </sbe:message>
 
   <sbe:message name="SiteReport" id="33" semanticType="SITE" description="Records a site's checksums and supported logic version, for the other sites to compare. It is unnumbered, and has no event unless it selects the logic version of a new exchange.">
+    <?everbook logicVersion=1?>
     <field name="header" id="1" type="commandHeader"/>
     <field name="reportedSequence" id="2" type="id64"/>
     <field name="chain" id="3" type="hash64" description="The checksum of the record at the reported sequence (design rule 11)."/>
@@ -770,6 +808,7 @@
     <field name="pad1" id="9" type="pad32" description="The hash of one of the site's registered policies, reported in rotation; 0 if it has none. The field was padding in the first release and keeps that name."/>
   </sbe:message>
   <sbe:message name="LeaderMove" id="34" semanticType="SITE" description="Records one step of a switchover. It is unnumbered, changes no engine state and has no event.">
+    <?everbook logicVersion=1?>
     <field name="header" id="1" type="commandHeader"/>
     <field name="moveId" id="2" type="id64" description="The id that all steps of one switchover share."/>
     <field name="target" id="3" type="id32" description="The member that is to lead."/>
@@ -777,23 +816,27 @@
   </sbe:message>
 
   <sbe:message name="TimeAdvanced" id="35" semanticType="LOG" sinceVersion="2" description="Advances engine time so that due work runs when no other command arrives (SEQ-1).">
+    <?everbook logicVersion=1?>
     <field name="header" id="1" type="commandHeader"/>
   </sbe:message>
-  <sbe:message name="DefineAccount" id="40" semanticType="RISK SYSTEM" sinceVersion="2" description="Creates an account for a participant.">
+  <sbe:message name="DefineAccount" id="40" semanticType="RISK SYSTEM" sinceVersion="2" description="Creates an account for a participant. RISK can do so only for its own participant.">
+    <?everbook logicVersion=1 generateClass response=AccountDefined?>
     <field name="header" id="1" type="commandHeader"/>
-    <field name="account" id="2" type="id32"/>
-    <field name="participant" id="3" type="id32"/>
-    <field name="tradeGroup" id="4" type="id32" description="Self-trade prevention treats the accounts of a group as one owner; 0 for no group (SMP-1)."/>
+    <field name="account" id="2" type="id32" description="The id of the new account, above 0."/>
+    <field name="participant" id="3" type="id32" description="The owning participant, which must be defined."/>
+    <field name="tradeGroup" id="4" type="id32" description="The group of accounts that self-trade prevention treats as one owner; 0 for no group (SMP-1)."/>
     <field name="pad1" id="5" type="pad32"/>
   </sbe:message>
-  <sbe:message name="ChangeAccount" id="41" semanticType="RISK SYSTEM" sinceVersion="2" description="Disables an account and cancels its orders, or enables it again (KIL-1).">
+  <sbe:message name="ChangeAccount" id="41" semanticType="RISK SYSTEM" sinceVersion="2" description="Disables an account and cancels its orders, or enables it again (KIL-1). The cancellations precede the response. RISK can change only the accounts of its own participant, and from logic version 2 it cannot enable one that SYSTEM has disabled.">
+    <?everbook logicVersion=1 generateClass response=AccountChanged default.enabled=true?>
     <field name="header" id="1" type="commandHeader"/>
-    <field name="account" id="2" type="id32"/>
-    <field name="enabled" id="3" type="pad8" description="0 cancels the account's orders and rejects new ones; 1 allows trading."/>
+    <field name="account" id="2" type="id32" description="The account id, above 0."/>
+    <field name="enabled" id="3" type="pad8" description="1 if the account may trade, otherwise 0. Disabling it cancels its orders and rejects new ones."/>
     <field name="pad1" id="4" type="pad8"/>
     <field name="pad2" id="5" type="pad16"/>
   </sbe:message>
   <sbe:message name="ChangeSession" id="42" semanticType="RISK SYSTEM" sinceVersion="2" description="Replaces a session's default account, throttle, self-trade prevention mode and disconnect policy.">
+    <?everbook logicVersion=1?>
     <field name="header" id="1" type="commandHeader"/>
     <field name="targetSession" id="2" type="id32"/>
     <field name="account" id="3" type="id32" description="The default account for orders; 0 for none."/>
@@ -805,12 +848,14 @@
     <field name="pad1" id="9" type="pad16"/>
   </sbe:message>
   <sbe:message name="AdjustBalance" id="43" semanticType="RISK SYSTEM" sinceVersion="2" description="Corrects an account's balance (TRF-2).">
+    <?everbook logicVersion=1?>
     <field name="header" id="1" type="commandHeader"/>
     <field name="account" id="2" type="id32"/>
     <field name="asset" id="3" type="id32"/>
     <field name="amount" id="4" type="count64" description="Positive for a deposit, negative for a withdrawal."/>
   </sbe:message>
   <sbe:message name="SetFees" id="44" semanticType="MARKET_OPS RISK" sinceVersion="2" description="Sets maker and taker fee rates. Instrument 0 sets the default for instruments without their own rates (FEE-1).">
+    <?everbook logicVersion=1?>
     <field name="header" id="1" type="commandHeader"/>
     <field name="account" id="2" type="id32" description="The account; 0 sets the default for accounts without their own rates."/>
     <field name="makerRate" id="3" type="count32" description="The rate in millionths of the notional. A negative rate is a rebate."/>
@@ -818,11 +863,13 @@
     <field name="pad1" id="5" type="pad32"/>
   </sbe:message>
   <sbe:message name="BustTrade" id="45" semanticType="MARKET_OPS" sinceVersion="2" description="Cancels a trade or corrects its price (BST-1).">
+    <?everbook logicVersion=1?>
     <field name="header" id="1" type="commandHeader"/>
     <field name="tradeId" id="2" type="id64"/>
     <field name="price" id="3" type="optionalPrice" description="The corrected price; null cancels the trade."/>
   </sbe:message>
-  <sbe:message name="ChangePolicy" id="47" semanticType="MARKET_OPS SYSTEM" sinceVersion="2" description="Switches to another registered risk, fee or allocation policy from the next command on (POL-1). Since logic version 2.">
+  <sbe:message name="ChangePolicy" id="47" semanticType="MARKET_OPS SYSTEM" sinceVersion="2" description="Switches to another registered risk, fee or allocation policy from the next command on (POL-1).">
+    <?everbook logicVersion=2?>
     <field name="header" id="1" type="commandHeader"/>
     <field name="name" id="2" type="policyName"/>
     <field name="policy" id="3" type="PolicyKind"/>
@@ -830,7 +877,8 @@
     <field name="pad2" id="5" type="pad16"/>
     <field name="pad3" id="6" type="pad32"/>
   </sbe:message>
-  <sbe:message name="DefineKey" id="48" semanticType="SYSTEM ENROL" sinceVersion="2" description="Adds a key to a participant, or replaces its key of the same name. Since logic version 3.">
+  <sbe:message name="DefineKey" id="48" semanticType="SYSTEM ENROL" sinceVersion="2" description="Adds a key to a participant, or replaces its key of the same name.">
+    <?everbook logicVersion=3 replicated?>
     <field name="header" id="1" type="commandHeader"/>
     <field name="name" id="2" type="keyName"/>
     <field name="proof" id="3" type="keyText" description="ed25519:PUBLIC, or pbkdf2:ITERATIONS:SALT:HASH; bytes in hexadecimal."/>
@@ -842,41 +890,48 @@
     <field name="pad1" id="9" type="pad8" description="Further rights since logic version 7: bit 0 is CUSTODY, and bit 1 is WITHDRAW. The field was padding in an earlier release and keeps that name."/>
     <field name="pad2" id="10" type="pad16"/>
   </sbe:message>
-  <sbe:message name="RevokeKey" id="49" semanticType="SYSTEM ENROL" sinceVersion="2" description="Revokes a key and closes its connections. Since logic version 3.">
+  <sbe:message name="RevokeKey" id="49" semanticType="SYSTEM ENROL" sinceVersion="2" description="Revokes a key and closes its connections.">
+    <?everbook logicVersion=3 replicated?>
     <field name="header" id="1" type="commandHeader"/>
     <field name="name" id="2" type="keyName" description="The key's name. The name 'auth' selects the participant's credentials in the sites' configuration."/>
     <field name="participant" id="3" type="id32"/>
     <field name="pad1" id="4" type="pad32"/>
   </sbe:message>
-  <sbe:message name="LogOutParticipant" id="50" semanticType="MARKET_OPS SYSTEM" sinceVersion="2" description="Closes a participant's connections, except that of the sender. Since logic version 3.">
+  <sbe:message name="LogOutParticipant" id="50" semanticType="MARKET_OPS SYSTEM" sinceVersion="2" description="Closes a participant's connections, except that of the sender. Its keys remain valid, so it can log on again.">
+    <?everbook logicVersion=3 replicated generateClass response=CommandAccepted?>
     <field name="header" id="1" type="commandHeader"/>
-    <field name="participant" id="2" type="id32"/>
+    <field name="participant" id="2" type="id32" description="The participant id."/>
     <field name="pad1" id="3" type="pad32"/>
   </sbe:message>
-  <sbe:message name="SetQuota" id="51" semanticType="SYSTEM" sinceVersion="2" description="Limits a participant's connections, message rate and query rate. A value of 0 means no limit. Since logic version 3.">
+  <sbe:message name="SetQuota" id="51" semanticType="SYSTEM" sinceVersion="2" description="Replaces a participant's limits on connections, message rate and query rate. The operator has no quota.">
+    <?everbook logicVersion=3 replicated generateClass response=CommandAccepted?>
     <field name="header" id="1" type="commandHeader"/>
-    <field name="participant" id="2" type="id32"/>
-    <field name="connections" id="3" type="count32" description="The maximum number of concurrent connections."/>
-    <field name="messages" id="4" type="count32" description="The maximum number per second."/>
-    <field name="questions" id="5" type="count32" description="The maximum number per second."/>
+    <field name="participant" id="2" type="id32" description="The participant id."/>
+    <field name="connections" id="3" type="count32" description="The maximum number of concurrent connections; 0 for no limit. Further connections are refused."/>
+    <field name="messages" id="4" type="count32" description="The maximum number of commands per second on all of the participant's connections; 0 for no limit. A connection that exceeds it is closed."/>
+    <field name="questions" id="5" type="count32" description="The maximum number of requests to a site per second; 0 for no limit. Requests for missed events, outcomes and drop copies are counted separately, and those above the limit receive no response."/>
   </sbe:message>
-  <sbe:message name="RequireApproval" id="52" semanticType="SYSTEM" sinceVersion="2" description="Turns dual control on or off for a type of command. Since logic version 3.">
+  <sbe:message name="RequireApproval" id="52" semanticType="SYSTEM" sinceVersion="2" description="Turns dual control on or off for a type of MARKET_OPS or SYSTEM command. Such a command first receives AWAITS_APPROVAL, and is executed when the holder of a key with another name sends it too within an hour. While any command is under dual control, so are RequireApproval and DefineKey.">
+    <?everbook logicVersion=3 replicated generateClass response=CommandAccepted default.required=true?>
     <field name="header" id="1" type="commandHeader"/>
-    <field name="commandTemplate" id="2" type="templateNumber"/>
+    <field name="commandTemplate" id="2" type="templateNumber" description="The template id of the type of command, which must be MassCancel or a command that a TRADER may not send."/>
     <field name="required" id="3" type="pad8" description="1 if a second person must approve the command, otherwise 0."/>
     <field name="pad1" id="4" type="pad8"/>
     <field name="pad2" id="5" type="pad32"/>
   </sbe:message>
-  <sbe:message name="Explain" id="53" semanticType="RISK MARKET_OPS SYSTEM" sinceVersion="2" description="Records the reason for the session's following commands on this connection, for the audit trail. It changes no state. Since logic version 3.">
+  <sbe:message name="Explain" id="53" semanticType="RISK MARKET_OPS SYSTEM" sinceVersion="2" description="Records the reason for the session's following commands on this connection, for the audit trail. It changes no state.">
+    <?everbook logicVersion=3 replicated?>
     <field name="header" id="1" type="commandHeader"/>
     <field name="text" id="2" type="explanation"/>
   </sbe:message>
-  <sbe:message name="MoveLeader" id="54" semanticType="SYSTEM" sinceVersion="2" description="Requests a switchover to another member. It changes no engine state. Since logic version 3.">
+  <sbe:message name="MoveLeader" id="54" semanticType="SYSTEM" sinceVersion="2" description="Requests a switchover to another member, and changes no engine state. The leader hands over only if the target can take over immediately.">
+    <?everbook logicVersion=3 replicated generateClass response=CommandAccepted?>
     <field name="header" id="1" type="commandHeader"/>
-    <field name="target" id="2" type="id32" description="The member that is to lead."/>
+    <field name="target" id="2" type="id32" description="The id of the member that is to lead."/>
     <field name="pad1" id="3" type="pad32"/>
   </sbe:message>
-  <sbe:message name="CancelReplace" id="55" semanticType="TRADER" sinceVersion="2" description="Cancels an order and enters a new one with the fields of a NewSpecialOrder (REP-1). Since logic version 4.">
+  <sbe:message name="CancelReplace" id="55" semanticType="TRADER" sinceVersion="2" description="Cancels an order and enters a new one with the fields of a NewSpecialOrder (REP-1).">
+    <?everbook logicVersion=4?>
     <field name="header" id="1" type="commandHeader"/>
     <field name="clientOrderId" id="2" type="clientOrderId"/>
     <field name="price" id="3" type="optionalPrice"/>
@@ -904,16 +959,19 @@
     <field name="pad3" id="25" type="pad16"/>
     <field name="pad4" id="26" type="pad32"/>
   </sbe:message>
-  <sbe:message name="SetClientIdWindow" id="56" semanticType="TRADER" sinceVersion="2" description="Sets how many of the session's closed orders keep their client order ids in use (ID-3). Since logic version 4.">
+  <sbe:message name="SetClientIdWindow" id="56" semanticType="TRADER" sinceVersion="2" description="Sets how many of the session's closed orders keep their client order ids in use, so that a resent order does not trade twice (ID-3). The duplicate receives OrderRepeated, and then CommandRejected with DUPLICATE_CLIENT_ORDER_ID. A session starts without a window, or with one of 1,024 orders if a gateway's key logs it on before its first command.">
+    <?everbook logicVersion=4 generateClass response=CommandAccepted?>
     <field name="header" id="1" type="commandHeader"/>
-    <field name="orders" id="2" type="count32" description="0 to 16,384."/>
+    <field name="orders" id="2" type="count32" description="The number of closed orders, up to 16,384. With 0, an id can be reused as soon as its order is closed. If the window shrinks, the newest ids are kept."/>
     <field name="pad1" id="3" type="pad32"/>
   </sbe:message>
-  <sbe:message name="ChangeInstrumentTerms" id="57" semanticType="MARKET_OPS" sinceVersion="2" description="Replaces an instrument's scale, tick table and auction price options, and cancels orders that are off the new ticks. Since logic version 4.">
+  <sbe:message name="ChangeInstrumentTerms" id="57" semanticType="MARKET_OPS" sinceVersion="2" description="Replaces an instrument's scale, tick table and auction price options, and cancels orders that are off the new ticks.">
+    <?everbook logicVersion=4?>
     <field name="header" id="1" type="commandHeader"/>
     <field name="terms" id="2" type="instrumentTerms"/>
   </sbe:message>
-  <sbe:message name="GenerationStarted" id="58" semanticType="LOG" sinceVersion="2" description="Is the first record after a promotion or a planned migration.">
+  <sbe:message name="GenerationStarted" id="58" semanticType="LOG" sinceVersion="2" description="Is the first record after a promotion or a planned migration. The log can write it at every logic version.">
+    <?everbook logicVersion=4?>
     <field name="header" id="1" type="commandHeader"/>
     <field name="generation" id="2" type="id32"/>
     <field name="members" id="3" type="siteSet"/>
@@ -922,7 +980,8 @@
     <field name="person" id="6" type="keyName" description="The name of the requester's key; empty if the request used the cluster secret."/>
     <field name="text" id="7" type="explanation"/>
   </sbe:message>
-  <sbe:message name="SiteDecree" id="59" semanticType="SITE" sinceVersion="2" description="Records a site's control decision, such as passing the promotion right. It is unnumbered and has no response. Since logic version 4.">
+  <sbe:message name="SiteDecree" id="59" semanticType="SITE" sinceVersion="2" description="Records a site's control decision, such as passing the promotion right. It is unnumbered and has no response.">
+    <?everbook logicVersion=4?>
     <field name="header" id="1" type="commandHeader"/>
     <field name="namedAt" id="2" type="id64" description="The sequence at which the designated standby was named, as far as the sender knows."/>
     <field name="generation" id="3" type="id32" description="The sender's generation. A command from another generation is ignored."/>
@@ -936,7 +995,8 @@
     <field name="person" id="11" type="keyName" description="The name of the requester's key; empty if the request used the cluster secret."/>
     <field name="text" id="12" type="explanation"/>
   </sbe:message>
-  <sbe:message name="Reopen" id="60" semanticType="MARKET_OPS" sinceVersion="2" description="Starts a reopening plan for a range of instruments that begins with the one in the header (REO-2). Since logic version 4.">
+  <sbe:message name="Reopen" id="60" semanticType="MARKET_OPS" sinceVersion="2" description="Starts a reopening plan for a range of instruments that begins with the one in the header (REO-2).">
+    <?everbook logicVersion=4?>
     <field name="header" id="1" type="commandHeader"/>
     <field name="lastInstrument" id="2" type="id32" description="The end of the range. 0 selects only the header's instrument, or all instruments if that is also 0."/>
     <field name="steps" id="3" type="count32" description="The number of steps, from 1 to 8."/>
@@ -945,51 +1005,60 @@
     <field name="participants" id="6" type="stepCounts" description="The number of participants that must be logged on before each step ends."/>
     <field name="bands" id="7" type="stepCounts" description="For each step, the largest distance of the auction price from the last price, in basis points; 0 for no limit."/>
   </sbe:message>
-  <sbe:message name="SteerReopening" id="61" semanticType="MARKET_OPS" sinceVersion="2" description="Holds, resumes, advances, reverses or ends the reopening plan of a range of instruments (REO-3). Since logic version 4.">
+  <sbe:message name="SteerReopening" id="61" semanticType="MARKET_OPS" sinceVersion="2" description="Holds, resumes, advances, reverses or ends the reopening plan of a range of instruments (REO-3).">
+    <?everbook logicVersion=4?>
     <field name="header" id="1" type="commandHeader"/>
     <field name="lastInstrument" id="2" type="id32" description="The end of the range. 0 selects only the header's instrument, or all instruments if that is also 0."/>
     <field name="steering" id="3" type="Steering"/>
     <field name="pad1" id="4" type="pad8"/>
     <field name="pad2" id="5" type="pad16"/>
   </sbe:message>
-  <sbe:message name="LostCommand" id="62" semanticType="ANY" sinceVersion="2" description="Takes the place of a command that was lost with a quorum, so that its number is never reused. It is rejected with LOST. Since logic version 4.">
+  <sbe:message name="LostCommand" id="62" semanticType="ANY" sinceVersion="2" description="Takes the place of a command that was lost with a quorum, so that its number is never reused. It is rejected with LOST.">
+    <?everbook logicVersion=4?>
     <field name="header" id="1" type="commandHeader"/>
   </sbe:message>
-  <sbe:message name="Remark" id="63" semanticType="TRADER" sinceVersion="2" description="Records a memo in order with the session's other commands, and changes nothing (MEM-1). Since logic version 5.">
+  <sbe:message name="Remark" id="63" semanticType="TRADER" sinceVersion="2" description="Records a memo in order with the session's other commands, and changes nothing (MEM-1).">
+    <?everbook logicVersion=5 generateClass response=CommandAccepted?>
     <field name="header" id="1" type="commandHeader"/>
   </sbe:message>
-  <sbe:message name="RaiseLimits" id="64" semanticType="SYSTEM" sinceVersion="2" description="Raises the engine's capacity limits. A value of 0 leaves a limit unchanged (CAP-1). Since logic version 6.">
+  <sbe:message name="RaiseLimits" id="64" semanticType="SYSTEM" sinceVersion="2" description="Raises the engine's capacity limits from the next command on (CAP-1). If a value is below the current limit or above the maximum, the reason is INVALID_FIELD and no limit is raised. Do not change the engine's configuration, which holds the limits with which the exchange started.">
+    <?everbook logicVersion=6 generateClass response=CommandAccepted?>
     <field name="header" id="1" type="commandHeader"/>
-    <field name="maxOrders" id="2" type="count32"/>
-    <field name="maxParticipants" id="3" type="count32"/>
-    <field name="maxSessions" id="4" type="count32"/>
-    <field name="maxConnections" id="5" type="count32"/>
-    <field name="maxInstruments" id="6" type="count32"/>
-    <field name="maxAccounts" id="7" type="count32"/>
+    <field name="maxOrders" id="2" type="count32" description="How many orders may be live at once, up to 16,777,216; 0 keeps the current limit."/>
+    <field name="maxParticipants" id="3" type="count32" description="How many participants may be defined, the operator included, up to 1,048,576; 0 keeps the current limit."/>
+    <field name="maxSessions" id="4" type="count32" description="How many sessions may be defined, the operator's included, up to 1,048,576; 0 keeps the current limit."/>
+    <field name="maxConnections" id="5" type="count32" description="How many connections may be open at once, up to 1,048,576; 0 keeps the current limit."/>
+    <field name="maxInstruments" id="6" type="count32" description="How many instruments may be defined, removed ones included, up to 1,048,576; 0 keeps the current limit."/>
+    <field name="maxAccounts" id="7" type="count32" description="How many accounts may be defined, up to 16,777,215, or 1,048,576 before logic version 7; 0 keeps the current limit."/>
   </sbe:message>
-  <sbe:message name="DefineAsset" id="65" semanticType="MARKET_OPS SYSTEM" sinceVersion="2" description="Fixes the decimals of an asset permanently (AST-1). Since logic version 7.">
+  <sbe:message name="DefineAsset" id="65" semanticType="MARKET_OPS SYSTEM" sinceVersion="2" description="Fixes the decimals of an asset permanently (AST-1). An asset that is not defined takes its decimals from the first instrument whose scale names them.">
+    <?everbook logicVersion=7 generateClass response=CommandAccepted?>
     <field name="header" id="1" type="commandHeader"/>
-    <field name="asset" id="2" type="id32"/>
-    <field name="decimals" id="3" type="count32" description="0 to 30; 8 for an asset that is counted in satoshi."/>
+    <field name="asset" id="2" type="id32" description="The asset id, above 0."/>
+    <field name="decimals" id="3" type="count32" description="The decimals of the unit in which balances are counted, from 0 to 30; 8 for satoshi."/>
   </sbe:message>
-  <sbe:message name="SetOrderLimits" id="66" semanticType="MARKET_OPS" sinceVersion="2" description="Replaces the options for an instrument's order size limits and fees (SIZ-2 to SIZ-5, FEE-2). Since logic version 7.">
+  <sbe:message name="SetOrderLimits" id="66" semanticType="MARKET_OPS" sinceVersion="2" description="Replaces the options for an instrument's order size limits and fees (SIZ-2 to SIZ-5, FEE-2).">
+    <?everbook logicVersion=7?>
     <field name="header" id="1" type="commandHeader"/>
     <field name="options" id="2" type="OrderLimitOptions"/>
     <field name="pad1" id="3" type="pad8"/>
     <field name="pad2" id="4" type="pad16"/>
     <field name="pad3" id="5" type="pad32"/>
   </sbe:message>
-  <sbe:message name="SetBustWindow" id="67" semanticType="SYSTEM" sinceVersion="2" description="Sets how many of the partition's latest trades can be busted (BST-2). Since logic version 7.">
+  <sbe:message name="SetBustWindow" id="67" semanticType="SYSTEM" sinceVersion="2" description="Sets how many of the partition's latest trades can be busted (BST-2).">
+    <?everbook logicVersion=7?>
     <field name="header" id="1" type="commandHeader"/>
     <field name="trades" id="2" type="count32"/>
     <field name="pad1" id="3" type="pad32"/>
   </sbe:message>
-  <sbe:message name="CloseAccount" id="70" semanticType="SYSTEM" sinceVersion="2" description="Closes an empty account and frees its id (ACC-1). Since logic version 7.">
+  <sbe:message name="CloseAccount" id="70" semanticType="SYSTEM" sinceVersion="2" description="Closes an account, which frees its id and its place within the account limit (ACC-1). The account must have no order, balance or position, and must not be a session's default account. Its trades can no longer be busted or corrected.">
+    <?everbook logicVersion=7 generateClass response=CommandAccepted?>
     <field name="header" id="1" type="commandHeader"/>
-    <field name="account" id="2" type="id32"/>
+    <field name="account" id="2" type="id32" description="The account id, above 0."/>
     <field name="pad1" id="3" type="pad32"/>
   </sbe:message>
-  <sbe:message name="GatewayRemark" id="71" semanticType="GATEWAY" sinceVersion="2" description="Records a gateway's memo and maintains its lease. It belongs to no session, and has no event unless it is refused (DMS-2). Since logic version 7.">
+  <sbe:message name="GatewayRemark" id="71" semanticType="GATEWAY" sinceVersion="2" description="Records a gateway's memo and maintains its lease. It belongs to no session, and has no event unless it is refused (DMS-2).">
+    <?everbook logicVersion=7 memo?>
     <field name="header" id="1" type="commandHeader"/>
     <field name="lease" id="2" type="id64" description="The lease id, chosen by the gateway; 0 for none."/>
     <field name="switchDueNs" id="3" type="timeNs" description="Identifies the target's switch: the dueNs of its DeadMansSwitchSet."/>
@@ -997,7 +1066,8 @@
     <field name="targetSession" id="5" type="id32" description="0: only renews the lease."/>
     <field name="pad1" id="6" type="pad32"/>
   </sbe:message>
-  <sbe:message name="SetSafety" id="72" semanticType="SYSTEM" sinceVersion="2" description="Chooses what makes a record safe, and whether the safe mark advances periodically (SAF-1). Since logic version 7.">
+  <sbe:message name="SetSafety" id="72" semanticType="SYSTEM" sinceVersion="2" description="Chooses what makes a record safe, and whether the safe mark advances periodically (SAF-1).">
+    <?everbook logicVersion=7 generateClass response=CommandAccepted default.level=STANDBY?>
     <field name="header" id="1" type="commandHeader"/>
     <field name="intervalNs" id="2" type="count64" description="The interval between marks for journal readers, at least 100 ms; 0 to mark only on demand."/>
     <field name="level" id="3" type="SafetyLevel" description="What makes a record safe."/>
@@ -1005,16 +1075,19 @@
     <field name="pad2" id="5" type="pad16"/>
     <field name="pad3" id="6" type="pad32"/>
   </sbe:message>
-  <sbe:message name="MarkSafe" id="73" semanticType="SITE" sinceVersion="2" description="Reports that the records up to a sequence are safe. It is unnumbered and has no response (SAF-2). Since logic version 7.">
+  <sbe:message name="MarkSafe" id="73" semanticType="SITE" sinceVersion="2" description="Reports that the records up to a sequence are safe. It is unnumbered and has no response (SAF-2).">
+    <?everbook logicVersion=7?>
     <field name="header" id="1" type="commandHeader"/>
     <field name="sequence" id="2" type="id64"/>
     <field name="generation" id="3" type="id32" description="The sender's generation."/>
     <field name="standby" id="4" type="id32" description="The standby that has synced those records; -1 for none; -2 if the mark holds only at level DISK."/>
   </sbe:message>
-  <sbe:message name="AwaitSafe" id="74" semanticType="ANY" sinceVersion="2" description="Requests SafeReached once the record of this command, and so every earlier record, is safe (SAF-6). Since logic version 7.">
+  <sbe:message name="AwaitSafe" id="74" semanticType="ANY" sinceVersion="2" description="Requests SafeReached once the record of this command, and so every earlier record, is safe (SAF-6).">
+    <?everbook logicVersion=7 generateClass response=CommandAccepted?>
     <field name="header" id="1" type="commandHeader"/>
   </sbe:message>
-  <sbe:message name="DefineChannel" id="75" semanticType="SYSTEM" sinceVersion="2" description="Defines the channel of a wallet service, or changes it (CHN-1). Since logic version 7.">
+  <sbe:message name="DefineChannel" id="75" semanticType="SYSTEM" sinceVersion="2" description="Defines the channel of a wallet service, or changes it (CHN-1).">
+    <?everbook logicVersion=7 generateClass response=ChannelStatus?>
     <field name="header" id="1" type="commandHeader"/>
     <field name="channel" id="2" type="id32" description="The channel, from 1 to 1,023."/>
     <field name="custodySession" id="3" type="id32" description="The wallet service's session, which has the role CUSTODY."/>
@@ -1023,85 +1096,97 @@
     <field name="pad2" id="6" type="pad16"/>
     <field name="pad3" id="7" type="pad32"/>
   </sbe:message>
-  <sbe:message name="QueryChannel" id="76" semanticType="CUSTODY SYSTEM" sinceVersion="2" description="Requests a channel's status and up to 256 of its open withdrawals (CHN-4). Since logic version 7.">
+  <sbe:message name="QueryChannel" id="76" semanticType="CUSTODY SYSTEM" sinceVersion="2" description="Requests a channel's status and up to 256 of its open withdrawals (CHN-4).">
+    <?everbook logicVersion=7 generateClass response=ChannelStatus?>
     <field name="header" id="1" type="commandHeader"/>
     <field name="afterWithdrawal" id="2" type="id64" description="The withdrawal id after which the list starts; 0 for the beginning."/>
-    <field name="channel" id="3" type="id32"/>
+    <field name="channel" id="3" type="id32" description="The channel, from 1 to 1,023."/>
     <field name="pad1" id="4" type="pad32"/>
   </sbe:message>
-  <sbe:message name="ResumeChannel" id="77" semanticType="CUSTODY" sinceVersion="2" description="Opens a channel once the exchange has applied the whole log of its wallet service (RES-3). Since logic version 7.">
+  <sbe:message name="ResumeChannel" id="77" semanticType="CUSTODY" sinceVersion="2" description="Opens a channel once the exchange has applied the whole log of its wallet service (RES-3).">
+    <?everbook logicVersion=7 generateClass response=ChannelStatus?>
     <field name="header" id="1" type="commandHeader"/>
     <field name="lastEntry" id="2" type="count64" description="The number of the last entry in the wallet service's log."/>
-    <field name="channel" id="3" type="id32"/>
+    <field name="channel" id="3" type="id32" description="The channel, from 1 to 1,023."/>
     <field name="generation" id="4" type="id32" description="The newest generation that the wallet service knows."/>
   </sbe:message>
-  <sbe:message name="Deposit" id="78" semanticType="CUSTODY" sinceVersion="2" description="Credits a deposit exactly once (DEP-1). Since logic version 7.">
+  <sbe:message name="Deposit" id="78" semanticType="CUSTODY" sinceVersion="2" description="Credits a deposit exactly once (DEP-1).">
+    <?everbook logicVersion=7 generateClass response=EntryApplied?>
     <field name="header" id="1" type="commandHeader"/>
     <field name="entry" id="2" type="count64" description="The number of this entry in the wallet service's log, from 1."/>
     <field name="amount" id="3" type="count64" description="The amount in the asset's units, above 0."/>
     <field name="reference" id="4" type="bytes32" description="The external reference, such as a transaction hash."/>
-    <field name="channel" id="5" type="id32"/>
-    <field name="account" id="6" type="id32"/>
-    <field name="asset" id="7" type="id32"/>
+    <field name="channel" id="5" type="id32" description="The channel, from 1 to 1,023."/>
+    <field name="account" id="6" type="id32" description="The account to credit."/>
+    <field name="asset" id="7" type="id32" description="The asset id, above 0."/>
     <field name="pad1" id="8" type="pad32"/>
   </sbe:message>
-  <sbe:message name="ReverseDeposit" id="79" semanticType="CUSTODY" sinceVersion="2" description="Takes a deposit back, even if that overdraws the account (DEP-3). Since logic version 7.">
+  <sbe:message name="ReverseDeposit" id="79" semanticType="CUSTODY" sinceVersion="2" description="Takes a deposit back, even if that overdraws the account (DEP-3).">
+    <?everbook logicVersion=7 generateClass response=EntryApplied?>
     <field name="header" id="1" type="commandHeader"/>
     <field name="entry" id="2" type="count64" description="The number of this entry in the wallet service's log, from 1."/>
     <field name="deposit" id="3" type="count64" description="The entry number of the deposit."/>
     <field name="amount" id="4" type="count64" description="The amount in the asset's units, above 0."/>
     <field name="reference" id="5" type="bytes32" description="The external reference, such as a transaction hash."/>
-    <field name="channel" id="6" type="id32"/>
-    <field name="account" id="7" type="id32"/>
-    <field name="asset" id="8" type="id32"/>
+    <field name="channel" id="6" type="id32" description="The channel, from 1 to 1,023."/>
+    <field name="account" id="7" type="id32" description="The account to debit."/>
+    <field name="asset" id="8" type="id32" description="The asset id, above 0."/>
     <field name="pad1" id="9" type="pad32"/>
   </sbe:message>
-  <sbe:message name="RequestWithdrawal" id="80" semanticType="WITHDRAW SYSTEM" sinceVersion="2" description="Sets money aside for a withdrawal (WDR-1). Since logic version 7.">
+  <sbe:message name="RequestWithdrawal" id="80" semanticType="WITHDRAW SYSTEM" sinceVersion="2" description="Sets money aside for a withdrawal (WDR-1).">
+    <?everbook logicVersion=7 generateClass response=WithdrawalUpdated?>
     <field name="header" id="1" type="commandHeader"/>
-    <field name="terms" id="2" type="withdrawalTerms"/>
+    <field name="terms" id="2" type="withdrawalTerms" description="The terms of the withdrawal."/>
     <field name="expireTimeNs" id="3" type="timeNs" description="The time at which the withdrawal expires unless it is committed; 0 for never."/>
   </sbe:message>
-  <sbe:message name="CancelWithdrawal" id="81" semanticType="WITHDRAW CUSTODY SYSTEM" sinceVersion="2" description="Cancels a withdrawal that is not committed yet (WDR-2). Since logic version 7.">
+  <sbe:message name="CancelWithdrawal" id="81" semanticType="WITHDRAW CUSTODY SYSTEM" sinceVersion="2" description="Cancels a withdrawal that is not committed yet (WDR-2).">
+    <?everbook logicVersion=7 generateClass response=WithdrawalUpdated?>
     <field name="header" id="1" type="commandHeader"/>
     <field name="requestId" id="2" type="clientOrderId" description="The id that the requester chose, which must not be zero."/>
-    <field name="account" id="3" type="id32"/>
+    <field name="account" id="3" type="id32" description="The account of the withdrawal."/>
     <field name="pad1" id="4" type="pad32"/>
   </sbe:message>
-  <sbe:message name="CommitWithdrawal" id="82" semanticType="CUSTODY" sinceVersion="2" description="Approves a held withdrawal, which is then released at the safe mark (WDR-3). Since logic version 7.">
+  <sbe:message name="CommitWithdrawal" id="82" semanticType="CUSTODY" sinceVersion="2" description="Approves a held withdrawal, which is then released at the safe mark (WDR-3).">
+    <?everbook logicVersion=7 generateClass response=WithdrawalUpdated?>
     <field name="header" id="1" type="commandHeader"/>
-    <field name="terms" id="2" type="withdrawalTerms"/>
+    <field name="terms" id="2" type="withdrawalTerms" description="The terms of the withdrawal."/>
   </sbe:message>
-  <sbe:message name="ClaimWithdrawal" id="83" semanticType="CUSTODY" sinceVersion="2" description="Reports that the wallet service has stored a released withdrawal for payment (WDR-5). Since logic version 7.">
+  <sbe:message name="ClaimWithdrawal" id="83" semanticType="CUSTODY" sinceVersion="2" description="Reports that the wallet service has stored a released withdrawal for payment (WDR-5).">
+    <?everbook logicVersion=7 generateClass response=EntryApplied?>
     <field name="header" id="1" type="commandHeader"/>
     <field name="entry" id="2" type="count64" description="The number of this entry in the wallet service's log, from 1."/>
-    <field name="terms" id="3" type="withdrawalTerms"/>
+    <field name="terms" id="3" type="withdrawalTerms" description="The terms of the withdrawal."/>
   </sbe:message>
-  <sbe:message name="SettleWithdrawal" id="84" semanticType="CUSTODY" sinceVersion="2" description="Reports that a claimed withdrawal was paid, or never will be (WDR-6). Since logic version 7.">
+  <sbe:message name="SettleWithdrawal" id="84" semanticType="CUSTODY" sinceVersion="2" description="Reports that a claimed withdrawal was paid, or never will be (WDR-6).">
+    <?everbook logicVersion=7 generateClass response=EntryApplied?>
     <field name="header" id="1" type="commandHeader"/>
     <field name="entry" id="2" type="count64" description="The number of this entry in the wallet service's log, from 1."/>
     <field name="claim" id="3" type="count64" description="The entry number of the claim."/>
     <field name="reference" id="4" type="bytes32" description="The external reference, such as a transaction hash."/>
-    <field name="channel" id="5" type="id32"/>
+    <field name="channel" id="5" type="id32" description="The channel, from 1 to 1,023."/>
     <field name="paid" id="6" type="pad8" description="1 if the withdrawal was paid, otherwise 0."/>
     <field name="pad1" id="7" type="pad8"/>
     <field name="pad2" id="8" type="pad16"/>
   </sbe:message>
-  <sbe:message name="SetWithdrawalLimit" id="85" semanticType="SYSTEM" sinceVersion="2" description="Limits the withdrawals of an asset in 24 hours, or suspends them (WDR-7). Since logic version 7.">
+  <sbe:message name="SetWithdrawalLimit" id="85" semanticType="SYSTEM" sinceVersion="2" description="Limits the withdrawals of an asset in 24 hours, or suspends them (WDR-7).">
+    <?everbook logicVersion=7 generateClass response=CommandAccepted?>
     <field name="header" id="1" type="commandHeader"/>
     <field name="dailyLimit" id="2" type="count64" description="The limit in the asset's units; 0 suspends withdrawals, and -1 removes the limit."/>
-    <field name="asset" id="3" type="id32"/>
+    <field name="asset" id="3" type="id32" description="The asset id, above 0."/>
     <field name="pad1" id="4" type="pad32"/>
   </sbe:message>
-  <sbe:message name="Transfer" id="86" semanticType="WITHDRAW SYSTEM" sinceVersion="2" description="Moves available money between two accounts exactly once (TRF-1). Since logic version 7.">
+  <sbe:message name="Transfer" id="86" semanticType="WITHDRAW SYSTEM" sinceVersion="2" description="Moves available money between two accounts exactly once (TRF-1).">
+    <?everbook logicVersion=7 generateClass response=TransferBooked?>
     <field name="header" id="1" type="commandHeader"/>
     <field name="requestId" id="2" type="clientOrderId" description="The id that the requester chose, which must not be zero."/>
     <field name="amount" id="3" type="count64" description="The amount in the asset's units, above 0."/>
     <field name="fromAccount" id="4" type="id32" description="The account to debit."/>
     <field name="toAccount" id="5" type="id32" description="The account to credit."/>
-    <field name="asset" id="6" type="id32"/>
+    <field name="asset" id="6" type="id32" description="The asset id, above 0."/>
     <field name="pad1" id="7" type="pad32"/>
   </sbe:message>
-  <sbe:message name="SetName" id="87" semanticType="MARKET_OPS SYSTEM" sinceVersion="2" description="Names an asset, instrument, participant, account or calendar (NAM-1). Since logic version 7.">
+  <sbe:message name="SetName" id="87" semanticType="MARKET_OPS SYSTEM" sinceVersion="2" description="Names an asset, instrument, participant, account or calendar (NAM-1).">
+    <?everbook logicVersion=7?>
     <field name="header" id="1" type="commandHeader"/>
     <field name="id" id="2" type="id32" description="The id of the object."/>
     <field name="kind" id="3" type="NameKind"/>
@@ -1109,7 +1194,8 @@
     <field name="pad2" id="5" type="pad16"/>
     <field name="name" id="6" type="nameText" description="The name; empty for none."/>
   </sbe:message>
-  <sbe:message name="DefineCalendar" id="88" semanticType="MARKET_OPS" sinceVersion="2" description="Defines a trading calendar, or changes its hours (CAL-1). Since logic version 7.">
+  <sbe:message name="DefineCalendar" id="88" semanticType="MARKET_OPS" sinceVersion="2" description="Defines a trading calendar, or changes its hours (CAL-1).">
+    <?everbook logicVersion=7?>
     <field name="header" id="1" type="commandHeader"/>
     <field name="calendar" id="2" type="id32" description="The calendar, from 1 to 255."/>
     <field name="weekdays" id="3" type="count32" description="The days on which the sequence starts: bit 0 is Monday, and bit 6 is Sunday."/>
@@ -1122,24 +1208,28 @@
     <field name="transitionOffset" id="10" type="zoneTransitions" description="The offset, in seconds, from each transition on."/>
     <field name="yearlyRules" id="11" type="zoneRules" description="Two yearly changes that apply after the last transition, or all 0. Each has five values: a month, a day of that month, the weekday (1 is Monday) on or after that day, the seconds after its midnight in UTC, and the new offset."/>
   </sbe:message>
-  <sbe:message name="SetHolidays" id="89" semanticType="MARKET_OPS" sinceVersion="2" description="Replaces the holidays of a calendar (CAL-1). Since logic version 7.">
+  <sbe:message name="SetHolidays" id="89" semanticType="MARKET_OPS" sinceVersion="2" description="Replaces the holidays of a calendar (CAL-1).">
+    <?everbook logicVersion=7?>
     <field name="header" id="1" type="commandHeader"/>
     <field name="calendar" id="2" type="id32"/>
     <field name="pad1" id="3" type="pad32"/>
     <field name="days" id="4" type="holidayDates" description="The local dates, in days since 1970-01-01, in ascending order; 0 ends the list."/>
   </sbe:message>
-  <sbe:message name="AssignCalendar" id="90" semanticType="MARKET_OPS" sinceVersion="2" description="Makes an instrument follow a calendar (CAL-3). Since logic version 7.">
+  <sbe:message name="AssignCalendar" id="90" semanticType="MARKET_OPS" sinceVersion="2" description="Makes the command's instrument follow a calendar, starting with the state that the calendar has in force now (CAL-3).">
+    <?everbook logicVersion=7 generateClass response=CommandAccepted?>
     <field name="header" id="1" type="commandHeader"/>
     <field name="calendar" id="2" type="id32" description="The calendar; 0 for none."/>
     <field name="pad1" id="3" type="pad32"/>
   </sbe:message>
-  <sbe:message name="DiskReport" id="91" semanticType="SITE" sinceVersion="2" description="Reports whether a member is short of disk space. It is unnumbered and has no response (DSK-1). Since logic version 7.">
+  <sbe:message name="DiskReport" id="91" semanticType="SITE" sinceVersion="2" description="Reports whether a member is short of disk space. It is unnumbered and has no response (DSK-1).">
+    <?everbook logicVersion=7?>
     <field name="header" id="1" type="commandHeader"/>
     <field name="missingBytes" id="2" type="count64" description="The space that must be freed; 0 if the member has enough."/>
     <field name="member" id="3" type="id32" description="The sender."/>
     <field name="members" id="4" type="count32" description="How many sites vote."/>
   </sbe:message>
-  <sbe:message name="RecoverKey" id="92" semanticType="SITE" sinceVersion="2" description="Approves a new key for the operator from one member's host. It is unnumbered, and is refused with AWAITS_APPROVAL until a majority has sent it. Since logic version 7.">
+  <sbe:message name="RecoverKey" id="92" semanticType="SITE" sinceVersion="2" description="Approves a new key for the operator from one member's host. It is unnumbered, and is refused with AWAITS_APPROVAL until a majority has sent it.">
+    <?everbook logicVersion=7?>
     <field name="header" id="1" type="commandHeader"/>
     <field name="name" id="2" type="keyName"/>
     <field name="proof" id="3" type="keyText" description="As in DefineKey."/>
@@ -1147,14 +1237,16 @@
     <field name="members" id="5" type="count32" description="How many sites vote."/>
     <field name="text" id="6" type="explanation"/>
   </sbe:message>
-  <sbe:message name="ExtensionCommand" id="93" semanticType="TRADER RISK WITHDRAW PRICES" sinceVersion="2" description="Carries a command that an extension defines (EXT-2). The response is CommandAccepted. Since logic version 7.">
+  <sbe:message name="ExtensionCommand" id="93" semanticType="TRADER RISK WITHDRAW PRICES" sinceVersion="2" description="Carries a command that an extension defines (EXT-2). The response is CommandAccepted.">
+    <?everbook logicVersion=7?>
     <field name="header" id="1" type="commandHeader"/>
     <field name="extension" id="2" type="extensionCode" description="The id of the extension."/>
     <field name="commandType" id="3" type="extensionCode" description="Defined by the extension."/>
     <field name="account" id="4" type="id32" description="An account of the sender's participant; 0 for the session's default account."/>
     <field name="values" id="5" type="commandValues" description="Defined by the extension; unused values are 0."/>
   </sbe:message>
-  <sbe:message name="ExtensionAdminCommand" id="94" semanticType="MARKET_OPS SYSTEM" sinceVersion="2" description="Carries an administrative command that an extension defines (EXT-2). The response is CommandAccepted. Since logic version 7.">
+  <sbe:message name="ExtensionAdminCommand" id="94" semanticType="MARKET_OPS SYSTEM" sinceVersion="2" description="Carries an administrative command that an extension defines (EXT-2). The response is CommandAccepted.">
+    <?everbook logicVersion=7?>
     <field name="header" id="1" type="commandHeader"/>
     <field name="extension" id="2" type="extensionCode" description="The id of the extension."/>
     <field name="commandType" id="3" type="extensionCode" description="Defined by the extension."/>
@@ -1162,6 +1254,7 @@
     <field name="values" id="5" type="adminValues" description="Defined by the extension; unused values are 0."/>
   </sbe:message>
   <sbe:message name="CommandBatch" id="46" semanticType="ANY" sinceVersion="2" description="Carries several commands in one message, in the layout of CommandBatchWriter. A site unpacks it; the engine itself does not accept it.">
+    <?everbook logicVersion=1 outsideEngine?>
     <field name="header" id="1" type="commandHeader" description="Only the partition is set. All other fields are 0."/>
   </sbe:message>
 
@@ -1203,15 +1296,18 @@
     <field name="pad3" id="8" type="pad32"/>
   </sbe:message>
   <sbe:message name="LeaderMoving" id="104" description="Announces a switchover to all connections. Clients stop sending until the new leader is announced, or for one second.">
+    <?everbook outsideEngine?>
     <field name="header" id="1" type="eventHeader"/>
     <field name="target" id="2" type="id32" description="The member that is to lead."/>
     <field name="pad1" id="3" type="pad32"/>
   </sbe:message>
   <sbe:message name="ExchangeMoved" id="105" sinceVersion="2" description="Announces to all connections that this set of members has handed over. Clients reconnect to the members that it lists.">
+    <?everbook outsideEngine?>
     <field name="header" id="1" type="eventHeader"/>
     <data name="members" id="2" type="varDataEncoding" description="The new members, in the format of cluster.members."/>
   </sbe:message>
   <sbe:message name="SessionRestated" id="106" sinceVersion="2" description="Reports how much of an earlier generation was kept. It precedes LogonAccepted for a client that last saw that generation.">
+    <?everbook outsideEngine?>
     <field name="header" id="1" type="eventHeader"/>
     <field name="lastSequence" id="2" type="id64" description="The last sequence that was kept; -1 if the exchange does not descend from that generation or no longer remembers it."/>
     <field name="lastCommandNumber" id="3" type="count64"/>
@@ -1544,7 +1640,8 @@
     <field name="account" id="5" type="id32"/>
     <field name="asset" id="6" type="id32" description="The asset in which the fee is paid."/>
   </sbe:message>
-  <sbe:message name="PolicyFailed" id="152" sinceVersion="2" description="Reports to the operator session that a custom policy threw or returned an invalid result. As a result, an order was refused, a price was allocated by time, or the instrument is halted (POL-1). Since logic version 2.">
+  <sbe:message name="PolicyFailed" id="152" sinceVersion="2" description="Reports to the operator session that a custom policy threw or returned an invalid result. As a result, an order was refused, a price was allocated by time, or the instrument is halted (POL-1).">
+    <?everbook logicVersion=2?>
     <field name="header" id="1" type="eventHeader"/>
     <field name="name" id="2" type="policyName"/>
     <field name="instrument" id="3" type="id32"/>
@@ -1552,7 +1649,8 @@
     <field name="pad1" id="5" type="pad8"/>
     <field name="pad2" id="6" type="pad16"/>
   </sbe:message>
-  <sbe:message name="PolicyChanged" id="153" sinceVersion="2" description="Confirms ChangePolicy. Since logic version 2.">
+  <sbe:message name="PolicyChanged" id="153" sinceVersion="2" description="Confirms ChangePolicy.">
+    <?everbook logicVersion=2?>
     <field name="header" id="1" type="eventHeader"/>
     <field name="commandNumber" id="2" type="count64"/>
     <field name="name" id="3" type="policyName"/>
@@ -1562,13 +1660,15 @@
     <field name="pad3" id="7" type="pad32"/>
   </sbe:message>
   <sbe:message name="CommandAccepted" id="154" sinceVersion="2" description="Confirms a command that has no more specific response.">
+    <?everbook logicVersion=3?>
     <field name="header" id="1" type="eventHeader"/>
     <field name="commandNumber" id="2" type="count64"/>
     <field name="commandTemplate" id="3" type="templateNumber"/>
     <field name="pad1" id="4" type="pad16"/>
     <field name="pad2" id="5" type="pad32"/>
   </sbe:message>
-  <sbe:message name="CommandAttributed" id="155" sinceVersion="2" description="Records which key sent an administrative command. It precedes the command's other events. Since logic version 3.">
+  <sbe:message name="CommandAttributed" id="155" sinceVersion="2" description="Records which key sent an administrative command. It precedes the command's other events.">
+    <?everbook logicVersion=3?>
     <field name="header" id="1" type="eventHeader"/>
     <field name="commandNumber" id="2" type="count64"/>
     <field name="name" id="3" type="keyName"/>
@@ -1576,14 +1676,16 @@
     <field name="participant" id="5" type="id32" description="The participant that owns the sender's key."/>
     <field name="pad1" id="6" type="pad32"/>
   </sbe:message>
-  <sbe:message name="InstrumentTermsChanged" id="156" sinceVersion="2" description="Confirms ChangeInstrumentTerms. Any cancellations follow. Since logic version 4.">
+  <sbe:message name="InstrumentTermsChanged" id="156" sinceVersion="2" description="Confirms ChangeInstrumentTerms. Any cancellations follow.">
+    <?everbook logicVersion=4?>
     <field name="header" id="1" type="eventHeader"/>
     <field name="commandNumber" id="2" type="count64"/>
     <field name="terms" id="3" type="instrumentTerms"/>
     <field name="instrument" id="4" type="id32"/>
     <field name="pad1" id="5" type="pad32"/>
   </sbe:message>
-  <sbe:message name="OrderRepeated" id="157" sinceVersion="2" description="Reports the state of the order that already has a client order id. CommandRejected follows (ID-3). Since logic version 4.">
+  <sbe:message name="OrderRepeated" id="157" sinceVersion="2" description="Reports the state of the order that already has a client order id. CommandRejected follows (ID-3).">
+    <?everbook logicVersion=4?>
     <field name="header" id="1" type="eventHeader"/>
     <field name="commandNumber" id="2" type="count64"/>
     <field name="orderId" id="3" type="id64"/>
@@ -1595,7 +1697,8 @@
     <field name="pad1" id="9" type="pad8"/>
     <field name="pad2" id="10" type="pad16"/>
   </sbe:message>
-  <sbe:message name="CancelFailed" id="158" sinceVersion="2" description="Reports that CancelReplace could not cancel the order that it named. The new order's OrderAccepted follows (REP-1). Since logic version 4.">
+  <sbe:message name="CancelFailed" id="158" sinceVersion="2" description="Reports that CancelReplace could not cancel the order that it named. The new order's OrderAccepted follows (REP-1).">
+    <?everbook logicVersion=4?>
     <field name="header" id="1" type="eventHeader"/>
     <field name="commandNumber" id="2" type="count64"/>
     <field name="orderId" id="3" type="id64"/>
@@ -1605,19 +1708,22 @@
     <field name="pad1" id="7" type="pad8"/>
     <field name="pad2" id="8" type="pad16"/>
   </sbe:message>
-  <sbe:message name="MatchingPaused" id="159" sinceVersion="2" description="Reports to the operator session that the record's budget is spent. The instrument is frozen until later records finish the work (WRK-1). Since logic version 7.">
+  <sbe:message name="MatchingPaused" id="159" sinceVersion="2" description="Reports to the operator session that the record's budget is spent. The instrument is frozen until later records finish the work (WRK-1).">
+    <?everbook logicVersion=7?>
     <field name="header" id="1" type="eventHeader"/>
     <field name="orderId" id="2" type="id64" description="The taker whose run is interrupted, or 0 for other work."/>
     <field name="instrument" id="3" type="id32"/>
     <field name="pad1" id="4" type="pad32"/>
   </sbe:message>
-  <sbe:message name="MatchingResumed" id="160" sinceVersion="2" description="Reports to the operator session that paused work continues. The work is finished unless MatchingPaused follows in the same record (WRK-1). Since logic version 7.">
+  <sbe:message name="MatchingResumed" id="160" sinceVersion="2" description="Reports to the operator session that paused work continues. The work is finished unless MatchingPaused follows in the same record (WRK-1).">
+    <?everbook logicVersion=7?>
     <field name="header" id="1" type="eventHeader"/>
     <field name="orderId" id="2" type="id64" description="The taker whose run is interrupted, or 0 for other work."/>
     <field name="instrument" id="3" type="id32"/>
     <field name="pad1" id="4" type="pad32"/>
   </sbe:message>
-  <sbe:message name="SettlementFailed" id="161" sinceVersion="2" description="Reports to the operator session that a trade stands but has moved no balance, fee or position. The instrument is halted (AST-3). Since logic version 7.">
+  <sbe:message name="SettlementFailed" id="161" sinceVersion="2" description="Reports to the operator session that a trade stands but has moved no balance, fee or position. The instrument is halted (AST-3).">
+    <?everbook logicVersion=7?>
     <field name="header" id="1" type="eventHeader"/>
     <field name="tradeId" id="2" type="id64"/>
     <field name="instrument" id="3" type="id32"/>
@@ -1625,7 +1731,8 @@
     <field name="pad1" id="5" type="pad8"/>
     <field name="pad2" id="6" type="pad16"/>
   </sbe:message>
-  <sbe:message name="BalanceChanged" id="162" sinceVersion="2" description="Reports a change of a balance outside trading to the sessions of the account (STM-3). Since logic version 7.">
+  <sbe:message name="BalanceChanged" id="162" sinceVersion="2" description="Reports a change of a balance outside trading to the sessions of the account (STM-3).">
+    <?everbook logicVersion=7?>
     <field name="header" id="1" type="eventHeader"/>
     <field name="amount" id="2" type="count64" description="The signed change of the balance; of the available part for HOLD and RETURN."/>
     <field name="available" id="3" type="count64" description="The available part after the change."/>
@@ -1642,7 +1749,8 @@
     <field name="pad1" id="14" type="pad16"/>
     <field name="pad2" id="15" type="pad32"/>
   </sbe:message>
-  <sbe:message name="WithdrawalUpdated" id="163" sinceVersion="2" description="Reports the state of a withdrawal to its requester and to its channel. Since logic version 7.">
+  <sbe:message name="WithdrawalUpdated" id="163" sinceVersion="2" description="Reports the state of a withdrawal to its requester and to its channel.">
+    <?everbook logicVersion=7?>
     <field name="header" id="1" type="eventHeader"/>
     <field name="commandNumber" id="2" type="count64" description="0 unless the event is the response to a command."/>
     <field name="withdrawalId" id="3" type="id64" description="The exchange's id, which a promotion can reassign."/>
@@ -1656,7 +1764,8 @@
     <field name="restated" id="11" type="pad8" description="1 if it was claimed without being committed in this history, otherwise 0."/>
     <field name="pad1" id="12" type="pad16"/>
   </sbe:message>
-  <sbe:message name="EntryApplied" id="164" sinceVersion="2" description="Confirms an entry of a wallet service's log (CHN-2). Since logic version 7.">
+  <sbe:message name="EntryApplied" id="164" sinceVersion="2" description="Confirms an entry of a wallet service's log (CHN-2).">
+    <?everbook logicVersion=7?>
     <field name="header" id="1" type="eventHeader"/>
     <field name="commandNumber" id="2" type="count64"/>
     <field name="entry" id="3" type="count64"/>
@@ -1665,7 +1774,8 @@
     <field name="repeated" id="6" type="pad8" description="1 if the entry had been applied before, otherwise 0."/>
     <field name="pad1" id="7" type="pad16"/>
   </sbe:message>
-  <sbe:message name="ChannelStatus" id="165" sinceVersion="2" description="Reports the state and the counter of a channel. Since logic version 7.">
+  <sbe:message name="ChannelStatus" id="165" sinceVersion="2" description="Reports the state and the counter of a channel.">
+    <?everbook logicVersion=7?>
     <field name="header" id="1" type="eventHeader"/>
     <field name="commandNumber" id="2" type="count64" description="0 unless the event is the response to a command."/>
     <field name="lastEntry" id="3" type="count64" description="The last entry of the wallet service's log that the exchange has applied."/>
@@ -1678,11 +1788,13 @@
     <field name="pad2" id="10" type="pad16"/>
     <field name="pad3" id="11" type="pad32"/>
   </sbe:message>
-  <sbe:message name="SafeReached" id="166" sinceVersion="2" description="Reports the safe mark to the operator session, and to sessions that sent AwaitSafe (SAF-6). Since logic version 7.">
+  <sbe:message name="SafeReached" id="166" sinceVersion="2" description="Reports the safe mark to the operator session, and to sessions that sent AwaitSafe (SAF-6).">
+    <?everbook logicVersion=7?>
     <field name="header" id="1" type="eventHeader"/>
     <field name="safeSequence" id="2" type="id64" description="Every record up to this sequence is safe."/>
   </sbe:message>
-  <sbe:message name="TransferBooked" id="167" sinceVersion="2" description="Confirms a transfer. Since logic version 7.">
+  <sbe:message name="TransferBooked" id="167" sinceVersion="2" description="Confirms a transfer.">
+    <?everbook logicVersion=7?>
     <field name="header" id="1" type="eventHeader"/>
     <field name="commandNumber" id="2" type="count64"/>
     <field name="requestId" id="3" type="clientOrderId"/>
@@ -1692,6 +1804,7 @@
     <field name="pad3" id="7" type="pad32"/>
   </sbe:message>
   <sbe:message name="NameChanged" id="168" sinceVersion="2" description="Reports that an object has a new name, or no longer has one (NAM-1, NAM-3).">
+    <?everbook logicVersion=7?>
     <field name="header" id="1" type="eventHeader"/>
     <field name="id" id="2" type="id32" description="The id of the object."/>
     <field name="kind" id="3" type="NameKind"/>
@@ -1699,7 +1812,8 @@
     <field name="pad2" id="5" type="pad16"/>
     <field name="name" id="6" type="nameText" description="The name; empty for none."/>
   </sbe:message>
-  <sbe:message name="ExtensionEvent" id="169" sinceVersion="2" description="Carries an event that an extension defines (EXT-2). Since logic version 7.">
+  <sbe:message name="ExtensionEvent" id="169" sinceVersion="2" description="Carries an event that an extension defines (EXT-2).">
+    <?everbook logicVersion=7?>
     <field name="header" id="1" type="eventHeader"/>
     <field name="extension" id="2" type="extensionCode" description="The id of the extension."/>
     <field name="eventType" id="3" type="extensionCode" description="Defined by the extension."/>

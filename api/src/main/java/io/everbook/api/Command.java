@@ -20,17 +20,7 @@ import org.agrona.MutableDirectBuffer;
  *
  * @param <C> the command's own type, for fluent setters.
  */
-public abstract sealed class Command<C extends Command<C>> permits
-    NewOrder, NewSpecialOrder, NewOrderList, CancelOrder, AmendOrder, AmendSpecialOrder, MassCancel, MassQuote,
-    SetDeadMansSwitch, SetMarketMakerProtection, DefineParticipant, DefineSession, ChangeSession, DefineAccount,
-    ChangeAccount, AdjustBalance, SetFees, DefineInstrument, ChangeInstrument, ChangeInstrumentRules, RemoveInstrument,
-    ChangeInstrumentState, ScheduleInstrumentState, BustTrade, ChangePolicy, ChangeLogicVersion, DefineKey, RevokeKey,
-    LogOutParticipant, SetQuota, RequireApproval, Explain, MoveLeader, CancelReplace, SetClientIdWindow,
-    ChangeInstrumentTerms, Reopen, SteerReopening, Remark, RaiseLimits, DefineAsset, SetOrderLimits,
-    SetBustWindow, CloseAccount,
-    SetSafety, AwaitSafe, DefineChannel, QueryChannel, ResumeChannel, Deposit, ReverseDeposit, RequestWithdrawal,
-    CancelWithdrawal, CommitWithdrawal, ClaimWithdrawal, SettleWithdrawal, SetWithdrawalLimit, Transfer,
-    SetName, DefineCalendar, SetHolidays, AssignCalendar, ExtensionCommand {
+public abstract class Command<C extends Command<C>> {
     /** The maximum length of a command in this schema version, in bytes, including the message header. */
     public static final int MAX_ENCODED_LENGTH = 512;
 
@@ -40,6 +30,7 @@ public abstract sealed class Command<C extends Command<C>> permits
     private long validUntilNs;
     private byte[] memo;
 
+    /** Only this package defines commands. The build generates the simple ones from the schema. */
     Command() {
     }
 

@@ -24,7 +24,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.stream.Stream;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -56,9 +59,17 @@ class CommandTest {
     }
 
     @Test
-    void shouldTestEveryCommand() {
-        assertThat(everyCommand().map(Object::getClass).distinct())
-            .containsExactlyInAnyOrder(Command.class.getPermittedSubclasses());
+    void shouldTestEveryCommand() throws Exception {
+        final Path directory = Path.of(Command.class.getResource("Command.class").toURI()).getParent();
+        final List<Class<?>> commands = new ArrayList<>();
+        for (final String file : directory.toFile().list((parent, name) -> name.matches("\\w+\\.class"))) {
+            final Class<?> type = Class.forName("io.everbook.api." + file.replace(".class", ""));
+            if (type.getSuperclass() == Command.class) {
+                commands.add(type);
+            }
+        }
+        assertThat(everyCommand().<Class<?>>map(Object::getClass).distinct())
+            .containsExactlyInAnyOrderElementsOf(commands);
     }
 
     @ParameterizedTest

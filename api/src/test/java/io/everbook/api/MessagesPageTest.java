@@ -1,5 +1,6 @@
 package io.everbook.api;
 
+import io.everbook.api.internal.Template;
 import org.junit.jupiter.api.Test;
 import org.w3c.dom.Element;
 import org.w3c.dom.NodeList;
@@ -7,10 +8,13 @@ import org.w3c.dom.NodeList;
 import javax.xml.parsers.DocumentBuilderFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
@@ -75,8 +79,8 @@ class MessagesPageTest {
         final Element schema = DocumentBuilderFactory.newInstance().newDocumentBuilder()
             .parse(ROOT.resolve("api/src/main/sbe/everbook.xml").toFile()).getDocumentElement();
         final String expected = PAGE.formatted(
-            table("command", "template id", messages(schema, "commandHeader")),
-            table("event", "template id", messages(schema, "eventHeader").filter(MessagesPageTest::isNumbered)),
+            versioned("command", Template.COMMANDS, messages(schema, "commandHeader")),
+            versioned("event", Template.EVENTS, messages(schema, "eventHeader").filter(MessagesPageTest::isNumbered)),
             table("signal", "template id", messages(schema, "eventHeader").filter(event -> !isNumbered(event))),
             reasons(schema, "Reason"), reasons(schema, "EndReason"), reasons(schema, "StateReason"));
         Files.writeString(ROOT.resolve("api/target/messages.md"), expected);
@@ -101,17 +105,25 @@ class MessagesPageTest {
             .flatMap(type -> elements(type, "validValue")));
     }
 
-    private static String table(final String kind, final String number, final Stream<Element> rows) {
-        return "| " + kind + " | " + number + " | description |\n|---|--:|---|\n"
-            + rows.map(MessagesPageTest::row).collect(joining("\n"));
+    private static String versioned(final String kind, final List<Template> templates, final Stream<Element> rows) {
+        final Map<String, Integer> versions =
+            templates.stream().collect(toMap(template -> Integer.toString(template.id()), Template::logicVersion));
+        return "| " + kind + " | template id | since logic version | description |\n|---|--:|--:|---|\n"
+            + rows.map(message -> row(message, versions.get(message.getAttribute("id")) + " | "))
+            .collect(joining("\n"));
     }
 
-    private static String row(final Element element) {
+    private static String table(final String kind, final String number, final Stream<Element> rows) {
+        return "| " + kind + " | " + number + " | description |\n|---|--:|---|\n"
+            + rows.map(element -> row(element, "")).collect(joining("\n"));
+    }
+
+    private static String row(final Element element, final String moreCells) {
         final String name = element.getAttribute("name");
         final String number = element.hasAttribute("id") ? element.getAttribute("id") : element.getTextContent();
         final String description = element.getAttribute("description");
         assertThat(description).as("the schema's description of " + name).isNotBlank();
-        return "| `" + name + "` | " + number + " | " + description + " |";
+        return "| `" + name + "` | " + number + " | " + moreCells + description + " |";
     }
 
     private static Stream<Element> elements(final Element parent, final String tag) {

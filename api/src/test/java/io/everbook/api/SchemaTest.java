@@ -1,5 +1,7 @@
 package io.everbook.api;
 
+import io.everbook.api.internal.Feature;
+import io.everbook.api.internal.Template;
 import org.junit.jupiter.api.Test;
 import org.w3c.dom.Element;
 import org.w3c.dom.NodeList;
@@ -12,6 +14,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -29,21 +32,28 @@ class SchemaTest {
 
     @Test
     void shouldGiveEveryTemplateIdOnceAndWithinARange() {
-        assertThat(messages).extracting(SchemaTest::id).doesNotHaveDuplicates().allMatch(id -> id >= 1 && id <= 469);
+        assertThat(messages).extracting(SchemaTest::id).doesNotHaveDuplicates()
+            .allMatch(id -> id >= 1 && id <= 469 || id >= 500 && id <= 999);
     }
 
     @Test
     void shouldNameTheRolesThatMaySendEachCommand() {
-        assertThat(messages).filteredOn(message -> id(message) < 100).isNotEmpty().allSatisfy(command ->
+        assertThat(messages).filteredOn(SchemaTest::isCommand).isNotEmpty().allSatisfy(command ->
             assertThat(command.getAttribute("semanticType").split(" ")).as(command.getAttribute("name"))
                 .isSubsetOf(ROLES));
     }
 
     @Test
+    void shouldStateOnlyLogicVersionsThatTheBuildSupports() {
+        assertThat(Stream.concat(Template.COMMANDS.stream(), Template.EVENTS.stream())).isNotEmpty()
+            .allMatch(template -> template.logicVersion() >= 1 && template.logicVersion() <= Feature.NEWEST_VERSION);
+    }
+
+    @Test
     void shouldOpenEveryCommandAndEveryEventWithItsHeader() {
-        assertThat(messages).filteredOn(message -> id(message) < 200).allSatisfy(message ->
+        assertThat(messages).filteredOn(message -> isCommand(message) || id(message) < 200).allSatisfy(message ->
             assertThat(firstField(message).getAttribute("type")).as(message.getAttribute("name"))
-                .isEqualTo(id(message) < 100 ? "commandHeader" : "eventHeader"));
+                .isEqualTo(isCommand(message) ? "commandHeader" : "eventHeader"));
     }
 
     @Test
@@ -57,6 +67,10 @@ class SchemaTest {
         final Matcher constant = Pattern.compile("BLOCK_LENGTH = (\\d+);").matcher(codec);
         assertThat(constant.find()).isTrue();
         return Integer.parseInt(constant.group(1));
+    }
+
+    private static boolean isCommand(final Element message) {
+        return id(message) < 100 || id(message) >= 500;
     }
 
     private static int id(final Element message) {

@@ -72,6 +72,11 @@ final class Dispatch {
     }
 
     private void route() {
+        // A faulty command passes the gate only if it is counted, as every command is before its logic version.
+        if (command.fault() != Reason.NONE) {
+            decideNext();
+            return;
+        }
         switch (command.templateId()) {
             case LogonDecoder.TEMPLATE_ID -> logons.logon(command);
             case TestRequestDecoder.TEMPLATE_ID -> logons.testRequest(command);
@@ -82,36 +87,19 @@ final class Dispatch {
             case TimeAdvancedDecoder.TEMPLATE_ID -> dueWork.onTimeAdvanced();
             case LeaderMoveDecoder.TEMPLATE_ID -> {
             }
-            case GenerationStartedDecoder.TEMPLATE_ID, SiteDecreeDecoder.TEMPLATE_ID -> passOn();
-            case GatewayRemarkDecoder.TEMPLATE_ID, MarkSafeDecoder.TEMPLATE_ID, DiskReportDecoder.TEMPLATE_ID,
-                RecoverKeyDecoder.TEMPLATE_ID -> routeSinceVersion7();
+            case GenerationStartedDecoder.TEMPLATE_ID, SiteDecreeDecoder.TEMPLATE_ID -> generations.apply(command);
+            case GatewayRemarkDecoder.TEMPLATE_ID -> absent.onGatewayRemark(command);
+            case MarkSafeDecoder.TEMPLATE_ID -> money.onMark(command);
+            case DiskReportDecoder.TEMPLATE_ID -> siteCommands.reportDisk(command);
+            case RecoverKeyDecoder.TEMPLATE_ID -> recoverKey();
             default -> decideNext();
         }
     }
 
-    private void passOn() {
-        if (command.fault() == Reason.NONE) {
-            generations.apply(command);
-        } else {
-            decideNext();
-        }
-    }
-
-    /** Before logic version 7 these are unknown commands, which are counted. */
-    private void routeSinceVersion7() {
-        if (state.awaitsItsRules(command.templateId())) {
-            decideNext();
-        } else if (command.templateId() == MarkSafeDecoder.TEMPLATE_ID) {
-            money.onMark(command);
-        } else if (command.templateId() == DiskReportDecoder.TEMPLATE_ID) {
-            siteCommands.reportDisk(command);
-        } else if (command.templateId() == RecoverKeyDecoder.TEMPLATE_ID) {
-            final Reason reason = keys.recover(command);
-            if (reason != Reason.NONE) {
-                publisher.refused(command, reason);
-            }
-        } else {
-            absent.onGatewayRemark(command);
+    private void recoverKey() {
+        final Reason reason = keys.recover(command);
+        if (reason != Reason.NONE) {
+            publisher.refused(command, reason);
         }
     }
 

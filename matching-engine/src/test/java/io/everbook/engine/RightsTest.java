@@ -31,7 +31,6 @@ class RightsTest {
     private static final String TITLE = row("command", ROLES);
     /** A batch has no row, because its commands are checked individually. */
     private static final String BATCH = "CommandBatch";
-    private static final int COMMANDS = 100;
 
     @Test
     void shouldGiveEachCommandTheRolesOfTheSchema() throws Exception {
@@ -102,7 +101,7 @@ class RightsTest {
         final List<Element> commands = new ArrayList<>();
         for (int i = 0; i < messages.getLength(); i++) {
             final Element message = (Element) messages.item(i);
-            final boolean isCommand = Integer.parseInt(message.getAttribute("id")) < COMMANDS;
+            final boolean isCommand = message.hasAttribute("semanticType");
             if (isCommand && !BATCH.equals(message.getAttribute("name"))) {
                 commands.add(message);
             }

@@ -1,6 +1,7 @@
 package io.everbook.engine.access;
 
 import io.everbook.api.Command;
+import io.everbook.api.internal.Template;
 import io.everbook.engine.state.DueTimes;
 import io.everbook.engine.state.Words;
 import io.everbook.protocol.DefineKeyDecoder;
@@ -17,7 +18,7 @@ import java.util.function.LongSupplier;
  * full, because the approver could construct a different command with the same 64-bit digest.
  */
 public final class Approvals {
-    private static final int TEMPLATES = 100;
+    private static final int TEMPLATES = Template.LAST_COMMAND_ID + 1;
     private static final int BOUND = 256;
     private static final int WORDS_MAX = Command.MAX_ENCODED_LENGTH / Long.BYTES;
     private static final long PATIENCE_NS = 3_600_000_000_000L;

@@ -13,7 +13,6 @@ import io.everbook.engine.session.Connections;
 import io.everbook.engine.session.Role;
 import io.everbook.engine.session.Session;
 import io.everbook.engine.session.Sessions;
-import io.everbook.protocol.CancelReplaceDecoder;
 import io.everbook.protocol.ChangePolicyDecoder;
 import io.everbook.protocol.CommandHeaderDecoder;
 import io.everbook.protocol.GatewayRemarkDecoder;
@@ -21,9 +20,7 @@ import io.everbook.protocol.GenerationStartedDecoder;
 import io.everbook.protocol.MarkSafeDecoder;
 import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.protocol.NewOrderDecoder;
-import io.everbook.protocol.RaiseLimitsDecoder;
 import io.everbook.protocol.Reason;
-import io.everbook.protocol.RemarkDecoder;
 
 /**
  * The admission checks of a command, in the order of SEQ-2: format, session fencing and command number. A command that
@@ -190,8 +187,7 @@ public class CommandGate {
 
     /** A command is unknown before its logic version, as it is for older builds, and wherever it does not apply. */
     private boolean isUnknownYet(final IncomingCommand command) {
-        return command.templateId() >= ChangePolicyDecoder.TEMPLATE_ID && !isKnownByNow(command.templateId())
-            && !isPromotion(command);
+        return !isKnownByNow(command.templateId()) && !isPromotion(command);
     }
 
     /**
@@ -203,16 +199,9 @@ public class CommandGate {
     }
 
     private boolean isKnownByNow(final int template) {
-        if (template >= RaiseLimitsDecoder.TEMPLATE_ID) {
-            return !state.awaitsItsRules(template);
-        }
-        if (template >= RemarkDecoder.TEMPLATE_ID) {
-            return state.has(Feature.MEMOS);
-        }
-        if (template >= CancelReplaceDecoder.TEMPLATE_ID) {
-            return state.has(Feature.VENUE_RULES);
-        }
-        return template == ChangePolicyDecoder.TEMPLATE_ID ? canChangePolicies() : state.areKeysState();
+        return !state.awaitsItsRules(template)
+            && (!Templates.needsReplication(template) || state.bounds().amongSites())
+            && (template != ChangePolicyDecoder.TEMPLATE_ID || canChangePolicies());
     }
 
     /** The engine knows which policies the sites have only from their reports in the log. */

@@ -9,6 +9,7 @@ import io.everbook.engine.book.OrderId;
 import io.everbook.engine.book.OrderLimits;
 import io.everbook.engine.book.OrderSlab;
 import io.everbook.engine.book.Orders;
+import io.everbook.engine.command.Templates;
 import io.everbook.engine.directory.Directory;
 import io.everbook.engine.policy.Policies;
 import io.everbook.engine.policy.PolicyFaults;
@@ -28,8 +29,6 @@ import io.everbook.engine.state.Budget;
 import io.everbook.engine.state.DueTimes;
 import io.everbook.engine.store.ExtensionStates;
 import io.everbook.engine.work.PendingWork;
-import io.everbook.protocol.CancelReplaceDecoder;
-import io.everbook.protocol.RaiseLimitsDecoder;
 
 /**
  * The complete state of the engine: everything on which the events of the next command depend.
@@ -336,10 +335,9 @@ public class EngineState {
         return feature.isIn(logicVersion);
     }
 
-    /** Whether an administrative command of version 4 or later needs a version that is not yet in force. */
+    /** Whether a command needs a logic version that is not yet in force. */
     public boolean awaitsItsRules(final int template) {
-        return logicVersion < (template > RaiseLimitsDecoder.TEMPLATE_ID ? 7
-            : template == RaiseLimitsDecoder.TEMPLATE_ID ? 6 : template >= CancelReplaceDecoder.TEMPLATE_ID ? 4 : 1);
+        return logicVersion < Templates.logicVersion(template);
     }
 
     /** Whether keys are part of the state, which applies only on sites. */

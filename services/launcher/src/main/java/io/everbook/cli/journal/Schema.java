@@ -2,14 +2,10 @@ package io.everbook.cli.journal;
 
 import io.everbook.api.EverbookException;
 import io.everbook.api.KeyRight;
-import io.everbook.protocol.ChangePolicyDecoder;
-import io.everbook.protocol.CommandAcceptedDecoder;
-import io.everbook.protocol.DefineAssetDecoder;
+import io.everbook.api.internal.Template;
 import io.everbook.protocol.DefineKeyDecoder;
 import io.everbook.protocol.JournalRecordDecoder;
-import io.everbook.protocol.MatchingPausedDecoder;
 import io.everbook.protocol.MessageHeaderDecoder;
-import io.everbook.protocol.PolicyFailedDecoder;
 import io.everbook.protocol.SetHolidaysDecoder;
 import org.agrona.DirectBuffer;
 import uk.co.real_logic.sbe.ir.Ir;
@@ -44,8 +40,6 @@ final class Schema {
     private static final String RESOURCE = "everbook.xml";
     private static final String HEADER = "header";
     private static final int HEADER_LENGTH = MessageHeaderDecoder.ENCODED_LENGTH;
-    private static final int FIRST_EVENT = 100;
-    private static final int FIRST_SNAPSHOT = 200;
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final FieldCollector collector = new FieldCollector();
@@ -115,44 +109,36 @@ final class Schema {
     Set<String> messageFields() {
         final Set<String> paths = new LinkedHashSet<>();
         final PathCollector collected = new PathCollector(paths);
-        recordable().sorted(Comparator.comparingInt(tokens -> logicVersionOf(tokens.get(0).id())))
-            .forEach(collected::collect);
+        Stream.concat(Template.COMMANDS.stream(), Template.EVENTS.stream())
+            .sorted(Comparator.comparingInt(Schema::columnRank).thenComparingInt(Template::id))
+            .forEach(template -> collected.collect(ir.getMessage(template.id())));
         // The reserved part of a balance has the name that padding has in headers.
         paths.add("reserved");
         return paths;
     }
 
-    /** Ranks messages so that newer ones add their columns after the existing ones. */
-    private static int logicVersionOf(final int template) {
-        final boolean isEvent = template >= FIRST_EVENT;
-        if (template >= (isEvent ? MatchingPausedDecoder.TEMPLATE_ID : DefineAssetDecoder.TEMPLATE_ID)) {
-            return 7;
-        }
-        if (template >= (isEvent ? CommandAcceptedDecoder.TEMPLATE_ID : DefineKeyDecoder.TEMPLATE_ID)) {
-            return 3;
-        }
-        return template >= (isEvent ? PolicyFailedDecoder.TEMPLATE_ID : ChangePolicyDecoder.TEMPLATE_ID) ? 2 : 1;
+    /** Newer messages add their columns after the existing ones. Logic versions 3 to 6 were released together. */
+    private static int columnRank(final Template template) {
+        final int version = template.logicVersion();
+        return version >= 3 && version <= 6 ? 3 : version;
     }
 
     /** Returns the names of the selected commands by template id. */
     Map<Integer, String> commands(final IntPredicate wanted) {
-        final Map<Integer, String> names = new TreeMap<>();
-        recordable().map(tokens -> tokens.get(0)).filter(token -> wanted.test(token.id()))
-            .forEach(token -> names.put(token.id(), token.name()));
+        final Map<Integer, String> names = namesById(Template.COMMANDS);
+        names.keySet().removeIf(id -> !wanted.test(id));
         return names;
     }
 
     /** Returns the names of either all events or all commands. */
     Set<String> messageNames(final boolean events) {
-        final Set<String> names = new LinkedHashSet<>();
-        recordable().map(tokens -> tokens.get(0)).filter(token -> events == token.id() >= FIRST_EVENT)
-            .forEach(token -> names.add(token.name()));
-        return names;
+        return new LinkedHashSet<>(namesById(events ? Template.EVENTS : Template.COMMANDS).values());
     }
 
-    private Stream<List<Token>> recordable() {
-        return ir.messages().stream().filter(tokens -> tokens.get(0).id() < FIRST_SNAPSHOT)
-            .sorted(Comparator.comparingInt(tokens -> tokens.get(0).id()));
+    private Map<Integer, String> namesById(final List<Template> templates) {
+        final Map<Integer, String> names = new TreeMap<>();
+        templates.forEach(template -> names.put(template.id(), ir.getMessage(template.id()).get(0).name()));
+        return names;
     }
 
     private List<Token> tokensOf(final DirectBuffer buffer, final int offset, final int length) {
