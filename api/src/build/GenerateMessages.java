@@ -19,17 +19,89 @@ import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
 
 /**
- * A build step: generates the table of templates, the event dispatcher and the simple command classes from the schema.
- * The schema's first comment defines the facts that it reads.
+ * A build step: generates the table of templates, the event dispatcher, the simple command classes and the accessors of
+ * reused padding from the schema. The schema's first comment defines the facts that it reads.
  */
 public final class GenerateMessages {
     private static final int LAST_COMMAND_ID = 999;
-    private static final Pattern FACT = Pattern.compile(
-        "logicVersion=\\d+|unnumbered|memo|replicated|outsideEngine|generateClass|response=\\w+|default\\.\\w+=\\w+");
+    private static final Pattern FACT = Pattern.compile("logicVersion=\\d+|unnumbered|memo|replicated|outsideEngine"
+        + "|generateClass|response=\\w+|(default|name)\\.\\w+=\\w+");
     private static final Pattern PADDING = Pattern.compile("pad\\d");
     private static final Pattern CODEC = Pattern.compile("\\b[A-Z]\\w+(En|De)coder\\b");
+    /** The placeholders are the decoders, the cases of the outer switch, and the methods that those call. */
+    private static final String DISPATCHER = """
+        import io.everbook.protocol.Reason;
+        import org.agrona.DirectBuffer;
+
+        /**
+         * Decodes events and calls the corresponding method of an {@link EventListener} for each.
+         *
+         * <p>An event consists of a message header and a fixed-length block, so its length is the header length
+         * plus the block length in the header. The events of a record are contiguous. Unknown templates are
+         * skipped, so that an older reader can process the events of a newer engine. This class is not thread safe
+         * and does not allocate memory after construction.
+         */
+        public final class EventDispatcher {
+            /** Every terminal response has its command's number in the same place. */
+            private static final int COMMAND_NUMBER = CommandRejectedDecoder.commandNumberEncodingOffset();
+
+            private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+            private final EventHeaderDecoder event = new EventHeaderDecoder();
+        %s
+            /** Creates a dispatcher. */
+            public EventDispatcher() {
+            }
+
+            /**
+             * Dispatches every event in a range of bytes.
+             *
+             * @param buffer the buffer that contains the events.
+             * @param offset the offset of the first event's message header.
+             * @param length the total length of the events in bytes.
+             * @param listener the listener to call.
+             */
+            public void dispatchAll(
+                final DirectBuffer buffer, final int offset, final int length, final EventListener listener) {
+                int position = offset;
+                while (position < offset + length) {
+                    position += dispatch(buffer, position, listener);
+                }
+            }
+
+            /**
+             * Dispatches one event.
+             *
+             * @param buffer the buffer that contains the event.
+             * @param offset the offset of the event's message header.
+             * @param listener the listener to call.
+             * @return the event's length in bytes, message header included.
+             */
+            public int dispatch(final DirectBuffer buffer, final int offset, final EventListener listener) {
+                header.wrap(buffer, offset);
+                final int templateId = header.templateId();
+                switch (templateId / 10) {
+        %s        }
+                reportIfDecided(templateId, buffer, offset, listener);
+                return MessageHeaderDecoder.ENCODED_LENGTH + header.blockLength();
+            }
+
+            private void reportIfDecided(
+                final int templateId, final DirectBuffer buffer, final int offset, final EventListener listener) {
+                final int block = offset + MessageHeaderDecoder.ENCODED_LENGTH;
+                event.wrap(buffer, block);
+                if (header.blockLength() >= COMMAND_NUMBER + Long.BYTES && event.flags().terminal()) {
+                    final boolean isRejected = templateId == CommandRejectedDecoder.TEMPLATE_ID;
+                    listener.onCommandDecided(
+                        buffer.getLong(block + COMMAND_NUMBER, CommandRejectedDecoder.BYTE_ORDER),
+                        isRejected ? commandRejected.reason() : Reason.NONE,
+                        event.sequence());
+                }
+            }
+        %s}
+        """;
 
     private final Element schema;
+    private final List<Message> messages;
     private final List<Message> commands;
     private final List<Message> events;
     private final Map<String, String> sources = new TreeMap<>();
@@ -51,7 +123,7 @@ public final class GenerateMessages {
 
     private GenerateMessages(final Element schema) {
         this.schema = schema;
-        final List<Message> messages = elements(schema, "sbe:message").map(GenerateMessages::message).toList();
+        messages = elements(schema, "sbe:message").map(GenerateMessages::message).toList();
         commands = messages.stream().filter(message -> message.id < 100 || message.id >= 500).toList();
         events = messages.stream().filter(message -> message.id >= 100 && message.id < 200).toList();
     }
@@ -62,6 +134,7 @@ public final class GenerateMessages {
             .newDocumentBuilder().parse(Path.of(args[0]).toFile()).getDocumentElement());
         generator.addTemplates();
         generator.addDispatcher();
+        generator.addNamedFields();
         generator.commands.stream().filter(command -> command.is("generateClass")).forEach(generator::addCommand);
         generator.write(Path.of(args[1], "io/everbook/api"));
     }
@@ -132,76 +205,7 @@ public final class GenerateMessages {
         final Map<Integer, List<Message>> groups = published.stream()
             .collect(Collectors.groupingBy(event -> event.id / 10, TreeMap::new, Collectors.toList()));
         final List<Integer> tens = List.copyOf(groups.keySet());
-        add("EventDispatcher", """
-            import io.everbook.protocol.Reason;
-            import org.agrona.DirectBuffer;
-
-            /**
-             * Decodes events and calls the corresponding method of an {@link EventListener} for each.
-             *
-             * <p>An event consists of a message header and a fixed-length block, so its length is the header length
-             * plus the block length in the header. The events of a record are contiguous. Unknown templates are
-             * skipped, so that an older reader can process the events of a newer engine. This class is not thread safe
-             * and does not allocate memory after construction.
-             */
-            public final class EventDispatcher {
-                /** Every terminal response has its command's number in the same place. */
-                private static final int COMMAND_NUMBER = CommandRejectedDecoder.commandNumberEncodingOffset();
-
-                private final MessageHeaderDecoder header = new MessageHeaderDecoder();
-                private final EventHeaderDecoder event = new EventHeaderDecoder();
-            %s
-                /** Creates a dispatcher. */
-                public EventDispatcher() {
-                }
-
-                /**
-                 * Dispatches every event in a range of bytes.
-                 *
-                 * @param buffer the buffer that contains the events.
-                 * @param offset the offset of the first event's message header.
-                 * @param length the total length of the events in bytes.
-                 * @param listener the listener to call.
-                 */
-                public void dispatchAll(
-                    final DirectBuffer buffer, final int offset, final int length, final EventListener listener) {
-                    int position = offset;
-                    while (position < offset + length) {
-                        position += dispatch(buffer, position, listener);
-                    }
-                }
-
-                /**
-                 * Dispatches one event.
-                 *
-                 * @param buffer the buffer that contains the event.
-                 * @param offset the offset of the event's message header.
-                 * @param listener the listener to call.
-                 * @return the event's length in bytes, message header included.
-                 */
-                public int dispatch(final DirectBuffer buffer, final int offset, final EventListener listener) {
-                    header.wrap(buffer, offset);
-                    final int templateId = header.templateId();
-                    switch (templateId / 10) {
-            %s        }
-                    reportIfDecided(templateId, buffer, offset, listener);
-                    return MessageHeaderDecoder.ENCODED_LENGTH + header.blockLength();
-                }
-
-                private void reportIfDecided(
-                    final int templateId, final DirectBuffer buffer, final int offset, final EventListener listener) {
-                    final int block = offset + MessageHeaderDecoder.ENCODED_LENGTH;
-                    event.wrap(buffer, block);
-                    if (header.blockLength() >= COMMAND_NUMBER + Long.BYTES && event.flags().terminal()) {
-                        final boolean isRejected = templateId == CommandRejectedDecoder.TEMPLATE_ID;
-                        listener.onCommandDecided(
-                            buffer.getLong(block + COMMAND_NUMBER, CommandRejectedDecoder.BYTE_ORDER),
-                            isRejected ? commandRejected.reason() : Reason.NONE,
-                            event.sequence());
-                    }
-                }
-            %s}
-            """.formatted(
+        add("EventDispatcher", DISPATCHER.formatted(
             join(published, "", event ->
                 "    private final %1$sDecoder %2$s = new %1$sDecoder();\n".formatted(event.name, lower(event.name))),
             join(tens, "",
@@ -221,6 +225,51 @@ public final class GenerateMessages {
                         case %1$sDecoder.TEMPLATE_ID ->
                             listener.on%1$s(%2$s.wrapAndApplyHeader(buffer, offset, header));
             """.formatted(event.name, lower(event.name))));
+    }
+
+    private void addNamedFields() {
+        add("internal/NamedFields", """
+
+            /** Reads and writes the fields that were released as padding and now carry data, under meaningful names. */
+            public final class NamedFields {
+                private NamedFields() {
+                }
+            %s}
+            """.formatted(join(messages, "", GenerateMessages::accessors)));
+    }
+
+    private static String accessors(final Message message) {
+        return join(message.facts.keySet().stream().filter(fact -> fact.startsWith("name.")).toList(), "",
+            fact -> accessors(message, fact.substring("name.".length()), message.facts.get(fact)));
+    }
+
+    private static String accessors(final Message message, final String field, final String name) {
+        final boolean isByte = elements(message.element, "field")
+            .anyMatch(any -> field.equals(any.getAttribute("name")) && "pad8".equals(any.getAttribute("type")));
+        return """
+
+                /**
+                 * {@return the value of {@code %3$s}}
+                 *
+                 * @param message the message.
+                 */
+                public static %4$s %2$s(final %1$sDecoder message) {
+                    return message.%3$s();
+                }
+
+                /**
+                 * Sets {@code %3$s}.
+                 *
+                 * @param message the message.
+                 * @param %2$s the value.
+                 * @return the message.
+                 */
+                public static %1$sEncoder %2$s(final %1$sEncoder message, final %4$s %2$s) {
+                    message.%3$s(%2$s);
+                    return message;
+                }
+            """.formatted(message.name, name, PADDING.matcher(field).matches() ? field : "header()." + field,
+            isByte ? "short" : "int");
     }
 
     private void addCommand(final Message command) {

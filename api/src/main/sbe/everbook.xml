@@ -29,6 +29,8 @@
     generateClass    The build generates the command's class, with one setter for each field or choice of a set.
     response=EVENT   The event that confirms the command, for the Javadoc of that class.
     default.FIELD=V  The value of a field of that class until it is set, instead of zero.
+    name.FIELD=NAME  Padding, or a reserved field of the header, that now carries data. The field keeps its released
+                     name, and the generated class NamedFields reads and writes it under the new one.
 
   api/src/build/GenerateMessages.java reads these facts, and takes the Javadoc from the descriptions. MessagesPageTest
   generates docs/reference/messages.md from both.
@@ -562,7 +564,7 @@
 
   <!-- Commands -->
   <sbe:message name="Logon" id="1" semanticType="ANY" description="Binds a session to the connection on which the command arrives. It is unnumbered.">
-    <?everbook logicVersion=1 unnumbered?>
+    <?everbook logicVersion=1 unnumbered name.reserved2=generation?>
     <field name="header" id="1" type="commandHeader"/>
   </sbe:message>
   <sbe:message name="TestRequest" id="2" semanticType="ANY" description="Requests the session's latest command and event numbers. It is unnumbered.">
@@ -772,7 +774,7 @@
     <field name="pad3" id="6" type="pad32"/>
   </sbe:message>
   <sbe:message name="ConnectionOpened" id="30" semanticType="LOG" description="Records that a client has connected and authenticated.">
-    <?everbook logicVersion=1?>
+    <?everbook logicVersion=1 name.pad1=key?>
     <field name="header" id="1" type="commandHeader"/>
     <field name="connection" id="2" type="id64"/>
     <field name="participant" id="3" type="id32" description="The participant as which the connection authenticated."/>
@@ -796,7 +798,7 @@
   </sbe:message>
 
   <sbe:message name="SiteReport" id="33" semanticType="SITE" description="Records a site's checksums and supported logic version, for the other sites to compare. It is unnumbered, and has no event unless it selects the logic version of a new exchange.">
-    <?everbook logicVersion=1?>
+    <?everbook logicVersion=1 name.pad1=policyHash name.reserved2=initialLogicVersion?>
     <field name="header" id="1" type="commandHeader"/>
     <field name="reportedSequence" id="2" type="id64"/>
     <field name="chain" id="3" type="hash64" description="The checksum of the record at the reported sequence (design rule 11)."/>
@@ -878,7 +880,7 @@
     <field name="pad3" id="6" type="pad32"/>
   </sbe:message>
   <sbe:message name="DefineKey" id="48" semanticType="SYSTEM ENROL" sinceVersion="2" description="Adds a key to a participant, or replaces its key of the same name.">
-    <?everbook logicVersion=3 replicated?>
+    <?everbook logicVersion=3 replicated name.pad1=furtherRights?>
     <field name="header" id="1" type="commandHeader"/>
     <field name="name" id="2" type="keyName"/>
     <field name="proof" id="3" type="keyText" description="ed25519:PUBLIC, or pbkdf2:ITERATIONS:SALT:HASH; bytes in hexadecimal."/>
@@ -1328,6 +1330,7 @@
     <field name="instrument" id="8" type="id32"/>
   </sbe:message>
   <sbe:message name="OrderAccepted" id="111" description="Confirms a new order and gives its order id.">
+    <?everbook name.pad1=holder?>
     <field name="header" id="1" type="eventHeader"/>
     <field name="commandNumber" id="2" type="count64"/>
     <field name="orderId" id="3" type="id64"/>
@@ -2059,6 +2062,7 @@
     <field name="result" id="4" type="count32" description="0 complete, 1 this site has not reached 'toSequence' yet, 2 refused, 3 no such events, 4 deleted from this site's journal."/>
   </sbe:message>
   <sbe:message name="ReturnAddress" id="304" description="The requester's credentials and response address. It precedes a request in the same message.">
+    <?everbook name.pad1=generation?>
     <field name="responseStream" id="1" type="id32"/>
     <field name="pad1" id="2" type="pad32" description="The newest generation that the requester knows. Sites of an older generation do not respond."/>
     <data name="responseChannel" id="3" type="varDataEncoding"/>
@@ -2305,6 +2309,7 @@
     <field name="pad2" id="5" type="pad32"/>
   </sbe:message>
   <sbe:message name="FeedTrade" id="412" description="A trade.">
+    <?everbook name.pad1=tradeFlags?>
     <field name="header" id="1" type="feedHeader"/>
     <field name="tradeId" id="2" type="id64" description="The trade's number within the instrument, from 1."/>
     <field name="price" id="3" type="price"/>
@@ -2345,6 +2350,7 @@
     <field name="header" id="1" type="feedHeader"/>
   </sbe:message>
   <sbe:message name="MissedTrade" id="417" sinceVersion="2" description="The content of an earlier FeedTrade or FeedTradeBusted.">
+    <?everbook name.pad1=tradeFlags?>
     <field name="sequence" id="1" type="id64" description="The sequence of the record."/>
     <field name="timeNs" id="2" type="timeNs" description="Engine time of the record."/>
     <field name="tradeId" id="3" type="id64" description="The trade's number within the instrument, from 1."/>
@@ -2515,6 +2521,7 @@
     <field name="epoch" id="5" type="id64"/>
   </sbe:message>
   <sbe:message name="DropCopyRequest" id="452" description="Starts a subscription, or restarts it after a gap.">
+    <?everbook name.pad1=options?>
     <field name="fromExecutionId" id="1" type="id64" description="The first execution id requested, from 1."/>
     <field name="participant" id="2" type="id32" description="The firm; 0: every firm."/>
     <field name="session" id="3" type="id32" description="0: every session of the firm."/>

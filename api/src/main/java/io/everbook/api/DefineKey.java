@@ -1,5 +1,6 @@
 package io.everbook.api;
 
+import io.everbook.api.internal.NamedFields;
 import io.everbook.protocol.CommandHeaderEncoder;
 import io.everbook.protocol.DefineKeyEncoder;
 import io.everbook.protocol.MessageHeaderEncoder;
@@ -131,7 +132,7 @@ public final class DefineKey extends Command<DefineKey> {
         encoder.wrapAndApplyHeader(buffer, offset, messageHeader)
             .participant(participant).name(name).proof(proof).networks(networks).expireTimeNs(expireTimeNs);
         buffer.putByte(encoder.offset() + DefineKeyEncoder.rightsEncodingOffset(), (byte) rights);
-        encoder.pad1((short) (rights >>> Byte.SIZE));
+        NamedFields.furtherRights(encoder, (short) (rights >>> Byte.SIZE));
         for (int i = 0; i < sessions.length; i++) {
             encoder.sessions(i, sessions[i]);
         }

@@ -4,14 +4,15 @@ import io.everbook.api.Epoch;
 import io.everbook.api.KeyRight;
 import io.everbook.api.ParticipantKey;
 import io.everbook.api.internal.Feature;
+import io.everbook.api.internal.NamedFields;
 import io.everbook.engine.command.IncomingCommand;
 import io.everbook.engine.event.EventPublisher;
 import io.everbook.engine.partition.EngineState;
 import io.everbook.engine.session.Connections;
 import io.everbook.engine.session.Session;
-import io.everbook.protocol.CommandHeaderDecoder;
 import io.everbook.protocol.ConnectionClosedDecoder;
 import io.everbook.protocol.ConnectionOpenedDecoder;
+import io.everbook.protocol.LogonDecoder;
 import io.everbook.protocol.Reason;
 import io.everbook.protocol.TermStartedDecoder;
 
@@ -28,7 +29,7 @@ public final class Logons {
     private final EventPublisher publisher;
     private final ConnectionOpenedDecoder opened = new ConnectionOpenedDecoder();
     private final ConnectionClosedDecoder closed = new ConnectionClosedDecoder();
-    private final CommandHeaderDecoder header = new CommandHeaderDecoder();
+    private final LogonDecoder logon = new LogonDecoder();
     private final TermStartedDecoder term = new TermStartedDecoder();
 
     /** Creates the handler. */
@@ -60,7 +61,8 @@ public final class Logons {
     }
 
     private void restate(final IncomingCommand command) {
-        final int known = header.wrap(command.buffer(), command.bodyOffset()).reserved2();
+        logon.wrap(command.buffer(), command.bodyOffset(), LogonDecoder.BLOCK_LENGTH, command.version());
+        final int known = NamedFields.generation(logon);
         if (state.succession().hasEnds() && known < Epoch.generation(state.epoch())) {
             publisher.restated(command, known);
         }
@@ -91,7 +93,7 @@ public final class Logons {
      */
     public void connectionOpened(final IncomingCommand command) {
         opened.wrap(command.buffer(), command.bodyOffset(), ConnectionOpenedDecoder.BLOCK_LENGTH, 1);
-        final int key = state.areKeysState() ? opened.pad1() : 0;
+        final int key = state.areKeysState() ? NamedFields.key(opened) : 0;
         if (opened.connection() != 0 && state.access().admits(opened.participant(), key, state.timeNs())) {
             connections.open(opened.connection(), opened.participant(), key);
         }
