@@ -1,6 +1,7 @@
 package io.everbook;
 
 import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.junit.AnalyzeClasses;
@@ -17,10 +18,10 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
@@ -44,10 +45,23 @@ class ModulesTest {
     private static final DescribedPredicate<JavaClass> PORTABLE = not(belongToAnyOf(Platform.class)
         .or(resideInAnyPackage("io.everbook.testkit.fault..", "io.everbook.testkit.verify..")));
     private static final Pattern LINUX_PATH = Pattern.compile("/(proc|sys|dev/shm)(?![a-z])");
-    /** From the top down. The root package holds both entry points and value types, so it has no place here. */
+    private static final String SITE = "io.everbook.site";
+    /**
+     * From the top down, with the sub-packages in lower case. The promised types cannot leave the root package, so its
+     * types are placed by name. The names in one entry may use each other.
+     */
     private static final List<String> SITE_LAYERS = List.of(
-        "lifecycle", "promotion", "health", "service", "recovery", "inquiry", "query", "consensus", "log", "driver",
-        "state", "idle", "replication", "protocol", "generation", "config", "access", "validation", "aeron");
+        // The entry points.
+        "Site BareSite SiteBeginning SiteRepair SiteRules SiteSeed SiteStatuses SiteSurvey Switchover",
+        "lifecycle", "SiteService", "promotion", "health", "service", "recovery", "inquiry", "query", "consensus",
+        "log", "driver", "ParticipantAuthenticator", "state",
+        // The configuration and the status, whose promised signatures name each other.
+        "SiteConfig SiteProperties SiteTopology Agreement KnownSites ClusterSecret Participants Quarantine"
+            + " ReaderSettings SiteList PeerStatus CommandStage",
+        "metrics", "idle", "replication", "protocol", "generation", "config", "access", "validation", "aeron",
+        // The values that need nothing else of a site.
+        "Difference GrayLimits Halt IpEndpoint IpOnlyResolver MoneyStatus OutcomeLimits ReaderKind SiteClock"
+            + " SiteDurability SiteMember SiteTimers SnapshotRule StandbySettings StandbyStatus TimerProfile");
 
     @ArchTest
     static final LayeredArchitecture PACKAGES_POINT_ONE_WAY = layeredArchitecture()
@@ -176,13 +190,25 @@ class ModulesTest {
 
     @ArchTest
     void shouldLetSitePackagesDependOnlyOnLowerLayers(final JavaClasses all) {
-        final String[] layers = SITE_LAYERS.stream().map(name -> "io.everbook.site." + name + "..")
-            .toArray(String[]::new);
-        classes().that().resideInAPackage("io.everbook.site.*..").should().resideInAnyPackage(layers).check(all);
-        for (int i = 1; i < layers.length; i++) {
-            noClasses().that().resideInAnyPackage(Arrays.copyOfRange(layers, i, layers.length))
-                .should().dependOnClassesThat().resideInAPackage(layers[i - 1]).check(all);
-        }
+        final List<JavaClass> site = all.that(resideInAnyPackage(SITE + "..")).stream()
+            .filter(type -> !type.getSimpleName().equals("package-info")).toList();
+
+        assertThat(site.stream().map(ModulesTest::sitePart).distinct()).as("the names in SITE_LAYERS")
+            .containsExactlyInAnyOrder(String.join(" ", SITE_LAYERS).split(" "));
+        assertThat(site.stream().flatMap(type -> type.getDirectDependenciesFromSelf().stream())
+            .filter(use -> use.getTargetClass().getBaseComponentType().getName().startsWith(SITE + "."))
+            .filter(use -> siteLayer(use.getTargetClass()) < siteLayer(use.getOriginClass()))
+            .map(Dependency::getDescription)).as("dependencies that point upwards").isEmpty();
+    }
+
+    private static int siteLayer(final JavaClass type) {
+        return IntStream.range(0, SITE_LAYERS.size())
+            .filter(i -> List.of(SITE_LAYERS.get(i).split(" ")).contains(sitePart(type))).findFirst().orElseThrow();
+    }
+
+    /** Returns a type's sub-package, or the name of its top-level type if it is in the root package. */
+    private static String sitePart(final JavaClass type) {
+        return type.getBaseComponentType().getName().substring(SITE.length() + 1).split("[.$]")[0];
     }
 
     @ArchTest

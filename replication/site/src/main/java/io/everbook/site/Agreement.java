@@ -2,7 +2,7 @@ package io.everbook.site;
 
 import io.everbook.api.internal.Internal;
 import io.everbook.client.Credentials;
-import io.everbook.site.driver.SiteDriver;
+import io.everbook.client.connection.Mtu;
 
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -34,7 +34,7 @@ public final class Agreement {
             .append("durability=").append(config.durability()).append('\n')
             .append("divergence.interval=").append(TimeUnit.NANOSECONDS.toMillis(config.divergenceIntervalNs()))
             .append("\nlog.termLength=").append(config.logTermLength()).append('\n')
-            .append("log.mtuLength=").append(SiteDriver.MTU_LENGTH).append('\n')
+            .append("log.mtuLength=").append(Mtu.MAX_FRAME).append('\n')
             .append("log.batches=1\n")
             .append(config.clusterSecret().canonical())
             .append(config.participants().canonical(LENGTH_MAX - text.length()))

@@ -4,12 +4,9 @@ import io.everbook.api.internal.Internal;
 import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.protocol.SiteStatusDecoder;
 import io.everbook.site.generation.PromotionBlocker;
+import io.everbook.site.metrics.MoneyMetrics;
+import io.everbook.site.metrics.StatusMetrics;
 import io.everbook.site.protocol.Beacon;
-import io.everbook.site.state.KnownSites;
-import io.everbook.site.state.MoneyMetrics;
-import io.everbook.site.state.RoleProbe;
-import io.everbook.site.state.Roster;
-import io.everbook.site.state.StatusMetrics;
 import org.agrona.DirectBuffer;
 
 import java.nio.charset.StandardCharsets;
@@ -197,7 +194,7 @@ public record PeerStatus(
      * @return true if the site reported that role.
      */
     public boolean leads() {
-        return role == RoleProbe.LEADER;
+        return role == Beacon.LEADER;
     }
 
     /**
@@ -206,7 +203,7 @@ public record PeerStatus(
      * @return STARTING, FOLLOWER, CANDIDATE, LEADER, STANDBY or SUPERSEDED; UNKNOWN for any other code.
      */
     public String roleName() {
-        return RoleProbe.name(role);
+        return Beacon.roleName(role);
     }
 
     /** {@return the newest generation that the site knows of; its records may not have reached it yet} */
@@ -220,7 +217,7 @@ public record PeerStatus(
      * @param config the configuration of any site.
      */
     public List<SiteMember> members(final SiteConfig config) {
-        return generation() == 0 ? config.members() : Roster.among(
+        return generation() == 0 ? config.members() : KnownSites.among(
             KnownSites.union(SiteList.toldBy(this).sites(), config.known().ever()), figures.get(MEMBERS).intValue());
     }
 

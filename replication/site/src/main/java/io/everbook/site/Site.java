@@ -23,6 +23,7 @@ import org.agrona.CloseHelper;
 import org.agrona.concurrent.EpochNanoClock;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -277,13 +278,27 @@ public final class Site implements AutoCloseable {
         readers = ReaderLauncher.launchConfigured(resources.config);
         warmUp();
         resources.launchDriver();
-        duties.start();
+        final boolean isStandby = duties.start();
+        if (isStandby && !resources.warmsUp()) {
+            // This only loads a member's classes, which a promotion would otherwise wait for.
+            warmUp(resources.config, 0);
+        }
+    }
+
+    /** Trades on a temporary exchange, and returns the number of commands. */
+    static long warmUp(final SiteConfig config, final long tradingNs) {
+        return JitWarmUp.run(config, tradingNs, (temporary, work) -> {
+            try (Site site =
+                launch(temporary, StopPoints.NONE, status -> { }, new PrintStream(OutputStream.nullOutputStream()))) {
+                return work.applyAsLong(site::sequence);
+            }
+        });
     }
 
     private void warmUp() {
         if (resources.warmsUp()) {
             resources.reporter.say("role=STARTING warming up");
-            final long commands = JitWarmUp.run(resources.config, resources.config.warmUpNs());
+            final long commands = warmUp(resources.config, resources.config.warmUpNs());
             resources.reporter.say("role=STARTING warmed up by " + commands + " commands");
         }
     }

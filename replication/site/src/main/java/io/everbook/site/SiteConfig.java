@@ -9,7 +9,6 @@ import io.everbook.engine.MatchingEngine;
 import io.everbook.journal.JournalCycle;
 import io.everbook.site.config.ConfigValues;
 import io.everbook.site.idle.CpuPlan;
-import io.everbook.site.state.KnownSites;
 
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -499,7 +498,7 @@ public final class SiteConfig {
         require(!secretDigests.isEmpty(), "no auth.<participant> is set, so no client could connect; set at least one");
         participants = Participants.of(secretDigests);
         quarantine = Quarantine.load(directory);
-        known = new KnownSites(this);
+        known = new KnownSites(topology(), directory, clusterSecret);
         engine = engine.amongSites();
         agreement = Agreement.render(this);
         return this;

@@ -1,14 +1,10 @@
 package io.everbook.site;
 
 import io.everbook.api.EverbookException;
-import io.everbook.api.EverbookException.Category;
-import io.everbook.api.internal.Internal;
-import io.everbook.files.PrivateDirectories;
 import io.everbook.logging.Log;
 import io.everbook.site.generation.Generation;
-import io.everbook.site.generation.SyncedFile;
-import io.everbook.site.state.KnownSites;
 import io.everbook.site.state.Roster;
+import io.everbook.site.state.Seed;
 import io.everbook.site.state.SiteDirectory;
 
 import java.io.IOException;
@@ -34,61 +30,10 @@ import java.util.stream.Stream;
  */
 public final class SiteSeed {
     private static final Log LOGGER = Log.of(SiteSeed.class);
-    private static final String FILE = "seed";
     private static final String EVIDENCE = "evidence-";
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
 
     private SiteSeed() {
-    }
-
-    /**
-     * The peer's state at the time of seeding, against which the site is verified.
-     *
-     * @param peer the peer's name.
-     * @param sequence of a record.
-     * @param chain that record's checksum.
-     * @param logStart where the peer's log begins.
-     * @param logEnd the peer's commit position.
-     * @param generation to which that log belongs.
-     * @hidden
-     */
-    @Internal
-    public record Promise(String peer, long sequence, long chain, long logStart, long logEnd, int generation) {
-        /**
-         * For a site that was not seeded.
-         *
-         * @hidden
-         */
-        @Internal
-        public static final Promise NONE = new Promise("", 0, 0, 0, 0, 0);
-
-        /**
-         * {@return this, or {@link #NONE} in another generation, whose records can differ}
-         *
-         * @param now the current generation.
-         * @hidden
-         */
-        @Internal
-        public Promise in(final Generation now) {
-            return generation == now.number() ? this : NONE;
-        }
-
-        /**
-         * Throws if the record at the promised sequence has another checksum.
-         *
-         * @param atSequence of a record.
-         * @param atChain    its chained checksum.
-         * @hidden
-         */
-        @Internal
-        public void require(final long atSequence, final long atChain) {
-            if (atSequence == sequence && atChain != chain) {
-                throw new EverbookException(Category.FATAL,
-                    "the site was seeded from " + peer + ", but at sequence " + sequence + " its chain is 0x"
-                    + Long.toHexString(atChain) + " and the chain of " + peer + " was 0x" + Long.toHexString(chain)
-                    + "; compare all sites with 'everbook status' and 'everbook journal diff'");
-            }
-        }
     }
 
     /**
@@ -126,7 +71,7 @@ public final class SiteSeed {
             keepAsEvidence(config.directory(), status.generation());
         }
         requireEmpty(config.directory());
-        write(config.directory(), status);
+        Seed.of(status).write(config.directory());
     }
 
     private static boolean isOver(final Path directory, final int generation) {
@@ -162,27 +107,6 @@ public final class SiteSeed {
         }
     }
 
-    /**
-     * {@return what the seed promised, or {@link Promise#NONE}}
-     *
-     * @param directory of the site.
-     * @hidden
-     */
-    @Internal
-    public static Promise read(final Path directory) {
-        final Path file = directory.resolve(FILE);
-        try {
-            if (!Files.exists(file)) {
-                return Promise.NONE;
-            }
-            final String[] words = Files.readString(file).trim().split(" ");
-            return new Promise(words[0], Long.parseLong(words[1]), Long.parseUnsignedLong(words[2], 16),
-                Long.parseLong(words[3]), Long.parseLong(words[4]), words.length > 5 ? Integer.parseInt(words[5]) : 0);
-        } catch (final IOException | RuntimeException ex) {
-            throw new EverbookException("cannot read " + file + ": " + ex + "; remove it", ex);
-        }
-    }
-
     static void requireEmpty(final Path directory) {
         try {
             final List<Path> found = own(directory);
@@ -193,45 +117,6 @@ public final class SiteSeed {
             }
         } catch (final IOException ex) {
             throw new EverbookException("cannot read " + directory + ": " + ex, ex);
-        }
-    }
-
-    /**
-     * Records the peer's state, against which the site is verified.
-     *
-     * @param directory the site's directory.
-     * @param status the peer's status.
-     * @hidden
-     */
-    @Internal
-    public static void write(final Path directory, final PeerStatus status) {
-        write(directory, new Promise(status.name(), status.sequence(), status.chain(), status.logStart(),
-            status.commitPosition(), status.generation()));
-    }
-
-    /**
-     * Sets the end of the log to copy to 0. Once the site has voted, the same copy would lack what it acknowledged.
-     *
-     * @param directory the site's directory.
-     * @hidden
-     */
-    @Internal
-    public static void markUsed(final Path directory) {
-        final Promise seed = read(directory);
-        if (seed.logEnd() > 0) {
-            write(directory,
-                new Promise(seed.peer(), seed.sequence(), seed.chain(), seed.logStart(), 0, seed.generation()));
-        }
-    }
-
-    private static void write(final Path directory, final Promise seed) {
-        try {
-            PrivateDirectories.create(directory);
-            SyncedFile.write(directory.resolve(FILE),
-                seed.peer() + " " + seed.sequence() + " " + Long.toHexString(seed.chain()) + " "
-                    + seed.logStart() + " " + seed.logEnd() + " " + seed.generation() + "\n");
-        } catch (final IOException ex) {
-            throw new EverbookException("cannot write to " + directory + ": " + ex, ex);
         }
     }
 }

@@ -6,7 +6,6 @@ import io.aeron.driver.ThreadingMode;
 import io.everbook.api.EverbookException;
 import io.everbook.site.driver.PrivateDrivers;
 import io.everbook.site.inquiry.StatusInquiry;
-import io.everbook.site.state.KnownSites;
 import org.agrona.CloseHelper;
 
 import java.util.List;

@@ -17,6 +17,7 @@ import io.everbook.site.service.LeaderMoves;
 import io.everbook.site.service.SiteRecords;
 import io.everbook.site.state.FailureLog;
 import io.everbook.site.state.Roster;
+import io.everbook.site.state.Seed;
 import io.everbook.site.state.SiteDirectory;
 import io.everbook.site.state.SiteParts;
 import io.everbook.site.state.SiteState;
@@ -75,7 +76,7 @@ public final class LoneLeader implements AutoCloseable {
         service = new SiteService(
             snapshot -> SiteRecords.open(config, files, parts, state, snapshot), state, stopPoints,
             new FailureLog(directory, Log.to(System.err)),
-            new DivergenceWatch(config, Roster.of(config), what -> { }, SiteSeed.Promise.NONE),
+            new DivergenceWatch(config.divergenceIntervalNs(), Roster.of(config), what -> { }, Seed.NONE),
             // Without snapshots by the clock, the only timers are those of the engine.
             new LogSnapshots(new SnapshotRule(0, 2), files.cluster(), files.journal()),
             new LeaderMoves(new SiteClock(), () -> { }),

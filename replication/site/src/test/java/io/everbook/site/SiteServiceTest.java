@@ -13,6 +13,7 @@ import io.everbook.site.service.EgressStreams;
 import io.everbook.site.service.LeaderMoves;
 import io.everbook.site.state.FailureLog;
 import io.everbook.site.state.Roster;
+import io.everbook.site.state.Seed;
 import io.everbook.site.state.SiteState;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeEach;
@@ -51,7 +52,7 @@ class SiteServiceTest {
                 throw new EverbookException("the disk is gone");
             },
             new SiteState(), StopPoints.NONE, new FailureLog(failures, Log.to(new PrintStream(errors))),
-            new DivergenceWatch(new SiteConfig(), Roster.of(new SiteConfig()), what -> { }, SiteSeed.Promise.NONE),
+            new DivergenceWatch(0, Roster.of(new SiteConfig()), what -> { }, Seed.NONE),
             new LogSnapshots(SnapshotRule.DEFAULT, failures, failures),
             new LeaderMoves(new SiteClock(), () -> { }),
             new ClusterSide(cluster -> () -> 0, cluster -> new EgressStreams(cluster, "", "")),

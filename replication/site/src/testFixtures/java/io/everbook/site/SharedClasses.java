@@ -1,6 +1,5 @@
 package io.everbook.site;
 
-import io.everbook.site.lifecycle.JitWarmUp;
 import org.agrona.IoUtil;
 
 import java.io.File;
@@ -29,7 +28,7 @@ final class SharedClasses {
 
     /** Loads what a site does. */
     public static void main(final String[] args) {
-        JitWarmUp.run(new SiteConfig().directory(Path.of(args[0])).aeronDirectory(args[0] + "/aeron"), TRADING_NS);
+        Site.warmUp(new SiteConfig().directory(Path.of(args[0])).aeronDirectory(args[0] + "/aeron"), TRADING_NS);
     }
 
     /** In place of the class path. */

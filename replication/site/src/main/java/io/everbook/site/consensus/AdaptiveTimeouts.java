@@ -3,7 +3,7 @@ package io.everbook.site.consensus;
 import io.everbook.logging.Log;
 import io.everbook.site.SiteTimers;
 import io.everbook.site.TimerProfile;
-import io.everbook.site.state.StatusMetrics;
+import io.everbook.site.metrics.StatusMetrics;
 
 import java.util.concurrent.TimeUnit;
 

@@ -41,7 +41,7 @@ public final class LogWarmUp {
 
     static boolean run(final SiteConfig config, final long timeoutNs) {
         final String host = config.self().archiveHost();
-        try (Aeron aeron = InquiryClient.connect(config, "rehearsal");
+        try (Aeron aeron = InquiryClient.connect(config.aeronDirectory(), "rehearsal");
             Subscription follower = aeron.addSubscription("aeron:udp?endpoint=" + host + ":0", STREAM);
             ExclusivePublication leader = aeron.addExclusivePublication(
                 "aeron:udp?control-mode=manual|term-length=64k|control=" + host + ":0", STREAM)) {

@@ -3,9 +3,9 @@ package io.everbook.site.driver;
 import io.aeron.AeronCounters;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.status.SystemCounterDescriptor;
+import io.everbook.site.metrics.StatusMetrics;
 import io.everbook.site.state.CounterIds;
 import io.everbook.site.state.JvmMetrics;
-import io.everbook.site.state.StatusMetrics;
 import org.agrona.concurrent.status.CountersManager;
 
 import java.util.concurrent.TimeUnit;

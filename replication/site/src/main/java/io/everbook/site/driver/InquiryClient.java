@@ -4,7 +4,6 @@ import io.aeron.Aeron;
 import io.everbook.api.EverbookException;
 import io.everbook.logging.Log;
 import io.everbook.site.Halt;
-import io.everbook.site.SiteConfig;
 import io.everbook.site.state.DeletedLog;
 import io.everbook.site.state.FatalSiteError;
 import io.everbook.site.state.SiteErrors;
@@ -19,26 +18,26 @@ public final class InquiryClient {
     }
 
     /** A short-lived client that the caller drives, and that throws a fatal error to the caller. */
-    public static Aeron connect(final SiteConfig config, final String name) {
-        return connect(config, name, status -> {
+    public static Aeron connect(final String aeronDirectory, final String name) {
+        return connect(aeronDirectory, name, status -> {
             throw new FatalSiteError(new EverbookException(
                 EverbookException.Category.FATAL, "the Aeron client '" + name + "' failed; the reason was logged"));
         });
     }
 
     /** Connects a client that runs in its owner's duty cycle. */
-    public static Aeron connect(final SiteConfig config, final String name, final Halt halt) {
-        return Aeron.connect(context(config, name, halt).useConductorAgentInvoker(true));
+    public static Aeron connect(final String aeronDirectory, final String name, final Halt halt) {
+        return Aeron.connect(context(aeronDirectory, name, halt).useConductorAgentInvoker(true));
     }
 
     /** Connects a client with its own thread, for an owner that may be busy for longer than the driver's timeout. */
-    public static Aeron connectUnattended(final SiteConfig config, final String name, final Halt halt) {
-        return Aeron.connect(context(config, name, halt));
+    public static Aeron connectUnattended(final String aeronDirectory, final String name, final Halt halt) {
+        return Aeron.connect(context(aeronDirectory, name, halt));
     }
 
-    private static Aeron.Context context(final SiteConfig config, final String name, final Halt halt) {
+    private static Aeron.Context context(final String aeronDirectory, final String name, final Halt halt) {
         return new Aeron.Context()
-            .aeronDirectoryName(config.aeronDirectory())
+            .aeronDirectoryName(aeronDirectory)
             .clientName(name)
             .errorHandler(new SiteErrors(name, LOGGER, halt, new DeletedLog()));
     }

@@ -4,8 +4,8 @@ import io.aeron.Aeron;
 import io.everbook.logging.Log;
 import io.everbook.site.TimerProfile;
 import io.everbook.site.driver.ReceiverLiveness;
+import io.everbook.site.metrics.StatusMetrics;
 import io.everbook.site.state.ClientStream;
-import io.everbook.site.state.StatusMetrics;
 
 import java.util.Collection;
 import java.util.HashMap;

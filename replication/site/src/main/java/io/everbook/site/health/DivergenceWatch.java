@@ -3,9 +3,8 @@ package io.everbook.site.health;
 import io.everbook.api.EverbookException;
 import io.everbook.api.EverbookException.Category;
 import io.everbook.protocol.SiteReportDecoder;
-import io.everbook.site.SiteConfig;
-import io.everbook.site.SiteSeed;
 import io.everbook.site.state.Roster;
+import io.everbook.site.state.Seed;
 
 import java.util.concurrent.TimeUnit;
 
@@ -27,23 +26,24 @@ public final class DivergenceWatch {
 
     private final Contradictions chains;
     private final Contradictions hashes;
-    private final SiteConfig config;
+    private final int self;
+    private final long timeoutNs;
     private final Complaint complaint;
-    private final SiteSeed.Promise promise;
+    private final Seed promise;
     private volatile long differing;
 
     /**
      * Creates a watch.
      *
-     * @param config    of the site.
-     * @param roster    of its generation.
-     * @param complaint takes what is wrong with others, in words.
-     * @param promise   what a peer had when this site was seeded from it.
+     * @param intervalNs between the sites' checksum reports.
+     * @param roster     of the site's generation.
+     * @param complaint  takes what is wrong with others, in words.
+     * @param promise    what a peer had when this site was seeded from it.
      */
-    public DivergenceWatch(
-        final SiteConfig config, final Roster roster, final Complaint complaint, final SiteSeed.Promise promise) {
+    public DivergenceWatch(final long intervalNs, final Roster roster, final Complaint complaint, final Seed promise) {
+        self = roster.self();
+        timeoutNs = Math.max(MIN_WAIT_NS, WAIT_INTERVALS * intervalNs);
         this.promise = promise;
-        this.config = config;
         this.complaint = complaint;
         chains = new Contradictions("chain", CHAINS, roster);
         hashes = new Contradictions("full hash", HASHES, roster);
@@ -85,11 +85,11 @@ public final class DivergenceWatch {
     }
 
     private void judge(final Contradictions against, final long timeNs, final int leader) {
-        if (against.count() == 0 || !against.allHaveSpoken() && timeNs - against.contradictedNs() < timeoutNs()) {
+        if (against.count() == 0 || !against.allHaveSpoken() && timeNs - against.contradictedNs() < timeoutNs) {
             return;
         }
         final long surplus = against.count() - against.holding();
-        if (surplus > 0 || surplus == 0 && leader != config.member()) {
+        if (surplus > 0 || surplus == 0 && leader != self) {
             complaint.outvoted();
             throw new EverbookException(Category.FATAL,
                 "this site has diverged from the other sites: " + against.inWords() + ". It last agreed with a peer at"
@@ -99,10 +99,6 @@ public final class DivergenceWatch {
         if (against.tellOnce()) {
             complaint.about(against.inWords());
         }
-    }
-
-    private long timeoutNs() {
-        return Math.max(MIN_WAIT_NS, WAIT_INTERVALS * config.divergenceIntervalNs());
     }
 
     /**

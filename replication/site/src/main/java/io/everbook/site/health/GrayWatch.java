@@ -1,7 +1,7 @@
 package io.everbook.site.health;
 
 import io.everbook.logging.Log;
-import io.everbook.site.SiteConfig;
+import io.everbook.site.GrayLimits;
 import io.everbook.site.SiteTimers;
 import io.everbook.site.TimerProfile;
 import io.everbook.site.protocol.Clocks;
@@ -17,7 +17,8 @@ final class GrayWatch {
     private static final long WARN_INTERVAL_NS = TimeUnit.MINUTES.toNanos(1);
     private static final int BAD_WINDOWS = 5;
 
-    private final SiteConfig config;
+    private final GrayLimits limits;
+    private final SiteTimers timers;
     private final Log errors;
     private long windowNs = System.nanoTime();
     private long warnedNs = windowNs - WARN_INTERVAL_NS;
@@ -27,10 +28,11 @@ final class GrayWatch {
     private int bad;
     private String reason = "";
 
-    GrayWatch(final SiteConfig config, final Log errors) {
-        this.config = config;
+    GrayWatch(final GrayLimits limits, final SiteTimers timers, final Log errors) {
+        this.limits = limits;
+        this.timers = timers.widest();
         this.errors = errors;
-        handedOverNs = windowNs - TimeUnit.MILLISECONDS.toNanos(config.gray().intervalMs());
+        handedOverNs = windowNs - TimeUnit.MILLISECONDS.toNanos(limits.intervalMs());
     }
 
     /** Notes how long a part of the log has been waiting, or had waited, for its commit. */
@@ -63,7 +65,7 @@ final class GrayWatch {
         reason = leads ? why(pauseNs) : "";
         bad = reason.isEmpty() ? 0 : bad + 1;
         commitNs = 0;
-        return bad >= BAD_WINDOWS && nowNs - handedOverNs >= ms(config.gray().intervalMs());
+        return bad >= BAD_WINDOWS && nowNs - handedOverNs >= ms(limits.intervalMs());
     }
 
     /** Records a switchover, which suppresses further ones for the configured interval. */
@@ -74,11 +76,11 @@ final class GrayWatch {
     }
 
     private String why(final long pauseNs) {
-        if (isBeyond(pauseNs, config.gray().pauseMs())) {
-            return "it paused for " + TimerProfile.millis(pauseNs) + " ms, gray.pauseMs=" + config.gray().pauseMs();
+        if (isBeyond(pauseNs, limits.pauseMs())) {
+            return "it paused for " + TimerProfile.millis(pauseNs) + " ms, gray.pauseMs=" + limits.pauseMs();
         }
-        return isBeyond(commitNs, config.gray().commitMs())
-            ? "a commit took " + TimerProfile.millis(commitNs) + " ms, gray.commitMs=" + config.gray().commitMs()
+        return isBeyond(commitNs, limits.commitMs())
+            ? "a commit took " + TimerProfile.millis(commitNs) + " ms, gray.commitMs=" + limits.commitMs()
             : Clocks.describe(clockAheadNs);
     }
 
@@ -91,7 +93,6 @@ final class GrayWatch {
     }
 
     private void warn(final long nowNs, final long pauseNs, final long roundTripNs) {
-        final SiteTimers timers = config.timers().widest();
         final long maxPauseNs = TimerProfile.maxPauseNs(timers);
         final long maxRoundTripNs = TimerProfile.maxRoundTripNs(timers);
         if (nowNs - warnedNs < WARN_INTERVAL_NS || pauseNs <= maxPauseNs && roundTripNs <= maxRoundTripNs) {

@@ -1,7 +1,6 @@
 package io.everbook.site.health;
 
 import io.everbook.logging.Log;
-import io.everbook.site.SiteConfig;
 import io.everbook.site.consensus.Nomination;
 import io.everbook.site.inquiry.SystemSession;
 import io.everbook.site.log.LogRecording;
@@ -38,7 +37,7 @@ final class LeaderMover {
     private static final long HOLD_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final Random ids = new Random();
-    private final SiteConfig config;
+    private final int self;
     private final SiteState state;
     private final LeaderMoves moves;
     private final Nomination nomination;
@@ -57,14 +56,14 @@ final class LeaderMover {
     private long stopNs;
 
     LeaderMover(
-        final SiteConfig config,
+        final int self,
         final SiteState state,
         final LeaderMoves moves,
         final Nomination nomination,
         final LogRecording recording,
         final SystemSession session,
         final Log errors) {
-        this.config = config;
+        this.self = self;
         this.state = state;
         this.moves = moves;
         this.nomination = nomination;
@@ -115,7 +114,7 @@ final class LeaderMover {
         if (nowNs - askedNs < SwitchoverPreconnector.NEEDED_NS) {
             return 0;
         }
-        final String why = seen.target() == config.member() ? "this site is already the"
+        final String why = seen.target() == self ? "this site is already the"
             + " leader" : peers.unfit(seen.target());
         if (why.isEmpty() && session.move(seen.id(), seen.target(), LeaderMoves.BEGUN)) {
             granted = seen.id();

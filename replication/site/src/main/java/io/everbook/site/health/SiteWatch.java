@@ -94,7 +94,7 @@ public final class SiteWatch implements Agent {
         this.state = state;
         final Roster roster = Roster.of(config, state.standing().generation());
         others = roster.peers();
-        aeron = InquiryClient.connect(config, "watch", halt);
+        aeron = InquiryClient.connect(config.aeronDirectory(), "watch", halt);
         probe = new RoleProbe(aeron.countersReader());
         peers = new StatusInquiry(aeron, config.self().inquiryHost(), StreamIds.PEER_STATUS, others, this::onAnswer);
         session = new SystemSession(config, roster, aeron);
@@ -102,14 +102,14 @@ public final class SiteWatch implements Agent {
         recording = new LogRecording(aeron, monitored.archive());
         reach = new LogReach(state::logEndAtStart, recording::position, recording::extent);
         this.pauses = pauses;
-        gray = new GrayWatch(config, LOGGER);
+        gray = new GrayWatch(config.gray(), config.timers(), LOGGER);
         clients = new ClientWatch(aeron, monitored.receivers(), state.figures(), LOGGER);
         commits = new CommitWait(aeron.countersReader(), recording);
         snapshots = monitored.snapshots();
         fit = monitored.fit();
         fit.addTo(state.figures());
-        purge = new LogPurge(config, monitored.deletedLog());
-        mover = new LeaderMover(config, state, moves, nomination, recording, session, LOGGER);
+        purge = new LogPurge(config.directory(), config.snapshots().keep(), monitored.deletedLog());
+        mover = new LeaderMover(config.member(), state, moves, nomination, recording, session, LOGGER);
     }
 
     @Override

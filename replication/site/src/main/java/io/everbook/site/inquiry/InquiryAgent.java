@@ -97,7 +97,7 @@ public final class InquiryAgent implements Agent {
         orders = new AdminRequestAdapter(config, state, clock, authenticator);
         ofSites = new InquirySlots(refusals);
         ofOthers = new InquirySlots(refusals);
-        aeron = InquiryClient.connect(config, "inquiry", halt);
+        aeron = InquiryClient.connect(config.aeronDirectory(), "inquiry", halt);
         subscription = aeron.addSubscription("aeron:udp?endpoint=" + config.self().inquiry(), StreamIds.INQUIRY);
         probe = new RoleProbe(aeron.countersReader());
     }

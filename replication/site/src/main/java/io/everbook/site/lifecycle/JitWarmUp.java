@@ -1,11 +1,9 @@
 package io.everbook.site.lifecycle;
 
-import io.everbook.embedded.StopPoints;
 import io.everbook.engine.EngineConfig;
 import io.everbook.engine.Genesis;
 import io.everbook.logging.Log;
 import io.everbook.site.Participants;
-import io.everbook.site.Site;
 import io.everbook.site.SiteConfig;
 import io.everbook.site.SiteMember;
 import io.everbook.site.SiteTimers;
@@ -15,8 +13,6 @@ import io.everbook.site.generation.Loopback;
 import org.agrona.IoUtil;
 
 import java.io.IOException;
-import java.io.OutputStream;
-import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.List;
@@ -24,6 +20,8 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongSupplier;
+import java.util.function.ToLongFunction;
 
 /**
  * Warms up the JVM by trading on a temporary single-member exchange on loopback. The code is then loaded and compiled
@@ -41,16 +39,26 @@ public final class JitWarmUp {
     /** Its client shares its driver, and does not wake that. */
     private static final int IDLE_US = 1_000;
 
+    /** Runs a site that prints nothing and never halts the JVM. */
+    public interface Launcher {
+        /** Starts the site, calls the work with the site's last sequence, closes the site, and returns the result. */
+        long run(SiteConfig config, ToLongFunction<LongSupplier> work);
+    }
+
     private JitWarmUp() {
     }
 
     /** Returns the number of commands that were traded. A failure is only logged. */
-    public static long run(final SiteConfig of, final long tradingNs) {
+    public static long run(final SiteConfig of, final long tradingNs, final Launcher launcher) {
         final Path directory = of.directory().resolve("dry-run");
         final String secret = UUID.randomUUID().toString();
         IoUtil.delete(directory.toFile(), true);
         try {
-            return run(config(of, directory, secret), secret, tradingNs);
+            final SiteConfig config = config(of, directory, secret);
+            return launcher.run(config, sequence -> {
+                awaitStart(sequence);
+                return tradingNs > 0 ? new WarmUpOrders(config, secret).run(tradingNs) : 0;
+            });
         } catch (final IOException | RuntimeException ex) {
             LOGGER.warn("the warm-up with a temporary exchange failed, and the real exchange may fail in the same way: "
                 + ex);
@@ -60,14 +68,10 @@ public final class JitWarmUp {
         }
     }
 
-    private static long run(final SiteConfig config, final String secret, final long tradingNs) {
-        try (Site site = Site.launch(config, StopPoints.NONE, status -> { },
-            new PrintStream(OutputStream.nullOutputStream()))) {
-            final long startNs = System.nanoTime();
-            while (site.sequence() < RECORDS && System.nanoTime() - startNs < TIMEOUT_NS) {
-                LockSupport.parkNanos(POLL_NS);
-            }
-            return tradingNs > 0 ? new WarmUpOrders(config, secret).run(tradingNs) : 0;
+    private static void awaitStart(final LongSupplier sequence) {
+        final long startNs = System.nanoTime();
+        while (sequence.getAsLong() < RECORDS && System.nanoTime() - startNs < TIMEOUT_NS) {
+            LockSupport.parkNanos(POLL_NS);
         }
     }
 

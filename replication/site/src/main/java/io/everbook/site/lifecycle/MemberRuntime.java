@@ -10,7 +10,6 @@ import io.everbook.site.PeerStatus;
 import io.everbook.site.SiteConfig;
 import io.everbook.site.SiteDurability;
 import io.everbook.site.SiteMember;
-import io.everbook.site.SiteSeed;
 import io.everbook.site.SiteService;
 import io.everbook.site.access.Keyring;
 import io.everbook.site.consensus.LogWarmUp;
@@ -35,6 +34,7 @@ import io.everbook.site.state.FailureLog;
 import io.everbook.site.state.LogExtent;
 import io.everbook.site.state.RoleProbe;
 import io.everbook.site.state.Roster;
+import io.everbook.site.state.Seed;
 import io.everbook.site.state.SiteDirectory;
 import io.everbook.site.state.SiteState;
 import org.agrona.CloseHelper;
@@ -128,7 +128,7 @@ public final class MemberRuntime implements AutoCloseable {
 
     /** Takes part in the log, after {@link #start}. */
     void join() {
-        SiteSeed.markUsed(config.directory());
+        Seed.markUsed(config.directory());
         vote();
         allocateErrorLogs();
     }
@@ -215,7 +215,7 @@ public final class MemberRuntime implements AutoCloseable {
 
     /** Returns the extent of the log, after copying it from the seed peer if necessary. */
     private LogExtent logExtent() {
-        final SiteSeed.Promise seed = SiteSeed.read(config.directory()).in(generation);
+        final Seed seed = Seed.read(config.directory()).in(generation);
         if (seed.logStart() > 0 && seed.logEnd() > 0 && directory.isFresh()) {
             copyLog(seed.peer(), seed.logEnd());
         } else if (directory.isFresh()) {
@@ -231,7 +231,7 @@ public final class MemberRuntime implements AutoCloseable {
     void seedFrom(final PeerStatus leader) {
         state.keyring(Keyring.UNKNOWN);
         copyLog(leader.name(), leader.commitPosition());
-        SiteSeed.write(config.directory(), leader);
+        Seed.of(leader).write(config.directory());
         state.log(recordedExtent());
     }
 
@@ -286,7 +286,8 @@ public final class MemberRuntime implements AutoCloseable {
             state,
             resources.parts.stopPoints(),
             new FailureLog(directory.failures(), LOGGER),
-            new DivergenceWatch(config, roster, new Divergence(), SiteSeed.read(config.directory()).in(generation)),
+            new DivergenceWatch(config.divergenceIntervalNs(), roster, new Divergence(),
+                Seed.read(config.directory()).in(generation)),
             contexts.snapshots(),
             moves,
             ClusterSide.of(SiteContexts.ingressChannel(config), config.self().ingress()),

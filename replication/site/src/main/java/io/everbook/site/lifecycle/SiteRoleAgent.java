@@ -7,7 +7,6 @@ import io.everbook.site.Agreement;
 import io.everbook.site.PeerStatus;
 import io.everbook.site.SiteConfig;
 import io.everbook.site.SiteMember;
-import io.everbook.site.SiteSeed;
 import io.everbook.site.driver.InquiryClient;
 import io.everbook.site.generation.BackupMarker;
 import io.everbook.site.generation.DrillMarker;
@@ -15,6 +14,7 @@ import io.everbook.site.generation.PromotionBlocker;
 import io.everbook.site.idle.ParkingSleeper;
 import io.everbook.site.idle.Sleeper;
 import io.everbook.site.idle.ThreadWaker;
+import io.everbook.site.metrics.StatusMetrics;
 import io.everbook.site.promotion.Beacons;
 import io.everbook.site.promotion.LocalJournal;
 import io.everbook.site.protocol.Beacon;
@@ -27,7 +27,7 @@ import io.everbook.site.recovery.PeerSurvey;
 import io.everbook.site.service.SiteResources;
 import io.everbook.site.state.DirectoryDisk;
 import io.everbook.site.state.FailureLog;
-import io.everbook.site.state.StatusMetrics;
+import io.everbook.site.state.Seed;
 import org.agrona.CloseHelper;
 
 import java.util.List;
@@ -65,8 +65,8 @@ public final class SiteRoleAgent implements AutoCloseable {
         shared = site.state.standing();
     }
 
-    /** Returns when the site votes, follows as a standby, or knows that it may do neither. */
-    public void start() {
+    /** Waits until the site votes, follows as a standby, or knows that it may do neither. True for a standby. */
+    public boolean start() {
         assemble();
         final boolean wasRemoved = shared.state() == SiteProtocol.State.REMOVED;
         while (!shared.state().votes() && !shared.state().isFinal() && shared.state() != SiteProtocol.State.STANDBY) {
@@ -80,9 +80,7 @@ public final class SiteRoleAgent implements AutoCloseable {
         final boolean isStandby = shared.state() == SiteProtocol.State.STANDBY;
         thread = new Thread(this::run, "protocol-" + config.member());
         thread.start();
-        if (isStandby && !site.warmsUp()) {
-            JitWarmUp.run(config, 0);
-        }
+        return isStandby;
     }
 
     /** Null unless the site is a member. */
@@ -107,13 +105,13 @@ public final class SiteRoleAgent implements AutoCloseable {
     }
 
     private void assemble() {
-        aeron = InquiryClient.connectUnattended(config, "protocol", site.halt);
+        aeron = InquiryClient.connectUnattended(config.aeronDirectory(), "protocol", site.halt);
         journal = openJournal();
         log = new ClusterLog(site, aeron, peers, journal);
         final ProtocolSettings settings = new ProtocolSettings(config.member(),
             config.members().stream().map(SiteMember::id).toList(), Agreement.hash(config.agreement()),
             this::preferredSources, config.acceptsLostTail(), config.standbys().coldOutage(),
-            config.initialLogicVersion() > 1, SiteSeed.read(config.directory()).generation(),
+            config.initialLogicVersion() > 1, Seed.read(config.directory()).generation(),
             config.directory().toString(), site.parts.disabled());
         final Ports ports = new Ports(new ProtocolClock(site.clock),
             new DirectoryDisk(site.directory, config.directory(), config.durability()), journal, log, config.known(),

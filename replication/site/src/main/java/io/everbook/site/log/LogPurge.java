@@ -3,10 +3,10 @@ package io.everbook.site.log;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.RecordingLog;
-import io.everbook.site.SiteConfig;
 import io.everbook.site.state.DeletedLog;
 
 import java.io.File;
+import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -26,12 +26,14 @@ import java.util.Set;
  * the owner supplies the archive session.
  */
 public final class LogPurge {
-    private final SiteConfig config;
+    private final File cluster;
+    private final int keep;
     private final DeletedLog deleted;
 
-    /** Creates a purge that records what it removes in {@code deleted}. */
-    public LogPurge(final SiteConfig config, final DeletedLog deleted) {
-        this.config = config;
+    /** Creates a purge that keeps {@code keep} snapshots, and records what it removes in {@code deleted}. */
+    public LogPurge(final Path siteDirectory, final int keep, final DeletedLog deleted) {
+        cluster = siteDirectory.resolve("cluster").toFile();
+        this.keep = keep;
         this.deleted = deleted;
     }
 
@@ -41,7 +43,7 @@ public final class LogPurge {
      * @return the position that the log begins at from now on.
      */
     long run(final AeronArchive archive) {
-        try (RecordingLog log = new RecordingLog(new File(config.directory().toFile(), "cluster"), false)) {
+        try (RecordingLog log = new RecordingLog(cluster, false)) {
             final long recordingId = log.findLastTermRecordingId();
             if (recordingId < 0) {
                 return 0;
@@ -65,9 +67,9 @@ public final class LogPurge {
         final List<RecordingLog.Entry> newest = snapshots.stream()
             .filter(entry -> entry.serviceId == ConsensusModule.Configuration.SERVICE_ID)
             .sorted(Comparator.comparingLong((RecordingLog.Entry entry) -> entry.logPosition).reversed())
-            .limit(config.snapshots().keep())
+            .limit(keep)
             .toList();
-        return newest.size() < config.snapshots().keep() ? 0 : newest.get(newest.size() - 1).logPosition;
+        return newest.size() < keep ? 0 : newest.get(newest.size() - 1).logPosition;
     }
 
     private void purgeLog(final AeronArchive archive, final long recordingId, final long position) {

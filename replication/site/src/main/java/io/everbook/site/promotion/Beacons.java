@@ -27,7 +27,7 @@ public final class Beacons {
     public static AutoCloseable start(final SiteResources site, final SiteProtocol protocol, final Peers peers) {
         final SiteConfig config = site.config;
         final ReplicationAgent replication =
-            new ReplicationAgent(InquiryClient.connectUnattended(config, "courier", site.halt),
+            new ReplicationAgent(InquiryClient.connectUnattended(config.aeronDirectory(), "courier", site.halt),
             config.self().consensus(), config.known(), site.directory.journal(), config.standbys().catchUp(),
             config.clusterSecret().stamp(), peers, protocol, () -> site.state.read().sequence());
         final AgentRunner runner =

@@ -30,6 +30,13 @@ public record Beacon(
     /** The role of a site whose records are not part of the history. */
     public static final int SUPERSEDED = 5;
 
+    private static final String[] ROLES = {"STARTING", "FOLLOWER", "CANDIDATE", "LEADER", "STANDBY", "SUPERSEDED"};
+
+    /** The name of a role, or UNKNOWN. */
+    public static String roleName(final int role) {
+        return role >= 0 && role < ROLES.length ? ROLES[role] : "UNKNOWN";
+    }
+
     /** The feed that a site asks for, after the record with that sequence and checksum. A new id is a new feed. */
     public record Want(int source, long id, long behind, long chain) {
         /** No feed. */

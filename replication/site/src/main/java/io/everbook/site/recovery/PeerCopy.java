@@ -62,7 +62,7 @@ public final class PeerCopy implements AutoCloseable {
 
     PeerCopy(final SiteConfig config, final SiteMember peer) {
         this.config = config;
-        aeron = InquiryClient.connect(config, "copy");
+        aeron = InquiryClient.connect(config.aeronDirectory(), "copy");
         subscription = aeron.addSubscription("aeron:udp?endpoint=" + config.host() + ":0", RESPONSE_STREAM);
         publication = aeron.addExclusivePublication(
             "aeron:udp?term-length=64k|endpoint=" + peer.inquiry(), StreamIds.INQUIRY);

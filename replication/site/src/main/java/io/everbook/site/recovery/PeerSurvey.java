@@ -6,7 +6,6 @@ import io.everbook.site.PeerStatus;
 import io.everbook.site.SiteConfig;
 import io.everbook.site.SiteList;
 import io.everbook.site.SiteMember;
-import io.everbook.site.SiteRules;
 import io.everbook.site.driver.InquiryClient;
 import io.everbook.site.generation.Generation;
 import io.everbook.site.inquiry.StatusInquiry;
@@ -48,7 +47,7 @@ public final class PeerSurvey implements AutoCloseable {
         this.generation = generation;
         this.peers = peers;
         roster = Roster.of(config, generation);
-        aeron = InquiryClient.connect(config, "survey");
+        aeron = InquiryClient.connect(config.aeronDirectory(), "survey");
         inquiry = new StatusInquiry(aeron, config.self().inquiryHost(), RESPONSE_STREAM, roster.peers(), this::onAnswer)
             .showing(config.clusterSecret()::forRequest);
     }
@@ -129,7 +128,7 @@ public final class PeerSurvey implements AutoCloseable {
     }
 
     private void onAnswer(final PeerStatus status) {
-        SiteRules.differences(config, status).stream().filter(each -> !each.isAllowed()).findFirst()
+        Comparison.of(config.agreement(), status).stream().filter(each -> !each.isAllowed()).findFirst()
             .ifPresent(each -> refusal = "this site, " + config.name() + ", and " + status.name()
                 + " are configured differently: " + each.what() + ". " + each.refusal());
         final SiteList list = SiteList.toldBy(status);

@@ -3,9 +3,9 @@ package io.everbook.site.service;
 import io.everbook.api.ParticipantKey;
 import io.everbook.logging.Log;
 import io.everbook.site.SiteConfig;
-import io.everbook.site.SiteSeed;
 import io.everbook.site.access.KeyFile;
 import io.everbook.site.access.Keyring;
+import io.everbook.site.state.Seed;
 import io.everbook.site.state.SiteState;
 import io.everbook.site.validation.Refusals;
 import org.agrona.concurrent.Agent;
@@ -39,7 +39,7 @@ public final class KeyFileAgent implements Agent {
         written = file.read();
         writtenNames = file.names();
         state.participantNames(writtenNames);
-        final boolean isSeeded = state.fresh() && !SiteSeed.Promise.NONE.equals(SiteSeed.read(config.directory()));
+        final boolean isSeeded = state.fresh() && !Seed.NONE.equals(Seed.read(config.directory()));
         state.keyring(isSeeded ? Keyring.UNKNOWN : written);
     }
 

@@ -94,7 +94,7 @@ public final class SiteResources implements AutoCloseable {
         this.onTermination = onTermination;
         halt = new FailStop(parts.halt());
         clock = new SiteClock(parts.wall(), SystemNanoClock.INSTANCE);
-        reporter = new SiteReporter(config, parts.out(), this::recordEngine);
+        reporter = new SiteReporter(config.name(), config.member(), parts.out(), this::recordEngine);
         cpus = new CpuPlan(config.cpus());
         waker = new ThreadWaker(SystemNanoClock.INSTANCE, cpus.idleNs(config.idleNs()));
         directory = SiteDirectory.open(config.directory());

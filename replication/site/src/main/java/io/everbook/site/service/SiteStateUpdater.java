@@ -5,9 +5,9 @@ import io.everbook.engine.OutageView;
 import io.everbook.protocol.DiskReportDecoder;
 import io.everbook.protocol.GenerationStartedDecoder;
 import io.everbook.site.PeerStatus;
+import io.everbook.site.metrics.MoneyMetrics;
 import io.everbook.site.protocol.GenerationState;
 import io.everbook.site.state.ExtensionMetrics;
-import io.everbook.site.state.MoneyMetrics;
 import io.everbook.site.state.SiteState;
 import org.agrona.DirectBuffer;
 

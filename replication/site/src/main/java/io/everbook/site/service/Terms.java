@@ -1,6 +1,6 @@
 package io.everbook.site.service;
 
-import io.everbook.site.state.StatusMetrics;
+import io.everbook.site.metrics.StatusMetrics;
 
 import java.util.concurrent.TimeUnit;
 

@@ -1,6 +1,7 @@
 package io.everbook.site.state;
 
 import io.everbook.engine.OutageView;
+import io.everbook.site.metrics.StatusMetrics;
 
 import java.util.List;
 

@@ -2,6 +2,7 @@ package io.everbook.site.state;
 
 import io.everbook.engine.MatchingEngine;
 import io.everbook.protocol.ChangePolicyDecoder;
+import io.everbook.site.metrics.StatusMetrics;
 
 import java.util.Map;
 import java.util.TreeMap;

@@ -1,5 +1,7 @@
 package io.everbook.site.state;
 
+import io.everbook.site.metrics.StatusMetrics;
+
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.util.List;

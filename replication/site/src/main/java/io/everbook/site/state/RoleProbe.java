@@ -18,7 +18,6 @@ public final class RoleProbe {
     static final int CANDIDATE = 2;
     public static final int LEADER = Beacon.LEADER;
 
-    private static final String[] NAMES = {"STARTING", "FOLLOWER", "CANDIDATE", "LEADER", "STANDBY", "SUPERSEDED"};
     private static final int CLUSTER_ID = 0;
 
     private final CountersReader counters;
@@ -30,11 +29,6 @@ public final class RoleProbe {
     /** Creates a probe of the consensus module's counters. */
     public RoleProbe(final CountersReader counters) {
         this.counters = counters;
-    }
-
-    /** The name of a role code, or UNKNOWN. */
-    public static String name(final int role) {
-        return role >= 0 && role < NAMES.length ? NAMES[role] : "UNKNOWN";
     }
 
     /**

@@ -1,12 +1,11 @@
 package io.everbook.site.state;
 
-import io.everbook.api.EverbookException;
+import io.everbook.site.KnownSites;
 import io.everbook.site.SiteConfig;
 import io.everbook.site.SiteMember;
 import io.everbook.site.generation.Generation;
 import io.everbook.site.protocol.SiteIds;
 
-import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -32,18 +31,7 @@ public record Roster(List<SiteMember> members, List<SiteMember> standbys, int se
 
     /** The roster with the members in a bit mask. */
     public static Roster of(final SiteConfig config, final int bits) {
-        return of(config, among(config.known().ever(), bits));
-    }
-
-    /** Those of the sites that have a bit, in the order of their ids. */
-    public static List<SiteMember> among(final List<SiteMember> sites, final int bits) {
-        final List<SiteMember> members = sites.stream().filter(site -> (bits & SiteIds.bit(site.id())) != 0)
-            .sorted(Comparator.comparingInt(SiteMember::id)).toList();
-        if (members.size() != Integer.bitCount(bits)) {
-            throw new EverbookException("the sites " + BitSet.valueOf(new long[] {Integer.toUnsignedLong(bits)})
-                + " are voting members, but cluster.members and cluster.standbys do not list all of them");
-        }
-        return members;
+        return of(config, KnownSites.among(config.known().ever(), bits));
     }
 
     private static Roster of(final SiteConfig config, final List<SiteMember> members) {

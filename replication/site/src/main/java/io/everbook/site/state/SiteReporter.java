@@ -1,7 +1,7 @@
 package io.everbook.site.state;
 
 import io.everbook.logging.Log;
-import io.everbook.site.SiteConfig;
+import io.everbook.site.protocol.Beacon;
 
 /**
  * Logs one line for each change of a site's state, for operators and scripts:
@@ -17,7 +17,7 @@ import io.everbook.site.SiteConfig;
  * caught up can lose acknowledged commands.
  */
 public final class SiteReporter {
-    private final SiteConfig config;
+    private final String site;
     private final Log out;
     private final Runnable onReady;
     private int role = RoleProbe.STARTING;
@@ -28,15 +28,15 @@ public final class SiteReporter {
     private boolean isVersionChecked;
 
     /** Creates a reporter that logs to {@code out}, and runs {@code onReady} before its READY line. */
-    public SiteReporter(final SiteConfig config, final Log out, final Runnable onReady) {
-        this.config = config;
+    public SiteReporter(final String name, final int member, final Log out, final Runnable onReady) {
+        site = name + " member=" + member;
         this.out = out;
         this.onReady = onReady;
     }
 
     /** Logs one {@code SITE} line. */
     public void say(final String text) {
-        out.info("SITE " + config.name() + " member=" + config.member() + ' ' + text);
+        out.info("SITE " + site + ' ' + text);
     }
 
     /** Prints changes of role and readiness, and returns the amount of work done. */
@@ -79,10 +79,10 @@ public final class SiteReporter {
     }
 
     private void once(final String what, final SiteState.Moment moment) {
-        out.info(what + ' ' + config.name() + " member=" + config.member() + ' ' + line(moment));
+        out.info(what + ' ' + site + ' ' + line(moment));
     }
 
     private String line(final SiteState.Moment moment) {
-        return "role=" + RoleProbe.name(role) + " epoch=" + moment.epoch() + " sequence=" + moment.sequence();
+        return "role=" + Beacon.roleName(role) + " epoch=" + moment.epoch() + " sequence=" + moment.sequence();
     }
 }

@@ -4,6 +4,7 @@ import io.everbook.site.PeerStatus;
 import io.everbook.site.access.Keyring;
 import io.everbook.site.access.Usage;
 import io.everbook.site.generation.SafeMarkCommand;
+import io.everbook.site.metrics.StatusMetrics;
 import io.everbook.site.protocol.GenerationState;
 
 import java.lang.invoke.VarHandle;

@@ -7,8 +7,8 @@ import io.everbook.protocol.SiteReportDecoder;
 import io.everbook.protocol.SiteReportEncoder;
 import io.everbook.site.SiteConfig;
 import io.everbook.site.SiteMember;
-import io.everbook.site.SiteSeed;
 import io.everbook.site.state.Roster;
+import io.everbook.site.state.Seed;
 import org.agrona.ExpandableArrayBuffer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -37,7 +37,7 @@ class DivergenceWatchTest {
 
     private void watch(final int member) {
         watch = new DivergenceWatch(
-            config(member), Roster.of(config(member)), complaints::add, SiteSeed.Promise.NONE);
+            config(member).divergenceIntervalNs(), Roster.of(config(member)), complaints::add, Seed.NONE);
         for (long sequence = 1; sequence <= 100; sequence++) {
             watch.applied(sequence, SAME);
         }

@@ -2,7 +2,6 @@ package io.everbook.site.health;
 
 import io.everbook.logging.Log;
 import io.everbook.site.GrayLimits;
-import io.everbook.site.SiteConfig;
 import io.everbook.site.SiteTimers;
 import io.everbook.site.TimerProfile;
 import org.junit.jupiter.api.Test;
@@ -82,8 +81,8 @@ class GrayWatchTest {
     }
 
     private GrayWatch watch(final TimerProfile profile) {
-        return new GrayWatch(new SiteConfig().gray(new GrayLimits(100, 500, 60_000))
-            .timers(SiteTimers.of(profile, Map.of())), Log.to(new PrintStream(said)));
+        return new GrayWatch(
+            new GrayLimits(100, 500, 60_000), SiteTimers.of(profile, Map.of()), Log.to(new PrintStream(said)));
     }
 
     private boolean judge(final boolean leads, final long pauseMs) {

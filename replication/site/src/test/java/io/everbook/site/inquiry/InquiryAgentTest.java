@@ -65,7 +65,8 @@ class InquiryAgentTest {
             .aeronDirectoryName(CommonContext.generateRandomDirName()).dirDeleteOnShutdown(true));
         config = config(directory);
         agent = new InquiryAgent(config, new SiteState(), new SiteClock(), directory,
-            new SiteReporter(config, Log.to(new PrintStream(printed)), () -> { }), Log.to(new PrintStream(printed)),
+            new SiteReporter(config.name(), config.member(), Log.to(new PrintStream(printed)), () -> { }),
+            Log.to(new PrintStream(printed)),
                 Halt.PROCESS);
         aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(driver.aeronDirectoryName()));
         inquiry = new StatusInquiry(aeron, HOST, ANSWERS, config.members(), answers::add);

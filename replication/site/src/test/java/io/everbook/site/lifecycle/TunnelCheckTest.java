@@ -86,7 +86,7 @@ class TunnelCheckTest {
         final SiteConfig config = new SiteConfig().name("a").member(0).members(
             SiteMember.parseAll("a=0@" + own + ":9000; b=1@10.9.0.2:9000; c=2@10.9.0.3:9000"));
         new TunnelCheck(directory, peer -> routes.get(peer.getAddress().getHostAddress()))
-            .run(config, new SiteReporter(config, Log.to(out), () -> { }), Log.to(out));
+            .run(config, new SiteReporter(config.name(), config.member(), Log.to(out), () -> { }), Log.to(out));
     }
 
     private static String ownAddress() throws IOException {

@@ -10,8 +10,6 @@ import io.aeron.cluster.RecordingLog;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.everbook.site.Deadline;
-import io.everbook.site.SiteConfig;
-import io.everbook.site.SiteConfigTest;
 import io.everbook.site.state.DeletedLog;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,7 +33,7 @@ class LogPurgeTest {
 
     @Test
     void shouldPurgeOnlySnapshotsThatTheArchiveStillHas() throws IOException {
-        final SiteConfig config = SiteConfigTest.load("site.dir", directory.toString());
+        final int keep = 3;
         try (MediaDriver driver = MediaDriver.launch(new MediaDriver.Context().threadingMode(ThreadingMode.SHARED)
             .aeronDirectoryName(directory.resolve("aeron").toString()).ipcTermBufferLength(1 << 16));
             Archive server = launchArchive(driver);
@@ -44,13 +42,13 @@ class LogPurgeTest {
                 .controlRequestChannel("aeron:ipc").controlResponseChannel("aeron:ipc"));
             RecordingLog log = new RecordingLog(Files.createDirectory(directory.resolve("cluster")).toFile(), true)) {
             log.appendTerm(record(archive), 0, 0, 1);
-            for (int i = 0; i <= PURGED_EARLIER + config.snapshots().keep(); i++) {
+            for (int i = 0; i <= PURGED_EARLIER + keep; i++) {
                 log.appendSnapshot(i < PURGED_EARLIER ? 1_000 + i : record(archive), 0, 0, 32L * (i + 1), i,
                     ConsensusModule.Configuration.SERVICE_ID);
             }
 
-            new LogPurge(config, new DeletedLog()).run(archive);
-            new LogPurge(config, new DeletedLog()).run(archive);
+            new LogPurge(directory, keep, new DeletedLog()).run(archive);
+            new LogPurge(directory, keep, new DeletedLog()).run(archive);
 
             assertThat(purges).hasValue(1);
             assertThatThrownBy(() -> archive.getStartPosition(1)).hasMessageContaining("unknown recording");

@@ -1,6 +1,6 @@
 package io.everbook.site.service;
 
-import io.everbook.site.state.StatusMetrics;
+import io.everbook.site.metrics.StatusMetrics;
 import org.agrona.ExpandableArrayBuffer;
 import org.junit.jupiter.api.Test;
 

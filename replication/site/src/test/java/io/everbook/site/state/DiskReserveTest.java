@@ -1,5 +1,6 @@
 package io.everbook.site.state;
 
+import io.everbook.site.metrics.StatusMetrics;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

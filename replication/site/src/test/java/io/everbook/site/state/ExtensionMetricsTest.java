@@ -19,6 +19,7 @@ import io.everbook.engine.MatchingEngine;
 import io.everbook.journal.JournalReader;
 import io.everbook.journal.RecordView;
 import io.everbook.protocol.Reason;
+import io.everbook.site.metrics.StatusMetrics;
 import org.agrona.ExpandableArrayBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

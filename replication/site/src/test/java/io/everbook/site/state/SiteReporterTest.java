@@ -1,7 +1,6 @@
 package io.everbook.site.state;
 
 import io.everbook.logging.Log;
-import io.everbook.site.SiteConfig;
 import org.junit.jupiter.api.Test;
 
 import java.io.ByteArrayOutputStream;
@@ -14,7 +13,7 @@ class SiteReporterTest {
     void shouldWarnOnceOfAnOutdatedLogicVersion() {
         final ByteArrayOutputStream out = new ByteArrayOutputStream();
         final SiteReporter reporter =
-            new SiteReporter(new SiteConfig().name("a").member(0), Log.to(new PrintStream(out, true)), () -> { });
+            new SiteReporter("a", 0, Log.to(new PrintStream(out, true)), () -> { });
         final SiteState state = new SiteState();
         state.notReady("");
         state.logicVersions(1, 7);
@@ -32,7 +31,7 @@ class SiteReporterTest {
     void shouldNotReportReadinessAfterTheSiteHasLostItsRole() {
         final ByteArrayOutputStream out = new ByteArrayOutputStream();
         final SiteReporter reporter =
-            new SiteReporter(new SiteConfig().name("a").member(0), Log.to(new PrintStream(out, true)), () -> { });
+            new SiteReporter("a", 0, Log.to(new PrintStream(out, true)), () -> { });
         final SiteState state = new SiteState();
         state.notReady("");
         reporter.update(RoleProbe.LEADER, true, state);

@@ -1,18 +1,19 @@
 package io.everbook.cli.backup;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.everbook.api.Epoch;
 import io.everbook.api.JournalRecord;
 import io.everbook.embedded.EngineFile;
-import io.everbook.site.state.KnownSites;
+import io.everbook.site.KnownSites;
+
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 /** Identifies a record, and by its chained checksum the whole history up to it. Its object holds the settings. */
 record Point(long sequence, long checksum, int generation, long timeNs) implements Comparable<Point> {

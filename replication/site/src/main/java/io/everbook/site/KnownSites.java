@@ -1,9 +1,7 @@
-package io.everbook.site.state;
+package io.everbook.site;
 
 import io.everbook.api.EverbookException;
-import io.everbook.site.SiteConfig;
-import io.everbook.site.SiteList;
-import io.everbook.site.SiteMember;
+import io.everbook.api.internal.Internal;
 import io.everbook.site.generation.SyncedFile;
 import io.everbook.site.protocol.Ports;
 import io.everbook.site.protocol.SiteIds;
@@ -12,6 +10,8 @@ import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
 import java.nio.file.Path;
+import java.util.BitSet;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -26,7 +26,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 /**
  * The sites that one site knows: those of its configuration until it adopts a {@link SiteList}, which it keeps in its
  * directory. A list that arrives has no effect by itself, so a replayed one is harmless. Thread safe.
+ *
+ * @hidden
  */
+@Internal
 public final class KnownSites implements SiteListSource, Ports.Lists {
     /** The name of the file in the site's directory. */
     public static final String FILE = "sites";
@@ -34,7 +37,8 @@ public final class KnownSites implements SiteListSource, Ports.Lists {
     private static final int MAX_OFFERED = 16;
 
     private final Map<SiteIds, SiteList> offered = new LinkedHashMap<>();
-    private final SiteConfig config;
+    private final SiteMember self;
+    private final ClusterSecret secret;
     private final SiteList configured;
     private final Path file;
     private volatile SiteList list;
@@ -43,10 +47,11 @@ public final class KnownSites implements SiteListSource, Ports.Lists {
     private volatile Map<Integer, String> endpoints;
 
     /** Reads the stored list, if there is one. */
-    public KnownSites(final SiteConfig config) {
-        this.config = config;
-        configured = new SiteList(0, config.configuredSites());
-        file = config.directory().resolve(FILE);
+    KnownSites(final SiteTopology topology, final Path directory, final ClusterSecret secret) {
+        self = topology.self();
+        this.secret = secret;
+        configured = new SiteList(0, topology.sites());
+        file = directory.resolve(FILE);
         final List<String> lines = SyncedFile.read(file).lines().toList();
         try {
             use(lines.isEmpty() ? configured : SiteList.parse(lines.get(0)),
@@ -56,25 +61,50 @@ public final class KnownSites implements SiteListSource, Ports.Lists {
         }
     }
 
-    /** The sites of both lists. Where both have an id, the newer list counts. */
+    /**
+     * {@return the sites that have a bit, in the order of their ids}
+     *
+     * @param sites the sites to choose from.
+     * @param bits a bit mask of ids, each of which must be among the sites.
+     */
+    public static List<SiteMember> among(final List<SiteMember> sites, final int bits) {
+        final List<SiteMember> members = sites.stream().filter(site -> (bits & SiteIds.bit(site.id())) != 0)
+            .sorted(Comparator.comparingInt(SiteMember::id)).toList();
+        if (members.size() != Integer.bitCount(bits)) {
+            throw new EverbookException("the sites " + BitSet.valueOf(new long[] {Integer.toUnsignedLong(bits)})
+                + " are voting members, but cluster.members and cluster.standbys do not list all of them");
+        }
+        return members;
+    }
+
+    /**
+     * {@return the sites of both lists}
+     *
+     * @param newer the list that counts where both have an id.
+     * @param older the other list.
+     */
     public static List<SiteMember> union(final List<SiteMember> newer, final List<SiteMember> older) {
         return Stream.concat(newer.stream(),
             older.stream().filter(site -> newer.stream().noneMatch(each -> each.id() == site.id()))).toList();
     }
 
-    /** Identifies a list's content. Configured lists may differ between sites, and all have the hash 0. */
+    /**
+     * {@return a hash of a list's content}
+     *
+     * @param list any list; configured lists may differ between sites, and all have the hash 0.
+     */
     public static int hash(final SiteList list) {
         final CRC32C crc = new CRC32C();
         crc.update(list.render().getBytes(UTF_8));
         return list.number() == 0 ? 0 : (int) crc.getValue() | 1;
     }
 
-    /** The list in force. */
+    /** {@return the list in force} */
     public SiteList list() {
         return list;
     }
 
-    /** The listed and the removed sites. A site that was away may still be in a generation where removed ones vote. */
+    /** {@return the listed and the removed sites} A site that was away may be in a generation where those vote. */
     public List<SiteMember> ever() {
         return ever;
     }
@@ -128,7 +158,7 @@ public final class KnownSites implements SiteListSource, Ports.Lists {
 
     @Override
     public boolean hear(final DirectBuffer buffer, final int offset, final int length) {
-        final boolean isList = config.clusterSecret().stamp().isOn(SiteList.SHAPE, buffer, offset, length);
+        final boolean isList = secret.stamp().isOn(SiteList.SHAPE, buffer, offset, length);
         if (isList) {
             offer(SiteList.decode(buffer, offset));
         }
@@ -153,12 +183,12 @@ public final class KnownSites implements SiteListSource, Ports.Lists {
     private void findEndpoints() {
         final Set<String> taken = new HashSet<>();
         endpoints = offered.values().stream().map(SiteList::sites).reduce(ever, KnownSites::union).stream()
-            .filter(site -> taken.add(site.consensus()) && site.id() != config.member())
+            .filter(site -> taken.add(site.consensus()) && site.id() != self.id())
             .collect(Collectors.toUnmodifiableMap(SiteMember::id, SiteMember::consensus));
     }
 
     private SiteIds idsOf(final SiteList of) {
         return new SiteIds(new SiteIds.Version(of.number(), hash(of)),
-            of.sites().stream().map(SiteMember::id).toList(), of.has(config.self()));
+            of.sites().stream().map(SiteMember::id).toList(), of.has(self));
     }
 }

@@ -1,4 +1,4 @@
-package io.everbook.site.state;
+package io.everbook.site.metrics;
 
 import io.everbook.engine.MoneyView;
 import io.everbook.protocol.CancelOrderDecoder;

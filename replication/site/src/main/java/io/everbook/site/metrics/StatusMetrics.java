@@ -1,4 +1,4 @@
-package io.everbook.site.state;
+package io.everbook.site.metrics;
 
 import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.protocol.MessageHeaderEncoder;

@@ -1,10 +1,6 @@
-package io.everbook.site.state;
+package io.everbook.site;
 
-import io.everbook.site.ClusterSecret;
-import io.everbook.site.Participants;
-import io.everbook.site.SiteConfig;
-import io.everbook.site.SiteList;
-import io.everbook.site.SiteMember;
+import io.everbook.site.state.Roster;
 import org.agrona.ExpandableArrayBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
