@@ -49,7 +49,7 @@ public final class SiteProperties {
         "`MEMBER`, or `STANDBY` for a site in `cluster.standbys`.").byDefault("MEMBER").notEmpty();
     private static final ConfigKey<Path> DIRECTORY = SITE.add("site.dir", PATH, "The data directory.").required();
     private static final ConfigKey<String> AERON_DIRECTORY = SITE.add("site.aeronDir", TEXT,
-        "The directory of the Aeron media driver, preferably on `/dev/shm`.").required();
+        "The directory of the Aeron media driver, preferably in shared memory.").required();
     private static final ConfigKey<Boolean> ACCEPT_LOST_TAIL =
         SITE.add("site.acceptLostTail", SiteProperties::lenientFlag,
         "Whether members that [may have lost acknowledged"
