@@ -1,10 +1,12 @@
 package io.everbook.api;
 
+import io.everbook.api.internal.Internal;
 import io.everbook.protocol.Allocation;
 import io.everbook.protocol.ChangeInstrumentRulesEncoder;
 import io.everbook.protocol.CommandHeaderEncoder;
 import io.everbook.protocol.MessageHeaderEncoder;
 import org.agrona.MutableDirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Replaces all of an instrument's trading rules: price bands, circuit breaker, auction timing, allocation, order limits
@@ -16,26 +18,14 @@ import org.agrona.MutableDirectBuffer;
 public final class ChangeInstrumentRules extends Command<ChangeInstrumentRules> {
     private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();
     private final ChangeInstrumentRulesEncoder encoder = new ChangeInstrumentRulesEncoder();
-    private long staticPrice = ChangeInstrumentRulesEncoder.staticPriceNullValue();
-    private long minNotional;
-    private long breakerBucketNs;
-    private long callNs;
-    private long indicativeIntervalNs;
-    private long minAllocation;
-    private int entryBand;
-    private int executionBand;
-    private int breakerBand;
-    private int breakerBuckets;
-    private int maxOpenOrders;
-    private int maxElections;
-    private int baseAsset;
-    private int quoteAsset;
-    private Allocation allocation = Allocation.FIFO;
+    private final ChangeInstrumentRulesEncoder fields =
+        new ChangeInstrumentRulesEncoder().wrap(new UnsafeBuffer(new byte[blockLength()]), 0);
 
     /**
      * Creates the command with every field at its default.
      */
     public ChangeInstrumentRules() {
+        fields.staticPrice(ChangeInstrumentRulesEncoder.staticPriceNullValue()).allocation(Allocation.FIFO);
     }
 
     /**
@@ -45,7 +35,7 @@ public final class ChangeInstrumentRules extends Command<ChangeInstrumentRules> 
      * @return this.
      */
     public ChangeInstrumentRules staticPrice(final long staticPrice) {
-        this.staticPrice = staticPrice;
+        fields.staticPrice(staticPrice);
         return this;
     }
 
@@ -57,8 +47,7 @@ public final class ChangeInstrumentRules extends Command<ChangeInstrumentRules> 
      * @return this.
      */
     public ChangeInstrumentRules bands(final int entryBand, final int executionBand) {
-        this.entryBand = entryBand;
-        this.executionBand = executionBand;
+        fields.entryBand(entryBand).executionBand(executionBand);
         return this;
     }
 
@@ -72,9 +61,7 @@ public final class ChangeInstrumentRules extends Command<ChangeInstrumentRules> 
      * @return this.
      */
     public ChangeInstrumentRules circuitBreaker(final int breakerBand, final int buckets, final long bucketNs) {
-        this.breakerBand = breakerBand;
-        this.breakerBuckets = buckets;
-        this.breakerBucketNs = bucketNs;
+        fields.breakerBand(breakerBand).breakerBuckets(buckets).breakerBucketNs(bucketNs);
         return this;
     }
 
@@ -85,7 +72,7 @@ public final class ChangeInstrumentRules extends Command<ChangeInstrumentRules> 
      * @return this.
      */
     public ChangeInstrumentRules callNs(final long callNs) {
-        this.callNs = callNs;
+        fields.callNs(callNs);
         return this;
     }
 
@@ -96,7 +83,7 @@ public final class ChangeInstrumentRules extends Command<ChangeInstrumentRules> 
      * @return this.
      */
     public ChangeInstrumentRules indicativeIntervalNs(final long indicativeIntervalNs) {
-        this.indicativeIntervalNs = indicativeIntervalNs;
+        fields.indicativeIntervalNs(indicativeIntervalNs);
         return this;
     }
 
@@ -108,8 +95,7 @@ public final class ChangeInstrumentRules extends Command<ChangeInstrumentRules> 
      * @return this.
      */
     public ChangeInstrumentRules allocation(final Allocation allocation, final long minAllocation) {
-        this.allocation = allocation;
-        this.minAllocation = minAllocation;
+        fields.allocation(allocation).minAllocation(minAllocation);
         return this;
     }
 
@@ -120,7 +106,7 @@ public final class ChangeInstrumentRules extends Command<ChangeInstrumentRules> 
      * @return this.
      */
     public ChangeInstrumentRules minNotional(final long minNotional) {
-        this.minNotional = minNotional;
+        fields.minNotional(minNotional);
         return this;
     }
 
@@ -131,7 +117,7 @@ public final class ChangeInstrumentRules extends Command<ChangeInstrumentRules> 
      * @return this.
      */
     public ChangeInstrumentRules maxOpenOrders(final int maxOpenOrders) {
-        this.maxOpenOrders = maxOpenOrders;
+        fields.maxOpenOrders(maxOpenOrders);
         return this;
     }
 
@@ -142,7 +128,7 @@ public final class ChangeInstrumentRules extends Command<ChangeInstrumentRules> 
      * @return this.
      */
     public ChangeInstrumentRules maxElections(final int maxElections) {
-        this.maxElections = maxElections;
+        fields.maxElections(maxElections);
         return this;
     }
 
@@ -154,9 +140,18 @@ public final class ChangeInstrumentRules extends Command<ChangeInstrumentRules> 
      * @return this.
      */
     public ChangeInstrumentRules assets(final int baseAsset, final int quoteAsset) {
-        this.baseAsset = baseAsset;
-        this.quoteAsset = quoteAsset;
+        fields.baseAsset(baseAsset).quoteAsset(quoteAsset);
         return this;
+    }
+
+    /**
+     * {@return the encoded fields}
+     *
+     * @hidden
+     */
+    @Internal
+    public ChangeInstrumentRulesEncoder fields() {
+        return fields;
     }
 
     @Override
@@ -171,22 +166,8 @@ public final class ChangeInstrumentRules extends Command<ChangeInstrumentRules> 
 
     @Override
     CommandHeaderEncoder encodeBody(final MutableDirectBuffer buffer, final int offset) {
-        encoder.wrapAndApplyHeader(buffer, offset, messageHeader)
-            .staticPrice(staticPrice)
-            .minNotional(minNotional)
-            .breakerBucketNs(breakerBucketNs)
-            .callNs(callNs)
-            .indicativeIntervalNs(indicativeIntervalNs)
-            .minAllocation(minAllocation)
-            .entryBand(entryBand)
-            .executionBand(executionBand)
-            .breakerBand(breakerBand)
-            .breakerBuckets(breakerBuckets)
-            .maxOpenOrders(maxOpenOrders)
-            .maxElections(maxElections)
-            .baseAsset(baseAsset)
-            .quoteAsset(quoteAsset)
-            .allocation(allocation);
+        encoder.wrapAndApplyHeader(buffer, offset, messageHeader);
+        buffer.putBytes(encoder.offset(), fields.buffer(), 0, blockLength());
         return encoder.header();
     }
 

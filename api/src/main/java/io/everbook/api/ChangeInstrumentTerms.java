@@ -1,5 +1,6 @@
 package io.everbook.api;
 
+import io.everbook.api.internal.Internal;
 import io.everbook.protocol.CallPrices;
 import io.everbook.protocol.CallTies;
 import io.everbook.protocol.ChangeInstrumentTermsEncoder;
@@ -7,6 +8,7 @@ import io.everbook.protocol.CommandHeaderEncoder;
 import io.everbook.protocol.InstrumentTermsEncoder;
 import io.everbook.protocol.MessageHeaderEncoder;
 import org.agrona.MutableDirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Replaces an instrument's scale (SCL-1), its tick table (TCK-1) and its rules for the auction price (AUC-4). A field
@@ -26,17 +28,9 @@ public final class ChangeInstrumentTerms extends Command<ChangeInstrumentTerms> 
 
     private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();
     private final ChangeInstrumentTermsEncoder encoder = new ChangeInstrumentTermsEncoder();
-    private final long[] tickFrom = new long[ROWS];
-    private final long[] tickSize = new long[ROWS];
+    private final InstrumentTermsEncoder fields =
+        new ChangeInstrumentTermsEncoder().wrap(new UnsafeBuffer(new byte[blockLength()]), 0).terms();
     private int rows;
-    private int baseDecimals;
-    private long baseMultiplier;
-    private long baseDivisor;
-    private int quoteDecimals;
-    private long quoteMultiplier;
-    private long quoteDivisor;
-    private CallPrices callPrices = CallPrices.LIMITS;
-    private CallTies callTies = CallTies.ALL;
 
     /**
      * Creates the command with every field at its default.
@@ -70,9 +64,7 @@ public final class ChangeInstrumentTerms extends Command<ChangeInstrumentTerms> 
      * @return this.
      */
     public ChangeInstrumentTerms base(final int decimals, final long multiplier, final long divisor) {
-        baseDecimals = decimals;
-        baseMultiplier = multiplier;
-        baseDivisor = divisor;
+        fields.baseDecimals(narrow(decimals)).baseMultiplier(multiplier).baseDivisor(divisor);
         return this;
     }
 
@@ -86,9 +78,7 @@ public final class ChangeInstrumentTerms extends Command<ChangeInstrumentTerms> 
      * @return this.
      */
     public ChangeInstrumentTerms quote(final int decimals, final long multiplier, final long divisor) {
-        quoteDecimals = decimals;
-        quoteMultiplier = multiplier;
-        quoteDivisor = divisor;
+        fields.quoteDecimals(narrow(decimals)).quoteMultiplier(multiplier).quoteDivisor(divisor);
         return this;
     }
 
@@ -106,8 +96,7 @@ public final class ChangeInstrumentTerms extends Command<ChangeInstrumentTerms> 
         if (rows == ROWS) {
             throw new IllegalStateException("a tick table can have at most " + ROWS + " rows");
         }
-        tickFrom[rows] = price;
-        tickSize[rows++] = tick;
+        fields.tickFrom(rows, price).tickSize(rows++, tick);
         return this;
     }
 
@@ -117,7 +106,9 @@ public final class ChangeInstrumentTerms extends Command<ChangeInstrumentTerms> 
      * @return this.
      */
     public ChangeInstrumentTerms clearTicks() {
-        rows = 0;
+        while (rows > 0) {
+            fields.tickFrom(--rows, 0).tickSize(rows, 0);
+        }
         return this;
     }
 
@@ -129,7 +120,7 @@ public final class ChangeInstrumentTerms extends Command<ChangeInstrumentTerms> 
      * @return this.
      */
     public ChangeInstrumentTerms callPrices(final CallPrices prices) {
-        callPrices = prices;
+        fields.callPrices(prices);
         return this;
     }
 
@@ -141,8 +132,18 @@ public final class ChangeInstrumentTerms extends Command<ChangeInstrumentTerms> 
      * @return this.
      */
     public ChangeInstrumentTerms callTies(final CallTies ties) {
-        callTies = ties;
+        fields.callTies(ties);
         return this;
+    }
+
+    /**
+     * {@return the encoded fields}
+     *
+     * @hidden
+     */
+    @Internal
+    public InstrumentTermsEncoder fields() {
+        return fields;
     }
 
     @Override
@@ -157,13 +158,8 @@ public final class ChangeInstrumentTerms extends Command<ChangeInstrumentTerms> 
 
     @Override
     CommandHeaderEncoder encodeBody(final MutableDirectBuffer buffer, final int offset) {
-        final InstrumentTermsEncoder terms = encoder.wrapAndApplyHeader(buffer, offset, messageHeader).terms();
-        terms.baseDecimals(narrow(baseDecimals)).baseMultiplier(baseMultiplier).baseDivisor(baseDivisor)
-            .quoteDecimals(narrow(quoteDecimals)).quoteMultiplier(quoteMultiplier).quoteDivisor(quoteDivisor)
-            .callPrices(callPrices).callTies(callTies);
-        for (int row = 0; row < rows; row++) {
-            terms.tickFrom(row, tickFrom[row]).tickSize(row, tickSize[row]);
-        }
+        encoder.wrapAndApplyHeader(buffer, offset, messageHeader);
+        buffer.putBytes(encoder.offset(), fields.buffer(), 0, blockLength());
         return encoder.header();
     }
 

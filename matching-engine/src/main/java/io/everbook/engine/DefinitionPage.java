@@ -35,8 +35,8 @@ import java.util.List;
  */
 @Internal
 public final class DefinitionPage {
-    /** Changes with the layout of any row. */
-    public static final int FORMAT = 1;
+    /** Changes with the layout of any row, and so with each instrument setting after the first 15. */
+    public static final int FORMAT = 1 + InstrumentRules.SETTINGS.rows().size() - 15;
 
     /** A page ends after the index that reaches this length. The largest is a firm's keys, with under 4,000 words. */
     private static final int FULL_WORDS = 3_000;
@@ -249,15 +249,11 @@ public final class DefinitionPage {
 
     private void instrument(final Instrument instrument) {
         final Instrument.Filters filters = instrument.filters();
-        final InstrumentRules rules = instrument.rules();
         start(Section.INSTRUMENTS, instrument.id(), view.name(NameKind.INSTRUMENT, instrument.id()));
         put(instrument.state().value(), filters.tickSize(), filters.lotSize(), filters.minPrice(), filters.maxPrice(),
             filters.minQuantity(), filters.maxQuantity());
         instrument.terms().write(page::putLong);
-        put(rules.staticPrice(), rules.minNotional(), rules.breakerBucketNs(), rules.callNs(),
-            rules.indicativeIntervalNs(), rules.minAllocation(), rules.entryBand(), rules.executionBand(),
-            rules.breakerBand(), rules.breakerBuckets(), rules.maxOpenOrders(), rules.maxElections(), rules.baseAsset(),
-            rules.quoteAsset(), rules.allocation().value());
+        InstrumentRules.SETTINGS.write(instrument.rules(), page::putLong);
         put(state.orderLimits().of(instrument), view.calendarOf(instrument.id()), instrument.isRemoved() ? 1 : 0);
     }
 

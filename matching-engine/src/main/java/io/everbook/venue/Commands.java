@@ -13,10 +13,11 @@ import io.everbook.api.RaiseLimits;
 import io.everbook.api.SetOrderLimits;
 import io.everbook.engine.book.Instrument.Filters;
 import io.everbook.engine.book.InstrumentRules;
+import io.everbook.engine.book.InstrumentTerms;
 import io.everbook.engine.book.OrderLimits;
-import io.everbook.engine.book.Ratio;
 import io.everbook.engine.partition.Limits;
 import io.everbook.engine.session.Role;
+import io.everbook.protocol.ChangeInstrumentRulesEncoder;
 import io.everbook.protocol.InstrumentState;
 import io.everbook.venue.VenueState.Session;
 import io.everbook.venue.VenueState.SessionSettings;
@@ -45,25 +46,17 @@ final class Commands {
             .quantityRange(filters.minQuantity(), filters.maxQuantity());
     }
 
-    static ChangeInstrumentTerms terms(final Terms terms) {
-        final Ratio base = terms.scale().base();
-        final Ratio quote = terms.scale().quote();
-        final ChangeInstrumentTerms command = new ChangeInstrumentTerms()
-            .base(base.decimals(), base.multiplier(), base.divisor())
-            .quote(quote.decimals(), quote.multiplier(), quote.divisor())
-            .callPrices(terms.prices()).callTies(terms.ties());
-        terms.ticks().forEach(command::tickFrom);
+    static ChangeInstrumentTerms terms(final InstrumentTerms terms) {
+        final ChangeInstrumentTerms command = new ChangeInstrumentTerms();
+        terms.encode(command.fields());
         return command;
     }
 
     static ChangeInstrumentRules rules(final InstrumentRules rules) {
-        return new ChangeInstrumentRules().staticPrice(rules.staticPrice()).minNotional(rules.minNotional())
-            .bands(rules.entryBand(), rules.executionBand())
-            .circuitBreaker(rules.breakerBand(), rules.breakerBuckets(), rules.breakerBucketNs())
-            .callNs(rules.callNs()).indicativeIntervalNs(rules.indicativeIntervalNs())
-            .allocation(rules.allocation(), rules.minAllocation())
-            .maxOpenOrders(rules.maxOpenOrders()).maxElections(rules.maxElections())
-            .assets(rules.baseAsset(), rules.quoteAsset());
+        final ChangeInstrumentRules command = new ChangeInstrumentRules();
+        InstrumentRules.SETTINGS.encode(
+            rules, command.fields().buffer(), ChangeInstrumentRulesEncoder.staticPriceEncodingOffset());
+        return command;
     }
 
     static SetOrderLimits orderLimits(final int bits) {

@@ -4,12 +4,11 @@ import io.everbook.api.ParticipantKey;
 import io.everbook.api.Quota;
 import io.everbook.engine.book.Instrument.Filters;
 import io.everbook.engine.book.InstrumentRules;
+import io.everbook.engine.book.InstrumentTerms;
 import io.everbook.engine.book.Ratio;
+import io.everbook.engine.book.TickTable;
 import io.everbook.engine.risk.Assets;
 import io.everbook.engine.session.Role;
-import io.everbook.protocol.Allocation;
-import io.everbook.protocol.CallPrices;
-import io.everbook.protocol.CallTies;
 import io.everbook.protocol.DisconnectPolicy;
 import io.everbook.protocol.InstrumentState;
 import io.everbook.protocol.SelfTradePrevention;
@@ -28,7 +27,6 @@ import java.util.Map;
 
 /** Expresses an entry in the settings of the file, without those at their defaults. Exports and plans both use it. */
 final class EntryWriter {
-    private static final int BAND_DECIMALS = 2;
     private static final int RATE_DECIMALS = 4;
 
     private final Map<String, Object> settings = new LinkedHashMap<>();
@@ -88,9 +86,9 @@ final class EntryWriter {
             put("base", base);
             put("quote", quote);
         }
-        final Terms terms = listing.terms();
-        filters(listing.filters(), terms);
-        settings.putAll(units(terms.scale(), rules.baseAsset() != 0 && rules.quoteAsset() != 0));
+        final Scale scale = listing.scale();
+        filters(listing.filters(), scale, listing.terms().ticks());
+        settings.putAll(units(scale, rules.baseAsset() != 0 && rules.quoteAsset() != 0));
         if (listing.calendar() != 0) {
             put("calendar", state.nameOrId(Kind.CALENDAR.of(listing.calendar())));
         }
@@ -98,15 +96,14 @@ final class EntryWriter {
             put("initial-state", listing.state(), InstrumentState.CONTINUOUS);
         }
         fees(0, subject.id());
-        rules(rules, terms.scale());
-        put("auction-prices", terms.prices(), CallPrices.LIMITS);
-        put("auction-ties", terms.ties(), CallTies.ALL);
+        new SettingValues(scale).write(InstrumentRules.SETTINGS, rules, settings);
+        new SettingValues(scale).write(InstrumentTerms.SETTINGS, listing.terms(), settings);
         put("order-limits", Notation.words(listing.orderLimits(), Notation.ORDER_LIMITS), List.of());
         final VenueState.Section section = state.sections.get(subject.id());
         if (section != null) {
             final VenueState.Extension extension = state.extensions.get(section.extension());
             put(extension.key(),
-                new SectionValues(listing).write(extension.code().get().settings(), section.values().iterator()));
+                new SectionValues(scale).write(extension.code().get().settings(), section.values().iterator()));
         }
     }
 
@@ -114,9 +111,9 @@ final class EntryWriter {
         return id == 0 ? Notation.NONE : state.nameOrId(Kind.ASSET.of(id));
     }
 
-    private void filters(final Filters filters, final Terms terms) {
-        final int price = terms.scale().decimals().price();
-        final int quantity = terms.scale().decimals().quantity();
+    private void filters(final Filters filters, final Scale scale, final TickTable ticks) {
+        final int price = scale.decimals().price();
+        final int quantity = scale.decimals().quantity();
         amount("tick", filters.tickSize(), price, 0);
         amount("lot", filters.lotSize(), quantity, 0);
         amount("min-price", filters.minPrice(), price, filters.tickSize());
@@ -124,7 +121,7 @@ final class EntryWriter {
         amount("min-quantity", filters.minQuantity(), quantity, filters.lotSize());
         amount("max-quantity", filters.maxQuantity(), quantity, Long.MAX_VALUE);
         final Map<String, String> table = new LinkedHashMap<>();
-        terms.ticks().forEach((from, tick) -> table.put(Notation.decimal(from, price), Notation.decimal(tick, price)));
+        ticks.forEach((from, tick) -> table.put(Notation.decimal(from, price), Notation.decimal(tick, price)));
         put("tick-table", table, Map.of());
     }
 
@@ -138,22 +135,6 @@ final class EntryWriter {
 
     private static Map<String, Object> ratio(final Ratio ratio) {
         return map("decimals", ratio.decimals(), "multiplier", ratio.multiplier(), "divisor", ratio.divisor());
-    }
-
-    private void rules(final InstrumentRules rules, final Scale scale) {
-        amount("min-notional", rules.minNotional(), scale.quote().decimals(), 0);
-        amount("reference-price", rules.staticPrice(), scale.decimals().price(), InstrumentRules.NO_PRICE);
-        band("entry-band", rules.entryBand());
-        band("execution-band", rules.executionBand());
-        band("breaker-band", rules.breakerBand());
-        put("breaker-buckets", rules.breakerBuckets(), 0);
-        duration("breaker-bucket-length", rules.breakerBucketNs());
-        duration("auction-length", rules.callNs());
-        duration("indicative-interval", rules.indicativeIntervalNs());
-        put("allocation", rules.allocation(), Allocation.FIFO);
-        amount("min-allocation", rules.minAllocation(), scale.decimals().quantity(), 0);
-        put("max-open-orders", rules.maxOpenOrders(), 0);
-        put("max-triggered-stops", rules.maxElections(), 0);
     }
 
     private void quota(final Quota quota) {
@@ -217,16 +198,6 @@ final class EntryWriter {
     private void amount(final String name, final long units, final int decimals, final long usual) {
         if (units != usual) {
             put(name, Notation.decimal(units, decimals));
-        }
-    }
-
-    private void band(final String name, final int basisPoints) {
-        put(name, Notation.decimal(basisPoints, BAND_DECIMALS) + "%", "0%");
-    }
-
-    private void duration(final String name, final long ns) {
-        if (ns != 0) {
-            put(name, Notation.duration(ns));
         }
     }
 

@@ -5,18 +5,20 @@ import io.everbook.api.NameSyntax;
 import io.everbook.engine.book.Breaker;
 import io.everbook.engine.book.Instrument.Filters;
 import io.everbook.engine.book.InstrumentRules;
+import io.everbook.engine.book.InstrumentTerms;
 import io.everbook.engine.book.Ratio;
+import io.everbook.engine.book.SettingTable.Row;
 import io.everbook.engine.book.TickTable;
 import io.everbook.engine.risk.Assets;
-import io.everbook.protocol.Allocation;
-import io.everbook.protocol.CallPrices;
-import io.everbook.protocol.CallTies;
 import io.everbook.protocol.InstrumentState;
 import io.everbook.protocol.NameKind;
 import io.everbook.venue.Subject.Kind;
 import io.everbook.venue.VenueState.Asset;
 import io.everbook.venue.VenueState.Listing;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.Iterator;
+import java.util.List;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
@@ -24,14 +26,8 @@ import java.util.TreeSet;
 
 /** Reads the section {@code instruments}, and converts decimal prices and quantities to each instrument's units. */
 final class InstrumentReader {
-    private static final String[] SETTINGS = {
-        "id", "base", "quote", "tick", "lot", "min-price", "max-price", "min-quantity", "max-quantity", "min-notional",
-        "price-decimals", "quantity-decimals", "scale", "tick-table", "calendar", "initial-state", "fees",
-        "reference-price", "entry-band", "execution-band", "breaker-band", "breaker-buckets", "breaker-bucket-length",
-        "auction-length", "indicative-interval", "auction-prices", "auction-ties", "allocation", "min-allocation",
-        "max-open-orders", "max-triggered-stops", "order-limits"};
+    static final List<String> SETTINGS = settings();
     private static final int USUAL_QUANTITY_DECIMALS = 8;
-    private static final int MAX_TRIGGERED_STOPS = 10_000;
 
     private final Target target;
     private final FeeReader fees;
@@ -47,6 +43,18 @@ final class InstrumentReader {
                 drafts.add(id);
             }
         });
+    }
+
+    /** Lists the names in the order in which an error message shows them. */
+    private static List<String> settings() {
+        final List<String> names = new ArrayList<>(List.of(
+            "id", "base", "quote", "tick", "lot", "min-price", "max-price", "min-quantity", "max-quantity",
+            "min-notional", "price-decimals", "quantity-decimals", "scale", "tick-table", "calendar", "initial-state",
+            "fees"));
+        InstrumentRules.SETTINGS.rows().forEach(row -> names.add(row.name()));
+        InstrumentTerms.SETTINGS.rows().forEach(row -> names.add(names.indexOf("allocation"), row.name()));
+        names.add("order-limits");
+        return names.stream().distinct().toList();
     }
 
     void read(final Value key, final Value value) {
@@ -94,7 +102,7 @@ final class InstrumentReader {
         final InstrumentRules before = live == null ? InstrumentRules.NONE : live.rules();
         final int base = asset(fields, "base", pair[0], before.baseAsset());
         final int quote = asset(fields, "quote", pair.length == 2 ? pair[1] : null, before.quoteAsset());
-        final Scale fixed = live == null || live.isDraft() ? null : live.terms().scale();
+        final Scale fixed = live == null || live.isDraft() ? null : live.scale();
         final Scale scale = fields.has("scale") ? explicitScale(fields) : decimalScale(fields, base, quote, fixed);
         if (!scale.equals(fixed) || base != before.baseAsset() || quote != before.quoteAsset()) {
             checkUnit(fields.at("scale"), base, scale.base());
@@ -102,9 +110,9 @@ final class InstrumentReader {
         }
         checkScaleChange(fields.at("scale"), fixed, scale);
         final Filters filters = filters(fields, scale);
-        final Terms terms = new Terms(scale, tickTable(fields, scale.decimals().price(), filters.tickSize()),
-            fields.get("auction-prices", given -> given.choice(CallPrices.values()), CallPrices.LIMITS),
-            fields.get("auction-ties", given -> given.choice(CallTies.values()), CallTies.ALL));
+        final TickTable ticks = tickTable(fields, scale.decimals().price(), filters.tickSize());
+        final InstrumentTerms terms = InstrumentTerms.of(scale.base(), scale.quote(), ticks,
+            InstrumentTerms.SETTINGS.words(row -> value(row, fields, scale)));
         fields.at("tick-table").require(live == null || terms.fit(live.filters()) || live.terms().fit(filters),
             "the tick and the tick table cannot both change like this at once; first apply the file without a table");
         final int calendar = fields.get("calendar", given -> target.resolve(Kind.CALENDAR, given), 0);
@@ -206,7 +214,7 @@ final class InstrumentReader {
             minQuantity, units(fields, "max-quantity", quantity, minQuantity, Long.MAX_VALUE));
     }
 
-    private static NavigableMap<Long, Long> tickTable(final Fields fields, final int decimals, final long baseTick) {
+    private static TickTable tickTable(final Fields fields, final int decimals, final long baseTick) {
         final NavigableMap<Long, Long> table = new TreeMap<>();
         for (final Value.Entry row : fields.entries("tick-table")) {
             final long from = row.key().units(decimals, Long.MIN_VALUE);
@@ -218,34 +226,27 @@ final class InstrumentReader {
                 "a multiple of this row's tick and the previous one");
             table.put(from, tick);
         }
-        return table;
+        final Iterator<Long> prices = table.keySet().iterator();
+        final Iterator<Long> ticks = table.values().iterator();
+        return new TickTable(row -> prices.hasNext() ? prices.next() : 0, row -> ticks.hasNext() ? ticks.next() : 0);
     }
 
-    private static InstrumentRules rules(final Fields fields, final Scale scale, final int base, final int quote) {
-        final InstrumentDecimals decimals = scale.decimals();
-        final int breaker = fields.get("breaker-band", Value::band, 0);
-        return new InstrumentRules(
-            units(fields, "reference-price", decimals.price(), -Long.MAX_VALUE, InstrumentRules.NO_PRICE),
-            units(fields, "min-notional", scale.quote().decimals(), 0, 0),
-            breaker == 0 ? durationNs(fields, "breaker-bucket-length")
-                : fields.get("breaker-bucket-length").durationNs(1),
-            durationNs(fields, "auction-length"),
-            durationNs(fields, "indicative-interval"),
-            units(fields, "min-allocation", decimals.quantity(), 0, 0),
-            fields.get("entry-band", Value::band, 0),
-            fields.get("execution-band", Value::band, 0),
-            breaker,
-            breaker == 0 ? fields.get("breaker-buckets", Value::count, 0)
-                : fields.get("breaker-buckets").integer(1, Breaker.MAX_BUCKETS),
-            fields.get("max-open-orders", Value::count, 0),
-            fields.get("max-triggered-stops", given -> given.integer(0, MAX_TRIGGERED_STOPS), 0),
-            base,
-            quote,
-            fields.get("allocation", given -> given.choice(Allocation.values()), Allocation.FIFO));
+    /** A circuit breaker requires the settings of its window. */
+    private InstrumentRules rules(final Fields fields, final Scale scale, final int base, final int quote) {
+        final boolean hasBreaker = fields.get("breaker-band", Value::band, 0) != 0;
+        return InstrumentRules.read(InstrumentRules.SETTINGS.words(row -> switch (row.name()) {
+            case "base" -> base;
+            case "quote" -> quote;
+            case "breaker-buckets" ->
+                hasBreaker ? fields.get(row.name()).integer(1, Breaker.MAX_BUCKETS) : value(row, fields, scale);
+            case "breaker-bucket-length" ->
+                hasBreaker ? fields.get(row.name()).durationNs(1) : value(row, fields, scale);
+            default -> value(row, fields, scale);
+        }));
     }
 
-    private static long durationNs(final Fields fields, final String name) {
-        return fields.get(name, given -> given.durationNs(0), 0L);
+    private long value(final Row<?> row, final Fields fields, final Scale scale) {
+        return new SettingValues(scale).read(row, fields, target.live.logicVersion);
     }
 
     private static long units(

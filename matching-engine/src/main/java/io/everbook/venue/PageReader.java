@@ -8,14 +8,11 @@ import io.everbook.api.extension.InstrumentSection;
 import io.everbook.engine.DefinitionPage;
 import io.everbook.engine.book.Instrument.Filters;
 import io.everbook.engine.book.InstrumentRules;
+import io.everbook.engine.book.InstrumentTerms;
 import io.everbook.engine.book.Ratio;
-import io.everbook.engine.book.TickTable;
 import io.everbook.engine.partition.Limits;
 import io.everbook.engine.risk.Assets;
 import io.everbook.engine.state.Words;
-import io.everbook.protocol.Allocation;
-import io.everbook.protocol.CallPrices;
-import io.everbook.protocol.CallTies;
 import io.everbook.protocol.DisconnectPolicy;
 import io.everbook.protocol.InstrumentState;
 import io.everbook.protocol.SelfTradePrevention;
@@ -30,12 +27,9 @@ import io.everbook.venue.VenueState.Session;
 import io.everbook.venue.VenueState.SessionSettings;
 
 import java.nio.ByteBuffer;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
-import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /** Decodes the rows of every {@link DefinitionPage} into a state. Arguments are read in the order of the words. */
@@ -124,12 +118,10 @@ final class PageReader {
 
     private void instrument(final int id) {
         final Listing listing = new Listing(InstrumentState.get(code()),
-            new Filters(word(), word(), word(), word(), word(), word()), terms(),
-            new InstrumentRules(word(), word(), word(), word(), word(), word(), number(), number(), number(), number(),
-                number(), number(), number(), number(), Allocation.get(code())),
-            number(), number());
-        imply(listing.rules().baseAsset(), listing.terms().scale().base());
-        imply(listing.rules().quoteAsset(), listing.terms().scale().quote());
+            new Filters(word(), word(), word(), word(), word(), word()), InstrumentTerms.read(this::word),
+            InstrumentRules.read(this::word), number(), number());
+        imply(listing.rules().baseAsset(), listing.terms().base());
+        imply(listing.rules().quoteAsset(), listing.terms().quote());
         if (word() == 1) {
             state.removedInstruments.add(id);
         } else {
@@ -140,20 +132,6 @@ final class PageReader {
     private void imply(final int asset, final Ratio ratio) {
         impliedDecimals.merge(asset, ratio.multiplier() == 0 ? Assets.UNDEFINED : ratio.decimals(),
             (earlier, later) -> later == Assets.UNDEFINED ? earlier : later);
-    }
-
-    private Terms terms() {
-        final Scale scale = new Scale(new Ratio(number(), word(), word()), new Ratio(number(), word(), word()));
-        final long[] prices = new long[TickTable.ROWS];
-        Arrays.setAll(prices, row -> word());
-        final NavigableMap<Long, Long> ticks = new TreeMap<>();
-        for (final long price : prices) {
-            final long tick = word();
-            if (tick != 0) {
-                ticks.put(price, tick);
-            }
-        }
-        return new Terms(scale, ticks, CallPrices.get(code()), CallTies.get(code()));
     }
 
     private Calendar calendar() {

@@ -1,6 +1,7 @@
 package io.everbook.venue;
 
 import io.everbook.api.InstrumentDecimals;
+import io.everbook.api.extension.Setting;
 import io.everbook.engine.book.Ratio;
 import java.math.BigInteger;
 
@@ -27,6 +28,15 @@ record Scale(Ratio base, Ratio quote) {
     InstrumentDecimals decimals() {
         return InstrumentDecimals.of(
             base.decimals(), base.multiplier(), base.divisor(), quote.decimals(), quote.multiplier(), quote.divisor());
+    }
+
+    int decimals(final Setting.Kind kind) {
+        return switch (kind) {
+            case PRICE -> decimals().price();
+            case QUANTITY -> decimals().quantity();
+            case MONEY -> quote.decimals();
+            default -> 0;
+        };
     }
 
     /** Whether {@code price-decimals} and {@code quantity-decimals} can express this scale. */

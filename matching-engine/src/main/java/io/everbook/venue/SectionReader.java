@@ -20,9 +20,9 @@ final class SectionReader {
     }
 
     /** Reads an instrument's settings, which include the sections of the registered extensions. */
-    Fields fields(final Value instrument, final String... settings) {
+    Fields fields(final Value instrument, final List<String> settings) {
         final List<String> known =
-            Stream.concat(Stream.of(settings), target.live.extensions.values().stream().map(Extension::key)).toList();
+            Stream.concat(settings.stream(), target.live.extensions.values().stream().map(Extension::key)).toList();
         for (final Value.Entry entry : instrument.mapping()) {
             entry.key().expect(!entry.value().isMapping()
                 || known.stream().map(Notation::fold).anyMatch(Notation.fold(entry.key().text())::equals),
@@ -39,7 +39,7 @@ final class SectionReader {
                 final Value given = fields.get(extension.key());
                 final InstrumentSection code = given.checked(extension.code());
                 final Section before = target.wanted.sections.put(
-                    instrument, new Section(id, new SectionValues(listing).read(code.settings(), given)));
+                    instrument, new Section(id, new SectionValues(listing.scale()).read(code.settings(), given)));
                 given.require(before == null || before.extension() == id, "another extension owns the instrument");
                 given.require(before != null || !code.clears() || !target.live.has(Kind.INSTRUMENT.of(instrument)),
                     "the instrument is already listed without this section; use another symbol, or remove it first");
@@ -65,7 +65,7 @@ final class SectionReader {
             fields.at("lot").require(lotValue(listing) > 0, "one lot at the smallest unit of price must be worth a"
                 + " whole number of units of the quote asset" + because + "; raise the lot, or lower price-decimals");
             if (target.live.sections.containsKey(instrument)) {
-                final int decimals = listing.terms().scale().decimals().quantity();
+                final int decimals = listing.scale().decimals().quantity();
                 Target.requireUnchanged(fields.at("lot"), "the lot",
                     Notation.decimal(target.live.instruments.get(instrument).filters().lotSize(), decimals),
                     Notation.decimal(listing.filters().lotSize(), decimals));
@@ -82,7 +82,7 @@ final class SectionReader {
     }
 
     private static long lotValue(final Listing listing) {
-        final Scale scale = listing.terms().scale();
+        final Scale scale = listing.scale();
         final BigInteger[] parts = BigInteger.valueOf(listing.filters().lotSize())
             .multiply(BigInteger.valueOf(Math.max(1, scale.quote().multiplier())))
             .divideAndRemainder(BigInteger.valueOf(Math.max(1, scale.quote().divisor())));

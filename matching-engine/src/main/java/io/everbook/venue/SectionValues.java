@@ -1,7 +1,6 @@
 package io.everbook.venue;
 
 import io.everbook.api.extension.Setting;
-import io.everbook.venue.VenueState.Listing;
 
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -12,7 +11,7 @@ import java.util.OptionalLong;
 import java.util.stream.LongStream;
 
 /** Converts the settings of an extension's section between the file's notation and an instrument's units. */
-record SectionValues(Listing listing) {
+record SectionValues(Scale scale) {
     private static final long MILLISECOND_NS = 1_000_000;
     private static final int RATE_DECIMALS = 4;
 
@@ -46,7 +45,7 @@ record SectionValues(Listing listing) {
                 given.expect(given.durationNs(0) % MILLISECOND_NS == 0, "whole milliseconds");
                 yield given.durationNs(0) / MILLISECOND_NS;
             }
-            default -> given.units(decimals(setting), Long.MIN_VALUE);
+            default -> given.units(scale.decimals(setting.kind()), Long.MIN_VALUE);
         };
         given.expect(value >= setting.min(), "at least " + text(setting, setting.min()));
         given.expect(value <= setting.max(), "at most " + text(setting, setting.max()));
@@ -71,17 +70,7 @@ record SectionValues(Listing listing) {
             case CHOICE -> Notation.word(setting.choices().get((int) value));
             case RATE -> Notation.decimal(value, RATE_DECIMALS) + "%";
             case DURATION -> value == 0 ? "0s" : Notation.duration(value * MILLISECOND_NS);
-            default -> Notation.decimal(value, decimals(setting));
-        };
-    }
-
-    private int decimals(final Setting setting) {
-        final Scale scale = listing.terms().scale();
-        return switch (setting.kind()) {
-            case PRICE -> scale.decimals().price();
-            case QUANTITY -> scale.decimals().quantity();
-            case MONEY -> scale.quote().decimals();
-            default -> 0;
+            default -> Notation.decimal(value, scale.decimals(setting.kind()));
         };
     }
 }

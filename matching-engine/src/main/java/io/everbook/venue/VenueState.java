@@ -7,6 +7,7 @@ import io.everbook.api.TradingHours;
 import io.everbook.api.extension.InstrumentSection;
 import io.everbook.engine.book.Instrument.Filters;
 import io.everbook.engine.book.InstrumentRules;
+import io.everbook.engine.book.InstrumentTerms;
 import io.everbook.engine.partition.Limits;
 import io.everbook.engine.risk.Assets;
 import io.everbook.protocol.DisconnectPolicy;
@@ -63,13 +64,18 @@ final class VenueState {
      * a trading state.
      */
     record Listing(
-        InstrumentState state, Filters filters, Terms terms, InstrumentRules rules, int orderLimits, int calendar) {
+        InstrumentState state, Filters filters, InstrumentTerms terms, InstrumentRules rules, int orderLimits,
+        int calendar) {
+
+        Scale scale() {
+            return new Scale(terms.base(), terms.quote());
+        }
 
         /** The only quantity in range is odd, and the lot is even. */
         Listing draft() {
             final long max = Long.MAX_VALUE;
             return new Listing(state, new Filters(filters.tickSize(), 2 * filters.lotSize(), max, max, max, max),
-                Terms.NONE, InstrumentRules.NONE, 0, 0);
+                InstrumentTerms.NONE, InstrumentRules.NONE, 0, 0);
         }
 
         /** Returns a draft's second filters, with the real lot and highest price, which an extension depends on. */

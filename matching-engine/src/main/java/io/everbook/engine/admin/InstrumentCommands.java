@@ -38,7 +38,6 @@ public final class InstrumentCommands {
     private final AccessPublisher answers;
     private final DefineAssetDecoder asset = new DefineAssetDecoder();
     private final ChangeInstrumentDecoder filters = new ChangeInstrumentDecoder();
-    private final ChangeInstrumentRulesDecoder rules = new ChangeInstrumentRulesDecoder();
     private final ChangeInstrumentTermsDecoder terms = new ChangeInstrumentTermsDecoder();
 
     /** Creates the handler. */
@@ -110,13 +109,8 @@ public final class InstrumentCommands {
 
     /** Changes the bands, circuit breaker, auction timing and allocation, and clears the breaker's window. */
     public Reason changeRules(final IncomingCommand command) {
-        rules.wrap(
-            command.buffer(), command.bodyOffset(), ChangeInstrumentRulesDecoder.BLOCK_LENGTH, command.version());
-        final InstrumentRules changed = new InstrumentRules(
-            rules.staticPrice(), rules.minNotional(), rules.breakerBucketNs(), rules.callNs(),
-            rules.indicativeIntervalNs(), rules.minAllocation(), rules.entryBand(), rules.executionBand(),
-            rules.breakerBand(), rules.breakerBuckets(), rules.maxOpenOrders(), rules.maxElections(),
-            rules.baseAsset(), rules.quoteAsset(), rules.allocation());
+        final InstrumentRules changed = InstrumentRules.decode(command.buffer(),
+            command.bodyOffset() + ChangeInstrumentRulesDecoder.staticPriceEncodingOffset(), state::has);
         final Instrument instrument = state.instruments().find(command.instrument());
         if (instrument == null) {
             return Reason.UNKNOWN_INSTRUMENT;

@@ -1,10 +1,20 @@
 package io.everbook.engine.book;
 
+import io.everbook.api.extension.Setting.Kind;
+import io.everbook.api.internal.Feature;
+import io.everbook.engine.book.SettingTable.Row;
+import io.everbook.engine.book.SettingTable.Type;
 import io.everbook.protocol.Allocation;
+import io.everbook.protocol.InstrumentRulesStateDecoder;
+import org.agrona.DirectBuffer;
+
+import java.util.List;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 
 /**
  * An instrument's trading rules other than its filters. Bands are in basis points of their reference price, and 0
- * disables a rule.
+ * disables a rule. The components have the order of their fields in the schema.
  *
  * @param staticPrice the reference price before the first trade, or {@link #NO_PRICE} (BND-1).
  * @param minNotional the minimum notional of a limit order.
@@ -40,24 +50,73 @@ public record InstrumentRules(
     Allocation allocation) {
     /** No price. */
     public static final long NO_PRICE = Long.MIN_VALUE;
+    /** The settings. The command and the event have the same layout as the snapshot, from their first rule on. */
+    public static final SettingTable<InstrumentRules> SETTINGS = new SettingTable<>(List.of(
+        Row.of("min-notional", Type.MONEY, InstrumentRulesStateDecoder.minNotionalEncodingOffset(),
+            InstrumentRules::minNotional, "The smallest value of an order; 0 means no minimum."),
+        Row.of("reference-price", Type.PRICE, InstrumentRulesStateDecoder.staticPriceEncodingOffset(),
+            InstrumentRules::staticPrice, "The reference price before the first trade (BND-1)."),
+        Row.of("entry-band", Type.BAND, InstrumentRulesStateDecoder.entryBandEncodingOffset(),
+            InstrumentRules::entryBand, "The price band for new limit prices; 0 means no band (BND-1)."),
+        Row.of("execution-band", Type.BAND, InstrumentRulesStateDecoder.executionBandEncodingOffset(),
+            InstrumentRules::executionBand, "The price band for trades; 0 means no band (BND-1)."),
+        Row.of("breaker-band", Type.BAND, InstrumentRulesStateDecoder.breakerBandEncodingOffset(),
+            InstrumentRules::breakerBand, "The band of the circuit breaker; 0 means no breaker (BRK-1)."),
+        Row.of("breaker-buckets", Type.NUMBER, InstrumentRulesStateDecoder.breakerBucketsEncodingOffset(),
+            InstrumentRules::breakerBuckets, "The number of buckets in the breaker's window; a breaker needs 1 to 16."),
+        Row.of("breaker-bucket-length", Type.DURATION, InstrumentRulesStateDecoder.breakerBucketNsEncodingOffset(),
+            InstrumentRules::breakerBucketNs, "The length of one bucket; a breaker needs more than 0."),
+        Row.of("auction-length", Type.DURATION, InstrumentRulesStateDecoder.callNsEncodingOffset(),
+            InstrumentRules::callNs, "The length of an auction that the engine starts; with 0, an operator ends it."),
+        Row.of("indicative-interval", Type.DURATION, InstrumentRulesStateDecoder.indicativeIntervalNsEncodingOffset(),
+            InstrumentRules::indicativeIntervalNs, "The interval of indicative prices; 0 means none (AUC-3)."),
+        Row.of("allocation", new Type(Kind.CHOICE, 1, Allocation.FIFO.value(), Allocation.TOP_PRO_RATA.value(),
+            Allocation.values()), InstrumentRulesStateDecoder.allocationEncodingOffset(),
+            rules -> rules.allocation.value(), "How the orders at one price share a trade (ALC-1)."),
+        Row.of("min-allocation", Type.QUANTITY, InstrumentRulesStateDecoder.minAllocationEncodingOffset(),
+            InstrumentRules::minAllocation, "The smallest pro rata share (ALC-2)."),
+        Row.of("max-open-orders", Type.NUMBER, InstrumentRulesStateDecoder.maxOpenOrdersEncodingOffset(),
+            InstrumentRules::maxOpenOrders, "The limit of live orders per account; 0 means no limit."),
+        Row.of("max-triggered-stops", new Type(Kind.NUMBER, Integer.BYTES, 0, 10_000),
+            InstrumentRulesStateDecoder.maxElectionsEncodingOffset(),
+            InstrumentRules::maxElections, "The limit of a stop cascade; 0 means 1,000 (STP-2)."),
+        Row.of("base", Type.NUMBER, InstrumentRulesStateDecoder.baseAssetEncodingOffset(),
+            InstrumentRules::baseAsset, "The asset that is traded (RSK-1)."),
+        Row.of("quote", Type.NUMBER, InstrumentRulesStateDecoder.quoteAssetEncodingOffset(),
+            InstrumentRules::quoteAsset, "The asset that is paid (RSK-1).")));
     /** The default rules. */
-    public static final InstrumentRules NONE =
-        new InstrumentRules(NO_PRICE, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, Allocation.FIFO);
+    public static final InstrumentRules NONE = read(SETTINGS.words(row -> row.type().min()));
 
-    private static final int WHOLE = 10_000;
+    static final int WHOLE = 10_000;
     private static final int DEFAULT_ELECTIONS = 1_000;
 
     /**
-     * Returns whether the rules make sense.
+     * {@return the rules in a message, not validated}
      *
-     * @return whether each is in its range.
+     * @param buffer holds the message, whose enum values must be known.
+     * @param offset the position of the first rule.
+     * @param known the features in force. The settings of the others are 0, because older builds ignore them.
      */
+    public static InstrumentRules decode(final DirectBuffer buffer, final int offset, final Predicate<Feature> known) {
+        return read(SETTINGS.decode(buffer, offset, known));
+    }
+
+    /**
+     * {@return the rules with the given words}
+     *
+     * @param in supplies the words of {@link #SETTINGS}.
+     */
+    public static InstrumentRules read(final LongSupplier in) {
+        return new InstrumentRules(
+            in.getAsLong(), in.getAsLong(), in.getAsLong(), in.getAsLong(), in.getAsLong(), in.getAsLong(),
+            (int) in.getAsLong(), (int) in.getAsLong(), (int) in.getAsLong(), (int) in.getAsLong(),
+            (int) in.getAsLong(), (int) in.getAsLong(), (int) in.getAsLong(), (int) in.getAsLong(),
+            Allocation.get((short) in.getAsLong()));
+    }
+
+    /** {@return whether every value is in range, and a circuit breaker has a window} */
     public boolean isValid() {
-        return minNotional >= 0 && callNs >= 0 && indicativeIntervalNs >= 0 && minAllocation >= 0
-            && isBand(entryBand) && isBand(executionBand) && isBand(breakerBand)
-            && breakerBucketNs >= 0 && breakerBuckets >= 0
-            && (breakerBand == 0 || hasWindow())
-            && maxOpenOrders >= 0 && maxElections >= 0 && maxElections <= WHOLE && baseAsset >= 0 && quoteAsset >= 0;
+        return SETTINGS.isValid(this) && (breakerBand == 0 || hasWindow());
     }
 
     /**
@@ -112,9 +171,5 @@ public record InstrumentRules(
 
     private boolean hasWindow() {
         return breakerBuckets >= 1 && breakerBuckets <= Breaker.MAX_BUCKETS && breakerBucketNs >= 1;
-    }
-
-    private static boolean isBand(final int band) {
-        return band >= 0 && band <= WHOLE;
     }
 }

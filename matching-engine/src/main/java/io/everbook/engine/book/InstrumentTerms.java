@@ -1,10 +1,14 @@
 package io.everbook.engine.book;
 
+import io.everbook.api.extension.Setting.Kind;
+import io.everbook.engine.book.SettingTable.Row;
+import io.everbook.engine.book.SettingTable.Type;
 import io.everbook.protocol.CallPrices;
 import io.everbook.protocol.CallTies;
 import io.everbook.protocol.InstrumentTermsDecoder;
 import io.everbook.protocol.InstrumentTermsEncoder;
 
+import java.util.List;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
@@ -18,6 +22,14 @@ import java.util.function.LongSupplier;
  * @param callTies the tied prices among which the reference price decides.
  */
 public record InstrumentTerms(Ratio base, Ratio quote, TickTable ticks, CallPrices callPrices, CallTies callTies) {
+    /** The settings other than the scale and the tick table. Add a new one to the rules, which can grow. */
+    public static final SettingTable<InstrumentTerms> SETTINGS = new SettingTable<>(List.of(
+        Row.of("auction-prices", new Type(Kind.CHOICE, 1, 0, CallPrices.TICKS.value(), CallPrices.values()),
+            InstrumentTermsDecoder.callPricesEncodingOffset(),
+            terms -> terms.callPrices.value(), "The candidate prices of an auction (AUC-4)."),
+        Row.of("auction-ties", new Type(Kind.CHOICE, 1, 0, CallTies.TURN.value(), CallTies.values()),
+            InstrumentTermsDecoder.callTiesEncodingOffset(),
+            terms -> terms.callTies.value(), "The tied prices among which the reference price decides (AUC-4).")));
     /** The default terms. */
     public static final InstrumentTerms NONE = read(() -> 0);
 
@@ -34,9 +46,9 @@ public record InstrumentTerms(Ratio base, Ratio quote, TickTable ticks, CallPric
     }
 
     /**
-     * Encodes the terms into an event, writing every byte.
+     * Encodes the terms into a message, writing every byte.
      *
-     * @param to an encoder that wraps the event.
+     * @param to an encoder that wraps the message.
      */
     public void encode(final InstrumentTermsEncoder to) {
         to.baseDecimals((short) base.decimals()).baseMultiplier(base.multiplier()).baseDivisor(base.divisor())
@@ -86,8 +98,7 @@ public record InstrumentTerms(Ratio base, Ratio quote, TickTable ticks, CallPric
         for (int word = 0; word < 2 * TickTable.ROWS; word++) {
             out.accept(word < TickTable.ROWS ? ticks.from(word) : ticks.size(word - TickTable.ROWS));
         }
-        out.accept(callPrices.value());
-        out.accept(callTies.value());
+        SETTINGS.write(this, out);
     }
 
     private static void write(final Ratio ratio, final LongConsumer out) {
@@ -102,8 +113,21 @@ public record InstrumentTerms(Ratio base, Ratio quote, TickTable ticks, CallPric
      * @param in supplies the words.
      */
     public static InstrumentTerms read(final LongSupplier in) {
-        return new InstrumentTerms(ratio(in), ratio(in), new TickTable(row -> in.getAsLong(), row -> in.getAsLong()),
-            CallPrices.get((short) in.getAsLong()), CallTies.get((short) in.getAsLong()));
+        return of(ratio(in), ratio(in), new TickTable(row -> in.getAsLong(), row -> in.getAsLong()), in);
+    }
+
+    /**
+     * {@return the terms with the given parts}
+     *
+     * @param base the scale of the base asset.
+     * @param quote the scale of the quote asset.
+     * @param ticks the tick table.
+     * @param in supplies the words of {@link #SETTINGS}.
+     */
+    public static InstrumentTerms of(
+        final Ratio base, final Ratio quote, final TickTable ticks, final LongSupplier in) {
+        return new InstrumentTerms(
+            base, quote, ticks, CallPrices.get((short) in.getAsLong()), CallTies.get((short) in.getAsLong()));
     }
 
     private static Ratio ratio(final LongSupplier in) {

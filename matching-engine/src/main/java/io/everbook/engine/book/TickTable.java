@@ -3,6 +3,7 @@ package io.everbook.engine.book;
 import io.everbook.protocol.InstrumentTermsDecoder;
 
 import java.util.Arrays;
+import java.util.function.BiConsumer;
 import java.util.function.IntToLongFunction;
 
 /**
@@ -16,7 +17,13 @@ public final class TickTable {
     private final long[] from = new long[ROWS];
     private final long[] size = new long[ROWS];
 
-    TickTable(final IntToLongFunction fromOfRow, final IntToLongFunction sizeOfRow) {
+    /**
+     * Creates a table, which is not validated.
+     *
+     * @param fromOfRow gives the lowest price of each row.
+     * @param sizeOfRow gives its tick size.
+     */
+    public TickTable(final IntToLongFunction fromOfRow, final IntToLongFunction sizeOfRow) {
         Arrays.setAll(from, fromOfRow);
         Arrays.setAll(size, sizeOfRow);
     }
@@ -24,6 +31,27 @@ public final class TickTable {
     /** {@return whether the instrument's own tick holds everywhere} */
     public boolean isEmpty() {
         return size[0] == 0;
+    }
+
+    /**
+     * Visits the rows that are in use.
+     *
+     * @param out receives each row's lowest price and tick size.
+     */
+    public void forEach(final BiConsumer<Long, Long> out) {
+        for (int row = 0; row < ROWS && size[row] != 0; row++) {
+            out.accept(from[row], size[row]);
+        }
+    }
+
+    @Override
+    public boolean equals(final Object other) {
+        return other instanceof TickTable table && Arrays.equals(from, table.from) && Arrays.equals(size, table.size);
+    }
+
+    @Override
+    public int hashCode() {
+        return Arrays.hashCode(from);
     }
 
     long from(final int row) {

@@ -1,6 +1,7 @@
 package io.everbook.engine.event;
 
 import io.everbook.engine.book.Instrument;
+import io.everbook.engine.book.InstrumentRules;
 import io.everbook.engine.command.IncomingCommand;
 import io.everbook.engine.match.AuctionPrice;
 import io.everbook.engine.partition.EngineState;
@@ -75,28 +76,11 @@ public final class MarketPublisher {
 
     /** InstrumentRulesChanged, with all rules in force. */
     public void rulesChanged(final IncomingCommand command, final Instrument instrument) {
-        final var set = instrument.rules();
-        rules.wrapAndApplyHeader(frame.buffer(), frame.claim(InstrumentRulesChangedEncoder.BLOCK_LENGTH),
-                messageHeader)
-            .commandNumber(command.number())
-            .staticPrice(set.staticPrice())
-            .minNotional(set.minNotional())
-            .breakerBucketNs(set.breakerBucketNs())
-            .callNs(set.callNs())
-            .indicativeIntervalNs(set.indicativeIntervalNs())
-            .minAllocation(set.minAllocation())
-            .entryBand(set.entryBand())
-            .executionBand(set.executionBand())
-            .breakerBand(set.breakerBand())
-            .breakerBuckets(set.breakerBuckets())
-            .maxOpenOrders(set.maxOpenOrders())
-            .maxElections(set.maxElections())
-            .baseAsset(set.baseAsset())
-            .quoteAsset(set.quoteAsset())
-            .allocation(set.allocation())
-            .pad1((short) 0)
-            .pad2(0)
-            .instrument(instrument.id());
+        final int offset = frame.claimZeroed(InstrumentRulesChangedEncoder.BLOCK_LENGTH);
+        rules.wrapAndApplyHeader(frame.buffer(), offset, messageHeader)
+            .commandNumber(command.number()).instrument(instrument.id());
+        InstrumentRules.SETTINGS.encode(instrument.rules(), rules.buffer(),
+            rules.offset() + InstrumentRulesChangedEncoder.staticPriceEncodingOffset());
         frame.response(rules.header(), command.session());
     }
 

@@ -130,11 +130,7 @@ final class SnapshotBooks {
         rules.wrap(
             cursor.buffer(), cursor.blockOffset(), InstrumentRulesStateDecoder.BLOCK_LENGTH, SCHEMA_VERSION);
         cursor.check(FieldCheck.isAllocation(rules.allocationRaw()), "its allocation is unknown");
-        final InstrumentRules read = new InstrumentRules(
-            rules.staticPrice(), rules.minNotional(), rules.breakerBucketNs(), rules.callNs(),
-            rules.indicativeIntervalNs(), rules.minAllocation(), rules.entryBand(), rules.executionBand(),
-            rules.breakerBand(), rules.breakerBuckets(), rules.maxOpenOrders(), rules.maxElections(),
-            rules.baseAsset(), rules.quoteAsset(), rules.allocation());
+        final InstrumentRules read = InstrumentRules.decode(cursor.buffer(), cursor.blockOffset(), feature -> true);
         cursor.check(read.isValid(), "its rules are out of range");
         added.rules(read);
         for (int i = 0; i < (read.breakerBand() > 0 ? Breaker.MAX_BUCKETS : 0); i++) {

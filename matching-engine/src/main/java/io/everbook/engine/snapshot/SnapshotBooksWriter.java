@@ -104,22 +104,8 @@ final class SnapshotBooksWriter {
     }
 
     private void writeRules(final InstrumentRules rules) {
-        new InstrumentRulesStateEncoder().wrapAndApplyHeader(blank(), 0, messageHeader)
-            .staticPrice(rules.staticPrice())
-            .minNotional(rules.minNotional())
-            .breakerBucketNs(rules.breakerBucketNs())
-            .callNs(rules.callNs())
-            .indicativeIntervalNs(rules.indicativeIntervalNs())
-            .minAllocation(rules.minAllocation())
-            .entryBand(rules.entryBand())
-            .executionBand(rules.executionBand())
-            .breakerBand(rules.breakerBand())
-            .breakerBuckets(rules.breakerBuckets())
-            .maxOpenOrders(rules.maxOpenOrders())
-            .maxElections(rules.maxElections())
-            .baseAsset(rules.baseAsset())
-            .quoteAsset(rules.quoteAsset())
-            .allocation(rules.allocation());
+        new InstrumentRulesStateEncoder().wrapAndApplyHeader(blank(), 0, messageHeader);
+        InstrumentRules.SETTINGS.encode(rules, buffer, MessageHeaderEncoder.ENCODED_LENGTH);
         hand(InstrumentRulesStateEncoder.BLOCK_LENGTH);
     }
 

@@ -97,18 +97,8 @@ public final class StateHash {
             .add(instrument.lastTradeId()).add(instrument.lastPreventedId()).add(instrument.lastPrice())
             .add(instrument.scheduledNs()).add(instrument.scheduled().value()).add(instrument.indicativeNs())
             .add(instrument.isRemoved() ? 1 : 0);
-        addRules(instrument.rules());
+        InstrumentRules.SETTINGS.addTo(instrument.rules(), hasher);
         instrument.breaker().addTo(hasher);
-    }
-
-    private void addRules(final InstrumentRules rules) {
-        hasher.add(rules.staticPrice()).add(rules.minNotional())
-            .add(rules.breakerBucketNs()).add(rules.callNs()).add(rules.indicativeIntervalNs())
-            .add(rules.minAllocation())
-            .add(rules.entryBand()).add(rules.executionBand()).add(rules.breakerBand()).add(rules.breakerBuckets())
-            .add(rules.maxOpenOrders()).add(rules.maxElections())
-            .add(rules.baseAsset()).add(rules.quoteAsset())
-            .add(rules.allocation().value());
     }
 
     private void addSide(final BookSide side) {
