@@ -1,9 +1,14 @@
 package io.everbook.outcome;
 
 import io.everbook.api.CommandDigest;
+import io.everbook.api.EventCursor;
 import io.everbook.api.JournalRecord;
+import io.everbook.protocol.CommandRejectedDecoder;
 import io.everbook.protocol.EventHeaderDecoder;
 import io.everbook.protocol.MessageHeaderDecoder;
+import io.everbook.protocol.OrderAcceptedDecoder;
+import io.everbook.protocol.OrderAmendedDecoder;
+import io.everbook.protocol.OrderCancelledDecoder;
 import io.everbook.protocol.OutcomeStatus;
 import io.everbook.protocol.Reason;
 import net.openhft.chronicle.core.values.LongValue;
@@ -14,6 +19,10 @@ import net.openhft.chronicle.values.Values;
  * the store's thread.
  */
 final class OutcomeWriter {
+    /** Every terminal response that names an order has its id at this offset. */
+    private static final int ORDER_ID =
+        MessageHeaderDecoder.ENCODED_LENGTH + OrderAcceptedDecoder.orderIdEncodingOffset();
+
     private final StoreMap<LongValue, OutcomeValue> outcomes;
     private final SessionWriter sessions;
     private final long kept;
@@ -33,22 +42,18 @@ final class OutcomeWriter {
         record = next;
     }
 
-    void decided(
-        final EventHeaderDecoder header, final long number, final long orderId, final OutcomeStatus status) {
-        put(header, number, orderId, status, Reason.NONE);
-    }
-
-    void rejected(
-        final EventHeaderDecoder header, final long number, final long orderId, final Reason reason) {
-        put(header, number, orderId, OutcomeStatus.REJECTED, reason);
-    }
-
-    private void put(
-        final EventHeaderDecoder header,
-        final long number,
-        final long orderId,
-        final OutcomeStatus status,
-        final Reason reason) {
+    /** Stores the terminal response at the cursor. */
+    void decided(final EventCursor response, final long number, final Reason reason) {
+        final OutcomeStatus status = switch (response.templateId()) {
+            case CommandRejectedDecoder.TEMPLATE_ID -> OutcomeStatus.REJECTED;
+            case OrderAcceptedDecoder.TEMPLATE_ID -> OutcomeStatus.NEW;
+            case OrderAmendedDecoder.TEMPLATE_ID -> OutcomeStatus.AMENDED;
+            case OrderCancelledDecoder.TEMPLATE_ID -> OutcomeStatus.CANCELLED;
+            default -> OutcomeStatus.DONE;
+        };
+        final long orderId = status == OutcomeStatus.DONE ? 0
+            : response.buffer().getLong(response.offset() + ORDER_ID, OrderAcceptedDecoder.BYTE_ORDER);
+        final EventHeaderDecoder header = response.header();
         final int template = message.wrap(record.buffer(), record.commandOffset()).templateId();
         value.number(number);
         value.sequence(header.sequence());

@@ -1,29 +1,10 @@
 package io.everbook.outcome;
 
+import io.everbook.api.EventCursor;
 import io.everbook.api.EventDispatcher;
 import io.everbook.api.EventListener;
 import io.everbook.api.JournalRecord;
-import io.everbook.protocol.AccountChangedDecoder;
-import io.everbook.protocol.AccountDefinedDecoder;
-import io.everbook.protocol.BalanceAdjustedDecoder;
-import io.everbook.protocol.ChannelStatusDecoder;
-import io.everbook.protocol.CommandAcceptedDecoder;
-import io.everbook.protocol.CommandRejectedDecoder;
-import io.everbook.protocol.DeadMansSwitchSetDecoder;
-import io.everbook.protocol.EntryAppliedDecoder;
-import io.everbook.protocol.EventHeaderDecoder;
-import io.everbook.protocol.FeesSetDecoder;
-import io.everbook.protocol.InstrumentDefinedDecoder;
-import io.everbook.protocol.InstrumentRemovedDecoder;
-import io.everbook.protocol.InstrumentRulesChangedDecoder;
-import io.everbook.protocol.InstrumentStateChangedDecoder;
-import io.everbook.protocol.InstrumentStateScheduledDecoder;
-import io.everbook.protocol.InstrumentTermsChangedDecoder;
-import io.everbook.protocol.LogicVersionChangedDecoder;
 import io.everbook.protocol.LogonAcceptedDecoder;
-import io.everbook.protocol.MarketMakerProtectionSetDecoder;
-import io.everbook.protocol.MassCancelledDecoder;
-import io.everbook.protocol.MassQuoteAcceptedDecoder;
 import io.everbook.protocol.MatchPreventedDecoder;
 import io.everbook.protocol.OrderAcceptedDecoder;
 import io.everbook.protocol.OrderAmendedDecoder;
@@ -32,14 +13,9 @@ import io.everbook.protocol.OrderDisplayedDecoder;
 import io.everbook.protocol.OrderExecutedDecoder;
 import io.everbook.protocol.OrderExpiredDecoder;
 import io.everbook.protocol.OrderTriggeredDecoder;
-import io.everbook.protocol.OutcomeStatus;
-import io.everbook.protocol.ParticipantDefinedDecoder;
-import io.everbook.protocol.PolicyChangedDecoder;
-import io.everbook.protocol.SessionChangedDecoder;
+import io.everbook.protocol.Reason;
 import io.everbook.protocol.SessionDefinedDecoder;
 import io.everbook.protocol.TradeBustedDecoder;
-import io.everbook.protocol.TransferBookedDecoder;
-import io.everbook.protocol.WithdrawalUpdatedDecoder;
 
 /**
  * Applies the events of records to the maps of a generation. The same records and settings always produce the same
@@ -47,6 +23,7 @@ import io.everbook.protocol.WithdrawalUpdatedDecoder;
  */
 final class RecordApplier {
     private final EventDispatcher dispatcher = new EventDispatcher();
+    private final EventCursor cursor = new EventCursor();
     private final Events events = new Events();
     private final SessionWriter sessions;
     private final OutcomeWriter outcomes;
@@ -66,7 +43,9 @@ final class RecordApplier {
 
     void apply(final JournalRecord record) {
         outcomes.begin(record);
-        dispatcher.dispatchAll(record.buffer(), record.eventsOffset(), record.eventsLength(), events);
+        for (cursor.wrap(record); cursor.next();) {
+            dispatcher.dispatch(cursor.buffer(), cursor.offset(), events);
+        }
         orders.endOfRecord(record.timeNs());
     }
 
@@ -77,13 +56,12 @@ final class RecordApplier {
         }
 
         @Override
-        public void onCommandRejected(final CommandRejectedDecoder event) {
-            outcomes.rejected(event.header(), event.commandNumber(), event.orderId(), event.reason());
+        public void onCommandDecided(final long commandNumber, final Reason reason, final long sequence) {
+            outcomes.decided(cursor, commandNumber, reason);
         }
 
         @Override
         public void onOrderAccepted(final OrderAcceptedDecoder event) {
-            decided(event.header(), event.commandNumber(), event.orderId(), OutcomeStatus.NEW);
             orders.accepted(event);
         }
 
@@ -94,7 +72,6 @@ final class RecordApplier {
 
         @Override
         public void onOrderCancelled(final OrderCancelledDecoder event) {
-            decided(event.header(), event.commandNumber(), event.orderId(), OutcomeStatus.CANCELLED);
             orders.cancelled(event);
         }
 
@@ -105,39 +82,12 @@ final class RecordApplier {
 
         @Override
         public void onOrderAmended(final OrderAmendedDecoder event) {
-            decided(event.header(), event.commandNumber(), event.orderId(), OutcomeStatus.AMENDED);
             orders.amended(event);
         }
 
         @Override
-        public void onMassCancelled(final MassCancelledDecoder event) {
-            done(event.header(), event.commandNumber());
-        }
-
-        @Override
-        public void onParticipantDefined(final ParticipantDefinedDecoder event) {
-            done(event.header(), event.commandNumber());
-        }
-
-        @Override
         public void onSessionDefined(final SessionDefinedDecoder event) {
-            done(event.header(), event.commandNumber());
             sessions.defined(event);
-        }
-
-        @Override
-        public void onInstrumentDefined(final InstrumentDefinedDecoder event) {
-            done(event.header(), event.commandNumber());
-        }
-
-        @Override
-        public void onInstrumentStateChanged(final InstrumentStateChangedDecoder event) {
-            done(event.header(), event.commandNumber());
-        }
-
-        @Override
-        public void onLogicVersionChanged(final LogicVersionChangedDecoder event) {
-            done(event.header(), event.commandNumber());
         }
 
         @Override
@@ -158,113 +108,9 @@ final class RecordApplier {
         @Override
         public void onTradeBusted(final TradeBustedDecoder event) {
             if (event.orderId() == 0) {
-                done(event.header(), event.commandNumber());
                 trades.busted(event);
             } else {
                 orders.busted(event);
-            }
-        }
-
-        @Override
-        public void onMassQuoteAccepted(final MassQuoteAcceptedDecoder event) {
-            done(event.header(), event.commandNumber());
-        }
-
-        @Override
-        public void onDeadMansSwitchSet(final DeadMansSwitchSetDecoder event) {
-            done(event.header(), event.commandNumber());
-        }
-
-        @Override
-        public void onMarketMakerProtectionSet(final MarketMakerProtectionSetDecoder event) {
-            done(event.header(), event.commandNumber());
-        }
-
-        @Override
-        public void onInstrumentRulesChanged(final InstrumentRulesChangedDecoder event) {
-            done(event.header(), event.commandNumber());
-        }
-
-        @Override
-        public void onInstrumentTermsChanged(final InstrumentTermsChangedDecoder event) {
-            done(event.header(), event.commandNumber());
-        }
-
-        @Override
-        public void onInstrumentRemoved(final InstrumentRemovedDecoder event) {
-            done(event.header(), event.commandNumber());
-        }
-
-        @Override
-        public void onInstrumentStateScheduled(final InstrumentStateScheduledDecoder event) {
-            done(event.header(), event.commandNumber());
-        }
-
-        @Override
-        public void onAccountDefined(final AccountDefinedDecoder event) {
-            done(event.header(), event.commandNumber());
-        }
-
-        @Override
-        public void onAccountChanged(final AccountChangedDecoder event) {
-            done(event.header(), event.commandNumber());
-        }
-
-        @Override
-        public void onSessionChanged(final SessionChangedDecoder event) {
-            done(event.header(), event.commandNumber());
-        }
-
-        @Override
-        public void onBalanceAdjusted(final BalanceAdjustedDecoder event) {
-            done(event.header(), event.commandNumber());
-        }
-
-        @Override
-        public void onFeesSet(final FeesSetDecoder event) {
-            done(event.header(), event.commandNumber());
-        }
-
-        /** A command that concerns no single order. */
-        @Override
-        public void onPolicyChanged(final PolicyChangedDecoder event) {
-            done(event.header(), event.commandNumber());
-        }
-
-        @Override
-        public void onCommandAccepted(final CommandAcceptedDecoder event) {
-            done(event.header(), event.commandNumber());
-        }
-
-        @Override
-        public void onWithdrawalUpdated(final WithdrawalUpdatedDecoder event) {
-            done(event.header(), event.commandNumber());
-        }
-
-        @Override
-        public void onEntryApplied(final EntryAppliedDecoder event) {
-            done(event.header(), event.commandNumber());
-        }
-
-        @Override
-        public void onChannelStatus(final ChannelStatusDecoder event) {
-            done(event.header(), event.commandNumber());
-        }
-
-        @Override
-        public void onTransferBooked(final TransferBookedDecoder event) {
-            done(event.header(), event.commandNumber());
-        }
-
-        private void done(final EventHeaderDecoder header, final long commandNumber) {
-            decided(header, commandNumber, 0, OutcomeStatus.DONE);
-        }
-
-        /** Exactly one of a command's events is its terminal response. */
-        private void decided(
-            final EventHeaderDecoder header, final long commandNumber, final long orderId, final OutcomeStatus status) {
-            if (header.flags().terminal()) {
-                outcomes.decided(header, commandNumber, orderId, status);
             }
         }
     }
