@@ -11,9 +11,10 @@ import io.everbook.journal.RecordView;
 import io.everbook.protocol.RecordHeaderEncoder;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
-import org.agrona.MutableDirectBuffer;
 
 import java.util.function.LongPredicate;
+
+import static io.everbook.embedded.CheckedEngine.describe;
 
 /**
  * Applies commands to the engine in order and appends their records to the journal. Both the embedded exchange and a
@@ -32,9 +33,9 @@ public final class CommandPipeline implements AutoCloseable {
     private final JournalWriter journal;
     private final StopPoints stopPoints;
     private final LongPredicate skipped;
-    private final EventBuffer events = new EventBuffer();
+    private final CheckedEngine checked;
+    private final EventBuffer events;
     private final RecordHeaderEncoder header = new RecordHeaderEncoder();
-    private final RecordDifference difference = new RecordDifference();
     private final RecordView recorded = new RecordView();
     private JournalReader reader;
     private Throwable death;
@@ -75,6 +76,8 @@ public final class CommandPipeline implements AutoCloseable {
         this.journal = journal;
         this.stopPoints = stopPoints;
         this.chain = chain;
+        checked = new CheckedEngine(engine);
+        events = checked.events();
         startComparing();
         requireSameChain();
     }
@@ -168,65 +171,69 @@ public final class CommandPipeline implements AutoCloseable {
         final DirectBuffer command,
         final int offset,
         final int length) {
-        final long firstExecutionId = engine.nextExecutionId();
-        decide(engine.sequence() + 1, timeNs, connection, command, offset, length);
-        final int start = recordOffset(length);
+        final long sequence = engine.sequence() + 1;
+        checked.apply(sequence, timeNs, connection, command, offset, length, skipped.test(sequence));
+        final int start = events.eventsOffset() - RecordLayout.length(length, 0);
         RecordLayout.putCommand(events.buffer(), start, command, offset, length);
+        if (reader == null) {
+            append(start, logPosition, connection, length);
+        } else {
+            compare(start, logPosition, connection, length);
+        }
+    }
+
+    private void append(final int start, final long logPosition, final long connection, final int commandLength) {
         header.wrap(events.buffer(), start)
             .sequence(engine.sequence())
             .epoch(engine.epoch())
             .timeNs(engine.timeNs())
             .logPosition(logPosition)
             .connection(connection)
-            .firstExecutionId(firstExecutionId)
-            .commandLength(length)
+            .firstExecutionId(checked.firstExecutionId())
+            .commandLength(commandLength)
             .eventsLength(events.eventsLength())
             .eventCount(events.count())
             .reserved(0);
-        complete(events.buffer(), start, RecordLayout.length(length, events.eventsLength()));
+        stopPoints.reached(StopPoint.BEFORE_APPEND, engine.sequence());
+        journal.onLogicVersion(engine.logicVersion());
+        journal.append(events.buffer(), start, RecordLayout.length(commandLength, events.eventsLength()));
+        chain = journal.chain();
+        stopPoints.reached(StopPoint.AFTER_APPEND, engine.sequence());
     }
 
-    private void decide(
-        final long sequence,
-        final long timeNs,
-        final long connection,
-        final DirectBuffer command,
-        final int offset,
-        final int length) {
-        if (skipped.test(sequence)) {
-            engine.quarantine(sequence, timeNs, connection, command, offset, length, events);
-        } else {
-            engine.apply(sequence, timeNs, connection, command, offset, length, events);
+    private void compare(final int start, final long logPosition, final long connection, final int commandLength) {
+        final String ofInput = inputDifference(start, logPosition, connection, commandLength);
+        if (ofInput != null) {
+            throw DivergenceException.journalAhead(reader.place(), recorded.sequence(), ofInput);
         }
-    }
-
-    private int recordOffset(final int commandLength) {
-        return events.eventsOffset() - RecordLayout.length(commandLength, 0);
-    }
-
-    private void complete(final MutableDirectBuffer record, final int offset, final int length) {
-        if (reader != null) {
-            compare(record, offset, length);
-        } else {
-            stopPoints.reached(StopPoint.BEFORE_APPEND, engine.sequence());
-            journal.onLogicVersion(engine.logicVersion());
-            journal.append(record, offset, length);
-            chain = journal.chain();
-            stopPoints.reached(StopPoint.AFTER_APPEND, engine.sequence());
-        }
-    }
-
-    private void compare(final DirectBuffer record, final int offset, final int length) {
-        if (!difference.isEqual(recorded, record, offset, length)) {
-            throw difference.isOfInput(recorded)
-                ? DivergenceException.journalAhead(reader.place(), recorded.sequence(), difference.describe(recorded))
-                : new DivergenceException(reader.place(), recorded.sequence(), difference.describe(recorded));
+        final String ofResult = checked.difference(recorded);
+        if (ofResult != null) {
+            throw new DivergenceException(reader.place(), recorded.sequence(), ofResult);
         }
         chain = recorded.checksum();
         if (engine.sequence() == journal.lastSequence()) {
             CloseHelper.close(reader);
             reader = null;
         }
+    }
+
+    /** Describes how the stored command differs from the one that was just applied, or returns null. */
+    private String inputDifference(final int start, final long logPosition, final long connection, final int length) {
+        if (recorded.logPosition() != logPosition) {
+            return describe("logPosition", recorded.logPosition(), logPosition);
+        } else if (recorded.connection() != connection) {
+            return describe("connection", recorded.connection(), connection);
+        } else if (recorded.commandLength() != length) {
+            return describe("commandLength", recorded.commandLength(), length);
+        }
+        for (int at = RecordLayout.HEADER_LENGTH; at < recorded.eventsOffset(); at += Long.BYTES) {
+            final long word = events.buffer().getLong(start + at);
+            if (recorded.buffer().getLong(at) != word) {
+                return describe("the word at command byte " + (at - RecordLayout.HEADER_LENGTH),
+                    recorded.buffer().getLong(at), word);
+            }
+        }
+        return null;
     }
 
     /** {@return the sequence of the last command processed, or 0 at genesis} */

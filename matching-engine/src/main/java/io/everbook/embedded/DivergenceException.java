@@ -19,11 +19,9 @@ public final class DivergenceException extends EverbookException {
     }
 
     DivergenceException(final String where, final long sequence, final String difference) {
-        super(Category.FATAL, "the replay diverged from the journal, first at sequence " + sequence + ": " + difference
-            + " (" + where + "). Keep the directory as evidence; start the version and configuration that wrote it, or"
-            + " rebuild from a peer");
-        this.sequence = sequence;
-        this.difference = difference;
+        this(sequence, difference, "the replay diverged from the journal, first at sequence " + sequence + ": "
+            + difference + " (" + where + "). Keep the directory as evidence; start the version and configuration that"
+            + " wrote it, or rebuild from a peer");
     }
 
     static DivergenceException journalAhead(final String where, final long sequence, final String difference) {

@@ -4,7 +4,6 @@ import io.everbook.engine.EventBuffer;
 import io.everbook.engine.MatchingEngine;
 import io.everbook.journal.JournalReader;
 import io.everbook.journal.RecordView;
-import org.agrona.concurrent.UnsafeBuffer;
 
 import java.util.function.LongPredicate;
 
@@ -13,13 +12,10 @@ import java.util.function.LongPredicate;
  * and takes no lock. It is not thread-safe and does not allocate per record.
  */
 public final class JournalReplay {
-    private final EventBuffer events = new EventBuffer();
-    private final UnsafeBuffer recorded = new UnsafeBuffer(0, 0);
-    private final UnsafeBuffer computed = new UnsafeBuffer(0, 0);
     private final MatchingEngine engine;
+    private final CheckedEngine checked;
     private final JournalReader reader;
     private final LongPredicate skipped;
-    private long firstExecutionId;
 
     /**
      * Creates a replay.
@@ -32,6 +28,7 @@ public final class JournalReplay {
         this.engine = engine;
         this.reader = reader;
         this.skipped = skipped;
+        checked = new CheckedEngine(engine);
     }
 
     /**
@@ -51,16 +48,9 @@ public final class JournalReplay {
 
     /** Replays a record that the caller has read. */
     void compute(final RecordView record) {
-        firstExecutionId = engine.nextExecutionId();
-        decide(record);
-        require(record, "epoch", record.epoch(), engine.epoch());
-        require(record, "time", record.timeNs(), engine.timeNs());
-        require(record, "first execution id", record.firstExecutionId(), firstExecutionId);
-        require(record, "count of events", record.eventCount(), events.count());
-        recorded.wrap(record.buffer(), record.eventsOffset(), record.eventsLength());
-        computed.wrap(events.buffer(), events.eventsOffset(), events.eventsLength());
-        if (!recorded.equals(computed)) {
-            throw new DivergenceException(reader.place(), record.sequence(), "the events' bytes differ");
+        final String difference = checked.replay(record, skipped.test(record.sequence()));
+        if (difference != null) {
+            throw new DivergenceException(reader.place(), record.sequence(), difference);
         }
     }
 
@@ -71,28 +61,11 @@ public final class JournalReplay {
 
     /** {@return the events computed for the last record, which are valid until the next record} */
     public EventBuffer events() {
-        return events;
+        return checked.events();
     }
 
     /** {@return the first execution id computed for the last record} */
     public long firstExecutionId() {
-        return firstExecutionId;
-    }
-
-    private void decide(final RecordView record) {
-        if (skipped.test(record.sequence())) {
-            engine.quarantine(record.sequence(), record.timeNs(), record.connection(), record.buffer(),
-                record.commandOffset(), record.commandLength(), events);
-        } else {
-            engine.apply(record.sequence(), record.timeNs(), record.connection(), record.buffer(),
-                record.commandOffset(), record.commandLength(), events);
-        }
-    }
-
-    private void require(final RecordView record, final String what, final long recordedValue, final long value) {
-        if (recordedValue != value) {
-            throw new DivergenceException(reader.place(), record.sequence(),
-                what + " recorded " + recordedValue + ", computed " + value);
-        }
+        return checked.firstExecutionId();
     }
 }
