@@ -22,13 +22,15 @@ final class BookChanges {
     private final Packer top;
     private final Packer levels;
     private final Packer orders;
+    private final LevelListener listener;
 
     /**
      * Creates it.
      *
      * @param channels packets of each channel, in the order of the channels' numbers.
      */
-    BookChanges(final Packer[] channels) {
+    BookChanges(final Packer[] channels, final LevelListener listener) {
+        this.listener = listener;
         this.channels = channels;
         top = channels[0];
         levels = channels[1];
@@ -187,6 +189,7 @@ final class BookChanges {
         if (!same) {
             told.set(price, quantity, count);
             messages.level(levels, feed, side, price, quantity, count);
+            listener.onLevel(feed.facts().id(), side, price, quantity, count, toldPlace == PriceLevels.NONE);
         }
     }
 }

@@ -3,6 +3,7 @@ package io.everbook.feed;
 import io.everbook.api.EventDispatcher;
 import io.everbook.api.EverbookException;
 import io.everbook.api.JournalRecord;
+import io.everbook.api.internal.Internal;
 import io.everbook.protocol.DefineAssetDecoder;
 import io.everbook.protocol.FeedChannel;
 import io.everbook.protocol.MessageHeaderDecoder;
@@ -20,6 +21,7 @@ import java.util.List;
  */
 public final class MarketDataBuilder {
     private static final FeedChannel[] CHANNELS = {FeedChannel.TOP, FeedChannel.LEVELS, FeedChannel.ORDERS};
+    private static final FeedBook EMPTY = new Levels();
 
     private final EventDispatcher dispatcher = new EventDispatcher();
     private final RecordPacker[] channels = new RecordPacker[CHANNELS.length];
@@ -37,11 +39,24 @@ public final class MarketDataBuilder {
      * @param sink receives the packets on the thread that calls {@link #onRecord}.
      */
     public MarketDataBuilder(final int partition, final PacketSink sink) {
+        this(partition, sink, (instrument, side, price, quantity, orders, isNew) -> { });
+    }
+
+    /**
+     * Creates a builder for a caller that reads its books.
+     *
+     * @param partition the journal's partition id.
+     * @param sink receives the packets.
+     * @param listener receives the changes of levels.
+     * @hidden
+     */
+    @Internal
+    public MarketDataBuilder(final int partition, final PacketSink sink, final LevelListener listener) {
         this.partition = partition;
         for (int i = 0; i < channels.length; i++) {
             channels[i] = new RecordPacker(partition, CHANNELS[i], sink);
         }
-        books = new BookKeeper(new BookChanges(channels));
+        books = new BookKeeper(new BookChanges(channels, listener));
     }
 
     /**
@@ -137,6 +152,19 @@ public final class MarketDataBuilder {
         feed.orders().add(orderId, orderId, side, price, quantity);
         final PriceLevels levels = feed.orders().levels().side(side);
         feed.told().side(side).set(price, levels.quantity(levels.find(price)), levels.count(levels.find(price)));
+    }
+
+    /**
+     * Returns the published levels of an instrument.
+     *
+     * @param instrument the instrument id.
+     * @return a view that is valid until the next record; it is empty if there is no such instrument.
+     * @hidden
+     */
+    @Internal
+    public FeedBook book(final int instrument) {
+        final InstrumentFeed feed = books.find(instrument);
+        return feed == null ? EMPTY : feed.told();
     }
 
     int partition() {

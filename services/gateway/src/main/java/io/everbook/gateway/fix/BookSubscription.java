@@ -78,8 +78,8 @@ final class BookSubscription {
         final Body body =
             new Body().add(Tags.MD_REQ_ID, id()).add(Tags.SYMBOL, symbol.name()).add(Tags.NO_MD_ENTRIES, levels());
         for (final Side side : SIDES) {
-            market.side(side).entrySet().stream().limit(levels(side)).forEach(level ->
-                addLevel(body.add(Tags.MD_ENTRY_TYPE, entryType(side)), symbol, level.getKey(), level.getValue()));
+            market.side(side).stream().limit(levels(side)).forEach(level ->
+                addLevel(body.add(Tags.MD_ENTRY_TYPE, entryType(side)), symbol, level));
         }
         awaitsSnapshot = false;
         snapshotSequence = market.changedAt();
@@ -87,11 +87,11 @@ final class BookSubscription {
         return body.toString();
     }
 
-    void addChange(final Body body, final Side side, final long price, final Market.Level level, final boolean isNew) {
+    void addChange(final Body body, final Side side, final Market.Level level, final boolean isNew) {
         final Symbol symbol = exchange.symbols().of(instrument());
-        body.add(Tags.MD_UPDATE_ACTION, level == null ? '2' : isNew ? '0' : '1')
+        body.add(Tags.MD_UPDATE_ACTION, level.orders() == 0 ? '2' : isNew ? '0' : '1')
             .add(Tags.MD_ENTRY_TYPE, entryType(side)).add(Tags.SYMBOL, symbol.name());
-        addLevel(body, symbol, price, level);
+        addLevel(body, symbol, level);
     }
 
     void addTrade(final Body body, final Market.Trade trade) {
@@ -101,9 +101,9 @@ final class BookSubscription {
             .add(Tags.MD_ENTRY_SIZE, symbol.quantity(), trade.quantity());
     }
 
-    private static void addLevel(final Body body, final Symbol symbol, final long price, final Market.Level level) {
-        body.add(Tags.MD_ENTRY_PX, symbol.price(), price);
-        if (level != null) {
+    private static void addLevel(final Body body, final Symbol symbol, final Market.Level level) {
+        body.add(Tags.MD_ENTRY_PX, symbol.price(), level.price());
+        if (level.orders() > 0) {
             body.add(Tags.MD_ENTRY_SIZE, symbol.quantity(), level.quantity())
                 .add(Tags.NUMBER_OF_ORDERS, level.orders());
         }

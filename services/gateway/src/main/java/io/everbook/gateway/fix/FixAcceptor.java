@@ -162,9 +162,8 @@ public final class FixAcceptor implements ProtocolServer, AutoCloseable {
     }
 
     @Override
-    public void onLevel(
-        final Market market, final Side side, final long price, final Market.Level level, final Market.Level before) {
-        watchers.forEach(watcher -> watcher.onLevel(market, side, price, level, before));
+    public void onLevel(final Market market, final Side side, final Market.Level level, final boolean isNew) {
+        watchers.forEach(watcher -> watcher.onLevel(market, side, level, isNew));
     }
 
     @Override

@@ -122,12 +122,10 @@ final class MarketData extends TransientService implements ExchangeViewListener 
     }
 
     @Override
-    public void onLevel(
-        final Market market, final Side side, final long price, final Market.Level level, final Market.Level before) {
-        final boolean isNew = before == null;
+    public void onLevel(final Market market, final Side side, final Market.Level level, final boolean isNew) {
         for (final BookSubscription each : subscriptions(market.instrument())) {
             if (each.needsIncrement(side) && connection.isOpen()) {
-                queue.addIncrement(each, false, body -> each.addChange(body, side, price, level, isNew));
+                queue.addIncrement(each, false, body -> each.addChange(body, side, level, isNew));
                 onQueued();
             }
         }

@@ -188,9 +188,8 @@ public final class JsonServer implements ProtocolServer {
     }
 
     @Override
-    public void onLevel(
-        final Market market, final Side side, final long price, final Market.Level level, final Market.Level before) {
-        streams.onLevel(market, side, price, level, before);
+    public void onLevel(final Market market, final Side side, final Market.Level level, final boolean isNew) {
+        streams.onLevel(market, side, level, isNew);
     }
 
     @Override

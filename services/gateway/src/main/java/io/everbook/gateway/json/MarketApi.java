@@ -11,8 +11,8 @@ import io.everbook.gateway.state.Market;
 import io.everbook.gateway.state.Symbol;
 import io.everbook.protocol.Side;
 
+import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -38,9 +38,9 @@ final class MarketApi {
             "asks", levels(symbol, market.side(Side.SELL), levels));
     }
 
-    static JsonArray levels(final Symbol symbol, final Map<Long, Market.Level> side, final int most) {
-        return Json.array(side.entrySet().stream().limit(most).map(level ->
-            Json.array(symbol.price().of(level.getKey()), symbol.quantity().of(level.getValue().quantity()))));
+    static JsonArray levels(final Symbol symbol, final Collection<Market.Level> side, final int most) {
+        return Json.array(side.stream().limit(most).map(level ->
+            Json.array(symbol.price().of(level.price()), symbol.quantity().of(level.quantity()))));
     }
 
     static JsonArray kline(final Symbol symbol, final Interval interval, final Candles.Candle candle) {
@@ -60,9 +60,9 @@ final class MarketApi {
         final ExchangeView exchange, final Symbol symbol, final JsonObject to, final String... names) {
         int next = 0;
         for (final Side side : List.of(Side.BUY, Side.SELL)) {
-            final Map.Entry<Long, Market.Level> best = exchange.market(symbol).side(side).firstEntry();
-            Json.with(to, names[next++], symbol.price().of(best == null ? 0 : best.getKey()),
-                names[next++], symbol.quantity().of(best == null ? 0 : best.getValue().quantity()));
+            final List<Market.Level> levels = exchange.market(symbol).side(side);
+            Json.with(to, names[next++], symbol.price().of(levels.isEmpty() ? 0 : levels.get(0).price()),
+                names[next++], symbol.quantity().of(levels.isEmpty() ? 0 : levels.get(0).quantity()));
         }
         return to;
     }

@@ -99,12 +99,11 @@ final class OrderStatuses {
         final Symbol symbol = order.symbol();
         final VenueView.Listing listing = exchange.view().instrument(symbol.id());
         final boolean buys = order.terms().side() == Side.BUY;
-        final Map.Entry<Long, Market.Level> next =
-            exchange.market(symbol).side(buys ? Side.SELL : Side.BUY).firstEntry();
-        final long price = Math.max(last.fill().price(), next == null ? 0 : next.getKey());
+        final List<Market.Level> left = exchange.market(symbol).side(buys ? Side.SELL : Side.BUY);
+        final long price = Math.max(last.fill().price(), left.isEmpty() ? 0 : left.get(0).price());
         final BigDecimal needed = order.notional().add(symbol.notional(price, listing == null ? 1 : listing.lotSize()));
         final BigDecimal amount = symbol.quoteUnits().of(order.terms().instructions().quoteAmount());
-        if (next == null) {
+        if (left.isEmpty()) {
             return needed.compareTo(amount) <= 0;
         }
         // Liquidity is left, so the rest of the amount may have gone to rounding, or to fees that it includes.

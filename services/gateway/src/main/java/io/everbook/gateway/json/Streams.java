@@ -32,7 +32,6 @@ final class Streams implements ExchangeViewListener {
     /** The instrument id that stands for a stream of all symbols. */
     private static final int ALL = 0;
     private static final int STREAMS_MAX = 1_024;
-    private static final Market.Level GONE = new Market.Level(0, 0);
 
     private final Int2ObjectHashMap<Followed> markets = new Int2ObjectHashMap<>();
     private final Set<Followed> changed = new LinkedHashSet<>();
@@ -154,11 +153,10 @@ final class Streams implements ExchangeViewListener {
     }
 
     @Override
-    public void onLevel(
-        final Market market, final Side side, final long price, final Market.Level level, final Market.Level before) {
+    public void onLevel(final Market market, final Side side, final Market.Level level, final boolean isNew) {
         final Followed followed = markets.get(market.instrument());
         if (followed != null) {
-            (side == Side.BUY ? followed.bids : followed.asks).put(price, level == null ? GONE : level);
+            (side == Side.BUY ? followed.bids : followed.asks).put(level.price(), level);
             changed.add(followed);
             fanOut.requestRound();
         }
@@ -223,8 +221,8 @@ final class Streams implements ExchangeViewListener {
         if (changedAt != followed.publishedAt) {
             publish(followed, "depth", () -> Json.object("e", "depthUpdate", "E", Json.now(),
                 "s", symbol.pair(), "U", followed.publishedAt + 1, "u", changedAt,
-                "b", MarketApi.levels(symbol, followed.bids, Integer.MAX_VALUE),
-                "a", MarketApi.levels(symbol, followed.asks, Integer.MAX_VALUE)));
+                "b", MarketApi.levels(symbol, followed.bids.values(), Integer.MAX_VALUE),
+                "a", MarketApi.levels(symbol, followed.asks.values(), Integer.MAX_VALUE)));
             IntStream.of(5, 10, 20).forEach(
                 levels -> publish(followed, "depth" + levels, () -> MarketApi.book(exchange, symbol, levels)));
             followed.publishedAt = changedAt;

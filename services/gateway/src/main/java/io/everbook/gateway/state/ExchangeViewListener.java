@@ -30,9 +30,8 @@ public interface ExchangeViewListener {
     default void onDecision(final Decision decision) {
     }
 
-    /** Called when the displayed quantity at a price changes. A null {@code level} or {@code before} means empty. */
-    default void onLevel(
-        final Market market, final Side side, final long price, final Market.Level level, final Market.Level before) {
+    /** Called when the displayed quantity at a price changes. A new level had no orders before. */
+    default void onLevel(final Market market, final Side side, final Market.Level level, final boolean isNew) {
     }
 
     /** Called for each trade. */

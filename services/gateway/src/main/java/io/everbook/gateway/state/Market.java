@@ -1,10 +1,12 @@
 package io.everbook.gateway.state;
 
+import io.everbook.feed.FeedBook;
+import io.everbook.feed.MarketDataBuilder;
 import io.everbook.gateway.state.Candles.Candle;
 import io.everbook.protocol.Side;
 
+import java.util.AbstractList;
 import java.util.ArrayDeque;
-import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
@@ -19,19 +21,18 @@ import java.util.TreeMap;
 public final class Market {
     private static final int TRADES = 1_000;
 
-    private final NavigableMap<Long, Level> bids = new TreeMap<>(Comparator.reverseOrder());
-    private final NavigableMap<Long, Level> asks = new TreeMap<>();
     private final Deque<Trade> trades = new ArrayDeque<>();
     private final Candles candles = new Candles();
     /** The first id of each run of off-book trades among the kept trades, by its last id. */
     private final NavigableMap<Long, Long> offBookRuns = new TreeMap<>();
     private final int instrument;
+    private final MarketDataBuilder books;
     private long offBookTrades;
     private long changedAt;
     private long seeds;
 
-    /** The displayed quantity and the number of orders at one price. */
-    public record Level(long quantity, int orders) {
+    /** The displayed quantity and the number of orders at one price. Both are 0 if a level was removed. */
+    public record Level(long price, long quantity, int orders) {
     }
 
     /** One trade. */
@@ -44,8 +45,9 @@ public final class Market {
         long offBookTrades) {
     }
 
-    Market(final int instrument) {
+    Market(final int instrument, final MarketDataBuilder books) {
         this.instrument = instrument;
+        this.books = books;
     }
 
     /** {@return the instrument id} */
@@ -53,9 +55,20 @@ public final class Market {
         return instrument;
     }
 
-    /** {@return a view of the levels by price, the best first} */
-    public NavigableMap<Long, Level> side(final Side side) {
-        return side == Side.BUY ? bids : asks;
+    /** {@return a view of the levels, the best first, which is valid until the next record} */
+    public List<Level> side(final Side side) {
+        final FeedBook book = books.book(instrument);
+        return new AbstractList<>() {
+            @Override
+            public Level get(final int level) {
+                return new Level(book.price(side, level), book.quantity(side, level), book.orders(side, level));
+            }
+
+            @Override
+            public int size() {
+                return book.levels(side);
+            }
+        };
     }
 
     /** {@return the sequence of the record that last changed the book} */
@@ -137,9 +150,8 @@ public final class Market {
         offBookTrades = state.offBookTrades();
     }
 
-    Level set(final long sequence, final Side side, final long price, final Level level) {
-        changedAt = sequence;
-        return level == null ? side(side).remove(price) : side(side).put(price, level);
+    void onBookChanged() {
+        changedAt = books.sequence();
     }
 
     void add(final Trade trade, final Symbol symbol) {

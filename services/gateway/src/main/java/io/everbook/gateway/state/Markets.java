@@ -3,13 +3,8 @@ package io.everbook.gateway.state;
 import io.everbook.api.JournalRecord;
 import io.everbook.engine.VenueView;
 import io.everbook.feed.MarketDataBuilder;
-import io.everbook.protocol.FeedChannel;
-import io.everbook.protocol.FeedLevelDecoder;
-import io.everbook.protocol.FeedPacketDecoder;
 import io.everbook.protocol.Liquidity;
-import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.protocol.Side;
-import org.agrona.DirectBuffer;
 import org.agrona.collections.Int2ObjectHashMap;
 
 import java.util.List;
@@ -19,21 +14,19 @@ import java.util.function.IntFunction;
  * Maintains the {@link Market} of every instrument. It is used only by the gateway's thread.
  */
 final class Markets {
-    private static final int PACKET_HEADER = MessageHeaderDecoder.ENCODED_LENGTH + FeedPacketDecoder.BLOCK_LENGTH;
-
     private final Int2ObjectHashMap<Market> markets = new Int2ObjectHashMap<>();
-    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
-    private final FeedLevelDecoder level = new FeedLevelDecoder();
     private final List<ExchangeViewListener> listeners;
     private final MarketDataBuilder builder;
+    private final IntFunction<Market> newMarket;
 
     Markets(final int partition, final List<ExchangeViewListener> listeners) {
         this.listeners = listeners;
-        builder = new MarketDataBuilder(partition, this::onPacket);
+        builder = new MarketDataBuilder(partition, (channel, packet, offset, length) -> { }, this::onLevel);
+        newMarket = instrument -> new Market(instrument, builder);
     }
 
     Market of(final int instrument) {
-        return markets.computeIfAbsent(instrument, (IntFunction<Market>) Market::new);
+        return markets.computeIfAbsent(instrument, newMarket);
     }
 
     List<Market.State> save() {
@@ -52,11 +45,7 @@ final class Markets {
     void begunWith(final VenueView.LiveOrder order) {
         if (order.shown() > 0) {
             builder.begunWith(order.instrument(), order.orderId(), order.side(), order.price(), order.shown());
-            final Market market = of(order.instrument());
-            final Market.Level before = market.side(order.side()).getOrDefault(order.price(), new Market.Level(0, 0));
-            final long sum = before.quantity() + order.shown();
-            market.set(builder.sequence(), order.side(), order.price(),
-                new Market.Level(sum < 0 ? Long.MAX_VALUE : sum, before.orders() + 1));
+            of(order.instrument()).onBookChanged();
         }
     }
 
@@ -80,22 +69,14 @@ final class Markets {
         }
     }
 
-    private void onPacket(final FeedChannel channel, final DirectBuffer buffer, final int offset, final int length) {
-        int at = offset + PACKET_HEADER;
-        while (channel == FeedChannel.LEVELS && at < offset + length) {
-            if (header.wrap(buffer, at).templateId() == FeedLevelDecoder.TEMPLATE_ID) {
-                onLevel(level.wrapAndApplyHeader(buffer, at, header));
-            }
-            at += MessageHeaderDecoder.ENCODED_LENGTH + header.blockLength();
-        }
-    }
-
-    private void onLevel(final FeedLevelDecoder message) {
-        final Market market = of(message.header().instrument());
-        final Market.Level now = message.orders() == 0 ? null : new Market.Level(message.quantity(), message.orders());
-        final Market.Level before = market.set(builder.sequence(), message.side(), message.price(), now);
+    private void onLevel(
+        final int instrument, final Side side, final long price, final long quantity, final int orders,
+        final boolean isNew) {
+        final Market market = of(instrument);
+        final Market.Level level = new Market.Level(price, quantity, orders);
+        market.onBookChanged();
         for (final ExchangeViewListener listener : listeners) {
-            listener.onLevel(market, message.side(), message.price(), now, before);
+            listener.onLevel(market, side, level, isNew);
         }
     }
 }

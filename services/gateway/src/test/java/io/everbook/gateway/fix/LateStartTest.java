@@ -59,7 +59,7 @@ class LateStartTest {
 
         assertThat(read(cut + 1, cut + 2)).as("a memo written before the last events").startsWith("not numbered");
         assertThat(read(cut + 1, Long.MAX_VALUE)).isEqualTo(read(1, Long.MAX_VALUE))
-            .isEqualTo("next 13, owed 6, {100=Level[quantity=9, orders=1]}, [iceberg 39]");
+            .isEqualTo("next 13, owed 6, [Level[price=100, quantity=9, orders=1]], [iceberg 39]");
     }
 
     private static Remark said(final String type, final int owed, final int lastEvent, final int next) {
