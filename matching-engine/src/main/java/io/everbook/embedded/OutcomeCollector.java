@@ -1,16 +1,12 @@
 package io.everbook.embedded;
 
 import io.everbook.api.CommandOutcome;
-import io.everbook.api.EventListener;
+import io.everbook.orders.OrderChange;
+import io.everbook.orders.OrderTracker;
 import io.everbook.protocol.ClientOrderIdDecoder;
 import io.everbook.protocol.CommandRefusedDecoder;
 import io.everbook.protocol.CommandRejectedDecoder;
-import io.everbook.protocol.MatchPreventedDecoder;
-import io.everbook.protocol.OrderAcceptedDecoder;
-import io.everbook.protocol.OrderAmendedDecoder;
-import io.everbook.protocol.OrderCancelledDecoder;
-import io.everbook.protocol.OrderExecutedDecoder;
-import io.everbook.protocol.OrderExpiredDecoder;
+import io.everbook.protocol.ExecType;
 import io.everbook.protocol.Reason;
 
 import java.math.BigInteger;
@@ -20,7 +16,7 @@ import java.util.UUID;
  * Builds a command's outcome from its session's events. It receives the events of one record between two calls of
  * {@link #take}, on the exchange's thread.
  */
-final class OutcomeCollector implements EventListener {
+final class OutcomeCollector extends OrderTracker {
     private static final UUID NO_ID = new UUID(0, 0);
 
     private long commandNumber;
@@ -65,59 +61,27 @@ final class OutcomeCollector implements EventListener {
     }
 
     @Override
-    public void onOrderAccepted(final OrderAcceptedDecoder event) {
-        if (event.header().flags().terminal()) {
-            order(event.orderId(), event.clientOrderId());
-            leaves = event.quantity();
+    protected void onChange(final OrderChange change) {
+        final boolean isResponse = change.header().flags().terminal();
+        if (isResponse) {
+            order(change.orderId(), change.clientOrderId());
+        } else if (change.orderId() != orderId) {
+            return;
         }
-    }
-
-    @Override
-    public void onOrderAmended(final OrderAmendedDecoder event) {
-        if (event.header().flags().terminal()) {
-            order(event.orderId(), event.clientOrderId());
-            leaves = event.leavesQuantity();
+        if (change.kind() == ExecType.TRADE) {
+            executed += change.lastQuantity();
+            notional = notional.add(
+                BigInteger.valueOf(change.lastPrice()).multiply(BigInteger.valueOf(change.lastQuantity())));
+        } else if (change.kind() == ExecType.AMENDED && !isResponse) {
+            ended += leaves - change.leavesOr(leaves);
         } else {
-            end(event.orderId(), leaves - event.leavesQuantity(), event.leavesQuantity());
+            ended += change.lastQuantity();
         }
-    }
-
-    @Override
-    public void onOrderCancelled(final OrderCancelledDecoder event) {
-        if (event.header().flags().terminal()) {
-            order(event.orderId(), event.clientOrderId());
-        }
-        end(event.orderId(), event.quantity(), 0);
-    }
-
-    @Override
-    public void onOrderExpired(final OrderExpiredDecoder event) {
-        end(event.orderId(), event.quantity(), 0);
-    }
-
-    @Override
-    public void onMatchPrevented(final MatchPreventedDecoder event) {
-        end(event.orderId(), event.quantity(), event.leavesQuantity());
-    }
-
-    @Override
-    public void onOrderExecuted(final OrderExecutedDecoder event) {
-        if (event.orderId() == orderId) {
-            executed += event.quantity();
-            notional = notional.add(BigInteger.valueOf(event.price()).multiply(BigInteger.valueOf(event.quantity())));
-            leaves = event.leavesQuantity();
-        }
+        leaves = change.leavesOr(leaves);
     }
 
     private void order(final long id, final ClientOrderIdDecoder clientId) {
         orderId = id;
         clientOrderId = new UUID(clientId.high(), clientId.low());
-    }
-
-    private void end(final long id, final long quantity, final long left) {
-        if (id == orderId) {
-            ended += quantity;
-            leaves = left;
-        }
     }
 }

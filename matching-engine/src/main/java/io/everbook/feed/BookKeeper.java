@@ -1,29 +1,23 @@
 package io.everbook.feed;
 
-import io.everbook.api.EventListener;
 import io.everbook.api.EverbookException;
-import io.everbook.api.extension.ExtensionIds;
+import io.everbook.orders.OrderChange;
+import io.everbook.orders.OrderTracker;
 import io.everbook.protocol.AuctionStage;
 import io.everbook.protocol.Audience;
 import io.everbook.protocol.CommandAcceptedDecoder;
+import io.everbook.protocol.ExecType;
 import io.everbook.protocol.ExtensionEventDecoder;
 import io.everbook.protocol.IndicativePriceDecoder;
 import io.everbook.protocol.InstrumentDefinedDecoder;
 import io.everbook.protocol.InstrumentRemovedDecoder;
 import io.everbook.protocol.InstrumentStateChangedDecoder;
 import io.everbook.protocol.InstrumentTermsChangedDecoder;
-import io.everbook.protocol.MatchPreventedDecoder;
 import io.everbook.protocol.MatchingPausedDecoder;
 import io.everbook.protocol.NameChangedDecoder;
 import io.everbook.protocol.NameKind;
-import io.everbook.protocol.OrderAcceptedDecoder;
-import io.everbook.protocol.OrderAmendedDecoder;
-import io.everbook.protocol.OrderCancelledDecoder;
 import io.everbook.protocol.OrderDisplayedDecoder;
-import io.everbook.protocol.OrderExecutedDecoder;
-import io.everbook.protocol.OrderExpiredDecoder;
 import io.everbook.protocol.OrderInstructionsDecoder;
-import io.everbook.protocol.OrderTriggeredDecoder;
 import io.everbook.protocol.Side;
 import io.everbook.protocol.StateReason;
 import io.everbook.protocol.TradeBustedDecoder;
@@ -43,7 +37,7 @@ import java.util.TreeMap;
  * trades come first, and then the remainder joins its level. A special order is displayed by OrderDisplayed. Hidden
  * orders, untriggered stops and market orders in an auction are not displayed.
  */
-final class BookKeeper implements EventListener {
+final class BookKeeper extends OrderTracker {
     private final Int2ObjectHashMap<InstrumentFeed> byId = new Int2ObjectHashMap<>();
     private final List<InstrumentFeed> instruments = new ArrayList<>();
     private final Map<Integer, AssetFacts> assets = new TreeMap<>();
@@ -204,25 +198,45 @@ final class BookKeeper implements EventListener {
     }
 
     @Override
-    public void onOrderAccepted(final OrderAcceptedDecoder event) {
-        entrant.join(changes);
-        entrant.enter(feed(event.instrument()), event.orderId(), event.header().executionId(), event.side(),
-            event.price(), event.quantity());
-        if (ExtensionIds.isRequested(event.header().session(), event.clientOrderId().high())) {
-            entrant.requested(event.timeInForce());
+    protected void onChange(final OrderChange change) {
+        switch (change.kind()) {
+            case NEW, AMENDED -> enter(change);
+            // The previous taker's run has ended.
+            case TRIGGERED -> entrant.join(changes);
+            case TRADE, PREVENTED -> match(change);
+            default -> end(change.instrument(), change.orderId());
         }
     }
 
-    @Override
-    public void onOrderAmended(final OrderAmendedDecoder event) {
+    private void enter(final OrderChange change) {
         entrant.join(changes);
-        final InstrumentFeed feed = feed(event.instrument());
-        if (event.priorityKept() != 0) {
-            showAtMost(feed, event.orderId(), event.leavesQuantity(), 0);
+        final InstrumentFeed feed = feed(change.instrument());
+        if (change.kind() == ExecType.NEW) {
+            entrant.enter(feed, change);
+        } else if (change.losesPriority()) {
+            remove(feed, change.orderId());
+            entrant.enter(feed, change);
         } else {
-            remove(feed, event.orderId());
-            entrant.enter(feed, event.orderId(), event.header().executionId(), event.side(), event.price(),
-                event.leavesQuantity());
+            showAtMost(feed, change);
+        }
+    }
+
+    private void match(final OrderChange change) {
+        final InstrumentFeed feed = feed(change.instrument());
+        switch (change.liquidity()) {
+            case TAKER -> {
+                if (change.kind() == ExecType.TRADE) {
+                    changes.trade(feed, timeNs, change.fill(), change.side());
+                }
+                take(feed, change.orderId(), change.leavesOr(0));
+            }
+            case MAKER -> showLess(feed, change.orderId(), change.lastQuantity(), change.tradeId());
+            default -> {
+                if (change.side() == Side.BUY) {
+                    changes.trade(feed, timeNs, change.fill(), Side.NULL_VAL);
+                }
+                showAtMost(feed, change);
+            }
         }
     }
 
@@ -242,56 +256,11 @@ final class BookKeeper implements EventListener {
         }
     }
 
-    /** The previous taker's run has ended. */
-    @Override
-    public void onOrderTriggered(final OrderTriggeredDecoder event) {
-        entrant.join(changes);
-    }
-
     @Override
     public void onOrderDisplayed(final OrderDisplayedDecoder event) {
         final InstrumentFeed feed = feed(event.instrument());
         requireNotShown(feed, event.orderId());
         changes.add(feed, event.orderId(), event.header().executionId(), event.side(), event.price(), event.quantity());
-    }
-
-    @Override
-    public void onOrderExecuted(final OrderExecutedDecoder event) {
-        final InstrumentFeed feed = feed(event.instrument());
-        switch (event.liquidity()) {
-            case TAKER -> {
-                changes.trade(feed, timeNs, event, event.side());
-                take(feed, event.orderId(), event.leavesQuantity());
-            }
-            case MAKER -> showLess(feed, event.orderId(), event.quantity(), event.tradeId());
-            default -> {
-                if (event.side() == Side.BUY) {
-                    changes.trade(feed, timeNs, event, Side.NULL_VAL);
-                }
-                showAtMost(feed, event.orderId(), event.leavesQuantity(), event.tradeId());
-            }
-        }
-    }
-
-    @Override
-    public void onMatchPrevented(final MatchPreventedDecoder event) {
-        if (event.quantity() > 0) {
-            final InstrumentFeed feed = feed(event.instrument());
-            switch (event.liquidity()) {
-                case TAKER -> take(feed, event.orderId(), event.leavesQuantity());
-                default -> showLess(feed, event.orderId(), event.quantity(), 0);
-            }
-        }
-    }
-
-    @Override
-    public void onOrderCancelled(final OrderCancelledDecoder event) {
-        end(event.instrument(), event.orderId());
-    }
-
-    @Override
-    public void onOrderExpired(final OrderExpiredDecoder event) {
-        end(event.instrument(), event.orderId());
     }
 
     /** The instrument may already be removed, and the order may never have been displayed. */
@@ -330,10 +299,10 @@ final class BookKeeper implements EventListener {
         }
     }
 
-    private void showAtMost(final InstrumentFeed feed, final long orderId, final long quantity, final long tradeId) {
-        final int order = feed.orders().find(orderId);
+    private void showAtMost(final InstrumentFeed feed, final OrderChange change) {
+        final int order = feed.orders().find(change.orderId());
         if (order != OrderBook.NONE) {
-            changes.show(feed, order, Math.min(feed.orders().quantity(order), quantity), tradeId);
+            changes.show(feed, order, Math.min(feed.orders().quantity(order), change.leavesOr(0)), change.tradeId());
         }
     }
 

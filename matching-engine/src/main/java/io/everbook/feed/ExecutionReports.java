@@ -1,6 +1,7 @@
 package io.everbook.feed;
 
-import io.everbook.api.EventListener;
+import io.everbook.orders.OrderChange;
+import io.everbook.orders.OrderTracker;
 import io.everbook.protocol.CancelReplaceDecoder;
 import io.everbook.protocol.ChangeAccountDecoder;
 import io.everbook.protocol.ChangeInstrumentDecoder;
@@ -16,17 +17,10 @@ import io.everbook.protocol.ExecutionReportEncoder;
 import io.everbook.protocol.FillSettledDecoder;
 import io.everbook.protocol.Liquidity;
 import io.everbook.protocol.MassCancelDecoder;
-import io.everbook.protocol.MatchPreventedDecoder;
 import io.everbook.protocol.MessageHeaderEncoder;
 import io.everbook.protocol.NewOrderDecoder;
 import io.everbook.protocol.NewOrderListDecoder;
 import io.everbook.protocol.NewSpecialOrderDecoder;
-import io.everbook.protocol.OrderAcceptedDecoder;
-import io.everbook.protocol.OrderAmendedDecoder;
-import io.everbook.protocol.OrderCancelledDecoder;
-import io.everbook.protocol.OrderExecutedDecoder;
-import io.everbook.protocol.OrderExpiredDecoder;
-import io.everbook.protocol.OrderTriggeredDecoder;
 import io.everbook.protocol.Reason;
 import io.everbook.protocol.RemoveInstrumentDecoder;
 import io.everbook.protocol.ReportedOrderEncoder;
@@ -40,7 +34,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * Encodes order events and rejects as execution reports. Other events produce no report, and neither do
  * OrderInstructions and OrderDisplayed, which only add details.
  */
-final class ExecutionReports implements EventListener {
+final class ExecutionReports extends OrderTracker {
     private static final int REPORT_LENGTH =
         MessageHeaderEncoder.ENCODED_LENGTH + ExecutionReportEncoder.BLOCK_LENGTH;
     static final int LENGTH =
@@ -119,28 +113,33 @@ final class ExecutionReports implements EventListener {
     }
 
     @Override
-    public void onOrderAccepted(final OrderAcceptedDecoder event) {
-        start(ExecType.NEW, event.header(), event.clientOrderId(), event.instrument(), event.orderId())
-            .commandNumber(event.commandNumber())
-            .price(event.price())
-            .quantity(event.quantity())
-            .leavesQuantity(event.quantity())
-            .side(event.side());
+    protected void onChange(final OrderChange change) {
+        final EndReason endReason = EndReason.get(change.endReasonRaw());
+        start(change.kind(), change.header(), change.clientOrderId(), change.instrument(), change.orderId())
+            .commandNumber(change.commandNumber())
+            .tradeId(change.tradeId())
+            .price(change.price())
+            .quantity(change.quantityOr(ExecutionReportEncoder.quantityNullValue()))
+            .leavesQuantity(change.leavesOr(0))
+            .executedQuantity(change.executedOr(0))
+            .lastPrice(change.lastPrice())
+            .lastQuantity(change.lastQuantity())
+            .side(change.side())
+            .liquidity(change.liquidity())
+            .endReason(endReason);
+        if (change.kind() == ExecType.TRADE) {
+            tradedInstrument = change.instrument();
+            report.initiator(0);
+        } else if (change.kind() == ExecType.AMENDED) {
+            report.initiator(change.commandNumber() == 0 ? 0 : initiator);
+        } else if (endReason != EndReason.NULL_VAL) {
+            report.initiator(initiator(endReason, change.header().session()));
+        }
     }
 
     @Override
-    public void onOrderExecuted(final OrderExecutedDecoder event) {
-        tradedInstrument = event.instrument();
-        start(ExecType.TRADE, event.header(), event.clientOrderId(), event.instrument(), event.orderId())
-            .tradeId(event.tradeId())
-            .quantity(event.executedQuantity() + event.leavesQuantity())
-            .leavesQuantity(event.leavesQuantity())
-            .executedQuantity(event.executedQuantity())
-            .lastPrice(event.price())
-            .lastQuantity(event.quantity())
-            .initiator(0)
-            .side(event.side())
-            .liquidity(event.liquidity());
+    protected void onUnchanged(final OrderChange change) {
+        onChange(change);
     }
 
     /** This event follows its fill, in the same instrument. */
@@ -167,59 +166,6 @@ final class ExecutionReports implements EventListener {
                 .initiator(initiator)
                 .side(event.side());
         }
-    }
-
-    @Override
-    public void onOrderTriggered(final OrderTriggeredDecoder event) {
-        start(ExecType.TRIGGERED, event.header(), event.clientOrderId(), event.instrument(), event.orderId())
-            .lastPrice(event.price());
-    }
-
-    @Override
-    public void onMatchPrevented(final MatchPreventedDecoder event) {
-        start(ExecType.PREVENTED, event.header(), event.clientOrderId(), event.instrument(), event.orderId())
-            .leavesQuantity(event.leavesQuantity())
-            .lastPrice(event.price())
-            .lastQuantity(event.quantity())
-            .side(event.side())
-            .liquidity(event.liquidity());
-    }
-
-    @Override
-    public void onOrderAmended(final OrderAmendedDecoder event) {
-        start(ExecType.AMENDED, event.header(), event.clientOrderId(), event.instrument(), event.orderId())
-            .commandNumber(event.commandNumber())
-            .price(event.price())
-            .quantity(event.quantity())
-            .leavesQuantity(event.leavesQuantity())
-            .executedQuantity(event.quantity() - event.leavesQuantity())
-            .initiator(event.commandNumber() == 0 ? 0 : initiator)
-            .side(event.side());
-    }
-
-    @Override
-    public void onOrderCancelled(final OrderCancelledDecoder event) {
-        start(ExecType.CANCELLED, event.header(), event.clientOrderId(), event.instrument(), event.orderId())
-            .commandNumber(event.commandNumber())
-            .price(event.price())
-            .quantity(event.executedQuantity() + event.quantity())
-            .executedQuantity(event.executedQuantity())
-            .lastQuantity(event.quantity())
-            .initiator(initiator(event.reason(), event.header().session()))
-            .side(event.side())
-            .endReason(event.reason());
-    }
-
-    @Override
-    public void onOrderExpired(final OrderExpiredDecoder event) {
-        start(ExecType.EXPIRED, event.header(), event.clientOrderId(), event.instrument(), event.orderId())
-            .price(event.price())
-            .quantity(event.executedQuantity() + event.quantity())
-            .executedQuantity(event.executedQuantity())
-            .lastQuantity(event.quantity())
-            .initiator(initiator(event.reason(), event.header().session()))
-            .side(event.side())
-            .endReason(event.reason());
     }
 
     @Override

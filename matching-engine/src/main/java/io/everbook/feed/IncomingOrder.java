@@ -1,5 +1,7 @@
 package io.everbook.feed;
 
+import io.everbook.orders.OrderChange;
+import io.everbook.protocol.ExecType;
 import io.everbook.protocol.OrderAcceptedDecoder;
 import io.everbook.protocol.Side;
 import io.everbook.protocol.TimeInForce;
@@ -18,31 +20,22 @@ final class IncomingOrder {
     private long leaves;
     private boolean isRequested;
 
-    void enter(
-        final InstrumentFeed newFeed,
-        final long newOrderId,
-        final long newDisplayId,
-        final Side newSide,
-        final long newPrice,
-        final long quantity) {
+    /** An extension's order that cannot rest is dropped, since it may be a side of an off-book trade. */
+    void enter(final InstrumentFeed newFeed, final OrderChange change) {
         feed = newFeed;
-        orderId = newOrderId;
-        displayId = newDisplayId;
-        side = newSide;
-        price = newPrice;
-        leaves = quantity;
+        orderId = change.orderId();
+        displayId = change.header().executionId();
+        side = change.side();
+        price = change.price();
+        leaves = change.leavesOr(0);
+        isRequested = change.kind() == ExecType.NEW && change.isRequested();
+        if (isRequested && change.accepted().timeInForce() == TimeInForce.IOC) {
+            clear();
+        }
     }
 
     boolean is(final long id) {
         return feed != null && orderId == id;
-    }
-
-    /** Marks an extension's order. One that cannot rest is dropped, since it may be a side of an off-book trade. */
-    void requested(final TimeInForce timeInForce) {
-        isRequested = true;
-        if (timeInForce == TimeInForce.IOC) {
-            clear();
-        }
     }
 
     /** A command can uncross or remove the instrument in the same record, after an extension's order. */

@@ -1,15 +1,9 @@
 package io.everbook.feed;
 
-import io.everbook.api.EventListener;
-import io.everbook.api.extension.ExtensionIds;
-import io.everbook.protocol.EventHeaderDecoder;
+import io.everbook.orders.OrderChange;
+import io.everbook.orders.OrderTracker;
+import io.everbook.protocol.ExecType;
 import io.everbook.protocol.LogonAcceptedDecoder;
-import io.everbook.protocol.MatchPreventedDecoder;
-import io.everbook.protocol.OrderAcceptedDecoder;
-import io.everbook.protocol.OrderAmendedDecoder;
-import io.everbook.protocol.OrderCancelledDecoder;
-import io.everbook.protocol.OrderExecutedDecoder;
-import io.everbook.protocol.OrderExpiredDecoder;
 import io.everbook.protocol.SessionDefinedDecoder;
 import io.everbook.protocol.Side;
 import org.agrona.collections.Int2IntHashMap;
@@ -26,7 +20,7 @@ import static io.everbook.feed.KnownOrders.SINCE;
  * Tracks session owners and order states for drop copy, from events and, for earlier history, from a snapshot. It is
  * not thread-safe.
  */
-final class OwnerDirectory implements EventListener {
+final class OwnerDirectory extends OrderTracker {
     /** The value for a session that no record has defined so far. */
     static final int UNKNOWN = 0;
 
@@ -66,16 +60,15 @@ final class OwnerDirectory implements EventListener {
 
     /** The open quantity after an event of a record. */
     long leaves(final long orderId, final long sequence) {
-        return quantity(orderId, LEAVES, sequence);
+        return quantity(orders.find(orderId), LEAVES, sequence);
     }
 
     /** The quantity that has executed after an event of a record. */
     long executed(final long orderId, final long sequence) {
-        return quantity(orderId, EXECUTED, sequence);
+        return quantity(orders.find(orderId), EXECUTED, sequence);
     }
 
-    private long quantity(final long orderId, final int word, final long sequence) {
-        final int row = orders.find(orderId);
+    private long quantity(final int row, final int word, final long sequence) {
         return row == NONE || orders.get(row, SINCE) > sequence ? NO_QUANTITY : orders.get(row, word);
     }
 
@@ -115,65 +108,28 @@ final class OwnerDirectory implements EventListener {
         session(event.header().session(), event.participant());
     }
 
-    /** An event of version 1 names no account. */
     @Override
-    public void onOrderAccepted(final OrderAcceptedDecoder event) {
-        final int row = change(event.header(), event.orderId());
-        orders.set(row, ACCOUNT, Math.max(0, event.account()));
-        if (ExtensionIds.isRequested(event.header().session(), event.clientOrderId().high())) {
-            orders.set(row, KnownOrders.HOLDER, event.pad1());
+    protected void onChange(final OrderChange change) {
+        if (change.kind() == ExecType.TRIGGERED) {
+            return;
         }
-        set(row, event.sideRaw(), event.quantity(), 0);
-    }
-
-    @Override
-    public void onOrderExecuted(final OrderExecutedDecoder event) {
-        final int row = change(event.header(), event.orderId());
-        set(row, event.sideRaw(), event.leavesQuantity(), event.executedQuantity());
-        endIfOver(event.orderId(), row);
-    }
-
-    /** What has executed stays as it is, if that was known. */
-    @Override
-    public void onMatchPrevented(final MatchPreventedDecoder event) {
-        final long executed = executed(event.orderId(), event.header().sequence());
-        final int row = change(event.header(), event.orderId());
-        set(row, event.sideRaw(), event.leavesQuantity(), executed);
-        endIfOver(event.orderId(), row);
-    }
-
-    @Override
-    public void onOrderAmended(final OrderAmendedDecoder event) {
-        set(change(event.header(), event.orderId()), event.sideRaw(), event.leavesQuantity(),
-            event.quantity() - event.leavesQuantity());
-    }
-
-    @Override
-    public void onOrderCancelled(final OrderCancelledDecoder event) {
-        ended(event.header(), event.orderId(), event.sideRaw(), event.executedQuantity());
-    }
-
-    @Override
-    public void onOrderExpired(final OrderExpiredDecoder event) {
-        ended(event.header(), event.orderId(), event.sideRaw(), event.executedQuantity());
-    }
-
-    private void ended(final EventHeaderDecoder header, final long orderId, final short side, final long executed) {
-        final int row = change(header, orderId);
-        set(row, side, 0, executed);
-        endIfOver(orderId, row);
-    }
-
-    private void endIfOver(final long orderId, final int row) {
-        if (orders.get(row, LEAVES) == 0) {
-            orders.end(orderId, row);
-        }
-    }
-
-    private int change(final EventHeaderDecoder header, final long orderId) {
-        final int row = orders.change(orderId, header.sequence());
+        final long sequence = change.header().sequence();
+        final int row = orders.change(change.orderId(), sequence);
+        set(row, change.side().value(), change.leavesOr(NO_QUANTITY),
+            change.executedOr(quantity(row, EXECUTED, sequence)));
         orders.set(row, SINCE, 0);
-        return row;
+        if (change.kind() == ExecType.NEW) {
+            // An event of version 1 names no account.
+            orders.set(row, ACCOUNT, Math.max(0, change.accepted().account()));
+            orders.set(row, KnownOrders.HOLDER, change.holder());
+        } else if (change.isClosing()) {
+            orders.end(change.orderId(), row);
+        }
+    }
+
+    @Override
+    protected void onUnchanged(final OrderChange change) {
+        onChange(change);
     }
 
     private void set(final int row, final short side, final long leaves, final long executed) {

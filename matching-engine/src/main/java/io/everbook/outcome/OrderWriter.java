@@ -1,18 +1,9 @@
 package io.everbook.outcome;
 
 import io.everbook.api.EverbookException;
-import io.everbook.protocol.ClientOrderIdDecoder;
-import io.everbook.protocol.EventHeaderDecoder;
-import io.everbook.protocol.MatchPreventedDecoder;
-import io.everbook.protocol.OrderAcceptedDecoder;
-import io.everbook.protocol.OrderAmendedDecoder;
-import io.everbook.protocol.OrderCancelledDecoder;
+import io.everbook.orders.OrderChange;
+import io.everbook.protocol.ExecType;
 import io.everbook.protocol.OrderDisplayedDecoder;
-import io.everbook.protocol.OrderExecutedDecoder;
-import io.everbook.protocol.OrderExpiredDecoder;
-import io.everbook.protocol.OrderTriggeredDecoder;
-import io.everbook.protocol.OutcomeStatus;
-import io.everbook.protocol.Side;
 import io.everbook.protocol.TradeBustedDecoder;
 import net.openhft.chronicle.core.values.LongValue;
 import net.openhft.chronicle.values.Values;
@@ -23,8 +14,6 @@ import net.openhft.chronicle.values.Values;
  * ends. Closed orders are evicted by engine time and by count, so the content depends only on the records.
  */
 final class OrderWriter {
-    private static final short NO_SIDE = Side.NULL_VAL.value();
-
     private final StoreMap<LongValue, OrderValue> orders;
     private final OrderNames names;
     private final ClosedOrders ended;
@@ -49,51 +38,27 @@ final class OrderWriter {
         this.fromGenesis = fromGenesis;
     }
 
-    void accepted(final OrderAcceptedDecoder event) {
-        release();
-        activeId = event.orderId();
-        OrderLifecycle.accepted(active, event);
-        names.give(activeId, active);
-    }
-
-    void amended(final OrderAmendedDecoder event) {
-        release();
-        activeId = event.orderId();
-        load(activeId, active, event.header(), event.instrument(), event.sideRaw(), event.clientOrderId());
-        names.rename(activeId, active, event.clientOrderId());
-        OrderLifecycle.amended(active, event);
-    }
-
     /** Returns the order's {@link StoredOwner}. */
-    int executed(final OrderExecutedDecoder event) {
-        final OrderValue order = find(
-            event.orderId(), event.header(), event.instrument(), event.sideRaw(), event.clientOrderId());
-        OrderLifecycle.executed(order, event);
-        save(event.orderId(), order);
+    int apply(final OrderChange change) {
+        final long orderId = change.orderId();
+        final OrderValue order = switch (change.kind()) {
+            case NEW -> begin(activate(orderId), change);
+            case AMENDED -> load(activate(orderId), change);
+            default -> orderId == activeId ? active : load(passive, change);
+        };
+        OrderLifecycle.apply(order, change);
+        if (change.kind() == ExecType.AMENDED) {
+            names.rename(orderId, order, change.clientOrderId());
+        } else if (change.kind() != ExecType.NEW) {
+            save(orderId, order);
+        }
         return order.session();
-    }
-
-    void triggered(final OrderTriggeredDecoder event) {
-        final OrderValue order = find(
-            event.orderId(), event.header(), event.instrument(), NO_SIDE, event.clientOrderId());
-        OrderLifecycle.triggered(order, event);
-        save(event.orderId(), order);
     }
 
     void displayed(final OrderDisplayedDecoder event) {
         final OrderValue order = kept(event.orderId());
         if (order != null) {
             OrderLifecycle.displayed(order, event);
-            save(event.orderId(), order);
-        }
-    }
-
-    /** Where an order is cancelled instead, an event of its own says so. */
-    void prevented(final MatchPreventedDecoder event) {
-        if (event.quantity() > 0) {
-            final OrderValue order = find(
-                event.orderId(), event.header(), event.instrument(), event.sideRaw(), event.clientOrderId());
-            OrderLifecycle.prevented(order, event);
             save(event.orderId(), order);
         }
     }
@@ -105,22 +70,6 @@ final class OrderWriter {
             OrderLifecycle.corrected(order, event);
             write(event.orderId(), order);
         }
-    }
-
-    void cancelled(final OrderCancelledDecoder event) {
-        final OrderValue order = find(
-            event.orderId(), event.header(), event.instrument(), event.sideRaw(), event.clientOrderId());
-        OrderLifecycle.ended(order, event.header(), OutcomeStatus.CANCELLED, event.reasonRaw(),
-            event.price(), event.quantity(), event.executedQuantity());
-        save(event.orderId(), order);
-    }
-
-    void expired(final OrderExpiredDecoder event) {
-        final OrderValue order = find(
-            event.orderId(), event.header(), event.instrument(), event.sideRaw(), event.clientOrderId());
-        OrderLifecycle.ended(order, event.header(), OutcomeStatus.EXPIRED, event.reasonRaw(),
-            event.price(), event.quantity(), event.executedQuantity());
-        save(event.orderId(), order);
     }
 
     void endOfRecord(final long timeNs) {
@@ -147,32 +96,25 @@ final class OrderWriter {
         return orders.get(key, passive) ? passive : null;
     }
 
-    private OrderValue find(
-        final long orderId,
-        final EventHeaderDecoder header,
-        final int instrument,
-        final short side,
-        final ClientOrderIdDecoder name) {
-        if (orderId == activeId) {
-            return active;
-        }
-        load(orderId, passive, header, instrument, side, name);
-        return passive;
+    private OrderValue activate(final long orderId) {
+        release();
+        activeId = orderId;
+        return active;
     }
 
-    private void load(
-        final long orderId,
-        final OrderValue order,
-        final EventHeaderDecoder header,
-        final int instrument,
-        final short side,
-        final ClientOrderIdDecoder name) {
-        key.setValue(orderId);
-        if (!orders.get(key, order)) {
-            requireBeforeFirstRecord(orderId, header.sequence());
-            OrderLifecycle.begin(order, header, instrument, side, name);
-            names.give(orderId, order);
+    private OrderValue begin(final OrderValue order, final OrderChange change) {
+        OrderLifecycle.begin(order, change);
+        names.give(change.orderId(), order);
+        return order;
+    }
+
+    private OrderValue load(final OrderValue order, final OrderChange change) {
+        key.setValue(change.orderId());
+        if (orders.get(key, order)) {
+            return order;
         }
+        requireBeforeFirstRecord(change.orderId(), change.header().sequence());
+        return begin(order, change);
     }
 
     private void requireBeforeFirstRecord(final long orderId, final long sequence) {

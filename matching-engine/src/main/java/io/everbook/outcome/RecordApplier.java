@@ -2,17 +2,11 @@ package io.everbook.outcome;
 
 import io.everbook.api.EventCursor;
 import io.everbook.api.EventDispatcher;
-import io.everbook.api.EventListener;
 import io.everbook.api.JournalRecord;
+import io.everbook.orders.OrderChange;
+import io.everbook.orders.OrderTracker;
 import io.everbook.protocol.LogonAcceptedDecoder;
-import io.everbook.protocol.MatchPreventedDecoder;
-import io.everbook.protocol.OrderAcceptedDecoder;
-import io.everbook.protocol.OrderAmendedDecoder;
-import io.everbook.protocol.OrderCancelledDecoder;
 import io.everbook.protocol.OrderDisplayedDecoder;
-import io.everbook.protocol.OrderExecutedDecoder;
-import io.everbook.protocol.OrderExpiredDecoder;
-import io.everbook.protocol.OrderTriggeredDecoder;
 import io.everbook.protocol.Reason;
 import io.everbook.protocol.SessionDefinedDecoder;
 import io.everbook.protocol.TradeBustedDecoder;
@@ -49,7 +43,7 @@ final class RecordApplier {
         orders.endOfRecord(record.timeNs());
     }
 
-    private final class Events implements EventListener {
+    private final class Events extends OrderTracker {
         @Override
         public void onLogonAccepted(final LogonAcceptedDecoder event) {
             sessions.loggedOn(event);
@@ -61,28 +55,11 @@ final class RecordApplier {
         }
 
         @Override
-        public void onOrderAccepted(final OrderAcceptedDecoder event) {
-            orders.accepted(event);
-        }
-
-        @Override
-        public void onOrderExecuted(final OrderExecutedDecoder event) {
-            trades.executed(event, orders.executed(event));
-        }
-
-        @Override
-        public void onOrderCancelled(final OrderCancelledDecoder event) {
-            orders.cancelled(event);
-        }
-
-        @Override
-        public void onOrderExpired(final OrderExpiredDecoder event) {
-            orders.expired(event);
-        }
-
-        @Override
-        public void onOrderAmended(final OrderAmendedDecoder event) {
-            orders.amended(event);
+        protected void onChange(final OrderChange change) {
+            final int owner = orders.apply(change);
+            if (change.fill() != null) {
+                trades.executed(change.fill(), owner);
+            }
         }
 
         @Override
@@ -91,18 +68,8 @@ final class RecordApplier {
         }
 
         @Override
-        public void onOrderTriggered(final OrderTriggeredDecoder event) {
-            orders.triggered(event);
-        }
-
-        @Override
         public void onOrderDisplayed(final OrderDisplayedDecoder event) {
             orders.displayed(event);
-        }
-
-        @Override
-        public void onMatchPrevented(final MatchPreventedDecoder event) {
-            orders.prevented(event);
         }
 
         @Override

@@ -1,7 +1,6 @@
 package io.everbook.outcome;
 
-import io.everbook.api.extension.ExtensionIds;
-import io.everbook.protocol.OrderAcceptedDecoder;
+import io.everbook.orders.OrderChange;
 
 /**
  * Encodes the session fields of stored orders and trades. An order that an extension requested always belongs to the
@@ -13,11 +12,8 @@ final class StoredOwner {
     private StoredOwner() {
     }
 
-    static int of(final OrderAcceptedDecoder event) {
-        final int session = event.header().session();
-        return ExtensionIds.isRequested(session, event.clientOrderId().high()) && event.pad1() > 0
-            ? -event.pad1()
-            : session;
+    static int of(final OrderChange change) {
+        return change.holder() > 0 ? -change.holder() : change.header().session();
     }
 
     static int session(final int owner) {

@@ -1,29 +1,25 @@
 package io.everbook.gateway.state;
 
 import io.everbook.api.ClientOrderId;
-import io.everbook.api.EventListener;
 import io.everbook.api.JournalRecord;
 import io.everbook.api.StopTrigger;
 import io.everbook.engine.Genesis;
 import io.everbook.engine.VenueView;
+import io.everbook.orders.OrderChange;
+import io.everbook.orders.OrderTracker;
 import io.everbook.protocol.AmendSpecialOrderDecoder;
 import io.everbook.protocol.CancelReplaceDecoder;
-import io.everbook.protocol.ClientOrderIdDecoder;
 import io.everbook.protocol.Contingency;
 import io.everbook.protocol.EndReason;
 import io.everbook.protocol.EventHeaderDecoder;
+import io.everbook.protocol.ExecType;
 import io.everbook.protocol.ExtensionEventDecoder;
 import io.everbook.protocol.FillSettledDecoder;
-import io.everbook.protocol.MatchPreventedDecoder;
+import io.everbook.protocol.Liquidity;
 import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.protocol.NewSpecialOrderDecoder;
 import io.everbook.protocol.OrderAcceptedDecoder;
-import io.everbook.protocol.OrderAmendedDecoder;
-import io.everbook.protocol.OrderCancelledDecoder;
-import io.everbook.protocol.OrderExecutedDecoder;
-import io.everbook.protocol.OrderExpiredDecoder;
 import io.everbook.protocol.OrderInstructionsDecoder;
-import io.everbook.protocol.OrderTriggeredDecoder;
 import io.everbook.protocol.OrderType;
 import io.everbook.protocol.PegPrice;
 import io.everbook.protocol.Side;
@@ -40,7 +36,7 @@ import java.util.UUID;
  * Derives {@link Execution}s from the events of a record. An order that is older than the journal is reconstructed from
  * the event's fields. It is used only by the gateway's thread.
  */
-final class Executions implements EventListener {
+final class Executions extends OrderTracker {
     private static final long NONE = OrderTerms.NONE;
 
     private final MessageHeaderDecoder command = new MessageHeaderDecoder();
@@ -83,7 +79,23 @@ final class Executions implements EventListener {
     }
 
     @Override
-    public void onOrderAccepted(final OrderAcceptedDecoder event) {
+    protected void onChange(final OrderChange change) {
+        final Order order = change.kind() == ExecType.NEW ? accepted(change) : before(change);
+        final long timeNs = change.header().timeNs();
+        switch (change.kind()) {
+            case NEW -> add(change, Execution.Kind.ACCEPTED, order, order);
+            case AMENDED -> add(change, Execution.Kind.AMENDED, order, amended(order, change));
+            case TRIGGERED -> add(change, Execution.Kind.TRIGGERED, order, order.with(order.terms(), order.leaves(),
+                change.lastPrice() == NONE ? Order.Stage.of(order.terms().type()) : Order.Stage.WORKING, timeNs));
+            case TRADE -> add(change, Execution.Kind.TRADED, order, order.traded(change.leavesOr(0),
+                change.executedOr(0), order.symbol().notional(change.lastPrice(), change.lastQuantity()), timeNs));
+            case PREVENTED -> add(change, Execution.Kind.DECREMENTED, order, decremented(order, change));
+            default -> add(change, Execution.Kind.ENDED, order, ended(order, change));
+        }
+    }
+
+    private Order accepted(final OrderChange change) {
+        final OrderAcceptedDecoder event = change.accepted();
         final OrderType type = event.orderType();
         final UUID clientId = ClientOrderId.uuid(event.clientOrderId());
         final StopTrigger trigger = event.execInst().onMark() ? StopTrigger.MARK
@@ -93,10 +105,9 @@ final class Executions implements EventListener {
         final OrderTerms terms = new OrderTerms(memo.nameOf(clientId), clientId, event.side(), type,
             event.timeInForce(), event.execInst().postOnly(), event.price(), NONE, NONE, event.quantity(), 0, 0,
             instructions, memo.attributes(""));
-        final Order order = new Order(event.orderId(), event.header().session(),
+        return new Order(event.orderId(), event.header().session(),
             exchange.symbols().of(event.instrument()), terms, Order.Stage.of(type), event.header().timeNs())
-            .withOrigin(event.pad1());
-        add(event.header(), Execution.Kind.ACCEPTED, order.terms().name(), null, order);
+            .withOrigin(change.holder());
     }
 
     /** No event has these terms. A CancelReplace begins with the fields of a NewSpecialOrder. */
@@ -144,17 +155,6 @@ final class Executions implements EventListener {
     }
 
     @Override
-    public void onOrderExecuted(final OrderExecutedDecoder event) {
-        final Order order = order(event.header(), event.orderId(), event.clientOrderId(), event.instrument(),
-            event.side(), event.price(), event.leavesQuantity() + event.quantity(),
-            event.executedQuantity() - event.quantity());
-        add(event.header(), Execution.Kind.TRADED, order.terms().name(), new Fill(id(event.header()),
-                event.tradeId(), event.price(), event.quantity(), event.liquidity(), 0),
-            order.traded(event.leavesQuantity(), event.executedQuantity(),
-                order.symbol().notional(event.price(), event.quantity()), event.header().timeNs()));
-    }
-
-    @Override
     public void onFillSettled(final FillSettledDecoder event) {
         final Execution last = last(event.orderId());
         if (last != null && last.kind() == Execution.Kind.TRADED) {
@@ -167,64 +167,33 @@ final class Executions implements EventListener {
         }
     }
 
-    @Override
-    public void onOrderAmended(final OrderAmendedDecoder event) {
-        final Order order = order(event.header(), event.orderId(), event.clientOrderId(), event.instrument(),
-            event.side(), event.price(), event.leavesQuantity(), event.quantity() - event.leavesQuantity());
-        final String before = order.terms().name();
-        final UUID clientId = ClientOrderId.uuid(event.clientOrderId());
-        OrderTerms terms = order.terms().amended(event.price(), event.quantity());
-        if (event.header().flags().terminal()) {
-            terms = retyped(terms).renamed(terms.clientId().equals(clientId) ? before : memo.nameOf(clientId), clientId,
-                memo.attributes(terms.attributes()));
+    private Order amended(final Order order, final OrderChange change) {
+        final UUID clientId = ClientOrderId.uuid(change.clientOrderId());
+        OrderTerms terms = order.terms().amended(change.price(), change.quantityOr(0));
+        if (change.header().flags().terminal()) {
+            terms = retyped(terms).renamed(terms.clientId().equals(clientId) ? terms.name() : memo.nameOf(clientId),
+                clientId, memo.attributes(terms.attributes()));
         }
-        add(event.header(), Execution.Kind.AMENDED, before, null,
-            order.with(terms, event.leavesQuantity(), order.stage(), event.header().timeNs()));
+        return order.with(terms, change.leavesOr(0), order.stage(), change.header().timeNs());
     }
 
-    @Override
-    public void onOrderTriggered(final OrderTriggeredDecoder event) {
-        final Order order = order(event.header(), event.orderId(), event.clientOrderId(), event.instrument(),
-            Side.NULL_VAL, NONE, 0, 0);
-        final Order.Stage stage = event.price() == NONE ? Order.Stage.of(order.terms().type()) : Order.Stage.WORKING;
-        add(event.header(), Execution.Kind.TRIGGERED, order.terms().name(), null,
-            order.with(order.terms(), order.leaves(), stage, event.header().timeNs()));
-    }
-
-    @Override
-    public void onMatchPrevented(final MatchPreventedDecoder event) {
-        if (event.quantity() > 0) {
-            final Order order = order(event.header(), event.orderId(), event.clientOrderId(), event.instrument(),
-                event.side(), event.price(), event.leavesQuantity() + event.quantity(), 0);
-            final OrderTerms terms = order.terms();
-            final long timeNs = event.header().timeNs();
-            add(event.header(), Execution.Kind.DECREMENTED, terms.name(), null, event.leavesQuantity() == 0
-                ? order.end(EndReason.SELF_TRADE, timeNs)
-                : order.with(terms.amended(terms.price(), terms.quantity() - event.quantity()),
-                    event.leavesQuantity(), Order.Stage.WORKING, timeNs));
-        }
-    }
-
-    @Override
-    public void onOrderCancelled(final OrderCancelledDecoder event) {
-        end(event.header(), event.reason(), order(event.header(), event.orderId(), event.clientOrderId(),
-            event.instrument(), event.side(), event.price(), event.quantity(), event.executedQuantity()));
-    }
-
-    @Override
-    public void onOrderExpired(final OrderExpiredDecoder event) {
-        end(event.header(), event.reason(), order(event.header(), event.orderId(), event.clientOrderId(),
-            event.instrument(), event.side(), event.price(), event.quantity(), event.executedQuantity()));
+    private static Order decremented(final Order order, final OrderChange change) {
+        final OrderTerms terms = order.terms();
+        final long timeNs = change.header().timeNs();
+        return change.isClosing() ? order.end(EndReason.SELF_TRADE, timeNs)
+            : order.with(terms.amended(terms.price(), terms.quantity() - change.lastQuantity()), change.leavesOr(0),
+                Order.Stage.WORKING, timeNs);
     }
 
     /** In FIX, a replace down to the executed quantity succeeds, so the order ends under its new name. */
-    private void end(final EventHeaderDecoder header, final EndReason reason, final Order order) {
+    private Order ended(final Order order, final OrderChange change) {
+        final EndReason reason = EndReason.get(change.endReasonRaw());
         final OrderTerms terms = order.terms();
         final String name = reason == EndReason.AMENDED_BELOW_EXECUTED && "G".equals(memo.get(Memo.MSG_TYPE))
             ? memo.get(Memo.CL_ORD_ID) : null;
         final Order named = name == null ? order : order.with(
             terms.renamed(name, ClientIds.of(name), memo.attributes(terms.attributes())), 0, order.stage(), 0);
-        add(header, Execution.Kind.ENDED, terms.name(), null, named.end(reason, header.timeNs()));
+        return named.end(reason, change.header().timeNs());
     }
 
     @Override
@@ -248,17 +217,18 @@ final class Executions implements EventListener {
         return exchange.executionId(header.executionId());
     }
 
-    private String name(final ClientOrderIdDecoder id) {
-        return memo.nameOf(ClientOrderId.uuid(id));
-    }
-
-    private Order order(
-        final EventHeaderDecoder header, final long id, final ClientOrderIdDecoder clientId, final int instrument,
-        final Side side, final long price, final long leaves, final long executed) {
-        final Order known = exchange.orderCache(header.session()).order(id);
-        return known != null && known.terms().side() != Side.NULL_VAL ? known : unknown(
-            id, header.session(), exchange.symbols().of(instrument), name(clientId), side, price, leaves, executed)
-            .withOrigin(0);
+    /** Returns the order as it was before the change. */
+    private Order before(final OrderChange change) {
+        final int session = change.header().session();
+        final Order known = exchange.orderCache(session).order(change.orderId());
+        if (known != null && known.terms().side() != Side.NULL_VAL) {
+            return known;
+        }
+        final long price = change.liquidity() == Liquidity.NULL_VAL ? change.price() : change.lastPrice();
+        final long traded = change.kind() == ExecType.TRADE ? change.lastQuantity() : 0;
+        return unknown(change.orderId(), session, exchange.symbols().of(change.instrument()),
+            memo.nameOf(ClientOrderId.uuid(change.clientOrderId())), change.side(), price,
+            change.leavesOr(0) + change.lastQuantity(), change.executedOr(0) - traded).withOrigin(0);
     }
 
     static Order unknown(
@@ -271,11 +241,12 @@ final class Executions implements EventListener {
             .traded(leaves, executed, symbol.notional(price == NONE ? 0 : price, executed), 0);
     }
 
-    private void add(
-        final EventHeaderDecoder header, final Execution.Kind kind, final String before, final Fill fill,
-        final Order order) {
+    private void add(final OrderChange change, final Execution.Kind kind, final Order before, final Order order) {
+        final long id = id(change.header());
+        final Fill fill = kind != Execution.Kind.TRADED ? null
+            : new Fill(id, change.tradeId(), change.lastPrice(), change.lastQuantity(), change.liquidity(), 0);
         exchange.orderCache(order.session()).keep(order);
-        made.add(new Execution(id(header), kind, order, before, fill, header.flags().terminal()));
+        made.add(new Execution(id, kind, order, before.terms().name(), fill, change.header().flags().terminal()));
     }
 
     private Execution last(final long orderId) {
