@@ -1,12 +1,12 @@
 package io.everbook.embedded;
 
-import io.everbook.api.Command;
 import io.everbook.api.Durability;
 import io.everbook.api.EventListener;
 import io.everbook.api.EverbookException;
 import io.everbook.api.JvmFlags;
 import io.everbook.api.RiskPolicy;
 import io.everbook.api.TradingSession;
+import io.everbook.api.internal.Internal;
 import io.everbook.engine.BookView;
 import io.everbook.engine.ExtensionsView;
 import io.everbook.engine.MatchingEngine;
@@ -56,27 +56,18 @@ import java.util.function.Function;
  * {@link Durability#PROCESS}, {@code poll} leaves the fsync for it to a background thread.
  */
 public final class EmbeddedExchange implements AutoCloseable {
-    private static final EventListener NOBODY = new EventListener() {
-    };
-
+    private final EntryGuard guard = new EntryGuard();
     private final EmbeddedConfig config;
     private final JournalWriter journal;
     private final ExchangeCore core;
-    private final LogonHandler desk;
-    private final SpaceGuard space;
-    private final EntryGuard guard = new EntryGuard();
+    private final ExchangeOperations operations;
     private final ExchangeThread thread;
-    private final FailureReporter failures;
-    private EverbookException stop;
-    private volatile boolean closed;
 
-    private EmbeddedExchange(final EmbeddedConfig config, final JournalWriter journal) {
+    private EmbeddedExchange(final EmbeddedConfig config, final JournalWriter journal, final ExchangeCore core) {
         this.config = config;
         this.journal = journal;
-        failures = new FailureReporter(config, guard);
-        space = new SpaceGuard(config);
-        core = new ExchangeCore(config, journal);
-        desk = new LogonHandler(this, core);
+        this.core = core;
+        operations = new ExchangeOperations(config, journal, guard, core);
         thread = new ExchangeThread(new ExchangeAgent(this, guard, config.maxWaiting()), guard, config.messages());
     }
 
@@ -91,23 +82,16 @@ public final class EmbeddedExchange implements AutoCloseable {
     public static EmbeddedExchange open(final EmbeddedConfig config) {
         JvmFlags.require();
         final JournalWriter journal = JournalWriter.open(config.journal());
-        EmbeddedExchange exchange = null;
+        ExchangeCore core = null;
         try {
-            exchange = new EmbeddedExchange(config, journal);
-            exchange.start();
+            core = new ExchangeCore(config, journal);
+            final EmbeddedExchange exchange = new EmbeddedExchange(config, journal, core);
+            exchange.operations.start();
             return exchange;
         } catch (final Throwable t) {
-            CloseHelper.quietCloseAll(exchange == null ? null : exchange.core, journal);
+            CloseHelper.quietCloseAll(core, journal);
             throw t;
         }
-    }
-
-    private void start() {
-        if (!space.isEnough()) {
-            throw space.stop();
-        }
-        core.recover();
-        space.start();
     }
 
     /**
@@ -135,66 +119,18 @@ public final class EmbeddedExchange implements AutoCloseable {
      * @throws EverbookException if there is no such session, or the connection limit is reached.
      */
     public TradingSession logon(final int session, final long lastEventSeen, final EventListener listener) {
-        enter();
-        try {
-            requireSpace();
-            final TradingSession logged = desk.logon(session, lastEventSeen, listener);
-            core.throwIfAnyListenerThrew();
-            return logged;
-        } finally {
-            leave();
-        }
+        return operations.logon(session, lastEventSeen, listener);
     }
 
-    long submit(final EmbeddedSession session, final Command<?> command) {
-        enter();
-        try {
-            final long refusal = refusal(session, command.templateId());
-            return refusal < 0 ? refusal : decided(core.decide(session, command));
-        } finally {
-            leave();
-        }
-    }
-
-    long submit(final EmbeddedSession session, final EncodedCommand command) {
-        enter();
-        try {
-            final long refusal = refusal(session, command.templateId());
-            return refusal < 0 ? refusal : decided(core.decide(session, command));
-        } finally {
-            leave();
-        }
-    }
-
-    void remark(final UnsafeBuffer command) {
-        enter();
-        try {
-            requireSpace();
-            core.remark(command);
-            decided(0);
-        } finally {
-            leave();
-        }
-    }
-
-    private long refusal(final EmbeddedSession session, final int templateId) {
-        if (session.isClosed()) {
-            return TradingSession.CLOSED;
-        }
-        requireSpace();
-        return space.takes(templateId) ? 0 : TradingSession.NO_SPACE;
-    }
-
-    private long decided(final long number) {
-        snapshotIfDue();
-        core.throwIfAnyListenerThrew();
-        return number;
-    }
-
-    private void snapshotIfDue() {
-        if (space.isAmple()) {
-            core.snapshotIfDue();
-        }
+    /**
+     * Appends an embedded gateway's GatewayRemark. Like a cancel, it may use the reserve of disk space.
+     *
+     * @param command the encoded command, which fills the buffer.
+     * @hidden
+     */
+    @Internal
+    public void remark(final UnsafeBuffer command) {
+        operations.remark(command);
     }
 
     /**
@@ -207,64 +143,7 @@ public final class EmbeddedExchange implements AutoCloseable {
      * @throws EverbookException if the exchange is closed.
      */
     public int poll() {
-        enter();
-        try {
-            final boolean isWorkDue = core.isWorkDue();
-            if (isWorkDue) {
-                requireSpace();
-                core.doWhatIsDue();
-                snapshotIfDue();
-            }
-            final int commands = core.commitIfDue() + markSafe(false);
-            core.throwIfAnyListenerThrew();
-            return isWorkDue ? commands + 1 : commands;
-        } finally {
-            leave();
-        }
-    }
-
-    private int markSafe(final boolean mayBlock) {
-        if (!core.isMarkAwaited()) {
-            return 0;
-        }
-        requireSpace();
-        return core.markSafe(mayBlock);
-    }
-
-    void logoff(final EmbeddedSession session) {
-        enter();
-        try {
-            requireSpace();
-            core.disconnect(session);
-            core.throwIfAnyListenerThrew();
-        } finally {
-            leave();
-        }
-    }
-
-    private void requireSpace() {
-        space.look();
-        final String news = space.news();
-        if (news != null) {
-            config.messages().accept(news);
-        }
-        if (!space.isEnough()) {
-            stop = space.stop();
-            closeNow();
-            throw stop;
-        }
-    }
-
-    private void leave() {
-        failures.leave(stop == null ? core.failure() : stop);
-    }
-
-    private void enter() {
-        guard.enter();
-        if (closed) {
-            guard.leave();
-            throw stop == null ? new EverbookException("the exchange in " + config.directory() + " is closed") : stop;
-        }
+        return operations.poll();
     }
 
     /**
@@ -274,14 +153,7 @@ public final class EmbeddedExchange implements AutoCloseable {
      * @throws EverbookException if the exchange is closed, or the disk failed.
      */
     public void commit() {
-        enter();
-        try {
-            core.commit();
-            markSafe(true);
-            core.throwIfAnyListenerThrew();
-        } finally {
-            leave();
-        }
+        operations.commit();
     }
 
     /** {@return the settings with which the exchange was opened} */
@@ -291,7 +163,7 @@ public final class EmbeddedExchange implements AutoCloseable {
 
     /** {@return whether the exchange accepts commands, which it does until it is closed or fails} */
     public boolean isAlive() {
-        return !closed && core.isAlive();
+        return operations.isAlive();
     }
 
     /**
@@ -305,7 +177,8 @@ public final class EmbeddedExchange implements AutoCloseable {
     public Submitter submitter(final int session) {
         return thread.agent().await(exchange -> {
             final EmbeddedSession found = core.delivery().find(session);
-            return found != null && found.submitter() != null ? found.submitter() : newSubmitter(session, NOBODY);
+            return found != null && found.submitter() != null ? found.submitter()
+                : newSubmitter(session, EmbeddedConfig.NOBODY);
         });
     }
 
@@ -323,7 +196,7 @@ public final class EmbeddedExchange implements AutoCloseable {
 
     private Submitter newSubmitter(final int session, final EventListener listener) {
         return new Submitter(
-            this, thread.agent(), (EmbeddedSession) logon(session, listener), config.engine().partition());
+            thread.agent(), operations.logon(session, Long.MAX_VALUE, listener), config.engine().partition());
     }
 
     /**
@@ -414,7 +287,7 @@ public final class EmbeddedExchange implements AutoCloseable {
 
     /** {@return the chained checksum of the last record, which covers the whole journal, or 0 if there is none} */
     public long chain() {
-        return core.chain();
+        return journal.chain();
     }
 
     /** {@return the custom risk policy, or null if there is none; read its state only on the exchange's thread} */
@@ -450,23 +323,7 @@ public final class EmbeddedExchange implements AutoCloseable {
      * @throws EverbookException if only the disk space that is reserved for cancels is left.
      */
     public CompletableFuture<Path> snapshot() {
-        enter();
-        try {
-            requireSpace();
-            requireAmpleSpace();
-            final CompletableFuture<Path> file = core.snapshot();
-            core.throwIfAnyListenerThrew();
-            return file;
-        } finally {
-            leave();
-        }
-    }
-
-    private void requireAmpleSpace() {
-        if (!space.isAmple()) {
-            throw new EverbookException("cannot write a snapshot in " + config.snapshots() + ": the remaining disk"
-                + " space is reserved for cancels; free disk space, then try again");
-        }
+        return operations.snapshot();
     }
 
     /**
@@ -479,22 +336,6 @@ public final class EmbeddedExchange implements AutoCloseable {
      */
     @Override
     public void close() {
-        if (!closed) {
-            guard.requireOutside();
-            thread.close();
-            enter();
-            try {
-                closeNow();
-            } finally {
-                guard.leave();
-                thread.end();
-            }
-            core.throwIfAnyListenerThrew();
-        }
-    }
-
-    private void closeNow() {
-        closed = true;
-        CloseHelper.closeAll(space, core, journal);
+        operations.close(thread);
     }
 }

@@ -8,7 +8,7 @@ import io.everbook.api.TradingSession;
  * The trading session of an embedded exchange. It is used on the exchange's thread.
  */
 final class EmbeddedSession implements TradingSession {
-    private final EmbeddedExchange exchange;
+    private final ExchangeOperations operations;
     private final EventListener listener;
     private final int session;
     private final long connection;
@@ -19,13 +19,13 @@ final class EmbeddedSession implements TradingSession {
     private volatile boolean closed;
 
     EmbeddedSession(
-        final EmbeddedExchange exchange,
+        final ExchangeOperations operations,
         final EventListener listener,
         final int session,
         final long connection,
         final int window,
         final long lastCommandNumber) {
-        this.exchange = exchange;
+        this.operations = operations;
         this.listener = listener;
         this.session = session;
         this.connection = connection;
@@ -91,12 +91,16 @@ final class EmbeddedSession implements TradingSession {
 
     @Override
     public long submit(final Command<?> command) {
-        return closed ? CLOSED : exchange.submit(this, command);
+        return closed ? CLOSED : operations.submit(this, command);
+    }
+
+    long submit(final EncodedCommand command) {
+        return operations.submit(this, command);
     }
 
     @Override
     public int poll() {
-        return closed ? 0 : exchange.poll();
+        return closed ? 0 : operations.poll();
     }
 
     @Override
@@ -107,7 +111,7 @@ final class EmbeddedSession implements TradingSession {
     @Override
     public void close() {
         if (!closed) {
-            exchange.logoff(this);
+            operations.logoff(this);
         }
     }
 }

@@ -22,14 +22,13 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * Connects the engine, the journal and the listeners. It journals commands and delivers their events once they are
- * durable. Call {@link #throwIfAnyListenerThrew} after each operation. It is used on the exchange's thread.
+ * durable. Call {@link EventDelivery#throwIfAnyThrew} after each operation. It is used on the exchange's thread.
  */
 final class ExchangeCore implements AutoCloseable {
     /** An extension can keep creating work, so a command waits for no more records than this if one is active. */
     private static final int MAX_RECORDS_BEFORE_COMMAND = 16;
 
     private final EmbeddedConfig config;
-    private final JournalWriter journal;
     private final MatchingEngine engine;
     private final CommandPipeline pipeline;
     private final EventDelivery delivery;
@@ -51,7 +50,6 @@ final class ExchangeCore implements AutoCloseable {
 
     ExchangeCore(final EmbeddedConfig given, final JournalWriter journal) {
         config = given.with(EngineFile.keep(given, journal.lastSequence()));
-        this.journal = journal;
         final Recovery recovery = new Recovery(config, journal);
         pipeline = recovery.recover();
         engine = recovery.engine();
@@ -261,28 +259,12 @@ final class ExchangeCore implements AutoCloseable {
         return commits.commit();
     }
 
-    boolean isAlive() {
-        return failure() == null;
-    }
-
     Throwable failure() {
         return pipeline.isAlive() ? commits.failure() : pipeline.failure();
     }
 
-    void throwIfAnyListenerThrew() {
-        delivery.throwIfAnyThrew();
-    }
-
     MatchingEngine engine() {
         return engine;
-    }
-
-    long chain() {
-        return pipeline.chain();
-    }
-
-    Path journal() {
-        return journal.directory();
     }
 
     EventDelivery delivery() {

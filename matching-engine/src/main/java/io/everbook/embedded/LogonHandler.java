@@ -9,19 +9,23 @@ import io.everbook.journal.SessionEventReader;
 import io.everbook.protocol.LogonAcceptedDecoder;
 import io.everbook.protocol.MessageHeaderDecoder;
 
+import java.nio.file.Path;
+
 /**
  * Logs sessions on and replays the events that they missed. It is used on the exchange's thread.
  */
 final class LogonHandler {
-    private final EmbeddedExchange exchange;
+    private final ExchangeOperations operations;
     private final ExchangeCore core;
+    private final Path journal;
     private final EventCursor cursor = new EventCursor();
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final LogonAcceptedDecoder accepted = new LogonAcceptedDecoder();
 
-    LogonHandler(final EmbeddedExchange exchange, final ExchangeCore core) {
-        this.exchange = exchange;
+    LogonHandler(final ExchangeOperations operations, final ExchangeCore core, final Path journal) {
+        this.operations = operations;
         this.core = core;
+        this.journal = journal;
     }
 
     EmbeddedSession logon(final int session, final long lastEventSeen, final EventListener listener) {
@@ -42,7 +46,7 @@ final class LogonHandler {
         }
         accepted.wrapAndApplyHeader(events.buffer(), offset, header);
         final EmbeddedSession logged = new EmbeddedSession(
-            exchange, listener, session, connection, accepted.window(), accepted.lastCommandNumber());
+            operations, listener, session, connection, accepted.window(), accepted.lastCommandNumber());
         core.delivery().add(logged);
         catchUp(logged, events, offset, lastEventSeen);
         return logged;
@@ -70,7 +74,7 @@ final class LogonHandler {
     }
 
     private void tellMissed(final EmbeddedSession session, final long fromEvent, final long toSequence) {
-        try (JournalReader reader = JournalReader.open(core.journal())) {
+        try (JournalReader reader = JournalReader.open(journal)) {
             new SessionEventReader(reader).read(session.session(), fromEvent, toSequence,
                 (events, offset, length) -> core.delivery().tell(events, offset, session.listener()));
         }

@@ -14,33 +14,36 @@ import org.agrona.concurrent.AgentRunner;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 
 import java.nio.file.Path;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
  * Measures the free space of the journal's disk on its own thread, and decides which commands are still accepted.
  * Commands are refused before they are sequenced, so a refusal neither uses the reserve for cancels nor affects replay.
- * Only the exchange's thread queries this class, and the results reflect the last {@link #look}.
+ * Only the exchange's thread queries this class, and the results reflect the last {@link #update}.
  */
 final class SpaceGuard implements Agent, AutoCloseable {
     private static final long INTERVAL_MS = 50;
 
     private final Path directory;
     private final LongSupplier freeSpace;
+    private final Consumer<String> messages;
     private final long floor;
     private final long orderFloor;
     private final AgentRunner runner;
     private volatile long measured;
     private long free;
-    private boolean toldOfShortage;
+    private boolean isShortageReported;
 
     SpaceGuard(final EmbeddedConfig config) {
         directory = config.directory();
         freeSpace = config.freeSpace();
+        messages = config.messages();
         floor = config.freeSpaceFloor();
         orderFloor = floor + config.cancelReserve();
         runner = new AgentRunner(new SleepingMillisIdleStrategy(INTERVAL_MS), error -> measured = 0, null, this);
         doWork();
-        look();
+        free = measured;
     }
 
     void start() {
@@ -62,11 +65,17 @@ final class SpaceGuard implements Agent, AutoCloseable {
         return "everbook-space";
     }
 
-    /**
-     * Takes note of the newest measurement.
-     */
-    void look() {
+    /** Adopts the newest measurement, and reports the start or the end of a shortage. */
+    void update() {
         free = measured;
+        if (isShortageReported == isAmple()) {
+            isShortageReported = !isShortageReported;
+            messages.accept(isShortageReported
+                ? "the disk of " + directory + " has " + free + " bytes free, below " + orderFloor
+                    + ": new orders are refused; cancels are accepted until " + floor + " bytes are left, then the"
+                    + " exchange stops: free disk space"
+                : "the disk of " + directory + " has " + free + " bytes free again: new orders are accepted");
+        }
     }
 
     /**
@@ -92,24 +101,6 @@ final class SpaceGuard implements Agent, AutoCloseable {
     private static boolean stopsWithdrawals(final int templateId) {
         return templateId == CancelWithdrawalEncoder.TEMPLATE_ID || templateId == SetWithdrawalLimitEncoder.TEMPLATE_ID
             || templateId == DefineChannelEncoder.TEMPLATE_ID;
-    }
-
-    /**
-     * Returns a new message for the operator.
-     *
-     * @return null if nothing.
-     */
-    String news() {
-        final boolean isShort = !isAmple();
-        if (isShort == toldOfShortage) {
-            return null;
-        }
-        toldOfShortage = isShort;
-        return isShort
-            ? "the disk of " + directory + " has " + free + " bytes free, below " + orderFloor
-                + ": new orders are refused; cancels are accepted until " + floor + " bytes are left, then the"
-                + " exchange stops: free disk space"
-            : "the disk of " + directory + " has " + free + " bytes free again: new orders are accepted";
     }
 
     EverbookException stop() {

@@ -20,17 +20,11 @@ import java.util.concurrent.CompletableFuture;
 public final class Submitter implements AutoCloseable {
     private final Deque<SubmittedCommand> waiting = new ArrayDeque<>();
     private final OutcomeCollector collector = new OutcomeCollector();
-    private final EmbeddedExchange exchange;
     private final ExchangeAgent agent;
     private final EmbeddedSession session;
     private final int partition;
 
-    Submitter(
-        final EmbeddedExchange exchange,
-        final ExchangeAgent agent,
-        final EmbeddedSession session,
-        final int partition) {
-        this.exchange = exchange;
+    Submitter(final ExchangeAgent agent, final EmbeddedSession session, final int partition) {
         this.agent = agent;
         this.session = session;
         this.partition = partition;
@@ -69,7 +63,7 @@ public final class Submitter implements AutoCloseable {
     void decide(final SubmittedCommand submitted) {
         waiting.addLast(submitted);
         try {
-            final long number = exchange.submit(session, submitted.command());
+            final long number = session.submit(submitted.command());
             if (number < 0) {
                 waiting.removeLast();
                 submitted.notTaken(number);

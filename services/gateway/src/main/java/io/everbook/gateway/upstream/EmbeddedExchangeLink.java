@@ -7,7 +7,6 @@ import io.everbook.api.TradingSession;
 import io.everbook.embedded.EmbeddedConfig;
 import io.everbook.embedded.EmbeddedExchange;
 import io.everbook.embedded.EngineStart;
-import io.everbook.embedded.GatewayAccess;
 import io.everbook.gateway.checkpoint.Recovery;
 import io.everbook.gateway.state.ExchangeView;
 import io.everbook.gateway.state.ExchangeViewListener;
@@ -127,7 +126,7 @@ public final class EmbeddedExchangeLink extends ExchangeLink implements Exchange
 
     private boolean remark(final UnsafeBuffer command) {
         guarded(() -> {
-            GatewayAccess.remark(exchange, command);
+            exchange.remark(command);
             return 1;
         });
         return true;

@@ -9,7 +9,6 @@ import io.everbook.api.TradingSession;
 import io.everbook.embedded.EmbeddedConfig;
 import io.everbook.embedded.EmbeddedExchange;
 import io.everbook.embedded.EngineStart;
-import io.everbook.embedded.GatewayAccess;
 import io.everbook.engine.EngineConfig;
 import io.everbook.gateway.state.Decision;
 import io.everbook.gateway.state.ExchangeView;
@@ -80,7 +79,7 @@ class DropCopyOutboxesTest {
         remark.header().partition(partition).sendTimeNs(exchange.sequence());
         final int length = new MemoEncoder().wrapAndApplyHeader(buffer, remark.limit(), new MessageHeaderEncoder())
             .putText(memo, 0, memo.length).limit();
-        GatewayAccess.remark(exchange, new UnsafeBuffer(buffer, 0, length));
+        exchange.remark(new UnsafeBuffer(buffer, 0, length));
         trader.submit(new NewOrder().instrument(9).clientOrderId("unknown").side(Side.BUY).limit(1).quantity(1));
         return exchange.sequence() - 1;
     }
