@@ -115,6 +115,21 @@ class WalletDutyCycleTest {
     }
 
     @Test
+    void shouldServeDepositsAfterWithdrawalsHoweverManyIdleCyclesLieBetween() {
+        rig.request(9, 1);
+        for (final int idle : List.of(1, 2)) {
+            rig.run();
+            rig.cycle(idle);
+            rig.sent.clear();
+            rig.request(idle, 1);
+            rig.deposit(QUOTE, 1);
+            rig.cycle(2);
+
+            assertThat(rig.sent).first().isInstanceOf(Deposit.class);
+        }
+    }
+
+    @Test
     void shouldAskForDepositsOncePerIntervalAndAtOnceAfterANewOne() {
         rig.driver.intervalNs(10);
         rig.onListing = () -> rig.source.addAll(rig.cursors.size() == 2 ? List.of(second()) : List.of());

@@ -9,7 +9,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** The inputs of one step of the state machine, read once so that all its rules decide on the same facts. */
 final class SiteView {
@@ -153,10 +152,6 @@ final class SiteView {
             }
         }
         return furthest;
-    }
-
-    Stream<Peers.Received> recent() {
-        return Stream.of(heard).filter(each -> each.isRecent(nowNs));
     }
 
     /** The listed sites without a vote. Those that were first members come last. */

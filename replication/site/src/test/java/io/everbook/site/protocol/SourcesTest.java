@@ -80,6 +80,51 @@ class SourcesTest {
         assertThat(choose(Beacon.NONE)).isEqualTo(Beacon.NONE);
     }
 
+    @Test
+    void shouldChangeOnlyForASiteThatIsAQuarterAnd20MsNearer() {
+        hear(0, 0, 100, 40);
+        hear(1, 0, 100, 80);
+        hear(2, 0, 100, 40);
+        assertThat(choose(Beacon.NONE)).as("the first of equals").isZero();
+
+        sources.avoid(0, nowNs + 1);
+        assertThat(choose(1)).isEqualTo(1);
+        nowNs++;
+        hear(0, 0, 100, 39);
+        assertThat(choose(1)).isZero();
+    }
+
+    @Test
+    void shouldPreferAFollowerToALeaderThatIsEquallyNear() {
+        peers.put(new ScriptedPeer(0, History.FIRST, 100).leads().beacon(), true, 0, nowNs - MS, nowNs);
+        hear(1, 0, 100, 1);
+
+        assertThat(choose(Beacon.NONE)).isEqualTo(1);
+    }
+
+    @Test
+    void shouldTakeEightHopsForACycleOfStandbys() {
+        assertThat(sources.isLive(beacon(1, 7, 100, 0, 0))).isTrue();
+        assertThat(sources.isLive(beacon(1, 8, 100, 0, 0))).isFalse();
+    }
+
+    @Test
+    void shouldStayWithASourceWithoutALeaderWhileNoSiteHoldsMore() {
+        hear(0, Beacon.NONE, 100, 1);
+
+        assertThat(choose(0)).isZero();
+    }
+
+    @Test
+    void shouldLetASourceLagForMoreThanASecond() {
+        for (final long stepNs : List.of(5_000 * MS, 0L, 1_000 * MS, 1L)) {
+            nowNs += stepNs;
+            hear(0, 0, 100, 1);
+            hear(1, 0, 200, 80);
+            assertThat(choose(0)).isEqualTo(stepNs == 1 ? 1 : 0);
+        }
+    }
+
     private void hear(final int site, final int hops, final long sequence, final long roundTripMs) {
         peers.put(beacon(site, hops, sequence, 0, Beacon.NONE), true, 0, nowNs - roundTripMs * MS, nowNs);
     }

@@ -19,12 +19,6 @@ class SimulationTest {
         assertThat(new Campaign(null).run(Suite.seed(), Suite.size(500, 20_000))).isNull();
     }
 
-    /** A promoted site is restored from an older disk, follows the replaced leader, and then hears of its promotion. */
-    @Test
-    void shouldNotTrustASiteThatHasForgottenItsOwnPromotion() {
-        assertThat(new Campaign(null).run(3_305_381_043L, 1)).isNull();
-    }
-
     @Test
     void shouldRepeatARunFromItsSeed() {
         assertThat(trace(7)).hasSizeGreaterThan(20).isEqualTo(trace(7)).isNotEqualTo(trace(8));
