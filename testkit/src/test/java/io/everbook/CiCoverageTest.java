@@ -43,7 +43,7 @@ class CiCoverageTest {
     @Test
     void shouldPlayEveryScenarioAndPlantedBugEachNight() throws IOException {
         assertThat(nightly()).contains("verify --scenario all --seed", "verify --planted all",
-            "verify --scenario " + CascadeScenario.NAME,
+            "    scenario " + CascadeScenario.NAME,
             "for name in " + String.join(" ", GatewayFailover.NAMES) + " " + AlertDrill.NAME + " "
                 + WithdrawalScenario.NAME + " " + RestoreScenario.NAME + " " + HistoryScenario.NAME + "; do");
     }
