@@ -169,7 +169,7 @@ final class CommandRouter {
     /** Whether the command is administrative, or is a mass cancel from a session that is more than a trader. */
     private boolean isOverseen() {
         final int template = command.templateId();
-        return command.session().roles() != Role.TRADER && !state.awaitsItsRules(template)
+        return command.session().roles() != Role.TRADER && Templates.existsAt(template, state.logicVersion())
             && (Templates.administers(template) || template == MassCancelDecoder.TEMPLATE_ID);
     }
 

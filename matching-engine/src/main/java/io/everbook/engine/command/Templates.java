@@ -50,6 +50,11 @@ public final class Templates {
         return templateId < COUNT && BLOCK_LENGTHS[templateId] > 0;
     }
 
+    /** Whether a logic version has a command. An id that this build does not know needs no particular version. */
+    public static boolean existsAt(final int templateId, final int logicVersion) {
+        return logicVersion >= logicVersion(templateId);
+    }
+
     /**
      * Returns the block length at a schema version, without the fields of later versions, or 0 for an unknown template.
      */

@@ -148,7 +148,8 @@ public class CommandGate {
      * A command that is unknown at this logic version counts as numbered, even if a later version makes it unnumbered.
      */
     private boolean isCounted(final IncomingCommand command) {
-        return Templates.isCounted(command.templateId()) || state.awaitsItsRules(command.templateId());
+        return Templates.isCounted(command.templateId())
+            || !Templates.existsAt(command.templateId(), state.logicVersion());
     }
 
     private Reason headerFault(final IncomingCommand command) {
@@ -199,7 +200,7 @@ public class CommandGate {
     }
 
     private boolean isKnownByNow(final int template) {
-        return !state.awaitsItsRules(template)
+        return Templates.existsAt(template, state.logicVersion())
             && (!Templates.needsReplication(template) || state.bounds().amongSites())
             && (template != ChangePolicyDecoder.TEMPLATE_ID || canChangePolicies());
     }

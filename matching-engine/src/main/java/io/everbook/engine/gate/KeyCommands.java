@@ -258,7 +258,7 @@ public final class KeyCommands {
         final boolean isSelectable = Templates.administers(template)
             || template == MassCancelDecoder.TEMPLATE_ID && state.has(Feature.MASS_CANCEL_APPROVAL);
         if (approval.required() > 1 || !isSelectable || template == ExplainDecoder.TEMPLATE_ID
-            || state.awaitsItsRules(template)) {
+            || !Templates.existsAt(template, state.logicVersion())) {
             return Reason.INVALID_FIELD;
         }
         if (approval.required() == 1 && !masters.areTwo()) {

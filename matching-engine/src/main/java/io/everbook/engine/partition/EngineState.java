@@ -9,7 +9,6 @@ import io.everbook.engine.book.OrderId;
 import io.everbook.engine.book.OrderLimits;
 import io.everbook.engine.book.OrderSlab;
 import io.everbook.engine.book.Orders;
-import io.everbook.engine.command.Templates;
 import io.everbook.engine.directory.Directory;
 import io.everbook.engine.policy.Policies;
 import io.everbook.engine.policy.PolicyFaults;
@@ -333,11 +332,6 @@ public class EngineState {
     /** Whether the logic version in force has a feature. */
     public final boolean has(final Feature feature) {
         return feature.isIn(logicVersion);
-    }
-
-    /** Whether a command needs a logic version that is not yet in force. */
-    public boolean awaitsItsRules(final int template) {
-        return logicVersion < Templates.logicVersion(template);
     }
 
     /** Whether keys are part of the state, which applies only on sites. */
