@@ -30,9 +30,10 @@ import io.everbook.engine.store.ExtensionStates;
 import io.everbook.engine.work.PendingWork;
 
 /**
- * The complete state of the engine: everything on which the events of the next command depend.
+ * The complete state of the engine: everything on which the events of the next command depend. This class holds the
+ * tables, the limits and the logic version, and inherits the counters.
  */
-public class EngineState {
+public class EngineState extends EngineCounters {
     /** The first version as counted in the hash and the snapshot, whichever version the exchange began with. */
     public static final int FIRST_LOGIC_VERSION = 1;
 
@@ -66,13 +67,6 @@ public class EngineState {
     private Limits limits;
     private boolean areLimitsRaised;
     private int logicVersion;
-    private long sequence;
-    private long timeNs;
-    private long epoch;
-    private long termSequence;
-    private long nextExecutionId = 1;
-    private long lastEntryNumber;
-    private long lastDisplayNumber;
 
     /** Creates an empty state. An order slot is reused until its generation reaches the maximum. */
     public EngineState(final Bounds bounds, final int maxGeneration) {
@@ -285,38 +279,12 @@ public class EngineState {
 
     /** {@return the time that circuit breakers go by: engine time, or the time at which a resumed task started} */
     public long taskTimeNs() {
-        return work.taskTimeNs(timeNs);
+        return work.taskTimeNs(timeNs());
     }
 
     /** Returns the deactivated orders whose owners have not been notified yet. */
     public WithdrawnOrders withdrawn() {
         return withdrawn;
-    }
-
-    /** Counts the orders that were ever parked. */
-    public long takeEntryNumber() {
-        return ++lastEntryNumber;
-    }
-
-    /** {@return the last number given to a parked order; 0: none was} */
-    public long lastEntryNumber() {
-        return lastEntryNumber;
-    }
-
-    /** The id under which the next peak of an iceberg shows: no order id has its topmost bit (ICE-1). */
-    public long takeDisplayId() {
-        return Long.MIN_VALUE | (long) partition << 48 | ++lastDisplayNumber;
-    }
-
-    /** {@return how many peaks have shown under an id of their own} */
-    public long lastDisplayNumber() {
-        return lastDisplayNumber;
-    }
-
-    /** Continues from a snapshot's last numbers of parked orders and of peaks. */
-    public void restoreCounters(final long entryNumber, final long displayNumber) {
-        lastEntryNumber = entryNumber;
-        lastDisplayNumber = displayNumber;
     }
 
     /** {@return the newest rules that this build knows} */
@@ -355,6 +323,11 @@ public class EngineState {
         }
     }
 
+    /** The id under which the next peak of an iceberg shows: no order id has its topmost bit (ICE-1). */
+    public long takeDisplayId() {
+        return Long.MIN_VALUE | (long) partition << 48 | takeDisplayNumber();
+    }
+
     /** {@return the session that entered a live order} */
     public Session ownerOf(final int order) {
         return sessions.at(orders.slab().session(order));
@@ -376,67 +349,5 @@ public class EngineState {
         final boolean found = OrderId.partition(orderId) == partition
             && orders.slab().isLive(order, OrderId.generation(orderId));
         return found ? order : OrderSlab.NONE;
-    }
-
-    /** {@return the sequence of the command being applied, or else of the last} */
-    public long sequence() {
-        return sequence;
-    }
-
-    /** {@return engine time, nanoseconds since the epoch} */
-    public long timeNs() {
-        return timeNs;
-    }
-
-    /** {@return generation in the upper 16 bits, leadership term below; 0 before the first} */
-    public long epoch() {
-        return epoch;
-    }
-
-    /** When the epoch was last raised. */
-    public long termSequence() {
-        return termSequence;
-    }
-
-    /** Continues from a snapshot's. */
-    public void termSequence(final long raisedAt) {
-        termSequence = raisedAt;
-    }
-
-    /** {@return the execution id that the next numbered event gets, from 1} */
-    public long nextExecutionId() {
-        return nextExecutionId;
-    }
-
-    /** Begins a command of the log. */
-    public final void advance(final long sequence, final long timeNs) {
-        this.sequence = sequence;
-        this.timeNs = nextTime(this.timeNs, timeNs);
-    }
-
-    /** Engine time never goes back, whatever the log says. */
-    protected long nextTime(final long before, final long given) {
-        return Math.max(before, given);
-    }
-
-    /** Epochs never decrease: an older one is ignored. */
-    public void raiseEpoch(final long epoch) {
-        if (epoch > this.epoch) {
-            this.epoch = epoch;
-            termSequence = sequence;
-        }
-    }
-
-    /** {@return an execution id, given out once} */
-    public long takeExecutionId() {
-        return nextExecutionId++;
-    }
-
-    /** Continues from a snapshot's counters and times. */
-    public void restore(final long sequence, final long timeNs, final long epoch, final long nextExecutionId) {
-        this.sequence = sequence;
-        this.timeNs = timeNs;
-        this.epoch = epoch;
-        this.nextExecutionId = nextExecutionId;
     }
 }
