@@ -691,7 +691,7 @@
                     <copy todir="${project.build.directory}/supported-sources" encoding="UTF-8">
                       <fileset dir="src/main/java" erroronmissingdir="false"
                                includes="io/everbook/*/*.java io/everbook/api/wallet/*.java io/everbook/api/extension/*.java"
-                               excludes="io/everbook/cli/ io/everbook/files/ io/everbook/logging/"/>
+                               excludes="io/everbook/cli/ io/everbook/files/ io/everbook/logging/ io/everbook/orders/"/>
                       <fileset dir="src/main/java" erroronmissingdir="false" includes="io/everbook/cli/Everbook.java"/>
                       <fileset dir="${project.build.directory}/generated-sources/sbe" erroronmissingdir="false"
                                includes="io/everbook/protocol/*.java"/>

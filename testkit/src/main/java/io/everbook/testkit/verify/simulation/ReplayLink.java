@@ -1,5 +1,6 @@
 package io.everbook.testkit.verify.simulation;
 
+import io.everbook.api.internal.NamedFields;
 import io.everbook.client.link.InquiryLink;
 import io.everbook.protocol.EventReplayEndEncoder;
 import io.everbook.protocol.EventReplayRequestDecoder;
@@ -52,7 +53,8 @@ final class ReplayLink implements InquiryLink {
             new EventReplayRequestDecoder().wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder());
         final int end = request.sbeSkip().limit();
         if (site.shared.serves(end == offset + length ? 0
-            : new ReturnAddressDecoder().wrapAndApplyHeader(buffer, end, new MessageHeaderDecoder()).pad1())) {
+            : NamedFields.generation(
+                new ReturnAddressDecoder().wrapAndApplyHeader(buffer, end, new MessageHeaderDecoder())))) {
             final byte[] last = new byte[MessageHeaderEncoder.ENCODED_LENGTH + EventReplayEndEncoder.BLOCK_LENGTH];
             new EventReplayEndEncoder().wrapAndApplyHeader(new UnsafeBuffer(last), 0, new MessageHeaderEncoder())
                 .correlationId(request.correlationId()).session(session).result(replay(site.disk, request));
