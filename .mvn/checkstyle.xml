@@ -12,6 +12,15 @@
     <property name="format" value="\s+$"/>
     <property name="message" value="Trailing white space."/>
   </module>
+  <module name="RegexpSingleline">
+    <property name="id" value="rawPadding"/>
+    <property name="format" value="\.(pad\d|reserved2)\((?!(\(short\) )?0\))"/>
+    <property name="message" value="Padding may only be cleared. Name the field in the schema, and use NamedFields."/>
+  </module>
+  <module name="SuppressionSingleFilter">
+    <property name="id" value="rawPadding"/>
+    <property name="files" value="src[\\/]test"/>
+  </module>
   <module name="TreeWalker">
     <module name="AvoidStarImport"/>
     <module name="UnusedImports"/>

@@ -1,5 +1,6 @@
 package io.everbook.embedded;
 
+import io.everbook.api.internal.NamedFields;
 import io.everbook.protocol.CloseReason;
 import io.everbook.protocol.CommandHeaderEncoder;
 import io.everbook.protocol.ConnectionClosedEncoder;
@@ -66,7 +67,8 @@ public final class LogCommands {
      */
     public int opened(final long connection, final int participant, final int key) {
         clear(ConnectionOpenedEncoder.BLOCK_LENGTH);
-        opened.wrapAndApplyHeader(buffer, 0, messageHeader).connection(connection).participant(participant).pad1(key);
+        opened.wrapAndApplyHeader(buffer, 0, messageHeader).connection(connection).participant(participant);
+        NamedFields.key(opened, key);
         return complete(opened.header(), ConnectionOpenedEncoder.BLOCK_LENGTH);
     }
 
@@ -130,7 +132,7 @@ public final class LogCommands {
     int onlySite(final int maxLogicVersion, final int policy) {
         clear(SiteReportEncoder.BLOCK_LENGTH);
         final SiteReportEncoder report = new SiteReportEncoder().wrapAndApplyHeader(buffer, 0, messageHeader);
-        report.pad1(policy);
+        NamedFields.policyHash(report, policy);
         return complete(report.members(1).maxLogicVersion(maxLogicVersion).header(), SiteReportEncoder.BLOCK_LENGTH);
     }
 

@@ -5,6 +5,7 @@ import io.everbook.api.EventDispatcher;
 import io.everbook.api.EverbookException;
 import io.everbook.api.JournalReader;
 import io.everbook.api.JournalRecord;
+import io.everbook.api.internal.NamedFields;
 import io.everbook.protocol.Audience;
 import io.everbook.protocol.BalanceChangedDecoder;
 import io.everbook.protocol.CancelReplaceDecoder;
@@ -139,7 +140,7 @@ public final class DropCopyPublisher {
         }
         request.wrapAndApplyHeader(buffer, offset, header);
         ask(request.fromExecutionId(), request.participant(), request.session(), Math.max(0, request.account()));
-        options = header.blockLength() >= DropCopyRequestDecoder.BLOCK_LENGTH ? request.pad1() : 0;
+        options = header.blockLength() >= DropCopyRequestDecoder.BLOCK_LENGTH ? NamedFields.options(request) : 0;
         return asker == 0 || asker > 0 && participant == asker ? beginOrRefuse() : refuse(QueryResult.NOT_AUTHORISED);
     }
 

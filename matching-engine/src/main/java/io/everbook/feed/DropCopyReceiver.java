@@ -1,5 +1,6 @@
 package io.everbook.feed;
 
+import io.everbook.api.internal.NamedFields;
 import io.everbook.protocol.BalanceChangedDecoder;
 import io.everbook.protocol.DropCopyBeginningDecoder;
 import io.everbook.protocol.DropCopyHeartbeatDecoder;
@@ -237,8 +238,9 @@ public final class DropCopyReceiver {
             .fromExecutionId(lastExecutionId + 1)
             .participant(participant)
             .session(session)
-            .account(account)
-            .pad1(DropCopyPublisher.WITH_NEWER_VALUES | (balances == null ? 0 : DropCopyPublisher.WITH_BALANCES)
+            .account(account);
+        NamedFields.options(request,
+            DropCopyPublisher.WITH_NEWER_VALUES | (balances == null ? 0 : DropCopyPublisher.WITH_BALANCES)
                 | (extensions == null ? 0 : DropCopyPublisher.WITH_EXTENSIONS));
         requests.message(requestBuffer, 0, REQUEST_LENGTH);
         return 1;

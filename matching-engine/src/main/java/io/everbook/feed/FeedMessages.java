@@ -1,5 +1,6 @@
 package io.everbook.feed;
 
+import io.everbook.api.internal.NamedFields;
 import io.everbook.protocol.FeedAssetEncoder;
 import io.everbook.protocol.FeedAuctionEncoder;
 import io.everbook.protocol.FeedHeaderEncoder;
@@ -110,9 +111,9 @@ final class FeedMessages {
             .price(event.price())
             .quantity(event.quantity())
             .aggressorSide(aggressorSide)
-            .pad1(TradeFlags.of(event))
             .pad2(0)
             .pad3(0);
+        NamedFields.tradeFlags(trade, TradeFlags.of(event));
         header(trade.header(), out, feed);
     }
 

@@ -1,6 +1,7 @@
 package io.everbook.feed;
 
 import io.everbook.api.extension.ExtensionIds;
+import io.everbook.api.internal.NamedFields;
 import io.everbook.protocol.FeedTradeDecoder;
 import io.everbook.protocol.Liquidity;
 import io.everbook.protocol.MissedTradeDecoder;
@@ -21,7 +22,7 @@ public final class TradeFlags {
      * @return whether the flag is set.
      */
     public static boolean isOffBook(final FeedTradeDecoder trade) {
-        return (trade.pad1() & OFF_BOOK) != 0;
+        return (NamedFields.tradeFlags(trade) & OFF_BOOK) != 0;
     }
 
     /**
@@ -31,7 +32,7 @@ public final class TradeFlags {
      * @return whether the flag is set.
      */
     public static boolean isOffBook(final MissedTradeDecoder trade) {
-        return (trade.pad1() & OFF_BOOK) != 0;
+        return (NamedFields.tradeFlags(trade) & OFF_BOOK) != 0;
     }
 
     /**
@@ -41,7 +42,7 @@ public final class TradeFlags {
      * @return whether the flag is set.
      */
     public static boolean isRequested(final FeedTradeDecoder trade) {
-        return (trade.pad1() & REQUESTED) != 0;
+        return (NamedFields.tradeFlags(trade) & REQUESTED) != 0;
     }
 
     /**
@@ -51,7 +52,7 @@ public final class TradeFlags {
      * @return whether the flag is set.
      */
     public static boolean isRequested(final MissedTradeDecoder trade) {
-        return (trade.pad1() & REQUESTED) != 0;
+        return (NamedFields.tradeFlags(trade) & REQUESTED) != 0;
     }
 
     /** Takes the first of a trade's two fills. */

@@ -4,6 +4,7 @@ import io.everbook.api.EventDispatcher;
 import io.everbook.api.EventListener;
 import io.everbook.api.JournalReader;
 import io.everbook.api.JournalRecord;
+import io.everbook.api.internal.NamedFields;
 import io.everbook.protocol.FeedChannel;
 import io.everbook.protocol.Liquidity;
 import io.everbook.protocol.MessageHeaderEncoder;
@@ -92,11 +93,10 @@ final class TradesPacker extends Packer implements EventListener {
     public void onOrderExecuted(final OrderExecutedDecoder event) {
         final boolean aggressor = event.liquidity() == Liquidity.TAKER;
         if ((aggressor || event.liquidity() != Liquidity.MAKER && event.side() == Side.BUY) && isNext()) {
-            add(event.instrument(), event.tradeId(), event.price(), event.quantity())
+            NamedFields.tradeFlags(add(event.instrument(), event.tradeId(), event.price(), event.quantity())
                 .correctedPrice(NO_PRICE)
                 .aggressorSide(aggressor ? event.side() : Side.NULL_VAL)
-                .busted((short) 0)
-                .pad1(TradeFlags.of(event));
+                .busted((short) 0), TradeFlags.of(event));
         }
     }
 

@@ -2,6 +2,7 @@ package io.everbook.orders;
 
 import io.everbook.api.extension.ExtensionIds;
 import io.everbook.api.internal.Internal;
+import io.everbook.api.internal.NamedFields;
 import io.everbook.protocol.ClientOrderIdDecoder;
 import io.everbook.protocol.EndReason;
 import io.everbook.protocol.EventHeaderDecoder;
@@ -190,7 +191,7 @@ public final class OrderChange {
 
     /** {@return for NEW, the participant for whose account an extension requested the order; otherwise 0} */
     public int holder() {
-        return accepted != null && isRequested() ? accepted.pad1() : 0;
+        return accepted != null && isRequested() ? NamedFields.holder(accepted) : 0;
     }
 
     /** {@return for NEW, the event, which has the order's other terms; otherwise null} */

@@ -2,6 +2,7 @@ package io.everbook.engine.access;
 
 import io.everbook.api.KeyRight;
 import io.everbook.api.ParticipantKey;
+import io.everbook.api.internal.NamedFields;
 import io.everbook.protocol.DefineKeyDecoder;
 
 import java.util.ArrayList;
@@ -40,8 +41,8 @@ public final class KeyCommandParser {
             }
         }
         return new ParticipantKey(id, command.participant(), command.name(), command.proof(),
-            command.rights().getRaw() | (hasMoneyRights ? command.pad1() << Byte.SIZE : 0), List.copyOf(sessions),
-            command.networks(), command.expireTimeNs());
+            command.rights().getRaw() | (hasMoneyRights ? NamedFields.furtherRights(command) << Byte.SIZE : 0),
+            List.copyOf(sessions), command.networks(), command.expireTimeNs());
     }
 
     /** Whether all fields are valid. */

@@ -3,6 +3,7 @@ package io.everbook.engine.admin;
 import io.everbook.api.EverbookException;
 import io.everbook.api.EverbookException.Category;
 import io.everbook.api.internal.Feature;
+import io.everbook.api.internal.NamedFields;
 import io.everbook.engine.command.IncomingCommand;
 import io.everbook.engine.event.DefinitionPublisher;
 import io.everbook.engine.partition.EngineState;
@@ -41,10 +42,10 @@ public final class SiteCommands {
         state.siteVersions().voting(report.members());
         state.siteVersions().put(report.member(), report.maxLogicVersion());
         if (state.policyFaults().areHandled()) {
-            state.sitePolicies().put(report.member(), report.pad1());
+            state.sitePolicies().put(report.member(), NamedFields.policyHash(report));
         }
         if (wasNew && state.siteVersions().allKnow(Feature.INITIAL_VERSION.since())) {
-            start(report.header().reserved2());
+            start(NamedFields.initialLogicVersion(report));
         }
     }
 

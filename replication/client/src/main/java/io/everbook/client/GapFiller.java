@@ -1,5 +1,6 @@
 package io.everbook.client;
 
+import io.everbook.api.internal.NamedFields;
 import io.everbook.client.link.InquiryLink;
 import io.everbook.protocol.EventReplayEndDecoder;
 import io.everbook.protocol.EventReplayRequestEncoder;
@@ -203,8 +204,11 @@ final class GapFiller implements EgressAdapter.Handler {
             .responseStream(link.responseStream())
             .putResponseChannel(channel, 0, channel.length)
             .putCredentials(proof, 0, proof.length);
-        return 0 == generation ? request.limit() : known.wrapAndApplyHeader(buffer, request.limit(), messageHeader)
-            .responseStream(0).pad1(generation).putResponseChannel(channel, 0, 0).putCredentials(proof, 0, 0).limit();
+        if (0 == generation) {
+            return request.limit();
+        }
+        return NamedFields.generation(known.wrapAndApplyHeader(buffer, request.limit(), messageHeader), generation)
+            .responseStream(0).putResponseChannel(channel, 0, 0).putCredentials(proof, 0, 0).limit();
     }
 
     private void onAsked() {

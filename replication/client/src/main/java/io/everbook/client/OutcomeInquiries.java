@@ -1,5 +1,6 @@
 package io.everbook.client;
 
+import io.everbook.api.internal.NamedFields;
 import io.everbook.client.link.InquiryLink;
 import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.protocol.MessageHeaderEncoder;
@@ -152,9 +153,8 @@ final class OutcomeInquiries implements AutoCloseable {
     /** Sends the query to its current site, or to the next site that can be reached. */
     private boolean send(final PendingQuery pending, final byte[] channel) {
         final byte[] proof = credentials.forRequest(channel);
-        address.wrapAndApplyHeader(buffer, 0, messageHeader)
+        NamedFields.generation(address.wrapAndApplyHeader(buffer, 0, messageHeader), generation)
             .responseStream(link.responseStream())
-            .pad1(generation)
             .putResponseChannel(channel, 0, channel.length)
             .putCredentials(proof, 0, proof.length);
         final int length = MessageHeaderEncoder.ENCODED_LENGTH + address.encodedLength();

@@ -1,6 +1,7 @@
 package io.everbook.client;
 
 import io.everbook.api.Command;
+import io.everbook.api.internal.NamedFields;
 import io.everbook.client.compact.CommandPacker;
 import io.everbook.client.compact.CompactBatch;
 import io.everbook.client.link.ClusterLink;
@@ -51,8 +52,8 @@ final class SessionPublisher {
 
     boolean logon(final int generation) {
         buffer.setMemory(0, buffer.capacity(), (byte) 0);
-        logon.wrapAndApplyHeader(buffer, 0, messageHeader);
-        return offer(logon.header().reserved(CompactBatch.REQUEST).reserved2(generation), LogonEncoder.BLOCK_LENGTH);
+        NamedFields.generation(logon.wrapAndApplyHeader(buffer, 0, messageHeader), generation);
+        return offer(logon.header().reserved(CompactBatch.REQUEST), LogonEncoder.BLOCK_LENGTH);
     }
 
     /** Sends a placeholder for each lost command. Returns false if some could not be sent yet. */

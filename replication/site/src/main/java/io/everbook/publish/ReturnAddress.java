@@ -1,5 +1,6 @@
 package io.everbook.publish;
 
+import io.everbook.api.internal.NamedFields;
 import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.protocol.MessageHeaderEncoder;
 import io.everbook.protocol.ReturnAddressDecoder;
@@ -53,7 +54,7 @@ final class ReturnAddress {
 
     /** The newest generation that the requester knows. */
     int generation() {
-        return decoder.pad1();
+        return NamedFields.generation(decoder);
     }
 
     String channel() {

@@ -3,6 +3,7 @@ package io.everbook.site.inquiry;
 import io.everbook.api.EverbookException;
 import io.everbook.api.KeyRight;
 import io.everbook.api.ParticipantKey;
+import io.everbook.api.internal.NamedFields;
 import io.everbook.engine.Genesis;
 import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.protocol.ReturnAddressDecoder;
@@ -77,7 +78,8 @@ final class InquiryAuthenticator {
     /** Returns the generation that follows a replay request, or the first generation if none does. */
     static int generation(final DirectBuffer buffer, final int offset, final int length) {
         return ADDRESS.measure(buffer, offset, length) == MessageShape.REFUSED ? 0
-            : new ReturnAddressDecoder().wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder()).pad1();
+            : NamedFields.generation(
+                new ReturnAddressDecoder().wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder()));
     }
 
     /** Returns the name of the operator's key in an admin request; empty if it carries no personal key. */

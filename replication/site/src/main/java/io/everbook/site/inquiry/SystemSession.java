@@ -4,6 +4,7 @@ import io.aeron.Aeron;
 import io.aeron.cluster.client.AeronCluster;
 import io.aeron.cluster.client.EgressListener;
 import io.everbook.api.internal.IpSyntax;
+import io.everbook.api.internal.NamedFields;
 import io.everbook.protocol.DiskReportEncoder;
 import io.everbook.protocol.LeaderMoveEncoder;
 import io.everbook.protocol.MessageHeaderEncoder;
@@ -105,8 +106,9 @@ public final class SystemSession implements AutoCloseable {
             .member(config.member())
             .members(roster.members().size())
             .maxLogicVersion(state.maxLogicVersion())
-            .pad1(policy)
-            .header().partition(config.engine().partition()).reserved2(config.initialLogicVersion());
+            .header().partition(config.engine().partition());
+        NamedFields.policyHash(report, policy);
+        NamedFields.initialLogicVersion(report, config.initialLogicVersion());
         return cluster != null && ingress.offer(cluster, buffer, LENGTH);
     }
 
