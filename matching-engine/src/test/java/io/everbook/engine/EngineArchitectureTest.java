@@ -157,7 +157,8 @@ class EngineArchitectureTest {
         classes().that().resideInAPackage("io.everbook.feed..")
             .should().onlyDependOnClassesThat().resideInAnyPackage(
                 "io.everbook.feed..", "io.everbook.files", "io.everbook.logging", "io.everbook.api.extension",
-                "io.everbook.api", "io.everbook.protocol", "org.agrona..", "java..")
+                "io.everbook.api", "io.everbook.api.internal", "io.everbook.orders", "io.everbook.protocol",
+                "org.agrona..", "java..")
             .check(CLASSES);
     }
 
