@@ -17,7 +17,7 @@ class CandlesTest {
 
     @Test
     void shouldLeaveOutAPartlyEvictedCandleAlsoAfterARestore() {
-        final Market market = new Market(1);
+        final Market market = new Market(1, null);
         market.restore(market(trades(15_002, Candles.MINUTE)).save());
 
         assertThat(market.candles().keptSinceMs(Interval.of("5m", 0))).isEqualTo(START_MS + 5 * Candles.MINUTE);
@@ -69,7 +69,7 @@ class CandlesTest {
     }
 
     private static Market market(final List<Market.Trade> trades) {
-        final Market market = new Market(1);
+        final Market market = new Market(1, null);
         trades.forEach(trade -> market.add(trade, SYMBOL));
         return market;
     }
