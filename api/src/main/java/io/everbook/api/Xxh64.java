@@ -12,6 +12,9 @@ import java.util.zip.Checksum;
  * Computes the 64-bit xxHash (xxHash fast digest algorithm, revision 0.1.1), which is the checksum of journal records.
  * The static methods are pure functions and do not allocate memory.
  *
+ * <p><b>Deprecated:</b> this type is internal, and stays public only for compatibility. Read a journal with
+ * {@code JournalReader} instead, which verifies the checksums.
+ *
  * @hidden
  */
 public final class Xxh64 {

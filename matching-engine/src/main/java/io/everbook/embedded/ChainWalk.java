@@ -62,7 +62,7 @@ final class ChainWalk implements Runnable, AutoCloseable {
         final RecordView record = new RecordView();
         try {
             while (!stopped && reader.nextSequence() <= last && reader.next(record)) {
-                handOn(record);
+                enqueue(record);
             }
         } catch (final JournalException e) {
             damage = e;
@@ -71,7 +71,7 @@ final class ChainWalk implements Runnable, AutoCloseable {
         }
     }
 
-    private void handOn(final RecordView record) {
+    private void enqueue(final RecordView record) {
         final boolean fits = record.length() <= records.maxMsgLength();
         while (!stopped && !records.write(
             fits ? RECORD : LONG_RECORD, record.buffer(), record.offset(), fits ? record.length() : 0)) {

@@ -26,6 +26,9 @@ import static io.everbook.embedded.CheckedEngine.describe;
  * <p>After {@link #process} or {@link #replay} has thrown, the engine and the journal may disagree, so every later call
  * throws. The pipeline is not thread-safe and does not allocate in steady state.
  *
+ * <p><b>Deprecated:</b> this type is internal, and stays public only for compatibility. Use {@link EmbeddedExchange}
+ * instead.
+ *
  * @hidden
  */
 public final class CommandPipeline implements AutoCloseable {

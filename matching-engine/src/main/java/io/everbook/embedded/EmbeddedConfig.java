@@ -20,7 +20,7 @@ import java.util.function.LongSupplier;
  */
 public final class EmbeddedConfig {
     /** The default listener, for which event delivery is skipped. */
-    static final EventListener NOBODY = new EventListener() {
+    static final EventListener NO_LISTENER = new EventListener() {
     };
 
     private final Builder settings;
@@ -151,7 +151,7 @@ public final class EmbeddedConfig {
         private EngineConfig engine = EngineConfig.defaults();
         private Durability durability = Durability.PROCESS;
         private LongSupplier clock = new SteadyClock()::nanoTime;
-        private EventListener listener = NOBODY;
+        private EventListener listener = NO_LISTENER;
         private Consumer<String> messages = Log.of(EmbeddedExchange.class)::warn;
         private FatalErrorHandler fatalErrorHandler = FatalErrorHandler.KEEP_RUNNING;
         private StopPoints stopPoints = StopPoints.NONE;

@@ -178,7 +178,7 @@ public final class EmbeddedExchange implements AutoCloseable {
         return thread.agent().await(exchange -> {
             final EmbeddedSession found = core.delivery().find(session);
             return found != null && found.submitter() != null ? found.submitter()
-                : newSubmitter(session, EmbeddedConfig.NOBODY);
+                : newSubmitter(session, EmbeddedConfig.NO_LISTENER);
         });
     }
 

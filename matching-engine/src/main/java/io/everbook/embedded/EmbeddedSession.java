@@ -46,9 +46,9 @@ final class EmbeddedSession implements TradingSession {
     }
 
     /** Records that the events of one more command have been delivered. */
-    void told() {
+    void onDelivered() {
         if (submitter != null) {
-            submitter.told();
+            submitter.onDelivered();
         }
     }
 

@@ -7,6 +7,9 @@ import io.everbook.engine.SnapshotSource;
 /**
  * Creates engines that have identical settings and therefore produce identical events.
  *
+ * <p><b>Deprecated:</b> this type is internal, and stays public only for compatibility. Use
+ * {@link EmbeddedConfig.Builder#engine} instead.
+ *
  * @hidden
  */
 public interface EngineFactory {

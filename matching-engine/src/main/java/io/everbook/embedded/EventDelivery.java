@@ -62,19 +62,19 @@ final class EventDelivery {
             deliver(events, cursor.offset(), sender);
         }
         if (sender != null) {
-            sender.told();
+            sender.onDelivered();
         }
     }
 
     private void deliver(final DirectBuffer buffer, final int offset, final EmbeddedSession sender) {
         final EmbeddedSession receiver = receiver(cursor.header(), sender);
-        if (everyone != EmbeddedConfig.NOBODY) {
-            tell(buffer, offset, everyone);
+        if (everyone != EmbeddedConfig.NO_LISTENER) {
+            deliverTo(buffer, offset, everyone);
         }
         if (receiver != null) {
-            tell(buffer, offset, receiver.listener());
+            deliverTo(buffer, offset, receiver.listener());
             if (receiver == sender && sender.submitter() != null) {
-                tell(buffer, offset, sender.submitter().collector());
+                deliverTo(buffer, offset, sender.submitter().collector());
             }
         }
     }
@@ -86,7 +86,7 @@ final class EventDelivery {
     }
 
     /** Delivers one event to one listener. Call {@link #throwIfAnyThrew()} after the last. */
-    void tell(final DirectBuffer buffer, final int offset, final EventListener listener) {
+    void deliverTo(final DirectBuffer buffer, final int offset, final EventListener listener) {
         try {
             dispatcher.dispatch(buffer, offset, listener);
         } catch (final Throwable t) {

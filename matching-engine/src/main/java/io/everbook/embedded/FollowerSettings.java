@@ -7,6 +7,9 @@ import java.util.function.LongPredicate;
 /**
  * The settings of a {@link SnapshotFollower}.
  *
+ * <p><b>Deprecated:</b> this type is internal, and stays public only for compatibility. Use
+ * {@link EmbeddedConfig.Builder#snapshotEvery} or {@link EmbeddedExchange#snapshot()} instead.
+ *
  * @param journal the directory of the journal to replay.
  * @param snapshots the directory in which snapshots are read and written.
  * @param engines creates engines with the settings of the engine that writes the journal.

@@ -17,6 +17,9 @@ import org.agrona.concurrent.UnsafeBuffer;
  * Encodes the commands that the engine's host generates, such as opened and closed connections and logons. Each method
  * overwrites the buffer from offset 0. This class is not thread-safe and does not allocate.
  *
+ * <p><b>Deprecated:</b> this type is internal, and stays public only for compatibility. Use {@link EmbeddedExchange}
+ * instead.
+ *
  * @hidden
  */
 public final class LogCommands {

@@ -67,16 +67,16 @@ final class LogonHandler {
         final EmbeddedSession session, final EventBuffer events, final int offset, final long lastEventSeen) {
         final boolean missed = lastEventSeen < accepted.lastEventNumber();
         final long lastSequence = accepted.lastEventSequence();
-        core.delivery().tell(events.buffer(), offset, session.listener());
+        core.delivery().deliverTo(events.buffer(), offset, session.listener());
         if (missed) {
-            tellMissed(session, lastEventSeen + 1, lastSequence);
+            replayMissed(session, lastEventSeen + 1, lastSequence);
         }
     }
 
-    private void tellMissed(final EmbeddedSession session, final long fromEvent, final long toSequence) {
+    private void replayMissed(final EmbeddedSession session, final long fromEvent, final long toSequence) {
         try (JournalReader reader = JournalReader.open(journal)) {
             new SessionEventReader(reader).read(session.session(), fromEvent, toSequence,
-                (events, offset, length) -> core.delivery().tell(events, offset, session.listener()));
+                (events, offset, length) -> core.delivery().deliverTo(events, offset, session.listener()));
         }
     }
 }

@@ -8,6 +8,9 @@ import java.util.function.Consumer;
  * Logs the exceptions of custom policies, because the PolicyFailed event has too little detail for debugging.
  * Consecutive identical failures are logged once. It is used on the engine's thread.
  *
+ * <p><b>Deprecated:</b> this type is internal, and stays public only for compatibility. Use
+ * {@link EmbeddedConfig.Builder#messages} instead.
+ *
  * @hidden
  */
 public final class PolicyComplaints {
@@ -31,11 +34,11 @@ public final class PolicyComplaints {
     public void look(final MatchingEngine engine) {
         final Exception failure = engine.policyFailure();
         if (failure != null) {
-            say(engine.sequence(), failure);
+            logFailure(engine.sequence(), failure);
         }
     }
 
-    private void say(final long sequence, final Exception failure) {
+    private void logFailure(final long sequence, final Exception failure) {
         final StackTraceElement[] places = failure.getStackTrace();
         final String what = failure + (places.length == 0 ? "" : " at " + places[0]);
         if (!what.equals(last)) {

@@ -19,6 +19,9 @@ import java.util.function.Consumer;
  * Deletes the journal files and snapshots that a {@link Retention} rule no longer requires. Verifying snapshots and
  * deleting files is slow, so it runs outside the matching thread. Calls from different threads are serialised.
  *
+ * <p><b>Deprecated:</b> this type is internal, and stays public only for compatibility. Use
+ * {@link EmbeddedConfig.Builder#retention} instead.
+ *
  * @hidden
  */
 public final class Retainer {
@@ -28,7 +31,7 @@ public final class Retainer {
     private final Consumer<String> messages;
     private final boolean isNeeded;
     private final Map<String, Long> positions = new HashMap<>();
-    private final Map<String, Long> told = new HashMap<>();
+    private final Map<String, Long> reported = new HashMap<>();
 
     /**
      * Creates a retainer.
@@ -91,18 +94,18 @@ public final class Retainer {
         final long covered = SnapshotFile.sequenceOf(oldestKept);
         final long below = Math.min(covered + 1, firstYoung(nowNs));
         journal.deleteBelow(below);
-        tellWhoStandsStill(below);
+        warnOfStalledReaders(below);
         for (final Path file : files.subList(files.indexOf(oldestKept) + 1, files.size())) {
             delete(file);
         }
     }
 
     /** Warns about stalled readers, because an abandoned reader prevents deletion until the disk is full. */
-    private void tellWhoStandsStill(final long below) {
+    private void warnOfStalledReaders(final long below) {
         for (final RegisteredReaders.Position reader : RegisteredReaders.positions(journal.directory())) {
             final Long position = reader.sequence();
             final boolean still = position.equals(positions.put(reader.name(), position));
-            if (still && position < below && !position.equals(told.put(reader.name(), position))) {
+            if (still && position < below && !position.equals(reported.put(reader.name(), position))) {
                 messages.accept("records from sequence " + position + " on are kept for the reader \"" + reader.name()
                     + "\", which has read nothing since the last snapshot: if it is no longer used, delete its file in "
                     + journal.directory().resolve(RegisteredReaders.DIRECTORY));

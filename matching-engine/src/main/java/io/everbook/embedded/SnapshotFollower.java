@@ -29,6 +29,9 @@ import java.util.concurrent.locks.LockSupport;
  * one is attempted. All methods are thread-safe, but {@link #take} must not be called with a sequence that the journal
  * has already passed.
  *
+ * <p><b>Deprecated:</b> this type is internal, and stays public only for compatibility. Use
+ * {@link EmbeddedConfig.Builder#snapshotEvery} or {@link EmbeddedExchange#snapshot()} instead.
+ *
  * @hidden
  */
 public final class SnapshotFollower implements AutoCloseable {

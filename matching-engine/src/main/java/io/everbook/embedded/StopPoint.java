@@ -3,6 +3,8 @@ package io.everbook.embedded;
 /**
  * A point in the processing of a command or a snapshot at which a crash test can stop the process.
  *
+ * <p><b>Deprecated:</b> this type is internal, and stays public only for compatibility. It has no replacement.
+ *
  * @hidden
  */
 public enum StopPoint {

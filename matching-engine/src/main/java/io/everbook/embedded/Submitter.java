@@ -82,7 +82,7 @@ public final class Submitter implements AutoCloseable {
     }
 
     /** Completes the oldest pending command, whose events have been delivered. */
-    void told() {
+    void onDelivered() {
         final SubmittedCommand oldest = waiting.removeFirst();
         oldest.outcome(collector.take());
         agent.answered(oldest);

@@ -41,7 +41,7 @@ final class Assembly extends TradingAssembly {
     final BusyCheck busy;
     final AbsentSessions absentSessions;
     final Logons logons;
-    final DualControlCheck oversight;
+    final DualControlCheck dualControl;
     final KeyCommands keys;
     final Phases phases;
     final DueWork dueWork;
@@ -66,9 +66,9 @@ final class Assembly extends TradingAssembly {
         gate = gates.create(state, orderEvents);
         authority = new Authority(state, massCancelling);
         busy = new BusyCheck(state);
-        absentSessions = new AbsentSessions(state, sweeps, accountEvents);
+        absentSessions = new AbsentSessions(state, bulkCancels, accountEvents);
         logons = new Logons(state, gate, orderEvents, absentSessions);
-        oversight = new DualControlCheck(state, accessEvents);
+        dualControl = new DualControlCheck(state, accessEvents);
         keys =
             new KeyCommands(state, absentSessions, new Enrolment(state, new EnrolmentPublisher(frame)), accessEvents);
 
@@ -76,32 +76,32 @@ final class Assembly extends TradingAssembly {
         definitions = new Definitions(state, definitionEvents);
         directory = new DirectoryCommands(state, accessEvents, definitionEvents);
         instruments = new InstrumentCommands(
-            state, calls, sweeps, directory, definitionEvents, marketEvents, accessEvents, extensions);
-        accounts = new AccountCommands(state, sweeps, directory, accountEvents, extensions);
+            state, transitions, bulkCancels, directory, definitionEvents, marketEvents, accessEvents, extensions);
+        accounts = new AccountCommands(state, bulkCancels, directory, accountEvents, accessEvents, extensions);
         ledger = new LedgerCommands(
             state, reductions, ledgerEvents, new BalancePublisher(state, frame), extensions, extensionClearing);
-        policies = new PolicyCommands(state, scheduler, calls, reserves, marketEvents, extensions);
+        policies = new PolicyCommands(state, scheduler, transitions, reserves, marketEvents, extensions);
         siteCommands = new SiteCommands(state, definitionEvents);
         limits = new LimitCommands(state, accessEvents);
 
         // money: deposits, withdrawals and the safe mark.
-        money = new MoneyCommands(state, frame, sweeps, instruments::isKnownAsset, extensions);
+        money = new MoneyCommands(state, frame, bulkCancels, instruments::isKnownAsset, extensions);
 
         // phase: trading states, auctions and timers.
-        final Auctions auctions =
-            new Auctions(state, scheduler, desk, ending, activations, sweeps, clearing, marketEvents, extensions);
-        phases = new Phases(state, calls, auctions, scheduler, sweeps, marketEvents, accessEvents);
+        final Auctions auctions = new Auctions(
+            state, scheduler, tradeHandler, closer, activations, bulkCancels, clearing, marketEvents, extensions);
+        phases = new Phases(state, transitions, auctions, scheduler, bulkCancels, marketEvents, accessEvents);
         final ReopeningSteps steps =
-            new ReopeningSteps(state, calls, auctions, scheduler, sweeps, marketEvents, extensions);
+            new ReopeningSteps(state, transitions, auctions, scheduler, bulkCancels, marketEvents, extensions);
         reopening = new ReopeningCommands(
             state, new InstrumentSteering(state, scheduler, steps), absentSessions, pegs, accessEvents);
         generations = new Generations(state, reopening, money, frame);
-        final CalendarSteps calendars = new CalendarSteps(state, phases, calls, sweeps);
-        dueWork = new DueWork(state, scheduler, sweeps, phases, steps, calendars, absentSessions, pegs, money);
+        final CalendarSteps calendars = new CalendarSteps(state, phases, transitions, bulkCancels);
+        dueWork = new DueWork(state, scheduler, bulkCancels, phases, steps, calendars, absentSessions, pegs, money);
 
         // extension: the commands, timers and requests of extensions.
         final RequestRunner requests =
-            new RequestRunner(state, extensions.requests(), requestedOrders, sweeps, activations, scheduler);
+            new RequestRunner(state, extensions.requests(), requestedOrders, bulkCancels, activations, scheduler);
         extensionCommands = new ExtensionCommands(state, extensions, requests, accessEvents);
         extensionWork = new ExtensionWork(state, extensions, requests, pegs, marketEvents, policies::halt);
     }

@@ -91,7 +91,7 @@ final class CommandRouter {
     private final IncomingCommand command;
     private final Authority authority;
     private final BusyCheck busy;
-    private final DualControlCheck oversight;
+    private final DualControlCheck dualControl;
     private final KeyCommands keys;
     private final OrderEntry orderEntry;
     private final ListEntry listEntry;
@@ -121,7 +121,7 @@ final class CommandRouter {
         command = parts.command;
         authority = parts.authority;
         busy = parts.busy;
-        oversight = parts.oversight;
+        dualControl = parts.dualControl;
         keys = parts.keys;
         orderEntry = parts.orderEntry;
         listEntry = parts.listEntry;
@@ -150,7 +150,7 @@ final class CommandRouter {
     /** Carries out the command and publishes its response, or returns the reject reason and changes nothing. */
     Reason decide() {
         final Reason fault = admissionFault();
-        final Reason reason = isOverseen() ? oversight.judge(command, fault) : fault;
+        final Reason reason = isOverseen() ? dualControl.check(command, fault) : fault;
         return reason == Reason.NONE ? carryOut() : reason;
     }
 

@@ -42,7 +42,7 @@ final class Dispatch {
     private final Generations generations;
     private final DueWork dueWork;
     private final MoneyCommands money;
-    private final CommandRouter decisions;
+    private final CommandRouter router;
 
     Dispatch(final EngineState state, final Assembly parts) {
         this.state = state;
@@ -56,13 +56,13 @@ final class Dispatch {
         generations = parts.generations;
         dueWork = parts.dueWork;
         money = parts.money;
-        decisions = new CommandRouter(state, parts);
+        router = new CommandRouter(state, parts);
     }
 
     /** Processes the command and returns its template id, or 0 if its form or origin is invalid. */
     int take() {
         if (gate.passesAtOnce(command)) {
-            conclude(command.digest(), decisions.decidePlain());
+            conclude(command.digest(), router.decidePlain());
         } else if (gate.passesForm(command)) {
             route();
         } else {
@@ -105,7 +105,7 @@ final class Dispatch {
 
     private void decideNext() {
         if (gate.passesNumber(command)) {
-            conclude(command.digest(), decisions.decide());
+            conclude(command.digest(), router.decide());
         }
     }
 

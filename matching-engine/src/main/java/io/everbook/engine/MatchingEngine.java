@@ -175,7 +175,7 @@ public final class MatchingEngine {
     private void end() {
         followPegs();
         if (policyFaults.count() > 0) {
-            policies.tell();
+            policies.publishFailures();
             followPegs();
         }
         if (state.extensions().count() > 0) {

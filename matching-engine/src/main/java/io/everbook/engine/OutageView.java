@@ -51,7 +51,7 @@ public final class OutageView {
 
     /** {@return the id of the designated standby, which holds the promotion right, or -1 if there is none} */
     public int heir() {
-        return state.succession().heir();
+        return state.succession().designatedStandby();
     }
 
     /** {@return the sequence at which that standby received the promotion right} */

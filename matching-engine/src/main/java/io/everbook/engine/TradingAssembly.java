@@ -63,12 +63,12 @@ abstract class TradingAssembly {
     final DefinitionPublisher definitionEvents;
     final AccessPublisher accessEvents;
     final Reserves reserves;
-    final OrderCloser ending;
+    final OrderCloser closer;
     final Clearing clearing;
-    final TradeHandler desk;
-    final StateTransitions calls;
+    final TradeHandler tradeHandler;
+    final StateTransitions transitions;
     final Scheduler scheduler;
-    final BulkCancellations sweeps;
+    final BulkCancellations bulkCancels;
     final Activations activations;
     final ExtensionCalls extensions;
     final ExtensionClearing extensionClearing;
@@ -94,37 +94,39 @@ abstract class TradingAssembly {
         extensions = new ExtensionCalls(state, frame);
         extensionClearing = new ExtensionClearing(state, extensions);
         clientIds = new ClientIds(state, specialEvents, accessEvents);
-        ending = new OrderCloser(state, command, orderEvents, reserves, clientIds);
+        closer = new OrderCloser(state, command, orderEvents, reserves, clientIds);
         clearing = new Clearing(state, reserves, orderEvents, ledgerEvents, extensionClearing);
-        protection = new QuoteProtection(state, ending, quoteEvents);
-        desk = new TradeHandler(state, clearing, specialEvents, ending, protection);
-        calls = new StateTransitions(state, marketEvents, extensions);
-        final MatchGuard guard = new MatchGuard(state, specialEvents, ending, desk, calls, reserves, extensionClearing);
-        reductions = new ReduceOnlyOrders(state, reserves, desk, ending, specialEvents);
+        protection = new QuoteProtection(state, closer, quoteEvents);
+        tradeHandler = new TradeHandler(state, clearing, specialEvents, closer, protection);
+        transitions = new StateTransitions(state, marketEvents, extensions);
+        final MatchGuard guard = new MatchGuard(state, specialEvents, closer, tradeHandler, transitions, reserves,
+            extensionClearing);
+        reductions = new ReduceOnlyOrders(state, reserves, tradeHandler, closer, specialEvents);
         scheduler = new Scheduler(state, new WorkPublisher(state, frame), reductions);
-        sweeps = new BulkCancellations(state, scheduler, ending, reserves);
+        bulkCancels = new BulkCancellations(state, scheduler, closer, reserves);
         final OrderRun run =
-            new OrderRun(state, guard, desk, ending, specialEvents, reserves, reductions, extensionClearing);
+            new OrderRun(state, guard, tradeHandler, closer, specialEvents, reserves, reductions, extensionClearing);
 
         // order: what commands do to orders, once these have passed their checks.
         final AmountQuantity amounts = new AmountQuantity(state, guard, run.liquidity());
-        final PreTradeRiskCheck cover =
+        final PreTradeRiskCheck riskCheck =
             new PreTradeRiskCheck(state, reserves, guard, run.liquidity(), amounts, extensions);
-        extensions.requests().checkFundsWith(cover::requestFault);
-        run.register(scheduler, cover::holdCost);
-        activations = new Activations(state, scheduler, run, ending, specialEvents, calls, cover, reductions);
-        pegs = new Pegs(state, run, ending, cover, scheduler, specialEvents);
-        final EntryCheck check = new EntryCheck(state, run.matcher(), cover, reductions, clientIds);
+        extensions.requests().checkFundsWith(riskCheck::requestFault);
+        run.register(scheduler, riskCheck::holdCost);
+        activations = new Activations(state, scheduler, run, closer, specialEvents, transitions, riskCheck, reductions);
+        pegs = new Pegs(state, run, closer, riskCheck, scheduler, specialEvents);
+        final EntryCheck check = new EntryCheck(state, run.matcher(), riskCheck, reductions, clientIds);
         orderEntry = new OrderEntry(state, check, amounts, run, activations, reserves, orderEvents, specialEvents);
         listEntry = new ListEntry(
-            state, check, orderEntry, ending.lists(), activations, reserves, orderEvents, specialEvents);
+            state, check, orderEntry, closer.lists(), activations, reserves, orderEvents, specialEvents);
         quoteEntry = new QuoteEntry(
-            state, check, orderEntry, protection, cover, ending, activations, orderEvents, quoteEvents);
+            state, check, orderEntry, protection, riskCheck, closer, activations, orderEvents, quoteEvents);
         final OrderFinder finder = new OrderFinder(state);
-        orderCancel = new OrderCancel(finder, ending);
-        orderAmend = new OrderAmend(state, finder, cover, ending, run, desk, activations, orderEvents, specialEvents);
-        orderReplace = new OrderReplace(state, finder, check, orderEntry, ending, specialEvents);
-        requestedOrders = new RequestedOrders(state, orderEntry, cover, activations, clearing, ending, orderEvents);
-        massCancelling = new MassCancelling(state, ending, definitionEvents);
+        orderCancel = new OrderCancel(finder, closer);
+        orderAmend = new OrderAmend(state, finder, riskCheck, closer, run, tradeHandler, activations, orderEvents,
+            specialEvents);
+        orderReplace = new OrderReplace(state, finder, check, orderEntry, closer, specialEvents);
+        requestedOrders = new RequestedOrders(state, orderEntry, riskCheck, activations, clearing, closer, orderEvents);
+        massCancelling = new MassCancelling(state, closer, definitionEvents);
     }
 }

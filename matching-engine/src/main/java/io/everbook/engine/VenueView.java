@@ -481,6 +481,6 @@ public final class VenueView {
             isParked ? OrderType.get((short) specials.get(slot, SpecialTerms.TYPE)) : running,
             TimeInForce.get((short) slab.timeInForce(slot)), slab.isMarket(slot) ? NO_PRICE : slab.price(slot),
             isParked ? specials.get(slot, SpecialTerms.STOP_PRICE) : NO_PRICE, slab.quantity(slot), slab.leaves(slot),
-            shows ? state.orders().tip(slot) : 0);
+            shows ? state.orders().peak(slot) : 0);
     }
 }

@@ -152,14 +152,14 @@ final class BookChanges {
 
     void endRecord() {
         for (int i = 0; i < touched.size(); i++) {
-            tell(touched.get(i));
+            publish(touched.get(i));
         }
         touched.clear();
     }
 
-    private void tell(final InstrumentFeed feed) {
-        tellLevels(feed, Side.BUY);
-        tellLevels(feed, Side.SELL);
+    private void publish(final InstrumentFeed feed) {
+        publishLevels(feed, Side.BUY);
+        publishLevels(feed, Side.SELL);
         if (feed.hasTraded()) {
             messages.statistics(top, feed);
         }
@@ -169,27 +169,27 @@ final class BookChanges {
         feed.endRecord();
     }
 
-    private void tellLevels(final InstrumentFeed feed, final Side side) {
+    private void publishLevels(final InstrumentFeed feed, final Side side) {
         final InstrumentFeed.Prices prices = feed.touchedPrices(side);
         for (int i = 0; i < prices.count(); i++) {
-            tellLevel(feed, side, prices.price(i));
+            publishLevel(feed, side, prices.price(i));
         }
     }
 
-    private void tellLevel(final InstrumentFeed feed, final Side side, final long price) {
+    private void publishLevel(final InstrumentFeed feed, final Side side, final long price) {
         final PriceLevels now = feed.orders().levels().side(side);
-        final PriceLevels told = feed.told().side(side);
+        final PriceLevels published = feed.published().side(side);
         final int place = now.find(price);
-        final int toldPlace = told.find(price);
+        final int publishedPlace = published.find(price);
         final long quantity = place == PriceLevels.NONE ? 0 : now.quantity(place);
         final int count = place == PriceLevels.NONE ? 0 : now.count(place);
-        final boolean same = toldPlace == PriceLevels.NONE
+        final boolean same = publishedPlace == PriceLevels.NONE
             ? count == 0
-            : told.quantity(toldPlace) == quantity && told.count(toldPlace) == count;
+            : published.quantity(publishedPlace) == quantity && published.count(publishedPlace) == count;
         if (!same) {
-            told.set(price, quantity, count);
+            published.set(price, quantity, count);
             messages.level(levels, feed, side, price, quantity, count);
-            listener.onLevel(feed.facts().id(), side, price, quantity, count, toldPlace == PriceLevels.NONE);
+            listener.onLevel(feed.facts().id(), side, price, quantity, count, publishedPlace == PriceLevels.NONE);
         }
     }
 }

@@ -41,7 +41,7 @@ final class BookKeeper extends OrderTracker {
     private final Int2ObjectHashMap<InstrumentFeed> byId = new Int2ObjectHashMap<>();
     private final List<InstrumentFeed> instruments = new ArrayList<>();
     private final Map<Integer, AssetFacts> assets = new TreeMap<>();
-    private final IncomingOrder entrant = new IncomingOrder();
+    private final IncomingOrder incoming = new IncomingOrder();
     private final PublicEvents publicEvents = new PublicEvents();
     private final BookChanges changes;
     private long sequence;
@@ -129,7 +129,7 @@ final class BookKeeper extends OrderTracker {
     }
 
     void end() {
-        entrant.join(changes);
+        incoming.join(changes);
         changes.endRecord();
     }
 
@@ -156,7 +156,7 @@ final class BookKeeper extends OrderTracker {
     @Override
     public void onInstrumentRemoved(final InstrumentRemovedDecoder event) {
         final InstrumentFeed feed = feed(event.instrument());
-        entrant.joinIfRequested(changes);
+        incoming.joinIfRequested(changes);
         publicEvents.forget(event.instrument());
         byId.remove(event.instrument());
         instruments.remove(feed);
@@ -167,7 +167,7 @@ final class BookKeeper extends OrderTracker {
     public void onInstrumentStateChanged(final InstrumentStateChangedDecoder event) {
         final InstrumentFeed feed = feed(event.instrument());
         final StateReason reason = event.reason();
-        entrant.joinIfRequested(changes);
+        incoming.joinIfRequested(changes);
         feed.facts().state(event.state(), reason == StateReason.NOT_TOLD ? StateReason.OPERATOR : reason);
         changes.state(feed);
     }
@@ -202,20 +202,20 @@ final class BookKeeper extends OrderTracker {
         switch (change.kind()) {
             case NEW, AMENDED -> enter(change);
             // The previous taker's run has ended.
-            case TRIGGERED -> entrant.join(changes);
+            case TRIGGERED -> incoming.join(changes);
             case TRADE, PREVENTED -> match(change);
             default -> end(change.instrument(), change.orderId());
         }
     }
 
     private void enter(final OrderChange change) {
-        entrant.join(changes);
+        incoming.join(changes);
         final InstrumentFeed feed = feed(change.instrument());
         if (change.kind() == ExecType.NEW) {
-            entrant.enter(feed, change);
+            incoming.enter(feed, change);
         } else if (change.losesPriority()) {
             remove(feed, change.orderId());
-            entrant.enter(feed, change);
+            incoming.enter(feed, change);
         } else {
             showAtMost(feed, change);
         }
@@ -243,16 +243,16 @@ final class BookKeeper extends OrderTracker {
     /** Marks a special order, which is displayed only by its own OrderDisplayed events. */
     @Override
     public void onOrderInstructions(final OrderInstructionsDecoder event) {
-        if (entrant.is(event.orderId())) {
-            entrant.clear();
+        if (incoming.is(event.orderId())) {
+            incoming.clear();
         }
     }
 
     /** An interrupted taker shows only if a later OrderDisplayed says so. */
     @Override
     public void onMatchingPaused(final MatchingPausedDecoder event) {
-        if (entrant.is(event.orderId())) {
-            entrant.clear();
+        if (incoming.is(event.orderId())) {
+            incoming.clear();
         }
     }
 
@@ -265,8 +265,8 @@ final class BookKeeper extends OrderTracker {
 
     /** The instrument may already be removed, and the order may never have been displayed. */
     private void end(final int instrument, final long orderId) {
-        if (entrant.is(orderId)) {
-            entrant.clear();
+        if (incoming.is(orderId)) {
+            incoming.clear();
         } else if (byId.containsKey(instrument)) {
             remove(byId.get(instrument), orderId);
         }
@@ -280,8 +280,8 @@ final class BookKeeper extends OrderTracker {
     }
 
     private void take(final InstrumentFeed feed, final long orderId, final long leaves) {
-        if (entrant.is(orderId)) {
-            entrant.leaves(leaves);
+        if (incoming.is(orderId)) {
+            incoming.leaves(leaves);
         } else {
             requireNotShown(feed, orderId);
         }

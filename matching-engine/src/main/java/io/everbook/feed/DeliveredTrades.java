@@ -44,7 +44,7 @@ final class DeliveredTrades {
     }
 
     /** Returns how many trades of a record were delivered before a snapshot replaced the rest. */
-    int toldOf(final long sequence) {
+    int deliveredOf(final long sequence) {
         return sequence == brokenSequence ? broken : 0;
     }
 }

@@ -217,11 +217,11 @@ public final class DropCopyPublisher {
         if (hasLearnt && next >= reader.firstSequence() && owners.goBackBefore(next)) {
             learntSequence = next - 1;
         } else {
-            learnAnew();
+            rebuildOwners();
         }
     }
 
-    private void learnAnew() {
+    private void rebuildOwners() {
         owners.forgetOrders();
         learntSequence = Math.max(0, reader.firstSequence() - 1);
         if (learntSequence > 0 && snapshots != null) {

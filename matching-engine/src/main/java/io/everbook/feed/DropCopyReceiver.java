@@ -111,14 +111,14 @@ public final class DropCopyReceiver {
             return false;
         }
         if (FeedInput.is(header, ExecutionReportDecoder.TEMPLATE_ID, REPORT_LENGTH_1)) {
-            hear(nowNs);
+            onSourceActive(nowNs);
             report.wrapAndApplyHeader(buffer, offset, header);
             onReport(report, orderBehind(buffer, offset, length));
             settle();
             return true;
         }
         if (FeedInput.is(header, DropCopyHeartbeatDecoder.TEMPLATE_ID, DropCopyHeartbeatDecoder.BLOCK_LENGTH)) {
-            hear(nowNs);
+            onSourceActive(nowNs);
             heartbeat.wrapAndApplyHeader(buffer, offset, header);
             final int end = MessageHeaderDecoder.ENCODED_LENGTH + header.blockLength();
             if (!FeedInput.isMessage(behind, buffer, offset + end, length - end) || !onEvent(buffer, offset + end)) {
@@ -170,8 +170,8 @@ public final class DropCopyReceiver {
             ? beginning.wrapAndApplyHeader(buffer, offset + end, behind).firstExecutionId() : 0;
     }
 
-    private void hear(final long nowNs) {
-        if (source.hear(nowNs)) {
+    private void onSourceActive(final long nowNs) {
+        if (source.onMessage(nowNs)) {
             listener.onReceiverState(ReceiverState.STALE, state, "its source is sending again");
         }
     }
@@ -257,7 +257,7 @@ public final class DropCopyReceiver {
      * @return the time passed to {@link #onMessage}, or {@link Long#MIN_VALUE} if none has arrived.
      */
     public long lastHeardNs() {
-        return source.heardNs();
+        return source.receivedNs();
     }
 
     /** {@return the execution id of the last report or event; initially the requested first id minus 1} */

@@ -63,10 +63,6 @@ final class FeedBooks {
         return instruments.get(id);
     }
 
-    Int2ObjectHashMap<FollowedInstrument> instruments() {
-        return instruments;
-    }
-
     AssetFacts asset(final int id) {
         return assets.get(id);
     }

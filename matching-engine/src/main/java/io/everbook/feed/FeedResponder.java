@@ -59,7 +59,7 @@ final class FeedResponder {
             return retransmit(retransmission.wrapAndApplyHeader(buffer, offset, header), answer);
         }
         if (FeedInput.is(header, MissedTradesRequestDecoder.TEMPLATE_ID, MissedTradesRequestDecoder.BLOCK_LENGTH)) {
-            return tellTrades(tradesRequest.wrapAndApplyHeader(buffer, offset, header), answer);
+            return sendTrades(tradesRequest.wrapAndApplyHeader(buffer, offset, header), answer);
         }
         return FeedInput.is(header, FeedSnapshotRequestDecoder.TEMPLATE_ID, FeedSnapshotRequestDecoder.BLOCK_LENGTH)
             && sendSnapshot(snapshotRequest.wrapAndApplyHeader(buffer, offset, header), answer);
@@ -116,7 +116,7 @@ final class FeedResponder {
         return true;
     }
 
-    private boolean tellTrades(final MissedTradesRequestDecoder request, final PacketSink answer) {
+    private boolean sendTrades(final MissedTradesRequestDecoder request, final PacketSink answer) {
         final Channel channel = channel(request.partition(), request.channelRaw());
         if (channel != null) {
             channel.trades.answer(request, builder.sequence(), answer);

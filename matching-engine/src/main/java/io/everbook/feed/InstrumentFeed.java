@@ -14,7 +14,7 @@ final class InstrumentFeed {
     private final InstrumentFacts facts;
     private final DayStatistics settled = new DayStatistics();
     private final OrderBook orders = new OrderBook();
-    private final Levels told = new Levels();
+    private final Levels published = new Levels();
     private final Top top = new Top();
     private final Prices touchedBids = new Prices();
     private final Prices touchedAsks = new Prices();
@@ -40,8 +40,8 @@ final class InstrumentFeed {
     }
 
     /** Returns the levels as last published on the LEVELS channel. */
-    Levels told() {
-        return told;
+    Levels published() {
+        return published;
     }
 
     /** Returns the best bid and offer as last published on the TOP channel. */
@@ -62,16 +62,16 @@ final class InstrumentFeed {
     }
 
     /** Marks the current book as published on all channels. */
-    void takeAsTold() {
-        takeAsTold(Side.BUY);
-        takeAsTold(Side.SELL);
-        top.update(told);
+    void markPublished() {
+        markPublished(Side.BUY);
+        markPublished(Side.SELL);
+        top.update(published);
     }
 
-    private void takeAsTold(final Side side) {
+    private void markPublished(final Side side) {
         final PriceLevels levels = orders.levels().side(side);
         for (int place = 0; place < levels.depth(); place++) {
-            told.side(side).set(levels.price(place), levels.quantity(place), levels.count(place));
+            published.side(side).set(levels.price(place), levels.quantity(place), levels.count(place));
         }
     }
 

@@ -151,7 +151,7 @@ public final class MarketDataBuilder {
         final InstrumentFeed feed = books.find(instrument);
         feed.orders().add(orderId, orderId, side, price, quantity);
         final PriceLevels levels = feed.orders().levels().side(side);
-        feed.told().side(side).set(price, levels.quantity(levels.find(price)), levels.count(levels.find(price)));
+        feed.published().side(side).set(price, levels.quantity(levels.find(price)), levels.count(levels.find(price)));
     }
 
     /**
@@ -164,7 +164,7 @@ public final class MarketDataBuilder {
     @Internal
     public FeedBook book(final int instrument) {
         final InstrumentFeed feed = books.find(instrument);
-        return feed == null ? EMPTY : feed.told();
+        return feed == null ? EMPTY : feed.published();
     }
 
     int partition() {

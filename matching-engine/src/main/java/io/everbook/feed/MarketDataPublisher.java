@@ -23,7 +23,7 @@ public final class MarketDataPublisher {
 
     private final JournalReader reader;
     private final MarketDataBuilder builder;
-    private final FeedResponder answers;
+    private final FeedResponder responder;
     private final PacketSink live;
     private boolean silent;
 
@@ -51,7 +51,7 @@ public final class MarketDataPublisher {
         this.reader = reader;
         this.live = live;
         builder = new MarketDataBuilder(partition, this::publish);
-        answers = new FeedResponder(builder, reader, partition, retransmissionBytes);
+        responder = new FeedResponder(builder, reader, partition, retransmissionBytes);
     }
 
     /**
@@ -73,7 +73,7 @@ public final class MarketDataPublisher {
      */
     public void restore(final Path file) {
         SavedFeed.read(file, builder);
-        answers.restore();
+        responder.restore();
         reader.seek(builder.sequence());
         final JournalRecord record = reader.next();
         if (record == null || record.checksum() != builder.chain()) {
@@ -134,7 +134,7 @@ public final class MarketDataPublisher {
      * @return false if the message is not a valid request for this partition.
      */
     public boolean onRequest(final DirectBuffer buffer, final int offset, final int length, final PacketSink answer) {
-        return answers.onRequest(buffer, offset, length, answer);
+        return responder.onRequest(buffer, offset, length, answer);
     }
 
     /** {@return the sequence of the last applied record, or 0 if there is none} */
@@ -144,7 +144,7 @@ public final class MarketDataPublisher {
 
     private void publish(
         final FeedChannel channel, final DirectBuffer buffer, final int offset, final int length) {
-        answers.hold(channel, buffer, offset, length);
+        responder.hold(channel, buffer, offset, length);
         if (!silent) {
             live.packet(channel, buffer, offset, length);
         }

@@ -37,7 +37,7 @@ public final class MarketDataReceiver {
     private final MissingPackets missing;
     private final SnapshotParts snapshot;
     private final SourceWatch source;
-    private final DeliveredTrades told = new DeliveredTrades();
+    private final DeliveredTrades delivered = new DeliveredTrades();
     private final TradeFetch trades;
     private ReceiverState state = ReceiverState.JOINING;
     private int generation = UNKNOWN;
@@ -142,7 +142,7 @@ public final class MarketDataReceiver {
         packet.wrapAndApplyHeader(buffer, offset, header);
         final int body = offset + MessageHeaderDecoder.ENCODED_LENGTH + header.blockLength();
         final boolean fits = books.apply(buffer, body, offset + length, packet.timeNs());
-        told.packet(packet.sequence(), books.takeTrades(), fits && packet.flags().endOfEvent());
+        delivered.packet(packet.sequence(), books.takeTrades(), fits && packet.flags().endOfEvent());
         if (fits) {
             next++;
             counts.applied++;
@@ -161,7 +161,7 @@ public final class MarketDataReceiver {
             settle(nowNs);
             if (state == ReceiverState.FOLLOWING && heartbeat.lastPacketNumber() == next - 1) {
                 sequence = Math.max(sequence, heartbeat.sequence());
-                told.through(sequence);
+                delivered.through(sequence);
             }
         }
         return true;
@@ -199,21 +199,21 @@ public final class MarketDataReceiver {
         state(ReceiverState.FOLLOWING, "a snapshot is applied");
         listener.onEndOfEvent(sequence, part.timeNs());
         settle(nowNs);
-        final long from = told.skipTo(sequence);
+        final long from = delivered.skipTo(sequence);
         if (from > 0 && from <= sequence) {
             listener.onTradesMissed(from, sequence);
         }
     }
 
     private boolean onMissedTrades(final DirectBuffer buffer, final int offset, final int length, final long nowNs) {
-        hear(nowNs);
+        onSourceActive(nowNs);
         final int body = offset + MessageHeaderDecoder.ENCODED_LENGTH + header.blockLength();
         trades.onTrades(missedTrades, buffer, body, offset + length, nowNs);
         return true;
     }
 
     private boolean onRefused(final long nowNs) {
-        hear(nowNs);
+        onSourceActive(nowNs);
         if (state == ReceiverState.RECOVERING && refused.firstHeld() > next) {
             join("packet " + next + " is no longer available", next, nowNs);
         }
@@ -223,7 +223,7 @@ public final class MarketDataReceiver {
     private boolean isOfThisGeneration(final long epoch, final long generationPacket, final long nowNs) {
         final int theirs = Generation.of(epoch);
         if (theirs >= generation) {
-            hear(nowNs);
+            onSourceActive(nowNs);
         }
         if (theirs > generation) {
             final boolean first = generation == UNKNOWN;
@@ -244,7 +244,7 @@ public final class MarketDataReceiver {
             snapshot.begin(0, nowNs);
         } else if (next > generationPacket) {
             highest = 0;
-            told.forget();
+            delivered.forget();
             join("packets from " + generationPacket + " on are void: they were lost in a promotion", 0, nowNs);
         }
     }
@@ -290,8 +290,8 @@ public final class MarketDataReceiver {
         state(ReceiverState.JOINING, why);
     }
 
-    private void hear(final long nowNs) {
-        if (source.hear(nowNs)) {
+    private void onSourceActive(final long nowNs) {
+        if (source.onMessage(nowNs)) {
             listener.onReceiverState(ReceiverState.STALE, state, "its source is sending again");
         }
     }
@@ -320,7 +320,7 @@ public final class MarketDataReceiver {
             throw new IllegalArgumentException("trades can be fetched for sequences 1 to " + sequence + ", not for "
                 + fromSequence + " to " + toSequence);
         }
-        trades.add(fromSequence, told.toldOf(fromSequence), toSequence);
+        trades.add(fromSequence, delivered.deliveredOf(fromSequence), toSequence);
     }
 
     /** {@return the receiver's state} */
@@ -334,7 +334,7 @@ public final class MarketDataReceiver {
      * @return the time passed to {@link #onPacket}, or {@link Long#MIN_VALUE} if none has arrived.
      */
     public long lastHeardNs() {
-        return source.heardNs();
+        return source.receivedNs();
     }
 
     /** {@return the sequence of the last record that the books reflect, or 0 before the first snapshot} */

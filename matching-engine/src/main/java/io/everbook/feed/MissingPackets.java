@@ -58,8 +58,8 @@ final class MissingPackets {
         askAtNs = nowNs + times.retryNs();
         final long last = Math.min(highest, next + window.capacity() - 1);
         int room = PACKETS_AT_ONCE;
-        for (long from = next; from <= last && room > 0; from = window.beginOfHole(askedTo + 1, last)) {
-            askedTo = Math.min(window.endOfHole(from, last), from + FeedResponder.MAX_PACKETS - 1);
+        for (long from = next; from <= last && room > 0; from = window.beginOfGap(askedTo + 1, last)) {
+            askedTo = Math.min(window.endOfGap(from, last), from + FeedResponder.MAX_PACKETS - 1);
             room -= (int) (askedTo - from + 1);
             counts.retransmissionRequests++;
             requests.retransmission(from, askedTo);

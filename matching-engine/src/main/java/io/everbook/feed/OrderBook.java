@@ -30,10 +30,6 @@ final class OrderBook {
         return levels;
     }
 
-    int count() {
-        return slots.size();
-    }
-
     int find(final long id) {
         return (int) slots.get(id);
     }
@@ -118,13 +114,6 @@ final class OrderBook {
         if (side.count(level) == 0) {
             side.remove(level);
         }
-    }
-
-    void clear() {
-        slots.clear();
-        levels.clear();
-        firstFree = NONE;
-        used = 0;
     }
 
     private int allocate() {

@@ -55,7 +55,7 @@ final class PacketWindow {
     }
 
     /** Returns the first missing packet number from the given one, or the number after the last if none is missing. */
-    long beginOfHole(final long from, final long last) {
+    long beginOfGap(final long from, final long last) {
         long number = from;
         while (number <= last && holds(number)) {
             number++;
@@ -64,7 +64,7 @@ final class PacketWindow {
     }
 
     /** The last packet of the sequence gap that starts at the given packet. */
-    long endOfHole(final long begin, final long last) {
+    long endOfGap(final long begin, final long last) {
         long number = begin;
         while (number < last && !holds(number + 1)) {
             number++;

@@ -109,7 +109,7 @@ final class SavedFeed {
             readPart(messages, saved.length());
         }
         restoreChannels();
-        builder.instruments().forEach(InstrumentFeed::takeAsTold);
+        builder.instruments().forEach(InstrumentFeed::markPublished);
     }
 
     private void restoreChannels() {

@@ -69,7 +69,7 @@ final class SnapshotPacker extends Packer {
     }
 
     private void addLevels(final InstrumentFeed feed, final Side side) {
-        final PriceLevels levels = feed.told().side(side);
+        final PriceLevels levels = feed.published().side(side);
         for (int place = levels.depth() - 1; place >= 0; place--) {
             messages.level(this, feed, side, levels.price(place), levels.quantity(place), levels.count(place));
         }

@@ -8,7 +8,7 @@ final class SourceWatch {
     private static final long NS_PER_MS = 1_000_000;
 
     private final long silenceNs;
-    private long heardNs = NEVER;
+    private long receivedNs = NEVER;
     private long sinceNs = NEVER;
     private boolean suspected;
     private boolean silent;
@@ -18,9 +18,9 @@ final class SourceWatch {
     }
 
     /** Something came; returns whether the source had been silent. */
-    boolean hear(final long nowNs) {
+    boolean onMessage(final long nowNs) {
         final boolean returns = silent;
-        heardNs = nowNs;
+        receivedNs = nowNs;
         sinceNs = nowNs;
         suspected = false;
         silent = false;
@@ -47,13 +47,13 @@ final class SourceWatch {
         return silent;
     }
 
-    long heardNs() {
-        return heardNs;
+    long receivedNs() {
+        return receivedNs;
     }
 
     String inWords(final long nowNs) {
         final long ms = (nowNs - sinceNs) / NS_PER_MS;
-        return heardNs == NEVER
+        return receivedNs == NEVER
             ? "nothing has been received from its source since the start, " + ms + " ms ago"
             : "its source has stopped sending: last message " + ms + " ms ago";
     }

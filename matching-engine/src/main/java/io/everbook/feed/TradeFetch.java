@@ -74,7 +74,7 @@ final class TradeFetch {
         if (wanted.isEmpty() || !isNext(part)) {
             return;
         }
-        tell(buffer, offset, end);
+        deliver(buffer, offset, end);
         nextSequence = part.nextSequence();
         nextTrade = part.nextTrade();
         inVain = 0;
@@ -99,7 +99,7 @@ final class TradeFetch {
         return goesOn && part.fromSequence() == nextSequence && part.fromTrade() == nextTrade;
     }
 
-    private void tell(final DirectBuffer buffer, final int offset, final int end) {
+    private void deliver(final DirectBuffer buffer, final int offset, final int end) {
         int at = offset;
         while (FeedInput.isMessage(header, buffer, at, end - at)) {
             final int next = at + MessageHeaderDecoder.ENCODED_LENGTH + header.blockLength();

@@ -39,7 +39,7 @@ final class TradesPacker extends Packer implements EventListener {
     private int place;
     private long timeNs;
     private int counted;
-    private int told;
+    private int packed;
 
     TradesPacker(final JournalReader reader, final int partition, final FeedChannel channel) {
         super(channel, MissedTradesEncoder.BLOCK_LENGTH);
@@ -51,11 +51,11 @@ final class TradesPacker extends Packer implements EventListener {
     void answer(final MissedTradesRequestDecoder request, final long last, final PacketSink answer) {
         final long back = reader.nextSequence();
         sink = answer;
-        told = 0;
+        packed = 0;
         firstSequence = Math.max(1, reader.firstSequence());
         begin(request);
         try {
-            tell(Math.min(request.toSequence(), last));
+            packTrades(Math.min(request.toSequence(), last));
         } finally {
             flush(true);
             reader.seek(back);
@@ -69,16 +69,16 @@ final class TradesPacker extends Packer implements EventListener {
         fromTrade = place;
     }
 
-    private void tell(final long to) {
+    private void packTrades(final long to) {
         if (sequence <= to) {
             reader.seek(sequence);
         }
-        for (int records = 0; records < RECORDS_MAX && sequence <= to && told < TRADES_MAX; records++) {
-            tell(reader.next());
+        for (int records = 0; records < RECORDS_MAX && sequence <= to && packed < TRADES_MAX; records++) {
+            packTrades(reader.next());
         }
     }
 
-    private void tell(final JournalRecord record) {
+    private void packTrades(final JournalRecord record) {
         timeNs = record.timeNs();
         counted = 0;
         dispatcher.dispatchAll(record.buffer(), record.eventsOffset(), record.eventsLength(), this);
@@ -111,13 +111,13 @@ final class TradesPacker extends Packer implements EventListener {
     }
 
     private boolean isNext() {
-        return counted++ == place && told < TRADES_MAX;
+        return counted++ == place && packed < TRADES_MAX;
     }
 
     private MissedTradeEncoder add(final int instrument, final long tradeId, final long price, final long quantity) {
         final int offset = claim(MissedTradeEncoder.BLOCK_LENGTH);
         place++;
-        told++;
+        packed++;
         return trade.wrapAndApplyHeader(buffer(), offset, messageHeader)
             .sequence(sequence)
             .timeNs(timeNs)

@@ -11,6 +11,8 @@ import org.agrona.DirectBuffer;
  * A plain Chronicle Queue with the journal's settings, which is the baseline of the journal benchmark. It neither
  * validates nor syncs messages. It is not thread-safe and does not allocate per message.
  *
+ * <p><b>Deprecated:</b> this type is internal, and stays public only for compatibility. It has no replacement.
+ *
  * @hidden
  */
 public final class BareQueue implements AutoCloseable {

@@ -6,6 +6,8 @@ import java.util.UUID;
  * Identifies the current boot of the machine. Recovery needs this because unsynced writes to a mapped file survive a
  * process crash, but not a power loss. This class is stateless.
  *
+ * <p><b>Deprecated:</b> this type is internal, and stays public only for compatibility. It has no replacement.
+ *
  * @hidden
  */
 public final class BootId {

@@ -25,7 +25,7 @@ final class FilesOfJournal {
     /**
      * To be called when the journal is opened, and when a file begins. Files may have been deleted since the last call.
      */
-    void look() {
+    void checkCount() {
         count++;
         if (count >= WARN_AT) {
             count = QueueFiles.cycleFiles(directory).size();

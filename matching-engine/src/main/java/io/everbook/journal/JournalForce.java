@@ -15,6 +15,9 @@ import static java.nio.file.StandardOpenOption.READ;
  * sync covers everything appended before the call. It acknowledges no command: after a failure, only the writer's own
  * sync is authoritative. This class is stateless.
  *
+ * <p><b>Deprecated:</b> this type is internal, and stays public only for compatibility. Use
+ * {@link JournalWriter#force()} instead.
+ *
  * @hidden
  */
 public final class JournalForce {

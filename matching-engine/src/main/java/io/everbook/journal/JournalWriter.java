@@ -105,7 +105,7 @@ public final class JournalWriter implements AutoCloseable {
     }
 
     private void recover() {
-        for (final Path stranger : QueueFiles.strangers(directory())) {
+        for (final Path stranger : QueueFiles.foreignFiles(directory())) {
             LOGGER.log(System.Logger.Level.WARNING, "{0} is not a journal file and is ignored", stranger);
         }
         try (JournalReader reader = JournalReader.open(config.directory(), config.cycle())) {

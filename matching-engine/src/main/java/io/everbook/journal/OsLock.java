@@ -23,6 +23,9 @@ import static java.nio.file.StandardOpenOption.WRITE;
  * only to test the lock. This class therefore tracks the files that the process has locked and never opens one twice.
  * The file must not be used for anything else. Any thread may close the lock.
  *
+ * <p><b>Deprecated:</b> this type is internal, and stays public only for compatibility. Use
+ * {@link java.nio.channels.FileLock} instead.
+ *
  * @hidden
  */
 public final class OsLock implements AutoCloseable {

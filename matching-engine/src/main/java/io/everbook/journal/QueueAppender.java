@@ -66,7 +66,7 @@ final class QueueAppender implements RecordAppender {
      */
     void start(final long lastTimeNs, final long inLastFile) {
         records.begin(inLastFile);
-        files.look();
+        files.checkCount();
         recordTime.set(lastTimeNs);
         queue.refreshDirectoryListing();
         appender = queue.createAppender();
@@ -116,7 +116,7 @@ final class QueueAppender implements RecordAppender {
     private void roll(final int due) {
         freeSpace.require();
         open(due, true);
-        files.look();
+        files.checkCount();
         onRoll.run();
     }
 

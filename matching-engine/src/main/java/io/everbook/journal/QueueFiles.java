@@ -63,8 +63,8 @@ final class QueueFiles {
     /** As the queue's table says, or else the names of its files. */
     static JournalCycle cycle(final Path directory, final JournalCycle cycleOfNew) {
         final Path table = directory.resolve(METADATA);
-        final JournalCycle told = Files.exists(table) ? JournalCycle.ofTable(table) : null;
-        return told == null ? cycleOfNames(queueFiles(directory, name -> true), cycleOfNew) : told;
+        final JournalCycle stored = Files.exists(table) ? JournalCycle.ofTable(table) : null;
+        return stored == null ? cycleOfNames(queueFiles(directory, name -> true), cycleOfNew) : stored;
     }
 
     private static JournalCycle cycleOfNames(final List<Path> files, final JournalCycle cycleOfNew) {
@@ -173,7 +173,7 @@ final class QueueFiles {
     }
 
     /** Files that are named like a queue's, and are none of the journal's. */
-    static List<Path> strangers(final Path directory) {
+    static List<Path> foreignFiles(final Path directory) {
         final JournalCycle cycle = cycle(directory, JournalCycle.DAILY);
         return queueFiles(directory, name -> !cycle.names(name));
     }

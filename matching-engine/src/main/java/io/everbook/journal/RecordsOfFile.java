@@ -35,11 +35,11 @@ final class RecordsOfFile {
     void next() {
         count++;
         if (count >= warnAt) {
-            look();
+            checkLimit();
         }
     }
 
-    private void look() {
+    private void checkLimit() {
         if (count > most) {
             throw new EverbookException("the journal's file is full: its limit is " + most + " records. Start a new"
                 + " directory from a snapshot, with hourly files (JournalCycle.HOURLY, journal.cycle=HOURLY)");

@@ -15,6 +15,9 @@ import java.nio.ByteOrder;
  * Reassembles records from a byte stream, verifies that they continue the journal's checksum chain, and appends them.
  * It is used on the journal writer's thread.
  *
+ * <p><b>Deprecated:</b> this type is internal, and stays public only for compatibility. Use {@link JournalWriter}
+ * instead.
+ *
  * @hidden
  */
 public final class StreamedRecords {

@@ -15,7 +15,7 @@ import org.agrona.collections.LongArrayList;
  * time therefore depends on the unsynced data and not on the file's size.
  */
 final class TornFile {
-    private static final long LOOKED_THROUGH = 256L << 20;
+    private static final long SCAN_LENGTH = 256L << 20;
     private static final int STEP = 1024;
     private static final long PIECE = 1 << 20;
 
@@ -69,7 +69,7 @@ final class TornFile {
         while (found > 0 && index.place(found) == 0) {
             found -= index.spacing();
         }
-        final long enough = index.place(found) - LOOKED_THROUGH;
+        final long enough = index.place(found) - SCAN_LENGTH;
         final long step = (long) STEP * index.spacing();
         while (found > step && index.place(found) > enough && index.place(found - step) > 0) {
             found -= step;

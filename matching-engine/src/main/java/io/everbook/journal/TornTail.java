@@ -63,7 +63,7 @@ final class TornTail {
             final TornFile torn = files.isEmpty() ? null
                 : TornFile.read(files.get(from), firstSequence(files.get(from)), run.syncedSequence());
             if (torn == null) {
-                writeAllAnew(from);
+                rewriteAll(from);
             } else {
                 cut(torn, from);
             }
@@ -74,11 +74,11 @@ final class TornTail {
         }
     }
 
-    private void writeAllAnew(final int from) throws IOException {
+    private void rewriteAll(final int from) throws IOException {
         run.requireForced(readableFrom(from, checkBefore(from)));
         requireRoom();
         check = checkBefore(from);
-        writeAnewFrom(from);
+        rewriteFrom(from);
     }
 
     private void cut(final TornFile torn, final int place) throws IOException {
@@ -90,7 +90,7 @@ final class TornTail {
         formerEnd = torn.end();
         check = torn.behind();
         isWhole = torn.isWhole();
-        writeAnewFrom(place + 1);
+        rewriteFrom(place + 1);
     }
 
     private long readableFrom(final int from, final ChainCheck all) throws IOException {
@@ -117,11 +117,11 @@ final class TornTail {
         }
     }
 
-    private void writeAnewFrom(final int from) throws IOException {
+    private void rewriteFrom(final int from) throws IOException {
         for (int i = from; i < files.size(); i++) {
             final long before = check.sequence();
             if (isWhole) {
-                isWhole = writeAnew(files.get(i));
+                isWhole = rewrite(files.get(i));
             }
             if (check.sequence() == before) {
                 Files.move(files.get(i), aside(files.get(i)));
@@ -149,7 +149,7 @@ final class TornTail {
      *
      * @return whether the journal may continue in the next file.
      */
-    private boolean writeAnew(final Path file) throws IOException {
+    private boolean rewrite(final Path file) throws IOException {
         final Path folder = directory.resolve(ASIDE);
         IoUtil.delete(folder.toFile(), true);
         PrivateDirectories.create(folder);

@@ -20,6 +20,9 @@ import java.util.stream.Stream;
  * written. Unreadable records are taken from other sites' journals, provided that they continue the checksum chain.
  * This class is not thread-safe.
  *
+ * <p><b>Deprecated:</b> this type is internal, and stays public only for compatibility. Use {@link JournalCut#copy} or
+ * {@link JournalArchive} instead.
+ *
  * @hidden
  */
 public final class WholeCopy implements AutoCloseable {

@@ -43,9 +43,9 @@ final class OpenStore implements AutoCloseable {
             goesOn = entries == null && canGoOn();
             state.onMachine(BootId.read());
             generation = open(goesOn ? Generation.open(config.directory(), state) : beginAgain(entries));
-            final ClosedOrders ended = open(new ClosedOrders(generation.endedFile(), state));
+            final ClosedOrders closed = open(new ClosedOrders(generation.endedFile(), state));
             state.completeFrom(journal.lastSequence());
-            applier = new RecordApplier(generation, ended, config, state.firstSequence() == 1);
+            applier = new RecordApplier(generation, closed, config, state.firstSequence() == 1);
         } catch (final Throwable t) {
             CloseHelper.quietCloseAll(opened);
             throw t;

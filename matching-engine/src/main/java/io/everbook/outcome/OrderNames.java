@@ -33,9 +33,9 @@ final class OrderNames {
         }
     }
 
-    void releaseOldest(final ClosedOrders ended) {
-        ended.oldestName(key);
-        release(ended.oldestOrder());
+    void releaseOldest(final ClosedOrders closed) {
+        closed.oldestName(key);
+        release(closed.oldestOrder());
     }
 
     private void release(final long orderId) {

@@ -16,7 +16,7 @@ import net.openhft.chronicle.values.Values;
 final class OrderWriter {
     private final StoreMap<LongValue, OrderValue> orders;
     private final OrderNames names;
-    private final ClosedOrders ended;
+    private final ClosedOrders closed;
     private final long keptNs;
     private final boolean fromGenesis;
     private final LongValue key = Values.newHeapInstance(LongValue.class);
@@ -30,10 +30,10 @@ final class OrderWriter {
      * @param fromGenesis whether the journal holds its first record, and so every order's acceptance.
      */
     OrderWriter(
-        final Generation generation, final ClosedOrders ended, final long keptNs, final boolean fromGenesis) {
+        final Generation generation, final ClosedOrders closed, final long keptNs, final boolean fromGenesis) {
         this.orders = generation.orders();
         this.names = new OrderNames(generation.clientIds());
-        this.ended = ended;
+        this.closed = closed;
         this.keptNs = keptNs;
         this.fromGenesis = fromGenesis;
     }
@@ -74,7 +74,7 @@ final class OrderWriter {
 
     void endOfRecord(final long timeNs) {
         release();
-        while (!ended.isEmpty() && ended.oldestTimeNs() < timeNs - keptNs) {
+        while (!closed.isEmpty() && closed.oldestTimeNs() < timeNs - keptNs) {
             forgetOldest();
         }
     }
@@ -137,17 +137,17 @@ final class OrderWriter {
         if (orderId == activeId) {
             activeId = 0;
         }
-        if (ended.isFull()) {
+        if (closed.isFull()) {
             forgetOldest();
         }
-        ended.add(orderId, order);
+        closed.add(orderId, order);
     }
 
     private void forgetOldest() {
-        key.setValue(ended.oldestOrder());
+        key.setValue(closed.oldestOrder());
         orders.remove(key);
-        names.releaseOldest(ended);
-        ended.removeOldest();
+        names.releaseOldest(closed);
+        closed.removeOldest();
     }
 
     private void write(final long orderId, final OrderValue order) {

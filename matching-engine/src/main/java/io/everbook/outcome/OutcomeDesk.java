@@ -170,7 +170,7 @@ public final class OutcomeDesk {
         final OutcomeAnswerDecoder answer = reader.outcome(participant, outcomeQuery.correlationId(),
             outcomeQuery.session(), outcomeQuery.commandNumber(), outcomeQuery.logonSequence(),
             outcomeQuery.requiredSequence());
-        return tell(answer.buffer(), OutcomeAnswerDecoder.BLOCK_LENGTH, answer.result(), connection, isLast);
+        return send(answer.buffer(), OutcomeAnswerDecoder.BLOCK_LENGTH, answer.result(), connection, isLast);
     }
 
     private boolean answerOrder(
@@ -184,7 +184,7 @@ public final class OutcomeDesk {
         final long low = orderQuery.clientOrderId().low();
         final OrderAnswerDecoder answer = reader.order(participant, orderQuery.correlationId(),
             orderQuery.orderId(), orderQuery.session(), high, low, orderQuery.requiredSequence());
-        return tell(answer.buffer(), OrderAnswerDecoder.BLOCK_LENGTH, answer.result(), connection, isLast);
+        return send(answer.buffer(), OrderAnswerDecoder.BLOCK_LENGTH, answer.result(), connection, isLast);
     }
 
     private boolean answerTrade(
@@ -196,10 +196,10 @@ public final class OutcomeDesk {
         tradeQuery.wrapAndApplyHeader(query, offset, header);
         final TradeAnswerDecoder answer = reader.trade(participant, tradeQuery.correlationId(),
             tradeQuery.instrument(), tradeQuery.tradeId(), tradeQuery.requiredSequence());
-        return tell(answer.buffer(), TradeAnswerDecoder.BLOCK_LENGTH, answer.result(), connection, isLast);
+        return send(answer.buffer(), TradeAnswerDecoder.BLOCK_LENGTH, answer.result(), connection, isLast);
     }
 
-    private boolean tell(
+    private boolean send(
         final DirectBuffer answer,
         final int blockLength,
         final QueryResult result,

@@ -89,7 +89,7 @@ public final class OutcomeStore implements Agent, AutoCloseable {
         store = new OpenStore(config, larger);
         larger = null;
         if (store.beginsAgain() != null) {
-            tell("the outcome store in " + config.directory() + " " + store.beginsAgain());
+            report("the outcome store in " + config.directory() + " " + store.beginsAgain());
         }
         nextCheckNs = clock.nanoTime() + CHECK_NS;
         return 1;
@@ -124,10 +124,10 @@ public final class OutcomeStore implements Agent, AutoCloseable {
         CloseHelper.quietClose(store);
         store = null;
         nextTryNs = clock.nanoTime() + RETRY_NS;
-        tell("the outcome store in " + config.directory() + " must be reopened: " + reason.getMessage());
+        report("the outcome store in " + config.directory() + " must be reopened: " + reason.getMessage());
     }
 
-    private void tell(final String message) {
+    private void report(final String message) {
         if (!message.equals(lastMessage)) {
             lastMessage = message;
             config.messages().accept(message);

@@ -26,12 +26,12 @@ final class RecordApplier {
 
     RecordApplier(
         final Generation generation,
-        final ClosedOrders ended,
+        final ClosedOrders closed,
         final OutcomeConfig config,
         final boolean fromGenesis) {
         sessions = new SessionWriter(generation.sessions());
         outcomes = new OutcomeWriter(generation.outcomes(), sessions, config.outcomesPerSession());
-        orders = new OrderWriter(generation, ended, config.endedOrdersKeptNs(), fromGenesis);
+        orders = new OrderWriter(generation, closed, config.endedOrdersKeptNs(), fromGenesis);
         trades = new TradeWriter(generation.trades(), config.tradesPerInstrument());
     }
 

@@ -53,6 +53,6 @@ class FatalErrorHandlerTest {
     private static Consumer<Command<?>> operator(final EmbeddedExchange exchange, final boolean hasOwnThread) {
         return hasOwnThread
             ? command -> exchange.submitter(1).submit(command).join()
-            : exchange.logon(1, EmbeddedConfig.NOBODY)::submit;
+            : exchange.logon(1, EmbeddedConfig.NO_LISTENER)::submit;
     }
 }

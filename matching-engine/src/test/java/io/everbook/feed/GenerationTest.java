@@ -104,7 +104,7 @@ class GenerationTest {
     /** A publisher whose records are handed in. */
     private final class Publisher {
         private final MarketDataBuilder builder = new MarketDataBuilder(1, this::publish);
-        private final FeedResponder answers = new FeedResponder(builder, null, 1, 1 << 20);
+        private final FeedResponder responder = new FeedResponder(builder, null, 1, 1 << 20);
         private boolean silent;
         private long lastTold;
 
@@ -114,7 +114,7 @@ class GenerationTest {
 
         private void publish(
             final FeedChannel channel, final DirectBuffer buffer, final int offset, final int length) {
-            answers.hold(channel, buffer, offset, length);
+            responder.hold(channel, buffer, offset, length);
             if (channel == FeedChannel.ORDERS && !silent) {
                 lastTold = builder.sequence();
                 receiver.onPacket(buffer, offset, length, nowNs);
@@ -122,7 +122,7 @@ class GenerationTest {
         }
 
         private void answer(final byte[] request) {
-            answers.onRequest(new UnsafeBuffer(request), 0, request.length,
+            responder.onRequest(new UnsafeBuffer(request), 0, request.length,
                 (channel, buffer, offset, length) -> receiver.onPacket(buffer, offset, length, nowNs));
         }
     }

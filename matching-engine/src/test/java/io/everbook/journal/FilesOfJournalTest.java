@@ -24,10 +24,10 @@ class FilesOfJournalTest {
     @Test
     void shouldWarnOnceBeforeThereAreTooMany() throws IOException {
         final FilesOfJournal files = new FilesOfJournal(directory, warnings::add);
-        files.look();
+        files.checkCount();
         for (int i = 1; i < WARNED_AT + 10; i++) {
             Files.createFile(directory.resolve(NAME.format(START.plusMinutes(i))));
-            files.look();
+            files.checkCount();
             assertThat(warnings).hasSize(i < WARNED_AT ? 0 : 1);
         }
         assertThat(warnings.get(0)).contains("8000 files");

@@ -44,7 +44,7 @@ class JournalFolderTest {
             assertThat(records.read(reader, 1)).isEqualTo(COUNT + 20);
         }
 
-        assertThat(QueueFiles.strangers(directory)).containsExactly(stray);
+        assertThat(QueueFiles.foreignFiles(directory)).containsExactly(stray);
         assertThat(stray).hasSameBinaryContentAs(own);
     }
 

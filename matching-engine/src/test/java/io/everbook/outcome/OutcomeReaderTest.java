@@ -50,7 +50,7 @@ class OutcomeReaderTest {
     private TradingSession session;
     private OutcomeStore store;
     private OutcomeReader reader;
-    private OutcomeDesk desk;
+    private OutcomeDesk queries;
     private long found;
 
     @BeforeEach
@@ -62,7 +62,7 @@ class OutcomeReaderTest {
         session = flow.logon(0);
         store = new OutcomeStore(config);
         reader = OutcomeReader.open(config.directory());
-        desk = new OutcomeDesk(reader, this::answered);
+        queries = new OutcomeDesk(reader, this::answered);
     }
 
     @AfterEach
@@ -148,13 +148,13 @@ class OutcomeReaderTest {
         ask(3, number, exchange.sequence(), 0, PARTICIPANT);
         assertThat(answers).containsExactly("3 LAGGING");
 
-        assertThat(desk.poll(99)).isZero();
+        assertThat(queries.poll(99)).isZero();
         follow();
-        assertThat(desk.poll(99)).isOne();
+        assertThat(queries.poll(99)).isOne();
         assertThat(answers).containsExactly("3 LAGGING", "1 ANSWERED NEW");
-        assertThat(desk.poll(100)).isOne();
+        assertThat(queries.poll(100)).isOne();
         assertThat(answers).endsWith("2 LAGGING");
-        assertThat(desk.poll(1_000)).isZero();
+        assertThat(queries.poll(1_000)).isZero();
     }
 
     @Test
@@ -164,7 +164,7 @@ class OutcomeReaderTest {
             ask(i, 1, exchange.sequence() + 1, 100, PARTICIPANT);
         }
         assertThat(answers).containsExactly(OutcomeDesk.WAITING_MAX + " LAGGING");
-        assertThat(desk.poll(100)).isEqualTo(OutcomeDesk.WAITING_MAX);
+        assertThat(queries.poll(100)).isEqualTo(OutcomeDesk.WAITING_MAX);
     }
 
     @Test
@@ -190,10 +190,10 @@ class OutcomeReaderTest {
 
     @Test
     void shouldRefuseWhatIsNoQuery() {
-        assertThat(desk.take(query, 0, 0, 0, 0, 0)).isFalse();
-        assertThat(desk.take(query, 0, 64, 0, 0, 0)).isFalse();
+        assertThat(queries.take(query, 0, 0, 0, 0, 0)).isFalse();
+        assertThat(queries.take(query, 0, 64, 0, 0, 0)).isFalse();
         new OutcomeQueryEncoder().wrapAndApplyHeader(query, 0, header);
-        assertThat(desk.take(query, 0, 40, 0, 0, 0)).isFalse();
+        assertThat(queries.take(query, 0, 40, 0, 0, 0)).isFalse();
         assertThat(answers).isEmpty();
     }
 
@@ -265,7 +265,8 @@ class OutcomeReaderTest {
     }
 
     private void take(final int blockLength, final int participant) {
-        assertThat(desk.take(query, 0, MessageHeaderEncoder.ENCODED_LENGTH + blockLength, participant, 5, 0)).isTrue();
+        assertThat(queries.take(query, 0, MessageHeaderEncoder.ENCODED_LENGTH + blockLength, participant, 5, 0))
+            .isTrue();
     }
 
     private void answered(final long connection, final DirectBuffer buffer, final int offset, final int length) {

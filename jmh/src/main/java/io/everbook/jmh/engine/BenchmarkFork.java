@@ -30,11 +30,11 @@ public final class BenchmarkFork {
 
     private final Map<String, Object> result = new LinkedHashMap<>();
     private final Flow flow;
-    private final BenchmarkedEngine contender;
+    private final BenchmarkedEngine engine;
 
     private BenchmarkFork(final EngineKind racer, final String flowName) {
         flow = Flows.of(flowName);
-        contender = racer.enter(flow);
+        engine = racer.enter(flow);
     }
 
     /**
@@ -45,9 +45,9 @@ public final class BenchmarkFork {
      */
     public static void main(final String... arguments) {
         final BenchmarkFork trial = new BenchmarkFork(EngineKind.of(arguments[0]), arguments[1]);
-        trial.rehearse();
+        trial.dryRun();
         trial.race(Math.max(FEWEST_ROUNDS, Integer.parseInt(arguments[2]) * ROUND / trial.flow.size()));
-        new Latency(trial.flow, trial.contender).addTo(trial.result);
+        new Latency(trial.flow, trial.engine).addTo(trial.result);
         trial.weigh();
         if (List.of(arguments).contains("stages")) {
             trial.sample();
@@ -55,8 +55,8 @@ public final class BenchmarkFork {
         System.out.println(Report.toJson(trial.result));
     }
 
-    private void rehearse() {
-        final FlowReport report = contender.rehearse();
+    private void dryRun() {
+        final FlowReport report = engine.dryRun();
         result.put("messages", flow.size());
         result.put("lines", report.count());
         result.put("sha256", report.sha256());
@@ -93,11 +93,11 @@ public final class BenchmarkFork {
     /** Measures the on-heap and off-heap memory of resting orders, including the growth of tables. */
     private void weigh() {
         if (flow.unmeasured() >= FEWEST_WEIGHED) {
-            contender.begin();
+            engine.begin();
             final long empty = settledBytes();
             play(0, flow.unmeasured());
             result.put("bytesPerOrder", (double) (settledBytes() - empty) / flow.unmeasured());
-            contender.apply(flow.unmeasured());
+            engine.apply(flow.unmeasured());
         }
     }
 
@@ -135,13 +135,13 @@ public final class BenchmarkFork {
     }
 
     private void begin() {
-        contender.begin();
+        engine.begin();
         play(0, flow.unmeasured());
     }
 
     private void play(final int from, final int to) {
         for (int message = from; message < to; message++) {
-            contender.apply(message);
+            engine.apply(message);
         }
     }
 }

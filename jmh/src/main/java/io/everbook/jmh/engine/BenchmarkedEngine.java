@@ -11,7 +11,7 @@ interface BenchmarkedEngine {
      *
      * @return the report of the results.
      */
-    FlowReport rehearse();
+    FlowReport dryRun();
 
     /** Empties the book and restores the state before the first message. */
     void begin();

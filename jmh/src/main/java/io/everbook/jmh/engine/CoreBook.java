@@ -185,7 +185,7 @@ final class CoreBook extends BareBook implements Executions, Guard {
     }
 
     @Override
-    public Verdict judge(final Instrument traded, final int aggressor, final int maker) {
+    public Verdict check(final Instrument traded, final int aggressor, final int maker) {
         return Verdict.TRADE;
     }
 }

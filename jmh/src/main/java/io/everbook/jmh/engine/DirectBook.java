@@ -19,7 +19,7 @@ final class DirectBook implements BenchmarkedEngine {
     }
 
     @Override
-    public FlowReport rehearse() {
+    public FlowReport dryRun() {
         final FlowReport report = new FlowReport();
         begin();
         for (int message = 0; message < flow.size(); message++) {

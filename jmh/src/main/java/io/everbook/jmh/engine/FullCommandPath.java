@@ -58,7 +58,7 @@ final class FullCommandPath implements BenchmarkedEngine, EventListener {
     final int[] senders;
     private final long[] lastNumbers = new long[CommandPathEngine.FIRST + SESSIONS];
     private final MassCancel cancelAll = new MassCancel();
-    private CommandPathEngine door;
+    private CommandPathEngine commandPath;
 
     FullCommandPath(final Flow flow) {
         this(flow, true);
@@ -81,7 +81,7 @@ final class FullCommandPath implements BenchmarkedEngine, EventListener {
     }
 
     @Override
-    public FlowReport rehearse() {
+    public FlowReport dryRun() {
         final Senders drawn = new Senders(flow, SESSIONS, SEED);
         begin(false);
         play(drawn);
@@ -105,9 +105,9 @@ final class FullCommandPath implements BenchmarkedEngine, EventListener {
                 .encode(commands, offset, 1, senders[message], ++numbers[sender], 0);
             offset = BitUtil.align(offset + lengths[message], Long.BYTES);
             apply(message);
-            tell(events);
-            tell(drawn);
-            tell(this);
+            dispatchEvents(events);
+            dispatchEvents(drawn);
+            dispatchEvents(this);
         }
         if (!events.surprises().isEmpty()) {
             throw new EverbookException("the flow caused unexpected events: " + events.surprises());
@@ -120,8 +120,8 @@ final class FullCommandPath implements BenchmarkedEngine, EventListener {
         orderIds[(int) event.clientOrderId().low()] = event.orderId();
     }
 
-    private void tell(final EventListener listener) {
-        final EventBuffer events = door.events();
+    private void dispatchEvents(final EventListener listener) {
+        final EventBuffer events = commandPath.events();
         dispatcher.dispatchAll(events.buffer(), events.eventsOffset(), events.eventsLength(), listener);
     }
 
@@ -149,20 +149,20 @@ final class FullCommandPath implements BenchmarkedEngine, EventListener {
     }
 
     private void begin(final boolean prevented) {
-        door = new CommandPathEngine(SESSIONS, WINDOW, flow.instruments());
+        commandPath = new CommandPathEngine(SESSIONS, WINDOW, flow.instruments());
         for (int session = CommandPathEngine.FIRST; prevented && session < CommandPathEngine.FIRST + SESSIONS;
             session++) {
-            door.operate(new ChangeSession()
+            commandPath.operate(new ChangeSession()
                 .targetSession(session).selfTradePrevention(SelfTradePrevention.CANCEL_NEWEST));
         }
         for (int order = 1; order <= EARLIER_ORDERS; order++) {
             for (int session = CommandPathEngine.FIRST; session < CommandPathEngine.FIRST + SESSIONS; session++) {
-                door.send(session, order, new NewOrder().instrument(CommandPathEngine.FIRST_INSTRUMENT)
+                commandPath.send(session, order, new NewOrder().instrument(CommandPathEngine.FIRST_INSTRUMENT)
                     .clientOrderId(0, order).side(Side.BUY).limit(order).quantity(1));
             }
         }
         for (int session = CommandPathEngine.FIRST; session < CommandPathEngine.FIRST + SESSIONS; session++) {
-            door.send(session, EARLIER_ORDERS + 1, cancelAll);
+            commandPath.send(session, EARLIER_ORDERS + 1, cancelAll);
         }
         Arrays.fill(lastNumbers, EARLIER_ORDERS + 1);
     }
@@ -171,8 +171,8 @@ final class FullCommandPath implements BenchmarkedEngine, EventListener {
     @Override
     public void beginAgain(final int messages) {
         for (int session = CommandPathEngine.FIRST; session < CommandPathEngine.FIRST + SESSIONS; session++) {
-            door.send(session, ++lastNumbers[session], cancelAll);
-            if (door.refused()) {
+            commandPath.send(session, ++lastNumbers[session], cancelAll);
+            if (commandPath.refused()) {
                 throw new IllegalStateException("commands of session " + session + " were refused");
             }
         }
@@ -183,6 +183,6 @@ final class FullCommandPath implements BenchmarkedEngine, EventListener {
 
     @Override
     public void apply(final int message) {
-        door.take(senders[message], commands, offsets[message], lengths[message]);
+        commandPath.take(senders[message], commands, offsets[message], lengths[message]);
     }
 }

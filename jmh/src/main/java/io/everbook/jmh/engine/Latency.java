@@ -17,11 +17,11 @@ final class Latency {
     private static final long MAX_NS = TimeUnit.SECONDS.toNanos(10);
 
     private final Flow flow;
-    private final BenchmarkedEngine contender;
+    private final BenchmarkedEngine engine;
 
-    Latency(final Flow flow, final BenchmarkedEngine contender) {
+    Latency(final Flow flow, final BenchmarkedEngine engine) {
         this.flow = flow;
-        this.contender = contender;
+        this.engine = engine;
     }
 
     /** Runs the measurements and adds them to a result. */
@@ -51,7 +51,7 @@ final class Latency {
             final int end = begin();
             for (int message = flow.unmeasured(); message < end; message++) {
                 final long start = System.nanoTime();
-                contender.apply(message);
+                engine.apply(message);
                 final long done = System.nanoTime();
                 service.recordValue(Math.min(done - start, MAX_NS));
                 timer.recordValue(Math.min(System.nanoTime() - done, MAX_NS));
@@ -70,7 +70,7 @@ final class Latency {
             while (System.nanoTime() < due) {
                 Thread.onSpinWait();
             }
-            contender.apply(message);
+            engine.apply(message);
             response.recordValue(Math.min(System.nanoTime() - due, MAX_NS));
         }
         return response;
@@ -78,9 +78,9 @@ final class Latency {
 
     /** Fills the book and returns the index at which to stop, after at most 500,000 messages. */
     private int begin() {
-        contender.begin();
+        engine.begin();
         for (int message = 0; message < flow.unmeasured(); message++) {
-            contender.apply(message);
+            engine.apply(message);
         }
         return Math.min(flow.size(), flow.unmeasured() + BenchmarkFork.ROUND);
     }

@@ -15,10 +15,10 @@ import org.openjdk.jmh.annotations.Setup;
  */
 public class Orders extends Defaults {
     private static final int MESSAGES = 400_000;
-    private static final String FRONT_DOOR = "front-door";
+    private static final String FULL_PATH = "front-door";
 
     /** The engine to measure. */
-    @Param({"core", FRONT_DOOR, "exchange-core", "exchange-core-door", "parity"})
+    @Param({"core", FULL_PATH, "exchange-core", "exchange-core-door", "parity"})
     private String engine;
 
     /** The name of a generated flow, or of a recorded flow in the directory {@code EVERBOOK_DATA}. */
@@ -26,7 +26,7 @@ public class Orders extends Defaults {
     private String flow;
 
     private Flow messages;
-    private BenchmarkedEngine contender;
+    private BenchmarkedEngine benchmarked;
 
     /** Creates the benchmark. */
     public Orders() {
@@ -34,23 +34,23 @@ public class Orders extends Defaults {
 
     /** Runs the flow once, so that the sender knows the exchange's responses. */
     @Setup(Level.Trial)
-    public void rehearse() {
+    public void dryRun() {
         messages = Flows.of(new FlowFiles().find(flow));
         if (messages.size() < MESSAGES) {
             throw new EverbookException(
                 "the flow " + flow + " has " + messages.size() + " messages, but this benchmark needs " + MESSAGES);
         }
-        contender = FRONT_DOOR.equals(engine)
+        benchmarked = FULL_PATH.equals(engine)
             ? new FullCommandPath(messages, false)
             : EngineKind.of(engine).enter(messages);
-        contender.rehearse();
-        contender.begin();
+        benchmarked.dryRun();
+        benchmarked.begin();
     }
 
     /** Empties the books and applies the flow's unmeasured initial messages. */
     @Setup(Level.Invocation)
     public void begin() {
-        contender.beginAgain(messages.unmeasured() + MESSAGES);
+        benchmarked.beginAgain(messages.unmeasured() + MESSAGES);
         play(0, messages.unmeasured());
     }
 
@@ -63,7 +63,7 @@ public class Orders extends Defaults {
 
     private void play(final int from, final int to) {
         for (int message = from; message < to; message++) {
-            contender.applyAgain(message);
+            benchmarked.applyAgain(message);
         }
     }
 }

@@ -46,20 +46,20 @@ final class PeerCommandPath implements BenchmarkedEngine {
     }
 
     @Override
-    public FlowReport rehearse() {
-        encoded.rehearse();
+    public FlowReport dryRun() {
+        encoded.dryRun();
         for (int message = 0; message < flow.size(); message++) {
             events.sender(flow.ids[message], encoded.senders[message]);
         }
         final EventDispatcher dispatcher = new EventDispatcher();
-        final FlowEvents told = new FlowEvents();
+        final FlowEvents reported = new FlowEvents();
         begin();
         for (int message = 0; message < flow.size(); message++) {
-            told.begin(message);
+            reported.begin(message);
             apply(message);
-            dispatcher.dispatchAll(events.buffer(), 0, events.length(), told);
+            dispatcher.dispatchAll(events.buffer(), 0, events.length(), reported);
         }
-        return told.report();
+        return reported.report();
     }
 
     @Override

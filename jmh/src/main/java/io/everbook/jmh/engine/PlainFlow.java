@@ -26,7 +26,7 @@ final class PlainFlow {
     private static final int MOST_LIVE = 5_000;
 
     private final MassCancel cancelAll = new MassCancel();
-    private final CommandPathEngine door = new CommandPathEngine(SESSIONS, 64, 1);
+    private final CommandPathEngine commandPath = new CommandPathEngine(SESSIONS, 64, 1);
     private final UnsafeBuffer commands =
         new UnsafeBuffer(ByteBuffer.allocateDirect(COMMANDS * ROOM + Command.MAX_ENCODED_LENGTH));
     private final int[] lengths = new int[COMMANDS];
@@ -68,7 +68,7 @@ final class PlainFlow {
 
     void beginAgain() {
         for (int session = CommandPathEngine.FIRST; session < CommandPathEngine.FIRST + SESSIONS; session++) {
-            door.send(session, ++numbers[session], cancelAll);
+            commandPath.send(session, ++numbers[session], cancelAll);
         }
         for (int i = 0; i < COMMANDS; i++) {
             commands.putLong(i * ROOM + NUMBER, ++numbers[senders[i]], ByteOrder.LITTLE_ENDIAN);
@@ -77,8 +77,8 @@ final class PlainFlow {
 
     int play() {
         for (int i = 0; i < COMMANDS; i++) {
-            door.take(senders[i], commands, i * ROOM, lengths[i]);
+            commandPath.take(senders[i], commands, i * ROOM, lengths[i]);
         }
-        return door.events().eventsLength();
+        return commandPath.events().eventsLength();
     }
 }

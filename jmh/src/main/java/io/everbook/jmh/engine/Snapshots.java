@@ -21,7 +21,7 @@ public class Snapshots extends Defaults {
     private static final int SESSIONS = 100;
 
     private final ExpandableDirectByteBuffer bytes = new ExpandableDirectByteBuffer(1 << 24);
-    private final CommandPathEngine door = new CommandPathEngine(SESSIONS, 64, 1);
+    private final CommandPathEngine commandPath = new CommandPathEngine(SESSIONS, 64, 1);
     private int end;
 
     /** Creates the benchmark. */
@@ -35,7 +35,7 @@ public class Snapshots extends Defaults {
     public void fill() {
         for (int order = 0; order < ORDERS; order++) {
             final boolean buys = order % 2 == 0;
-            door.send(CommandPathEngine.FIRST + order % SESSIONS, 1 + order / SESSIONS, new NewOrder()
+            commandPath.send(CommandPathEngine.FIRST + order % SESSIONS, 1 + order / SESSIONS, new NewOrder()
                 .instrument(CommandPathEngine.FIRST_INSTRUMENT).clientOrderId(0, order + 1)
                 .side(buys ? Side.BUY : Side.SELL).limit(buys ? 1_000 - order % 999 : 1_001 + order % 999).quantity(1));
         }
@@ -51,7 +51,7 @@ public class Snapshots extends Defaults {
     @OperationsPerInvocation(ORDERS)
     public int write() {
         end = 0;
-        door.engine().writeSnapshot(this::keep);
+        commandPath.engine().writeSnapshot(this::keep);
         return end;
     }
 

@@ -48,6 +48,6 @@ class EngineKindTest {
     }
 
     private static FlowReport rehearse(final EngineKind racer, final Flow flow) {
-        return racer.enter(flow).rehearse();
+        return racer.enter(flow).dryRun();
     }
 }

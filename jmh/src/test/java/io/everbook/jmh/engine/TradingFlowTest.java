@@ -28,14 +28,14 @@ class TradingFlowTest {
     @ParameterizedTest
     @EnumSource(names = {"FRONT_DOOR", "EXCHANGE_CORE", "PARITY"})
     void shouldGiveTheKnownHash(final EngineKind engine) {
-        assertThat(engine.enter(TRADING).rehearse().sha256()).isEqualTo(SHA_256);
+        assertThat(engine.enter(TRADING).dryRun().sha256()).isEqualTo(SHA_256);
     }
 
     @Test
     void shouldReplayAFileWithModificationsAsTheOtherEnginesDo(@TempDir final Path directory) throws IOException {
         final Path file = Files.writeString(directory.resolve("flow.csv"), withModifications());
         final Flow flow = Flow.read(file);
-        final String sha256 = EngineKind.PARITY.enter(flow).rehearse().sha256();
+        final String sha256 = EngineKind.PARITY.enter(flow).dryRun().sha256();
         final StringWriter output = new StringWriter();
 
         final int exitCode = Everbook.commandLine().setOut(new PrintWriter(output))
@@ -43,7 +43,7 @@ class TradingFlowTest {
 
         assertThat(exitCode).as("%s", output).isEqualTo(ExitCode.DONE);
         assertThat(output.toString()).contains(sha256);
-        assertThat(EngineKind.EXCHANGE_CORE.enter(flow).rehearse().sha256()).isEqualTo(sha256);
+        assertThat(EngineKind.EXCHANGE_CORE.enter(flow).dryRun().sha256()).isEqualTo(sha256);
     }
 
     /** Precedes a third of the cancels with a larger quantity at a nearby price, which may cross the book. */

@@ -3,6 +3,7 @@ package io.everbook.engine.admin;
 import io.everbook.api.internal.Feature;
 import io.everbook.engine.book.OrderSlab;
 import io.everbook.engine.command.IncomingCommand;
+import io.everbook.engine.event.AccessPublisher;
 import io.everbook.engine.event.AccountPublisher;
 import io.everbook.engine.host.ExtensionCalls;
 import io.everbook.engine.partition.EngineState;
@@ -25,9 +26,10 @@ import io.everbook.protocol.Reason;
 public final class AccountCommands {
     private final EngineState state;
     private final ExtensionCalls extensions;
-    private final BulkCancellations sweeps;
+    private final BulkCancellations bulkCancels;
     private final DirectoryCommands directory;
     private final AccountPublisher publisher;
+    private final AccessPublisher responses;
     private final DefineAccountDecoder define = new DefineAccountDecoder();
     private final ChangeAccountDecoder change = new ChangeAccountDecoder();
     private final CloseAccountDecoder close = new CloseAccountDecoder();
@@ -36,15 +38,17 @@ public final class AccountCommands {
     /** Creates the handler. */
     public AccountCommands(
         final EngineState state,
-        final BulkCancellations sweeps,
+        final BulkCancellations bulkCancels,
         final DirectoryCommands directory,
         final AccountPublisher publisher,
+        final AccessPublisher responses,
         final ExtensionCalls extensions) {
         this.extensions = extensions;
         this.state = state;
-        this.sweeps = sweeps;
+        this.bulkCancels = bulkCancels;
         this.directory = directory;
         this.publisher = publisher;
+        this.responses = responses;
     }
 
     /** Defines an account under an id above 0, for a participant that is there. */
@@ -94,7 +98,7 @@ public final class AccountCommands {
             state.open().removeAccount(id);
         }
         state.accounts().close(key, state.ledger().trades().count());
-        publisher.closed(command);
+        responses.accepted(command);
         directory.freeName(command, NameKind.ACCOUNT, id);
         return Reason.NONE;
     }
@@ -117,9 +121,9 @@ public final class AccountCommands {
     }
 
     private void cancelOrders(final IncomingCommand command, final int account) {
-        sweeps.sweepAccount(account);
-        final int cancelled = sweeps.tell();
-        publisher.changed(command, change, cancelled, sweeps.untold());
+        bulkCancels.sweepAccount(account);
+        final int cancelled = bulkCancels.notifyOwners();
+        publisher.changed(command, change, cancelled, bulkCancels.unnotified());
     }
 
     /** Sets a session's account, self-trade mode, disconnect policy and throttle, all at once. */

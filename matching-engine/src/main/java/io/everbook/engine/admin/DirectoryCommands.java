@@ -26,7 +26,7 @@ public final class DirectoryCommands {
 
     private final EngineState state;
     private final Calendars calendars;
-    private final AccessPublisher answers;
+    private final AccessPublisher responses;
     private final DefinitionPublisher events;
     private final SetNameDecoder naming = new SetNameDecoder();
     private final DefineCalendarDecoder define = new DefineCalendarDecoder();
@@ -34,10 +34,11 @@ public final class DirectoryCommands {
     private final AssignCalendarDecoder assign = new AssignCalendarDecoder();
 
     /** Creates the handler. */
-    public DirectoryCommands(final EngineState state, final AccessPublisher answers, final DefinitionPublisher events) {
+    public DirectoryCommands(
+        final EngineState state, final AccessPublisher responses, final DefinitionPublisher events) {
         this.state = state;
         this.calendars = state.directory().calendars();
-        this.answers = answers;
+        this.responses = responses;
         this.events = events;
     }
 
@@ -48,7 +49,7 @@ public final class DirectoryCommands {
         final Reason reason = nameFault(naming.kind(), naming.id(), name);
         if (reason == Reason.NONE) {
             state.directory().names(naming.kind()).set(naming.id(), name);
-            answers.accepted(command);
+            responses.accepted(command);
             events.nameChanged(command, naming.kind(), naming.id(), name);
         }
         return reason;
@@ -105,7 +106,7 @@ public final class DirectoryCommands {
             return Reason.INVALID_FIELD;
         }
         calendars.put(calendar, state.timeNs());
-        answers.accepted(command);
+        responses.accepted(command);
         return Reason.NONE;
     }
 
@@ -124,7 +125,7 @@ public final class DirectoryCommands {
         } else {
             return Reason.UNKNOWN_CALENDAR;
         }
-        answers.accepted(command);
+        responses.accepted(command);
         return Reason.NONE;
     }
 }

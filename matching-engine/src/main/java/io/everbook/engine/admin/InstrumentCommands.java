@@ -30,12 +30,12 @@ public final class InstrumentCommands {
     private final EngineState state;
     private final ExtensionCalls extensions;
     private final AssetUnits units;
-    private final StateTransitions calls;
-    private final BulkCancellations sweeps;
+    private final StateTransitions transitions;
+    private final BulkCancellations bulkCancels;
     private final DirectoryCommands directory;
     private final DefinitionPublisher definitions;
     private final MarketPublisher events;
-    private final AccessPublisher answers;
+    private final AccessPublisher responses;
     private final DefineAssetDecoder asset = new DefineAssetDecoder();
     private final ChangeInstrumentDecoder filters = new ChangeInstrumentDecoder();
     private final ChangeInstrumentTermsDecoder terms = new ChangeInstrumentTermsDecoder();
@@ -43,22 +43,22 @@ public final class InstrumentCommands {
     /** Creates the handler. */
     public InstrumentCommands(
         final EngineState state,
-        final StateTransitions calls,
-        final BulkCancellations sweeps,
+        final StateTransitions transitions,
+        final BulkCancellations bulkCancels,
         final DirectoryCommands directory,
         final DefinitionPublisher definitions,
         final MarketPublisher events,
-        final AccessPublisher answers,
+        final AccessPublisher responses,
         final ExtensionCalls extensions) {
         this.extensions = extensions;
         this.state = state;
         this.units = new AssetUnits(state);
-        this.calls = calls;
-        this.sweeps = sweeps;
+        this.transitions = transitions;
+        this.bulkCancels = bulkCancels;
         this.directory = directory;
         this.definitions = definitions;
         this.events = events;
-        this.answers = answers;
+        this.responses = responses;
     }
 
     /** {@return whether an asset is defined, or is named by a listed instrument} */
@@ -71,7 +71,7 @@ public final class InstrumentCommands {
         asset.wrap(command.buffer(), command.bodyOffset(), DefineAssetDecoder.BLOCK_LENGTH, command.version());
         final Reason reason = units.define(asset.asset(), asset.decimals());
         if (reason == Reason.NONE) {
-            answers.accepted(command);
+            responses.accepted(command);
         }
         return reason;
     }
@@ -102,8 +102,8 @@ public final class InstrumentCommands {
             return reason;
         }
         definitions.instrumentDefined(command, instrument);
-        sweeps.sweep(instrument, EndReason.INSTRUMENT_CHANGED);
-        sweeps.tell();
+        bulkCancels.sweep(instrument, EndReason.INSTRUMENT_CHANGED);
+        bulkCancels.notifyOwners();
         return Reason.NONE;
     }
 
@@ -135,7 +135,7 @@ public final class InstrumentCommands {
             state.extensions().ownerOf(instrument).noteAssets(instrument);
         }
         instrument.breaker().clear();
-        calls.planIndicative(instrument);
+        transitions.planIndicative(instrument);
         if (changed.allocation() != Allocation.TOP_PRO_RATA) {
             instrument.book().side(Side.BUY.value()).top(0);
             instrument.book().side(Side.SELL.value()).top(0);
@@ -152,8 +152,8 @@ public final class InstrumentCommands {
         if (reason == Reason.NONE) {
             units.change(instrument, changed);
             events.termsChanged(command, instrument);
-            sweeps.sweep(instrument, EndReason.INSTRUMENT_CHANGED);
-            sweeps.tell();
+            bulkCancels.sweep(instrument, EndReason.INSTRUMENT_CHANGED);
+            bulkCancels.notifyOwners();
         }
         return reason;
     }
@@ -179,12 +179,12 @@ public final class InstrumentCommands {
             return Reason.OPEN_POSITIONS;
         }
         state.directory().calendars().unassign(instrument);
-        calls.enter(instrument, InstrumentState.CLOSED);
-        sweeps.sweep(instrument, EndReason.INSTRUMENT_REMOVED);
+        transitions.enter(instrument, InstrumentState.CLOSED);
+        bulkCancels.sweep(instrument, EndReason.INSTRUMENT_REMOVED);
         units.remove(instrument);
-        events.removed(command, instrument, sweeps.untold());
+        events.removed(command, instrument, bulkCancels.unnotified());
         directory.freeName(command, NameKind.INSTRUMENT, instrument.id());
-        sweeps.tell();
+        bulkCancels.notifyOwners();
         return Reason.NONE;
     }
 }

@@ -32,7 +32,7 @@ public final class PolicyCommands {
     private final EngineState state;
     private final ExtensionCalls extensions;
     private final PolicyFaults faults;
-    private final StateTransitions calls;
+    private final StateTransitions transitions;
     private final MarketPublisher events;
     private final Reserves reserves;
     private final Scheduler scheduler;
@@ -42,7 +42,7 @@ public final class PolicyCommands {
     public PolicyCommands(
         final EngineState state,
         final Scheduler scheduler,
-        final StateTransitions calls,
+        final StateTransitions transitions,
         final Reserves reserves,
         final MarketPublisher events,
         final ExtensionCalls extensions) {
@@ -51,7 +51,7 @@ public final class PolicyCommands {
         this.reserves = reserves;
         this.state = state;
         this.faults = state.policyFaults();
-        this.calls = calls;
+        this.transitions = transitions;
         this.events = events;
         scheduler.on(Step.UPDATE_RESERVES, (none, job) -> updateNextReserve(job));
         scheduler.on(Step.HALT_FOR_POLICY, (instrument, frame) -> {
@@ -105,7 +105,7 @@ public final class PolicyCommands {
     }
 
     /** Publishes each policy failure to the operator session, and halts the instruments with unsettled trades. */
-    public void tell() {
+    public void publishFailures() {
         for (int row = 0; row < faults.count(); row++) {
             for (final PolicyKind kind : KINDS) {
                 if (faults.failed(row, kind)) {
@@ -124,7 +124,7 @@ public final class PolicyCommands {
             state.work().taskOf(instrument).append(Step.HALT_FOR_POLICY);
         } else if (instrument != null && !instrument.isRemoved()
             && InstrumentStates.isMove(instrument.state(), InstrumentState.HALTED)) {
-            calls.enter(instrument, InstrumentState.HALTED);
+            transitions.enter(instrument, InstrumentState.HALTED);
             events.stateChanged(instrument, StateReason.POLICY, null);
         }
     }

@@ -50,10 +50,6 @@ public abstract class CacheLineTable {
         UnsafeApi.putInt(at(row) + offset, value);
     }
 
-    final int capacity() {
-        return capacity;
-    }
-
     /** Makes room for at least this many rows. */
     final void grow(final int rows) {
         while (capacity < rows) {

@@ -15,7 +15,7 @@ public final class Instrument {
     private final int id;
     private final Book book;
     private final Stops stops;
-    private final PeggedOrders followers;
+    private final PeggedOrders pegged;
     private final Breaker breaker = new Breaker();
     private Filters filters;
     private Grid ticks;
@@ -43,14 +43,14 @@ public final class Instrument {
         final InstrumentState state,
         final Book book,
         final Stops stops,
-        final PeggedOrders followers) {
+        final PeggedOrders pegged) {
         this.slot = slot;
         this.id = id;
         filters(filters);
         state(state);
         this.book = book;
         this.stops = stops;
-        this.followers = followers;
+        this.pegged = pegged;
     }
 
     /**
@@ -137,7 +137,7 @@ public final class Instrument {
 
     /** {@return its pegged orders that move with the market} */
     public PeggedOrders followers() {
-        return followers;
+        return pegged;
     }
 
     /** {@return whether it has a paused task, so that nothing else may change it or its book (WRK-2)} */

@@ -53,9 +53,9 @@ public final class Orders {
      * @param order the order's slot.
      * @return the peak of an iceberg, else the whole open quantity.
      */
-    public long tip(final int order) {
+    public long peak(final int order) {
         return slab.isAnyOf(order, OrderSlab.SPECIAL) && specials.get(order, SpecialTerms.DISPLAY) > 0
-            ? specials.get(order, SpecialTerms.TIP)
+            ? specials.get(order, SpecialTerms.PEAK)
             : slab.leaves(order);
     }
 

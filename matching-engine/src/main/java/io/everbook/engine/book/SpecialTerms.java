@@ -15,7 +15,7 @@ public final class SpecialTerms {
     /** Word: the display quantity, or {@link #NONE} if the whole order is displayed. */
     public static final int DISPLAY = 1;
     /** Word: the current peak of an iceberg. */
-    public static final int TIP = 2;
+    public static final int PEAK = 2;
     /** Word: how much must fill at once. */
     public static final int MIN_QUANTITY = 3;
     /** Word: when it expires, inclusive; 0: never. */

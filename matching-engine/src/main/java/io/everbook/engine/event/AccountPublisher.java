@@ -16,7 +16,6 @@ import io.everbook.protocol.SessionChangedEncoder;
  */
 public final class AccountPublisher {
     private final EventFrame frame;
-    private final AccessPublisher acknowledgements;
     private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();
     private final AccountDefinedEncoder defined = new AccountDefinedEncoder();
     private final AccountChangedEncoder changed = new AccountChangedEncoder();
@@ -26,12 +25,6 @@ public final class AccountPublisher {
     /** Creates the publisher. All its events are terminal responses. */
     public AccountPublisher(final EventFrame frame) {
         this.frame = frame;
-        acknowledgements = new AccessPublisher(frame);
-    }
-
-    /** CommandAccepted, the response to CloseAccount. */
-    public void closed(final IncomingCommand command) {
-        acknowledgements.accepted(command);
     }
 
     /** AccountDefined: a new account is enabled. */

@@ -55,7 +55,7 @@ public final class MarketPublisher {
             .reason(reason)
             .pad2(0);
         if (command == null) {
-            tellOperator(changed.header());
+            publishToOperator(changed.header());
         } else {
             frame.response(changed.header(), command.session());
         }
@@ -112,7 +112,7 @@ public final class MarketPublisher {
             .imbalance(price.imbalance())
             .instrument(instrument.id())
             .pad1(0);
-        tellOperator(uncrossed.header());
+        publishToOperator(uncrossed.header());
     }
 
     /** IndicativePrice, to the operator: what an auction would trade at now (AUC-3). */
@@ -123,7 +123,7 @@ public final class MarketPublisher {
             .imbalance(price.imbalance())
             .instrument(instrument.id())
             .pad1(0);
-        tellOperator(indicative.header());
+        publishToOperator(indicative.header());
     }
 
     /** PolicyFailed, to the operator; a long name is cut to what the schema has room for. */
@@ -134,7 +134,7 @@ public final class MarketPublisher {
             .policy(policy)
             .pad1((short) 0)
             .pad2(0);
-        tellOperator(policyFailed.header());
+        publishToOperator(policyFailed.header());
     }
 
     /** PolicyChanged: the named policy is in force. */
@@ -149,7 +149,7 @@ public final class MarketPublisher {
         frame.response(policyChanged.header(), command.session());
     }
 
-    private void tellOperator(final EventHeaderEncoder header) {
+    private void publishToOperator(final EventHeaderEncoder header) {
         final Session operator = state.sessions().find(Operator.SESSION);
         frame.event(header, operator);
     }

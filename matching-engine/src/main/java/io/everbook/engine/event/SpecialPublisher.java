@@ -120,7 +120,7 @@ public final class SpecialPublisher {
             .orderId(state.orderId(order))
             .displayId(displayId)
             .price(slab.price(order))
-            .quantity(state.orders().tip(order))
+            .quantity(state.orders().peak(order))
             .instrument(state.instruments().at(slab.instrument(order)).id())
             .side(side(order))
             .pad1((short) 0)

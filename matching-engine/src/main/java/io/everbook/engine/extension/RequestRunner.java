@@ -22,7 +22,7 @@ public final class RequestRunner {
     private final EngineState state;
     private final Requests requests;
     private final RequestedOrders orders;
-    private final BulkCancellations sweeps;
+    private final BulkCancellations bulkCancels;
     private final Activations activations;
     private final Scheduler scheduler;
 
@@ -31,13 +31,13 @@ public final class RequestRunner {
         final EngineState state,
         final Requests requests,
         final RequestedOrders orders,
-        final BulkCancellations sweeps,
+        final BulkCancellations bulkCancels,
         final Activations activations,
         final Scheduler scheduler) {
         this.state = state;
         this.requests = requests;
         this.orders = orders;
-        this.sweeps = sweeps;
+        this.bulkCancels = bulkCancels;
         this.activations = activations;
         this.scheduler = scheduler;
         scheduler.on(Step.APPLY_PRICES, this::applyNextPrice);
@@ -70,8 +70,8 @@ public final class RequestRunner {
     private void cancel(final Request request) {
         final int key = state.accounts().keyOf(request.account);
         if (key != Accounts.NONE) {
-            sweeps.sweepAccount(key, request.instrument, request.reason, 0);
-            sweeps.tell();
+            bulkCancels.sweepAccount(key, request.instrument, request.reason, 0);
+            bulkCancels.notifyOwners();
         }
     }
 

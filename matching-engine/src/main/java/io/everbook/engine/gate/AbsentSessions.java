@@ -25,7 +25,7 @@ public final class AbsentSessions {
     private static final long COLD_START_GRACE_NS = 60_000_000_000L;
 
     private final EngineState state;
-    private final BulkCancellations sweeps;
+    private final BulkCancellations bulkCancels;
     private final AccountPublisher publisher;
     private final SetDeadMansSwitchDecoder decoder = new SetDeadMansSwitchDecoder();
     private final GatewayRemarkDecoder remark = new GatewayRemarkDecoder();
@@ -35,9 +35,9 @@ public final class AbsentSessions {
 
     /** Creates the handler. */
     public AbsentSessions(
-        final EngineState state, final BulkCancellations sweeps, final AccountPublisher publisher) {
+        final EngineState state, final BulkCancellations bulkCancels, final AccountPublisher publisher) {
         this.state = state;
-        this.sweeps = sweeps;
+        this.bulkCancels = bulkCancels;
         this.publisher = publisher;
     }
 
@@ -74,24 +74,24 @@ public final class AbsentSessions {
 
     private void finishDismissal() {
         state.access().changed();
-        sweeps.tell();
+        bulkCancels.notifyOwners();
     }
 
     /** Unbinds the sessions that were logged on from a connection. */
     void disconnected(final long connection, final CloseReason reason) {
         state.sessions().forEachOfConnection(connection, reason == CloseReason.TIMEOUT ? onTimedOut : onClosed);
-        sweeps.tell();
+        bulkCancels.notifyOwners();
     }
 
     private void unbind(final Session session, final boolean timedOut) {
         session.connection(0);
-        leave(session, timedOut && !session.isHeardSince(state.termSequence()));
+        leave(session, timedOut && !session.isActiveSince(state.termSequence()));
     }
 
     private void leave(final Session session, final boolean afterColdStart) {
         final DisconnectPolicy policy = session.disconnectPolicy();
         if (policy == DisconnectPolicy.CANCEL && !afterColdStart) {
-            sweeps.sweep(session, EndReason.DISCONNECTED);
+            bulkCancels.sweep(session, EndReason.DISCONNECTED);
         } else if (policy != DisconnectPolicy.KEEP) {
             final long graceNs = Math.max(session.graceNs(), afterColdStart ? COLD_START_GRACE_NS : 0);
             wait(session, DueTimes.after(state.timeNs(), graceNs));
@@ -104,7 +104,7 @@ public final class AbsentSessions {
      */
     public void reopened() {
         state.sessions().forEachInGrace(onReopened);
-        sweeps.tell();
+        bulkCancels.notifyOwners();
     }
 
     private void restartGrace(final Session session) {
@@ -127,8 +127,8 @@ public final class AbsentSessions {
     /** The session has not come back in time: its orders end (COD-1). */
     public void graceEnded(final Session session) {
         wait(session, 0);
-        sweeps.sweep(session, EndReason.DISCONNECTED);
-        sweeps.tell();
+        bulkCancels.sweep(session, EndReason.DISCONNECTED);
+        bulkCancels.notifyOwners();
     }
 
     /** Begins the countdown again, or ends it with a timeout of 0 (DMS-1). */
@@ -173,7 +173,7 @@ public final class AbsentSessions {
     /** The switch was not set again in time: the session's orders end (DMS-1). */
     public void countdownEnded(final Session session) {
         countDown(session, 0);
-        sweeps.sweep(session, EndReason.DEAD_MANS_SWITCH);
-        sweeps.tell();
+        bulkCancels.sweep(session, EndReason.DEAD_MANS_SWITCH);
+        bulkCancels.notifyOwners();
     }
 }

@@ -23,7 +23,7 @@ import org.agrona.DirectBuffer;
  * the exchange disabled, or relax a throttle that the exchange set.
  */
 public final class Authority {
-    private static final int NOBODY = 0;
+    private static final int NO_PARTICIPANT = 0;
 
     private final EngineState state;
     private final MassCancelling massCancelling;
@@ -93,7 +93,7 @@ public final class Authority {
 
     /** Account 0 belongs to no participant: it means the fee account, or all accounts. */
     private Reason reachAnyAccount(final IncomingCommand command, final int everywhere, final int id) {
-        return id == 0 ? reach(command, everywhere, NOBODY) : reachAccount(command, everywhere, id);
+        return id == 0 ? reach(command, everywhere, NO_PARTICIPANT) : reachAccount(command, everywhere, id);
     }
 
     private Reason reachAccount(final IncomingCommand command, final int everywhere, final int id) {

@@ -16,7 +16,7 @@ import io.everbook.protocol.TransferDecoder;
  * Records which key sent an administrative command, and holds the command for approval if it requires dual control.
  */
 public final class DualControlCheck {
-    private static final String NOBODY = "";
+    private static final String NO_PERSON = "";
 
     private final EngineState state;
     private final Keys keys;
@@ -33,7 +33,7 @@ public final class DualControlCheck {
     }
 
     /** {@return why a command is not carried out: the fault found before, or that it lacks a person; else NONE} */
-    public Reason judge(final IncomingCommand command, final Reason fault) {
+    public Reason check(final IncomingCommand command, final Reason fault) {
         final ParticipantKey key = keys.find(state.connections().keyOf(command.connection()));
         final boolean takesTwo = fault == Reason.NONE && isRequired(command)
             && command.session().hasAnyOf(Role.MARKET_OPS | Role.SYSTEM);
@@ -43,7 +43,7 @@ public final class DualControlCheck {
         if (takesTwo) {
             return approveOrPropose(command, key);
         }
-        publisher.attributed(command, key, NOBODY);
+        publisher.attributed(command, key, NO_PERSON);
         return fault;
     }
 
@@ -66,7 +66,7 @@ public final class DualControlCheck {
             publisher.attributed(command, key, first.name());
             return Reason.NONE;
         }
-        publisher.attributed(command, key, NOBODY);
+        publisher.attributed(command, key, NO_PERSON);
         return approvals.propose(key.id(), content, state.timeNs()) ? Reason.AWAITS_APPROVAL : Reason.TOO_MANY;
     }
 }

@@ -140,7 +140,7 @@ final class ListingView implements Listing {
 
         @Override
         public long quantity() {
-            return state.orders().tip(current());
+            return state.orders().peak(current());
         }
 
         private int current() {

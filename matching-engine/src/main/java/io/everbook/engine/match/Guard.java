@@ -45,5 +45,5 @@ public interface Guard {
      * @param maker slot of the order that rests.
      * @return what follows.
      */
-    Verdict judge(Instrument instrument, int aggressor, int maker);
+    Verdict check(Instrument instrument, int aggressor, int maker);
 }

@@ -51,7 +51,7 @@ final class LevelShares {
             }
             makers[count] = order;
             generations[count] = slab.generation(order);
-            shown[count] = orders.tip(order);
+            shown[count] = orders.peak(order);
             total = total + shown[count] < 0 ? Long.MAX_VALUE : total + shown[count];
             count++;
             order = side.orderAfter(order);

@@ -38,7 +38,7 @@ public final class Liquidity {
     private long limitKey;
     private long owner;
     private Own own;
-    private boolean judged;
+    private boolean riskChecked;
     private boolean upperBound;
     private long wanted;
     private long lowest;
@@ -100,7 +100,7 @@ public final class Liquidity {
         next = this.side.best();
         ended = false;
         readsLeft = budget.isLimited() ? MAX_READS : Long.MAX_VALUE;
-        judged = false;
+        riskChecked = false;
         upperBound = false;
         if (hasBreaker()) {
             lowest = instrument.breaker().lowest(instrument.rules(), timeNs);
@@ -115,8 +115,8 @@ public final class Liquidity {
      * @param most the largest quantity that the taker would trade.
      * @return this.
      */
-    public Liquidity judged(final long most) {
-        judged = true;
+    public Liquidity riskChecked(final long most) {
+        riskChecked = true;
         wanted = most;
         return this;
     }
@@ -166,7 +166,7 @@ public final class Liquidity {
         level = next;
         next = side.worseThan(level);
         price = side.price(level);
-        final boolean all = !judged && (own == Own.COUNT || own == Own.DECREMENT);
+        final boolean all = !riskChecked && (own == Own.COUNT || own == Own.DECREMENT);
         quantity = all ? side.quantity(level) : quantityOneByOne(needed);
         if (hasBreaker() && quantity > 0 && (own != Own.DECREMENT || hasOthers())) {
             if (Breaker.isBreach(instrument.rules(), lowest, highest, price)) {
@@ -225,29 +225,29 @@ public final class Liquidity {
     /** In the order in which they would trade: peaks, then reserves, then what is hidden. */
     private long quantityOneByOne(final long needed) {
         final boolean isFifo = instrument.rules().allocation() == Allocation.FIFO;
-        long tips = 0;
+        long peaks = 0;
         long reserves = 0;
         int order = side.firstOrder(level);
         while (order != OrderSlab.NONE && !slab.isAnyOf(order, OrderSlab.HIDDEN)) {
-            if (isFifo && isEnough(tips, needed)) {
-                return tips;
+            if (isFifo && isEnough(peaks, needed)) {
+                return peaks;
             }
             if (isEnd(order)) {
                 ended = true;
-                return isFifo || upperBound ? tips : 0;
+                return isFifo || upperBound ? peaks : 0;
             }
             if (counts(order)) {
-                final long tip = orders.tip(order);
-                tips = sum(tips, tip);
-                reserves = sum(reserves, slab.leaves(order) - tip);
+                final long peak = orders.peak(order);
+                peaks = sum(peaks, peak);
+                reserves = sum(reserves, slab.leaves(order) - peak);
             }
             order = side.orderAfter(order);
         }
-        return quantityOfHidden(order, sum(tips, reserves), needed);
+        return quantityOfHidden(order, sum(peaks, reserves), needed);
     }
 
     private boolean isEnough(final long counted, final long needed) {
-        return counted > needed && (!judged || wanted == 0);
+        return counted > needed && (!riskChecked || wanted == 0);
     }
 
     private long quantityOfHidden(final int first, final long shown, final long needed) {
@@ -272,7 +272,7 @@ public final class Liquidity {
         if (own != Own.COUNT && owners.ownerOf(order) == owner) {
             return own == Own.END;
         }
-        if (!judged || wanted == 0) {
+        if (!riskChecked || wanted == 0) {
             return false;
         }
         final long taken = Math.min(wanted, slab.leaves(order));

@@ -128,9 +128,9 @@ public final class Matcher {
         }
         while (slab.leaves(aggressor) > 0 && opposite.isReachedBy(limitKey) && !budget.isSpent()) {
             final int maker = opposite.bestOrder();
-            final Guard.Verdict verdict = guarded ? guard.judge(instrument, aggressor, maker) : Guard.Verdict.TRADE;
+            final Guard.Verdict verdict = guarded ? guard.check(instrument, aggressor, maker) : Guard.Verdict.TRADE;
             if (verdict == Guard.Verdict.TRADE) {
-                if (!trade(instrument, book, aggressor, maker, orders.tip(maker), true)) {
+                if (!trade(instrument, book, aggressor, maker, orders.peak(maker), true)) {
                     return false;
                 }
             } else if (verdict != Guard.Verdict.AGAIN) {
@@ -156,11 +156,11 @@ public final class Matcher {
             final int own = shared && guarded ? firstOwn(opposite, aggressor) : OrderSlab.NONE;
             shared = shared && (own != OrderSlab.NONE || isShared(opposite, aggressor));
             final int maker = own == OrderSlab.NONE ? opposite.bestOrder() : own;
-            final Guard.Verdict verdict = guarded ? guard.judge(instrument, aggressor, maker) : Guard.Verdict.TRADE;
+            final Guard.Verdict verdict = guarded ? guard.check(instrument, aggressor, maker) : Guard.Verdict.TRADE;
             if (verdict == Guard.Verdict.TRADE) {
                 if (!(shared
                     ? tradeShares(instrument, book, aggressor)
-                    : trade(instrument, book, aggressor, maker, orders.tip(maker), true))) {
+                    : trade(instrument, book, aggressor, maker, orders.peak(maker), true))) {
                     return false;
                 }
             } else if (verdict != Guard.Verdict.AGAIN) {
@@ -207,7 +207,7 @@ public final class Matcher {
         for (int i = 0; i < shares.count() && slab.leaves(aggressor) > 0; i++) {
             if (shares.isThere(i)) {
                 final int maker = shares.maker(i);
-                final long most = byShare ? shares.share(i) : orders.tip(maker);
+                final long most = byShare ? shares.share(i) : orders.peak(maker);
                 if (most > 0 && !trade(instrument, book, aggressor, maker, most, false)) {
                     return false;
                 }

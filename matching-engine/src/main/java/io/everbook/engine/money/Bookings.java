@@ -142,7 +142,7 @@ final class Bookings {
                 state.accounts().switchOff(key, true);
             }
             cancellations.sweepAccount(key);
-            cancellations.tell();
+            cancellations.notifyOwners();
         }
     }
 }

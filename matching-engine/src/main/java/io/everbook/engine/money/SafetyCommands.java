@@ -57,7 +57,7 @@ final class SafetyCommands {
     void mark(final IncomingCommand command) {
         mark.wrap(command.buffer(), command.bodyOffset(), MarkSafeDecoder.BLOCK_LENGTH, command.version());
         if (mark.generation() != Epoch.generation(state.epoch()) || mark.sequence() >= state.sequence()
-            || safe.level() == SafetyLevel.STANDBY && mark.standby() != state.succession().heir()) {
+            || safe.level() == SafetyLevel.STANDBY && mark.standby() != state.succession().designatedStandby()) {
             return;
         }
         if (mark.sequence() > safe.sequence()) {

@@ -46,10 +46,10 @@ public final class Activations {
     private final PendingWork work;
     private final Scheduler scheduler;
     private final OrderRun run;
-    private final OrderCloser ending;
+    private final OrderCloser closer;
     private final SpecialPublisher events;
-    private final StateTransitions calls;
-    private final PreTradeRiskCheck cover;
+    private final StateTransitions transitions;
+    private final PreTradeRiskCheck riskCheck;
     private final ReduceOnlyOrders reductions;
 
     /** Creates the component, which runs triggered orders like any other. */
@@ -57,10 +57,10 @@ public final class Activations {
         final EngineState state,
         final Scheduler scheduler,
         final OrderRun run,
-        final OrderCloser ending,
+        final OrderCloser closer,
         final SpecialPublisher events,
-        final StateTransitions calls,
-        final PreTradeRiskCheck cover,
+        final StateTransitions transitions,
+        final PreTradeRiskCheck riskCheck,
         final ReduceOnlyOrders reductions) {
         this.state = state;
         this.slab = state.slab();
@@ -68,10 +68,10 @@ public final class Activations {
         this.work = state.work();
         this.scheduler = scheduler;
         this.run = run;
-        this.ending = ending;
+        this.closer = closer;
         this.events = events;
-        this.calls = calls;
-        this.cover = cover;
+        this.transitions = transitions;
+        this.riskCheck = riskCheck;
         this.reductions = reductions;
         scheduler.on(Step.ACTIVATE, this::advance);
     }
@@ -100,23 +100,23 @@ public final class Activations {
     }
 
     private void advance(final Instrument instrument, final Frame frame) {
-        final TriggeredOrderQueue elections = work.task().elections();
+        final TriggeredOrderQueue triggered = work.task().elections();
         if (reductions.trimNext(instrument)) {
             return;
         }
-        if (elections.hasUntested()) {
-            testTrade(instrument.stops().on(frame.getInt(TRIGGER)), frame, elections);
-        } else if (elections.hasNext()) {
-            activateNext(instrument, frame, elections);
+        if (triggered.hasUntested()) {
+            testTrade(instrument.stops().on(frame.getInt(TRIGGER)), frame, triggered);
+        } else if (triggered.hasNext()) {
+            activateNext(instrument, frame, triggered);
         } else {
-            elections.reset();
+            triggered.reset();
             work.task().pop();
         }
     }
 
     /** Starts one trailing stop, or triggers one stop, or finds that the oldest untested trade does neither. */
-    private void testTrade(final Stops stops, final Frame frame, final TriggeredOrderQueue elections) {
-        final long price = elections.untestedPrice();
+    private void testTrade(final Stops stops, final Frame frame, final TriggeredOrderQueue triggered) {
+        final long price = triggered.untestedPrice();
         state.budget().spend(Budget.EVENT);
         if (stops.startTrail(price)) {
             state.budget().spend(TRAILING_SURCHARGE);
@@ -126,24 +126,24 @@ public final class Activations {
         final int fixed = stops.takeFixed(price);
         final int order = fixed == OrderSlab.NONE ? stops.takeTrailing(price, state.has(Feature.VENUE_RULES)) : fixed;
         if (order == OrderSlab.NONE) {
-            elections.endTest();
+            triggered.endTest();
             frame.set(TRIGGER, 0);
         } else {
             state.budget().spend(order == fixed ? 0 : TRAILING_SURCHARGE);
-            elections.elect(state.orderId(order), trigger(order, price), specials.get(order, SpecialTerms.ENTRY));
+            triggered.elect(state.orderId(order), trigger(order, price), specials.get(order, SpecialTerms.ENTRY));
         }
     }
 
-    private void activateNext(final Instrument instrument, final Frame frame, final TriggeredOrderQueue elections) {
-        final long price = elections.nextPrice();
-        final int order = state.findOrder(elections.next());
+    private void activateNext(final Instrument instrument, final Frame frame, final TriggeredOrderQueue triggered) {
+        final long price = triggered.nextPrice();
+        final int order = state.findOrder(triggered.next());
         state.budget().spend(Budget.EVENT);
         if (order == OrderSlab.NONE || slab.isAnyOf(order, OrderSlab.WITHDRAWN)) {
             return;
         }
         if (frame.get(ACTIVATED) >= instrument.rules().electionCap() && instrument.isMatching()) {
             frame.set(IS_CASCADE, true);
-            calls.open(instrument, StateReason.STOP_CASCADE);
+            transitions.open(instrument, StateReason.STOP_CASCADE);
         }
         if (frame.is(IS_CASCADE) && price != NONE) {
             instrument.stops().add(order);
@@ -158,13 +158,13 @@ public final class Activations {
         events.triggered(order, price);
         final int type = (int) specials.get(order, SpecialTerms.TYPE);
         if (price == NONE) {
-            ending.lists().role(order, ending.lists().isInList(order) ? OrderLists.OCO : OrderLists.NO_ROLE);
+            closer.lists().role(order, closer.lists().isInList(order) ? OrderLists.OCO : OrderLists.NO_ROLE);
             if (OrderTerms.isStop(type)) {
                 arm(instrument, order);
                 return;
             }
         } else {
-            ending.endPartner(order);
+            closer.endPartner(order);
         }
         final long trigger = trigger(order, price);
         convert(instrument, order);
@@ -190,10 +190,10 @@ public final class Activations {
     }
 
     private void arm(final Instrument instrument, final int order) {
-        if (cover.admits(instrument, order, NONE)) {
+        if (riskCheck.admits(instrument, order, NONE)) {
             instrument.stops().add(order);
         } else {
-            ending.cancel(order, cover.refusal(instrument));
+            closer.cancel(order, riskCheck.refusal(instrument));
         }
     }
 
@@ -202,13 +202,13 @@ public final class Activations {
         if (slab.isAnyOf(order, OrderSlab.PARKED)) {
             limitAtProtection(instrument, order, price);
             events.triggered(order, price);
-            ending.endPartner(order);
+            closer.endPartner(order);
             convert(instrument, order);
-            if (cover.admits(instrument, order, price)) {
+            if (riskCheck.admits(instrument, order, price)) {
                 run.rest(instrument, order);
                 reductions.trim();
             } else {
-                ending.cancel(order, cover.refusal(instrument));
+                closer.cancel(order, riskCheck.refusal(instrument));
             }
         }
     }
@@ -221,9 +221,9 @@ public final class Activations {
 
     private void enter(final Instrument instrument, final int order, final long trigger) {
         if (!instrument.isCollecting() && isRefused(instrument, order)) {
-            ending.cancel(order, EndReason.WRONG_STATE);
-        } else if (!cover.admits(instrument, order, trigger)) {
-            ending.cancel(order, cover.refusal(instrument));
+            closer.cancel(order, EndReason.WRONG_STATE);
+        } else if (!riskCheck.admits(instrument, order, trigger)) {
+            closer.cancel(order, riskCheck.refusal(instrument));
         } else if (instrument.isCollecting()) {
             run.rest(instrument, order);
         } else {

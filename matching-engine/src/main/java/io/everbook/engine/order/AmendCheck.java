@@ -27,17 +27,17 @@ final class AmendCheck {
     private final OrderSlab slab;
     private final OrderLists lists;
     private final Matcher matcher;
-    private final PreTradeRiskCheck cover;
+    private final PreTradeRiskCheck riskCheck;
     private final SizeCheck sizes;
 
-    AmendCheck(final EngineState state, final Matcher matcher, final PreTradeRiskCheck cover) {
+    AmendCheck(final EngineState state, final Matcher matcher, final PreTradeRiskCheck riskCheck) {
         this.state = state;
         this.orders = state.orders();
         this.slab = orders.slab();
         this.lists = new OrderLists(orders);
         this.matcher = matcher;
-        this.cover = cover;
-        this.sizes = new SizeCheck(state, cover.amounts());
+        this.riskCheck = riskCheck;
+        this.sizes = new SizeCheck(state, riskCheck.amounts());
     }
 
     Reason fault(final Session session, final Instrument instrument, final int order, final Amendment to) {
@@ -59,13 +59,13 @@ final class AmendCheck {
             reason = filtersFault(instrument, order, to);
         }
         if (reason == Reason.NONE && (state.ledger().policy() != null || instrument.isCleared())) {
-            reason = cover.amendFault(instrument, order, to);
+            reason = riskCheck.amendFault(instrument, order, to);
         }
         return reason == Reason.NONE ? bookFault(instrument, order, to) : reason;
     }
 
     void confirm(final Instrument instrument) {
-        cover.confirm(instrument);
+        riskCheck.confirm(instrument);
     }
 
     private Reason clientIdFault(final Session session, final int order, final Amendment to) {

@@ -40,7 +40,7 @@ public final class AmountQuantity {
         final int mode = terms.selfTrade == OrderTerms.NONE ? session.selfTradePrevention() : (int) terms.selfTrade;
         liquidity.begin(instrument, terms.side, OrderRun.bandKey(instrument, terms.side),
             guard.ownerOf(session, terms.accountKey), own(mode), state.timeNs());
-        guard.judged(liquidity, instrument, state.accounts().idOf(terms.accountKey), terms.side, OrderSlab.NONE,
+        guard.riskChecked(liquidity, instrument, state.accounts().idOf(terms.accountKey), terms.side, OrderSlab.NONE,
             Long.MAX_VALUE);
         long total = 0;
         long amount = spendable(instrument, terms);

@@ -33,40 +33,40 @@ public final class EntryCheck {
     private final Orders orders;
     private final OrderSlab slab;
     private final Matcher matcher;
-    private final PreTradeRiskCheck cover;
+    private final PreTradeRiskCheck riskCheck;
     private final SizeCheck sizes;
     private final ReduceOnlyOrders reductions;
     private final ClientIds clientIds;
     private final PegPrices pegs;
     private final DiskShortage disks;
-    private final boolean judged;
+    private final boolean riskChecked;
 
     /** Creates the check. It uses the matcher only to test whether an order would trade. */
     public EntryCheck(
         final EngineState state,
         final Matcher matcher,
-        final PreTradeRiskCheck cover,
+        final PreTradeRiskCheck riskCheck,
         final ReduceOnlyOrders reductions,
         final ClientIds clientIds) {
         this.state = state;
         this.orders = state.orders();
         this.slab = orders.slab();
         this.matcher = matcher;
-        this.cover = cover;
-        this.sizes = new SizeCheck(state, cover.amounts());
+        this.riskCheck = riskCheck;
+        this.sizes = new SizeCheck(state, riskCheck.amounts());
         this.reductions = reductions;
         this.clientIds = clientIds;
         this.pegs = new PegPrices(orders);
         this.disks = state.siteVersions().disks();
-        this.judged = state.ledger().policy() != null;
+        this.riskChecked = state.ledger().policy() != null;
     }
 
-    boolean tellIfRepeat(final IncomingCommand command, final OrderTerms terms) {
-        return clientIds.tellIfRepeat(command, terms);
+    boolean publishIfRepeat(final IncomingCommand command, final OrderTerms terms) {
+        return clientIds.publishIfRepeat(command, terms);
     }
 
     void confirm(final Instrument instrument) {
-        cover.confirm(instrument);
+        riskCheck.confirm(instrument);
     }
 
     boolean hasRoomFor(final int count) {
@@ -76,7 +76,7 @@ public final class EntryCheck {
     /** Whether a NewOrder is a valid limit order to which no optional check applies. If not, the full checks decide. */
     boolean passesAtOnce(final Session session, final Instrument instrument, final OrderTerms terms) {
         final InstrumentRules rules = instrument.rules();
-        return !judged && !instrument.isCleared() && terms.type == OrderTerms.LIMIT && terms.price != NONE
+        return !riskChecked && !instrument.isCleared() && terms.type == OrderTerms.LIMIT && terms.price != NONE
             && (terms.execInst | rules.entryBand() | rules.maxOpenOrders() | rules.minNotional()) == 0
             && instrument.state() == InstrumentState.CONTINUOUS && !InstrumentStates.isForAuction(terms)
             && session.clientIds() == null && !session.isThrottled() && !state.work().blocks(instrument)
@@ -133,13 +133,13 @@ public final class EntryCheck {
         if (reason == Reason.NONE && session.isThrottled()) {
             reason = throttleFault(session, terms);
         }
-        return reason == Reason.NONE && (judged || instrument.isCleared())
+        return reason == Reason.NONE && (riskChecked || instrument.isCleared())
             ? riskFault(session, instrument, terms) : reason;
     }
 
     private Reason riskFault(final Session session, final Instrument instrument, final OrderTerms terms) {
         return reductions.isCrowded(instrument, terms)
-            ? Reason.TOO_MANY_OPEN_ORDERS : cover.entryFault(session, instrument, terms);
+            ? Reason.TOO_MANY_OPEN_ORDERS : riskCheck.entryFault(session, instrument, terms);
     }
 
     /** Finds the account: the one named, or else the session's own. */
@@ -151,7 +151,7 @@ public final class EntryCheck {
                 return Reason.UNKNOWN_ACCOUNT;
             }
         }
-        if (terms.accountKey == 0 && judged) {
+        if (terms.accountKey == 0 && riskChecked) {
             return Reason.UNKNOWN_ACCOUNT;
         }
         return terms.accountKey == 0 || state.accounts().isEnabled(terms.accountKey)
@@ -215,7 +215,7 @@ public final class EntryCheck {
 
     /** Rounds where the sender cannot know the tick that it will come to. */
     private Reason peg(final Instrument instrument, final OrderTerms terms) {
-        pegs.look(instrument, terms.follows());
+        pegs.readBestPrices(instrument, terms.follows());
         terms.pegLimit = terms.price;
         terms.price = pegs.price(terms.side, terms.pegPrice, terms.pegOffset, terms.pegLimit);
         if (terms.price == NONE) {

@@ -65,7 +65,7 @@ public final class ListEntry {
         legs[1].decode(decoder.leg2(), decoder.account());
         legs[2].decode(decoder.leg3(), decoder.account());
         for (int i = 0; i < count; i++) {
-            if (check.tellIfRepeat(command, legs[i])) {
+            if (check.publishIfRepeat(command, legs[i])) {
                 return Reason.DUPLICATE_CLIENT_ORDER_ID;
             }
         }

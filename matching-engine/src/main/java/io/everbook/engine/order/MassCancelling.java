@@ -25,14 +25,14 @@ public final class MassCancelling {
     private static final int BOTH_SIDES = Side.NULL_VAL.value();
 
     private final EngineState state;
-    private final OrderCloser ending;
+    private final OrderCloser closer;
     private final DefinitionPublisher totals;
     private final MassCancelDecoder decoder = new MassCancelDecoder();
 
     /** Creates the handler. */
-    public MassCancelling(final EngineState state, final OrderCloser ending, final DefinitionPublisher totals) {
+    public MassCancelling(final EngineState state, final OrderCloser closer, final DefinitionPublisher totals) {
         this.state = state;
-        this.ending = ending;
+        this.closer = closer;
         this.totals = totals;
     }
 
@@ -67,7 +67,7 @@ public final class MassCancelling {
                 frozen++;
             } else {
                 cancelled++;
-                ending.cancel(order, EndReason.MASS_CANCEL);
+                closer.cancel(order, EndReason.MASS_CANCEL);
             }
             final long done = state.has(Feature.BOUNDED_WORK) ? state.nextExecutionId() - firstEvent : cancelled;
             if (done >= MOST || frozen == MOST) {

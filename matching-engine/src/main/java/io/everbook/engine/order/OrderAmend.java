@@ -33,9 +33,9 @@ public final class OrderAmend {
     private final OrderFinder finder;
     private final AmendCheck check;
     private final Reserves reserves;
-    private final OrderCloser ending;
+    private final OrderCloser closer;
     private final OrderRun run;
-    private final TradeHandler desk;
+    private final TradeHandler tradeHandler;
     private final Activations activations;
     private final EventPublisher publisher;
     private final SpecialPublisher specialEvents;
@@ -47,10 +47,10 @@ public final class OrderAmend {
     public OrderAmend(
         final EngineState state,
         final OrderFinder finder,
-        final PreTradeRiskCheck cover,
-        final OrderCloser ending,
+        final PreTradeRiskCheck riskCheck,
+        final OrderCloser closer,
         final OrderRun run,
-        final TradeHandler desk,
+        final TradeHandler tradeHandler,
         final Activations activations,
         final EventPublisher publisher,
         final SpecialPublisher specialEvents) {
@@ -59,11 +59,11 @@ public final class OrderAmend {
         this.slab = orders.slab();
         this.specials = orders.specials();
         this.finder = finder;
-        this.check = new AmendCheck(state, run.matcher(), cover);
-        this.reserves = cover.reserves();
-        this.ending = ending;
+        this.check = new AmendCheck(state, run.matcher(), riskCheck);
+        this.reserves = riskCheck.reserves();
+        this.closer = closer;
         this.run = run;
-        this.desk = desk;
+        this.tradeHandler = tradeHandler;
         this.activations = activations;
         this.publisher = publisher;
         this.specialEvents = specialEvents;
@@ -99,7 +99,7 @@ public final class OrderAmend {
         final Reason reason = check.fault(command.session(), instrument, order, to);
         if (reason == Reason.NONE) {
             if (to.quantity <= slab.executed(order)) {
-                ending.respond(order, EndReason.AMENDED_BELOW_EXECUTED);
+                closer.respond(order, EndReason.AMENDED_BELOW_EXECUTED);
             } else {
                 check.confirm(instrument);
                 change(command, instrument, order);
@@ -112,19 +112,19 @@ public final class OrderAmend {
     private void change(final IncomingCommand command, final Instrument instrument, final int order) {
         command.orderId(state.orderId(order));
         if (to.renames()) {
-            ending.rename(order, to.clientIdHigh, to.clientIdLow);
+            closer.rename(order, to.clientIdHigh, to.clientIdLow);
         }
         slab.timeInForce(order, to.timeInForce);
         if (slab.isAnyOf(order, OrderSlab.PARKED)) {
             changeParked(instrument, order);
-            tell(command, order, !to.stopChanges, true);
+            publishAmended(command, order, !to.stopChanges, true);
             changePartner(command, instrument, order);
         } else if (to.priceChanges || to.grows) {
             reenter(command, instrument, order);
         } else {
             changeTerms(order);
-            desk.lower(instrument, order, to.quantity);
-            tell(command, order, true, true);
+            tradeHandler.lower(instrument, order, to.quantity);
+            publishAmended(command, order, true, true);
             changePartner(command, instrument, order);
         }
     }
@@ -140,7 +140,7 @@ public final class OrderAmend {
             instrument.book().unpark(order);
             instrument.book().park(order);
         }
-        if (OrderTerms.isStop(to.type) && ending.lists().role(order) != OrderLists.PENDING) {
+        if (OrderTerms.isStop(to.type) && closer.lists().role(order) != OrderLists.PENDING) {
             instrument.stops().add(order);
         }
     }
@@ -175,7 +175,7 @@ public final class OrderAmend {
         if (specials.has(order, SpecialTerms.FOLLOWS | SpecialTerms.REDUCES)) {
             renewEntry(instrument, order);
         }
-        tell(command, order, false, true);
+        publishAmended(command, order, false, true);
         changePartner(command, instrument, order);
         if (instrument.isMatching()) {
             run.run(instrument, order, OrderTerms.NONE);
@@ -195,20 +195,20 @@ public final class OrderAmend {
     /** Both orders of a pair have the same quantity (OCO-1). */
     private void changePartner(final IncomingCommand command, final Instrument instrument, final int order) {
         final int partner =
-            slab.isAnyOf(order, OrderSlab.SPECIAL) ? ending.lists().partner(order) : OrderSlab.NONE;
+            slab.isAnyOf(order, OrderSlab.SPECIAL) ? closer.lists().partner(order) : OrderSlab.NONE;
         if (partner == OrderSlab.NONE || !to.quantityChanges) {
             return;
         }
         if (slab.isAnyOf(partner, OrderSlab.PARKED)) {
             instrument.book().change(partner, slab.price(partner), to.quantity);
-            tell(command, partner, true, false);
+            publishAmended(command, partner, true, false);
         } else if (keepsItsPlace(partner)) {
-            desk.lower(instrument, partner, to.quantity);
-            tell(command, partner, true, false);
+            tradeHandler.lower(instrument, partner, to.quantity);
+            publishAmended(command, partner, true, false);
         } else {
             instrument.book().remove(partner);
             slab.terms(partner, slab.price(partner), to.quantity, to.quantity - slab.executed(partner));
-            tell(command, partner, false, false);
+            publishAmended(command, partner, false, false);
             run.rest(instrument, partner);
         }
     }
@@ -219,7 +219,7 @@ public final class OrderAmend {
         return to.quantity < before || to.quantity == before && state.has(Feature.UNCHANGED_LEGS_STAY);
     }
 
-    private void tell(
+    private void publishAmended(
         final IncomingCommand command, final int order, final boolean priorityKept, final boolean terminal) {
         reserves.reprice(order);
         publisher.amended(command, order, priorityKept, terminal);

@@ -10,12 +10,12 @@ import io.everbook.protocol.Reason;
  */
 public final class OrderCancel {
     private final OrderFinder finder;
-    private final OrderCloser ending;
+    private final OrderCloser closer;
 
     /** Creates the handler. */
-    public OrderCancel(final OrderFinder finder, final OrderCloser ending) {
+    public OrderCancel(final OrderFinder finder, final OrderCloser closer) {
         this.finder = finder;
-        this.ending = ending;
+        this.closer = closer;
     }
 
     /** Cancels the order that the command names, if that is the sender's own. */
@@ -23,7 +23,7 @@ public final class OrderCancel {
         final int order = finder.find(command);
         final Reason reason = finder.fault(command, order);
         if (reason == Reason.NONE) {
-            ending.respond(order, EndReason.REQUESTED);
+            closer.respond(order, EndReason.REQUESTED);
         }
         return reason;
     }

@@ -100,7 +100,7 @@ public final class OrderEntry {
     }
 
     private Reason enterTerms(final IncomingCommand command, final OrderTerms terms) {
-        if (check.tellIfRepeat(command, terms)) {
+        if (check.publishIfRepeat(command, terms)) {
             return Reason.DUPLICATE_CLIENT_ORDER_ID;
         }
         final Instrument instrument = state.instruments().find(command.instrument());

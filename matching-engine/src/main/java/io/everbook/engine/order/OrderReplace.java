@@ -23,7 +23,7 @@ public final class OrderReplace {
     private final OrderFinder finder;
     private final EntryCheck check;
     private final OrderEntry entry;
-    private final OrderCloser ending;
+    private final OrderCloser closer;
     private final SpecialPublisher events;
     private final CancelReplaceDecoder decoder = new CancelReplaceDecoder();
     private final NewSpecialOrderDecoder order = new NewSpecialOrderDecoder();
@@ -35,13 +35,13 @@ public final class OrderReplace {
         final OrderFinder finder,
         final EntryCheck check,
         final OrderEntry entry,
-        final OrderCloser ending,
+        final OrderCloser closer,
         final SpecialPublisher events) {
         this.state = state;
         this.finder = finder;
         this.check = check;
         this.entry = entry;
-        this.ending = ending;
+        this.closer = closer;
         this.events = events;
     }
 
@@ -50,7 +50,7 @@ public final class OrderReplace {
         decoder.wrap(command.buffer(), command.bodyOffset(), CancelReplaceDecoder.BLOCK_LENGTH, command.version());
         order.wrap(command.buffer(), command.bodyOffset(), NewSpecialOrderDecoder.BLOCK_LENGTH, command.version());
         terms.decode(order);
-        if (check.tellIfRepeat(command, terms)) {
+        if (check.publishIfRepeat(command, terms)) {
             return Reason.DUPLICATE_CLIENT_ORDER_ID;
         }
         final int old = finder.find(command.session(), decoder.origOrderId(), decoder.origClientOrderId().high(),
@@ -78,7 +78,7 @@ public final class OrderReplace {
 
     private void cancel(final IncomingCommand command, final Reason failure) {
         if (failure == Reason.NONE) {
-            ending.cancel(terms.replaced, EndReason.REPLACED);
+            closer.cancel(terms.replaced, EndReason.REPLACED);
         } else {
             events.cancelFailed(command, decoder, failure);
         }

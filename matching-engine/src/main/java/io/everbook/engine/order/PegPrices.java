@@ -29,7 +29,7 @@ final class PegPrices {
     }
 
     /** Reads the best prices. For repricing pegs, only displayed orders that are not such pegs count. */
-    void look(final Instrument at, final boolean forFollowers) {
+    void readBestPrices(final Instrument at, final boolean forFollowers) {
         instrument = at;
         bid = best(at.book().side(BUY), forFollowers);
         offer = best(at.book().opposite(BUY), forFollowers);

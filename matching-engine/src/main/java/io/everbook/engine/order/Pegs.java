@@ -33,8 +33,8 @@ public final class Pegs {
     private final OrderSlab slab;
     private final PegPrices prices;
     private final OrderRun run;
-    private final OrderCloser ending;
-    private final PreTradeRiskCheck cover;
+    private final OrderCloser closer;
+    private final PreTradeRiskCheck riskCheck;
     private final PendingWork work;
     private final Scheduler scheduler;
     private final SpecialPublisher events;
@@ -45,16 +45,16 @@ public final class Pegs {
     public Pegs(
         final EngineState state,
         final OrderRun run,
-        final OrderCloser ending,
-        final PreTradeRiskCheck cover,
+        final OrderCloser closer,
+        final PreTradeRiskCheck riskCheck,
         final Scheduler scheduler,
         final SpecialPublisher events) {
         this.state = state;
         this.slab = state.slab();
         this.prices = new PegPrices(state.orders());
         this.run = run;
-        this.ending = ending;
-        this.cover = cover;
+        this.closer = closer;
+        this.riskCheck = riskCheck;
         this.work = state.work();
         this.scheduler = scheduler;
         this.events = events;
@@ -118,14 +118,14 @@ public final class Pegs {
     }
 
     private boolean hasMoved(final Instrument instrument) {
-        prices.look(instrument, true);
+        prices.readBestPrices(instrument, true);
         state.budget().spend(instrument.followers().count());
         return !instrument.followers().areAt(prices.bid(), prices.offer());
     }
 
     private void settle(final Instrument instrument) {
         if (instrument.isMatching() && instrument.followers().count() > 0) {
-            prices.look(instrument, true);
+            prices.readBestPrices(instrument, true);
             instrument.followers().settle(prices.bid(), prices.offer());
         } else {
             instrument.followers().unsettle();
@@ -136,7 +136,7 @@ public final class Pegs {
         if (rests(order)) {
             final long target = prices.target(order);
             if (target == NONE) {
-                ending.cancel(order, EndReason.NO_REFERENCE);
+                closer.cancel(order, EndReason.NO_REFERENCE);
             } else if (isBetter(order, slab.price(order), target)) {
                 move(instrument, order, target);
             }
@@ -171,11 +171,11 @@ public final class Pegs {
         instrument.book().remove(order);
         slab.terms(order, price, slab.quantity(order), slab.leaves(order));
         events.restated(order, false);
-        if (cover.admits(instrument, order, NONE)) {
+        if (riskCheck.admits(instrument, order, NONE)) {
             work.task().push(Step.ACTIVATE);
             run.run(instrument, order, NONE);
         } else {
-            ending.cancel(order, cover.refusal(instrument));
+            closer.cancel(order, riskCheck.refusal(instrument));
         }
     }
 }

@@ -85,11 +85,11 @@ public final class PreTradeRiskCheck {
         }
         final int raised = faults.raised();
         isUnpriced = false;
-        final Reason reason = judgeEntry(session, instrument, terms);
+        final Reason reason = checkEntry(session, instrument, terms);
         return isUnpriced ? Reason.WORK_LIMIT : faults.raised() == raised ? reason : Reason.RISK_REFUSED;
     }
 
-    private Reason judgeEntry(final Session session, final Instrument instrument, final OrderTerms terms) {
+    private Reason checkEntry(final Session session, final Instrument instrument, final OrderTerms terms) {
         final int account = state.accounts().idOf(terms.accountKey);
         final long rates = OrderRates.of(state.ledger(), state.orderLimits(), account, instrument, terms.side);
         final long quantity = terms.isByAmount() ? amounts.quantity(session, instrument, terms) : terms.quantity;
@@ -120,11 +120,11 @@ public final class PreTradeRiskCheck {
             return extensionCheck.amendFault(instrument, order, to);
         }
         final int raised = faults.raised();
-        final Reason reason = judgeAmendment(instrument, order, to);
+        final Reason reason = checkAmendment(instrument, order, to);
         return faults.raised() == raised ? reason : Reason.RISK_REFUSED;
     }
 
-    private Reason judgeAmendment(final Instrument instrument, final int order, final Amendment to) {
+    private Reason checkAmendment(final Instrument instrument, final int order, final Amendment to) {
         final long open = to.quantity - slab.executed(order);
         if (open <= 0 || !to.priceChanges && !to.quantityChanges && !to.stopChanges) {
             return Reason.NONE;
@@ -282,7 +282,7 @@ public final class PreTradeRiskCheck {
             liquidity.countUpperBound();
         }
         long left = exposure.quantity();
-        guard.judged(liquidity, instrument, exposure.account(), side, order, left);
+        guard.riskChecked(liquidity, instrument, exposure.account(), side, order, left);
         long total = 0;
         while (left > 0 && liquidity.next(left)) {
             final long taken = Math.min(left, liquidity.quantity());

@@ -31,8 +31,8 @@ public final class QuoteEntry {
     private final EntryCheck check;
     private final OrderEntry entry;
     private final QuoteProtection protection;
-    private final PreTradeRiskCheck cover;
-    private final OrderCloser ending;
+    private final PreTradeRiskCheck riskCheck;
+    private final OrderCloser closer;
     private final Activations activations;
     private final EventPublisher orderEvents;
     private final QuotePublisher publisher;
@@ -48,8 +48,8 @@ public final class QuoteEntry {
         final EntryCheck check,
         final OrderEntry entry,
         final QuoteProtection protection,
-        final PreTradeRiskCheck cover,
-        final OrderCloser ending,
+        final PreTradeRiskCheck riskCheck,
+        final OrderCloser closer,
         final Activations activations,
         final EventPublisher orderEvents,
         final QuotePublisher publisher) {
@@ -57,8 +57,8 @@ public final class QuoteEntry {
         this.check = check;
         this.entry = entry;
         this.protection = protection;
-        this.cover = cover;
-        this.ending = ending;
+        this.riskCheck = riskCheck;
+        this.closer = closer;
         this.activations = activations;
         this.orderEvents = orderEvents;
         this.publisher = publisher;
@@ -212,12 +212,12 @@ public final class QuoteEntry {
 
     private void run(final Instrument instrument, final int order) {
         if (instrument.isFrozen()) {
-            ending.cancel(order, EndReason.WORK_LIMIT);
-        } else if (cover.admits(instrument, order, OrderTerms.NONE)) {
+            closer.cancel(order, EndReason.WORK_LIMIT);
+        } else if (riskCheck.admits(instrument, order, OrderTerms.NONE)) {
             entry.begin(instrument, order);
             activations.finish(instrument);
         } else {
-            ending.cancel(order, cover.refusal(instrument));
+            closer.cancel(order, riskCheck.refusal(instrument));
         }
     }
 }

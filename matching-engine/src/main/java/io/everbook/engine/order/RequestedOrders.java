@@ -25,10 +25,10 @@ import io.everbook.protocol.TimeInForce;
 public final class RequestedOrders {
     private final EngineState state;
     private final OrderEntry entry;
-    private final PreTradeRiskCheck cover;
+    private final PreTradeRiskCheck riskCheck;
     private final Activations activations;
     private final Clearing clearing;
-    private final OrderCloser ending;
+    private final OrderCloser closer;
     private final EventPublisher publisher;
     private final OrderTerms terms = OrderTerms.plain();
 
@@ -36,17 +36,17 @@ public final class RequestedOrders {
     public RequestedOrders(
         final EngineState state,
         final OrderEntry entry,
-        final PreTradeRiskCheck cover,
+        final PreTradeRiskCheck riskCheck,
         final Activations activations,
         final Clearing clearing,
-        final OrderCloser ending,
+        final OrderCloser closer,
         final EventPublisher publisher) {
         this.state = state;
         this.entry = entry;
-        this.cover = cover;
+        this.riskCheck = riskCheck;
         this.activations = activations;
         this.clearing = clearing;
-        this.ending = ending;
+        this.closer = closer;
         this.publisher = publisher;
     }
 
@@ -57,7 +57,7 @@ public final class RequestedOrders {
             entry.begin(request.instrument, order);
             activations.finish(request.instrument);
         } else {
-            ending.cancel(order, EndReason.INSUFFICIENT_BALANCE);
+            closer.cancel(order, EndReason.INSUFFICIENT_BALANCE);
         }
     }
 
@@ -71,23 +71,23 @@ public final class RequestedOrders {
             state.slab().fill(buy, request.quantity);
             state.slab().fill(sell, request.quantity);
             clearing.crossed(instrument, Liquidity.OFF_BOOK, buy, sell, request.price, request.quantity);
-            ending.free(buy);
-            ending.free(sell);
+            closer.free(buy);
+            closer.free(sell);
             activations.finish(instrument);
         } else {
             final EndReason reason = instrument.isCleared() ? EndReason.EXTENSION : EndReason.INSUFFICIENT_BALANCE;
-            ending.cancel(buy, reason);
-            ending.cancel(sell, reason);
+            closer.cancel(buy, reason);
+            closer.cancel(sell, reason);
         }
     }
 
     /** Postings and trades since the request may have used the money. */
     private boolean isFunded(final Instrument instrument, final int order) {
         if (instrument.isCleared()) {
-            cover.reserves().update(order);
+            riskCheck.reserves().update(order);
             return true;
         }
-        return cover.admits(instrument, order, OrderTerms.NONE);
+        return riskCheck.admits(instrument, order, OrderTerms.NONE);
     }
 
     private int accept(final Request request, final int account, final Side side, final TimeInForce timeInForce) {

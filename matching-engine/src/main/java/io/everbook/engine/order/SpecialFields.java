@@ -12,7 +12,7 @@ import io.everbook.protocol.TimeInForce;
 final class SpecialFields {
     private static final long NONE = OrderTerms.NONE;
     private static final int MAX_TRAILING = 9_999;
-    private static final int MAX_TIPS = 1_000;
+    private static final int MAX_PEAKS = 1_000;
     private static final int GTD = TimeInForce.GTD.value();
     private static final int FOK = TimeInForce.FOK.value();
     private static final int IOC = TimeInForce.IOC.value();
@@ -51,7 +51,7 @@ final class SpecialFields {
     static boolean isDisplayValid(final long quantity, final long displayQuantity) {
         return displayQuantity == NONE
             || displayQuantity == 0
-            || displayQuantity > 0 && (quantity < 1 || (quantity - 1) / displayQuantity < MAX_TIPS);
+            || displayQuantity > 0 && (quantity < 1 || (quantity - 1) / displayQuantity < MAX_PEAKS);
     }
 
     private static boolean pricesFit(final OrderTerms terms) {

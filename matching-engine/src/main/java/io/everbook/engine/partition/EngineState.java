@@ -55,7 +55,7 @@ public class EngineState extends EngineCounters {
     private final SitePolicies sitePolicies = new SitePolicies();
     private final ExtensionStates extensions = new ExtensionStates();
     private final Access access = new Access();
-    private final GenerationHistory succession = new GenerationHistory();
+    private final GenerationHistory history = new GenerationHistory();
     private final DueTimes expiries = new DueTimes();
     private final DueTimes timers = new DueTimes();
     private final DueTimes indicatives = new DueTimes();
@@ -234,7 +234,7 @@ public class EngineState extends EngineCounters {
 
     /** {@return the designated standby and the ends of generations} */
     public GenerationHistory succession() {
-        return succession;
+        return history;
     }
 
     /** {@return null where an instrument is neither in an outage nor in a plan} */

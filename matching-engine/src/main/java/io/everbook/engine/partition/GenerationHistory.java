@@ -19,11 +19,11 @@ import java.util.function.LongSupplier;
  */
 public final class GenerationHistory {
     /** The value that means no site. */
-    public static final int NOBODY = -1;
+    public static final int NO_SITE = -1;
     private static final int ENDS_KEPT = 8;
 
     private final Deque<End> ends = new ArrayDeque<>();
-    private int heir = NOBODY;
+    private int designatedStandby = NO_SITE;
     private long namedAt;
     private int next;
     private int nextMembers;
@@ -42,8 +42,8 @@ public final class GenerationHistory {
     }
 
     /** {@return the standby with the right to be promoted} */
-    public int heir() {
-        return heir;
+    public int designatedStandby() {
+        return designatedStandby;
     }
 
     /** {@return the sequence at which the promotion right was assigned, or 0 if no site holds it} */
@@ -53,7 +53,7 @@ public final class GenerationHistory {
 
     /** Assigns the promotion right to a site. */
     public void name(final int site, final long sequence) {
-        heir = site;
+        designatedStandby = site;
         namedAt = sequence;
     }
 
@@ -68,7 +68,7 @@ public final class GenerationHistory {
     }
 
     /** Sets the target of a planned migration. */
-    public void handOver(final int generation, final int members) {
+    public void planMigration(final int generation, final int members) {
         next = generation;
         nextMembers = members;
     }
@@ -86,7 +86,7 @@ public final class GenerationHistory {
             ends.removeFirst();
         }
         ends.add(new End(generation, sequence, numbers));
-        handOver(0, 0);
+        planMigration(0, 0);
     }
 
     /** Whether any generation has ended. */
@@ -106,12 +106,12 @@ public final class GenerationHistory {
 
     /** Whether it is as at the beginning. */
     public boolean isEmpty() {
-        return !hasEnds() && heir == NOBODY && next == 0;
+        return !hasEnds() && designatedStandby == NO_SITE && next == 0;
     }
 
     /** Writes the complete state. */
     public void write(final LongConsumer out) {
-        write(out, heir, namedAt, next, nextMembers, ends.size());
+        write(out, designatedStandby, namedAt, next, nextMembers, ends.size());
         for (final End end : ends) {
             write(out, end.generation, end.sequence, end.numbers.length / 2);
             write(out, end.numbers);
@@ -126,7 +126,7 @@ public final class GenerationHistory {
 
     /** Reads what {@link #write(LongConsumer)} wrote, given the number of sessions. */
     public void read(final LongSupplier in, final int sessions) {
-        name(Words.within("the designated standby", in, NOBODY, Epoch.SITES - 1), in.getAsLong());
+        name(Words.within("the designated standby", in, NO_SITE, Epoch.SITES - 1), in.getAsLong());
         next = (int) in.getAsLong();
         nextMembers = (int) in.getAsLong();
         for (int left = Words.within("the ends of generations", in, 0, ENDS_KEPT); left > 0; left--) {

@@ -56,10 +56,10 @@ public final class Auctions {
     private final OrderSlab slab;
     private final SpecialTerms specials;
     private final PendingWork work;
-    private final TradeHandler desk;
-    private final OrderCloser ending;
+    private final TradeHandler tradeHandler;
+    private final OrderCloser closer;
     private final Activations activations;
-    private final BulkCancellations sweeps;
+    private final BulkCancellations bulkCancels;
     private final Clearing clearing;
     private final MarketPublisher events;
 
@@ -67,10 +67,10 @@ public final class Auctions {
     public Auctions(
         final EngineState state,
         final Scheduler scheduler,
-        final TradeHandler desk,
-        final OrderCloser ending,
+        final TradeHandler tradeHandler,
+        final OrderCloser closer,
         final Activations activations,
-        final BulkCancellations sweeps,
+        final BulkCancellations bulkCancels,
         final Clearing clearing,
         final MarketPublisher events,
         final ExtensionCalls extensions) {
@@ -79,10 +79,10 @@ public final class Auctions {
         this.slab = state.slab();
         this.work = state.work();
         this.specials = state.orders().specials();
-        this.desk = desk;
-        this.ending = ending;
+        this.tradeHandler = tradeHandler;
+        this.closer = closer;
         this.activations = activations;
-        this.sweeps = sweeps;
+        this.bulkCancels = bulkCancels;
         this.clearing = clearing;
         this.events = events;
         scheduler.on(Step.UNCROSS, this::advanceUncross);
@@ -133,7 +133,7 @@ public final class Auctions {
         }
         frame.set(NEXT_ORDER, order);
         if (!extensions.mayJoinUncross(instrument, state.accounts().idOf(account))) {
-            sweeps.sweepAccount(account, instrument, EndReason.INSUFFICIENT_BALANCE, SpecialTerms.REDUCES);
+            bulkCancels.sweepAccount(account, instrument, EndReason.INSUFFICIENT_BALANCE, SpecialTerms.REDUCES);
         }
     }
 
@@ -182,9 +182,9 @@ public final class Auctions {
         events.uncrossed(instrument, price());
         instrument.breaker().clear();
         work.task().push(Step.NOTIFY);
-        sweeps.pushSweep(EndReason.AUCTION_REMAINDER);
+        bulkCancels.pushSweep(EndReason.AUCTION_REMAINDER);
         if (price != NO_PRICE) {
-            desk.note(instrument, price);
+            tradeHandler.note(instrument, price);
             work.task().push(Step.UNCROSS).set(PRICE, price);
         }
     }
@@ -195,14 +195,14 @@ public final class Auctions {
         final LongQueue triggered = work.task().protectedSessions();
         if (buy != OrderSlab.NONE && sell != OrderSlab.NONE && clearing.prepare(instrument, TradeView.Kind.AUCTION,
             buy, sell, frame.get(PRICE), Math.min(slab.leaves(buy), slab.leaves(sell)))) {
-            desk.protection().hold(true);
+            tradeHandler.protection().hold(true);
             trade(instrument, buy, sell, frame.get(PRICE));
-            desk.protection().hold(false);
+            tradeHandler.protection().hold(false);
         } else if (triggered.isEmpty()) {
             work.task().pop();
         } else {
             state.budget().spend(1);
-            desk.protection().cancel(
+            tradeHandler.protection().cancel(
                 state.quotes().find((int) triggered.take(), instrument.slot()), EndReason.MARKET_MAKER_PROTECTION);
         }
     }
@@ -223,7 +223,7 @@ public final class Auctions {
         clearing.crossed(instrument, Liquidity.AUCTION, buy, sell, price, quantity);
         settle(buy);
         settle(sell);
-        desk.follow(instrument, buy, sell, quantity);
+        tradeHandler.follow(instrument, buy, sell, quantity);
         free(buy);
         free(sell);
     }
@@ -234,16 +234,16 @@ public final class Auctions {
      */
     private void settle(final int order) {
         if (slab.leaves(order) == 0) {
-            ending.takeOut(order);
-        } else if (desk.isIceberg(order)) {
-            specials.set(order, SpecialTerms.TIP,
-                Math.min(specials.get(order, SpecialTerms.TIP), slab.leaves(order)));
+            closer.takeOut(order);
+        } else if (tradeHandler.isIceberg(order)) {
+            specials.set(order, SpecialTerms.PEAK,
+                Math.min(specials.get(order, SpecialTerms.PEAK), slab.leaves(order)));
         }
     }
 
     private void free(final int order) {
         if (slab.leaves(order) == 0) {
-            ending.free(order);
+            closer.free(order);
         }
     }
 }

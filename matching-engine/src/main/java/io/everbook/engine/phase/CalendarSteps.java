@@ -24,20 +24,20 @@ public final class CalendarSteps {
     private final EngineState state;
     private final Calendars calendars;
     private final Phases phases;
-    private final StateTransitions calls;
-    private final BulkCancellations sweeps;
+    private final StateTransitions transitions;
+    private final BulkCancellations bulkCancels;
 
     /** Creates the component. */
     public CalendarSteps(
         final EngineState state,
         final Phases phases,
-        final StateTransitions calls,
-        final BulkCancellations sweeps) {
+        final StateTransitions transitions,
+        final BulkCancellations bulkCancels) {
         this.state = state;
         this.calendars = state.directory().calendars();
         this.phases = phases;
-        this.calls = calls;
-        this.sweeps = sweeps;
+        this.transitions = transitions;
+        this.bulkCancels = bulkCancels;
     }
 
     void onDue(final Instrument instrument) {
@@ -50,8 +50,8 @@ public final class CalendarSteps {
         final Assignment assignment = calendars.advance(instrument, state.timeNs());
         if (instrument.state() == InstrumentState.HALTED) {
             if (assignment.takeClose()) {
-                sweeps.sweep(instrument, EndReason.DAY_END);
-                sweeps.tell();
+                bulkCancels.sweep(instrument, EndReason.DAY_END);
+                bulkCancels.notifyOwners();
             }
             return;
         }
@@ -83,7 +83,7 @@ public final class CalendarSteps {
             assignment.request(now);
             if (isAuction) {
                 // The auction now belongs to the calendar, so a circuit breaker or a plan no longer ends it.
-                calls.enter(instrument, now);
+                transitions.enter(instrument, now);
             }
         } else {
             final InstrumentState next = towards(now, target);

@@ -28,7 +28,7 @@ public final class DueWork {
     private final DueTimes timers;
     private final DueTimes indicatives;
     private final Scheduler scheduler;
-    private final BulkCancellations sweeps;
+    private final BulkCancellations bulkCancels;
     private final Phases phases;
     private final ReopeningSteps steps;
     private final CalendarSteps calendars;
@@ -40,7 +40,7 @@ public final class DueWork {
     public DueWork(
         final EngineState state,
         final Scheduler scheduler,
-        final BulkCancellations sweeps,
+        final BulkCancellations bulkCancels,
         final Phases phases,
         final ReopeningSteps steps,
         final CalendarSteps calendars,
@@ -55,7 +55,7 @@ public final class DueWork {
         this.timers = state.timers();
         this.indicatives = state.indicatives();
         this.scheduler = scheduler;
-        this.sweeps = sweeps;
+        this.bulkCancels = bulkCancels;
         this.phases = phases;
         this.steps = steps;
         this.calendars = calendars;
@@ -115,7 +115,7 @@ public final class DueWork {
         if (!scheduler.runJobs() || !expire()) {
             return false;
         }
-        sweeps.tell();
+        bulkCancels.notifyOwners();
         while (nextTimerNs() <= state.timeNs() && !budget.isSpent()) {
             act(isIndicativeNext() ? indicatives.firstKey() : timers.firstKey());
             budget.spend(Budget.EVENT);
@@ -130,7 +130,7 @@ public final class DueWork {
 
     private boolean expire() {
         while (expiries.firstNs() < state.timeNs() && !budget.isSpent()) {
-            sweeps.add(state.findOrder(expiries.firstKey()), EndReason.GOOD_TILL_DATE);
+            bulkCancels.add(state.findOrder(expiries.firstKey()), EndReason.GOOD_TILL_DATE);
         }
         return expiries.firstNs() >= state.timeNs();
     }

@@ -17,7 +17,7 @@ public final class Generations {
     private final GenerationStartedDecoder started = new GenerationStartedDecoder();
     private final SiteDecreeDecoder decree = new SiteDecreeDecoder();
     private final EngineState state;
-    private final GenerationHistory succession;
+    private final GenerationHistory history;
     private final ReopeningCommands reopening;
     private final MoneyCommands money;
     private final EventFrame frame;
@@ -28,7 +28,7 @@ public final class Generations {
         this.money = money;
         this.frame = frame;
         this.state = state;
-        this.succession = state.succession();
+        this.history = state.succession();
         this.reopening = reopening;
     }
 
@@ -45,7 +45,7 @@ public final class Generations {
     private void started(final IncomingCommand command) {
         started.wrap(command.buffer(), command.bodyOffset(), GenerationStartedDecoder.BLOCK_LENGTH, command.version());
         if (started.generation() > generation() && started.generation() <= Epoch.GENERATION_MAX) {
-            succession.end(generation(), state.sequence() - 1, state.sessions(), frame::forEachNumberedEvent);
+            history.end(generation(), state.sequence() - 1, state.sessions(), frame::forEachNumberedEvent);
             endRight(started.planned() == 1);
             state.raiseEpoch(Epoch.of(started.generation(), 0));
             state.siteVersions().clear();
@@ -67,9 +67,10 @@ public final class Generations {
         if (decree.generation() == generation() && decree.target() >= 0 && decree.target() < Epoch.SITES) {
             switch (decree.kind()) {
                 case NAME_HEIR ->
-                    name(succession.heir() == GenerationHistory.NOBODY || succession.heir() == decree.site());
+                    name(history.designatedStandby() == GenerationHistory.NO_SITE
+                        || history.designatedStandby() == decree.site());
                 case FORCE_HEIR -> name(true);
-                case HAND_OVER -> handOver(Epoch.generationAfter(generation(), decree.target()));
+                case HAND_OVER -> planMigration(Epoch.generationAfter(generation(), decree.target()));
                 case OUTAGE -> reopening.outage();
                 default -> { }
             }
@@ -78,14 +79,14 @@ public final class Generations {
 
     /** A late or repeated control command finds that the promotion right was assigned again meanwhile. */
     private void name(final boolean may) {
-        if (may && decree.namedAt() == succession.namedAt()) {
-            succession.name(decree.target(), state.sequence());
+        if (may && decree.namedAt() == history.namedAt()) {
+            history.name(decree.target(), state.sequence());
         }
     }
 
-    private void handOver(final int next) {
+    private void planMigration(final int next) {
         if (next <= Epoch.GENERATION_MAX && (decree.members() >>> decree.target() & 1) != 0) {
-            succession.handOver(next, decree.members());
+            history.planMigration(next, decree.members());
             endRight(true);
         }
     }
@@ -96,7 +97,7 @@ public final class Generations {
      */
     private void endRight(final boolean isPlanned) {
         if (!isPlanned || !state.has(Feature.SAFE_MARK)) {
-            succession.name(GenerationHistory.NOBODY, 0);
+            history.name(GenerationHistory.NO_SITE, 0);
         }
     }
 

@@ -28,12 +28,12 @@ public final class Phases {
     private static final int REASON = NEXT_STATE + 1;
 
     private final EngineState state;
-    private final StateTransitions calls;
+    private final StateTransitions transitions;
     private final Auctions auctions;
     private final Scheduler scheduler;
-    private final BulkCancellations sweeps;
+    private final BulkCancellations bulkCancels;
     private final MarketPublisher events;
-    private final AccessPublisher answers;
+    private final AccessPublisher responses;
     private final ChangeInstrumentStateDecoder change = new ChangeInstrumentStateDecoder();
     private final ScheduleInstrumentStateDecoder schedule = new ScheduleInstrumentStateDecoder();
     /** The command of this record that still waits for its InstrumentStateChanged, or null. */
@@ -42,19 +42,19 @@ public final class Phases {
     /** Creates the component, which expires day orders and auction-only orders when an instrument closes. */
     public Phases(
         final EngineState state,
-        final StateTransitions calls,
+        final StateTransitions transitions,
         final Auctions auctions,
         final Scheduler scheduler,
-        final BulkCancellations sweeps,
+        final BulkCancellations bulkCancels,
         final MarketPublisher events,
-        final AccessPublisher answers) {
+        final AccessPublisher responses) {
         this.state = state;
-        this.calls = calls;
+        this.transitions = transitions;
         this.auctions = auctions;
         this.scheduler = scheduler;
-        this.sweeps = sweeps;
+        this.bulkCancels = bulkCancels;
         this.events = events;
-        this.answers = answers;
+        this.responses = responses;
         scheduler.on(Step.CHANGE_STATE, this::advanceMove);
         scheduler.on(Step.INDICATE, (instrument, frame) -> advanceIndication(instrument));
     }
@@ -75,7 +75,7 @@ public final class Phases {
         unanswered = command;
         move(instrument, change.state(), StateReason.OPERATOR);
         if (takeUnanswered() != null) {
-            answers.accepted(command);
+            responses.accepted(command);
         }
         return Reason.NONE;
     }
@@ -92,7 +92,7 @@ public final class Phases {
         if (atNs != 0 && atNs <= state.timeNs()) {
             return Reason.INVALID_FIELD;
         }
-        calls.schedule(instrument, atNs, atNs == 0 ? InstrumentState.NULL_VAL : schedule.state());
+        transitions.schedule(instrument, atNs, atNs == 0 ? InstrumentState.NULL_VAL : schedule.state());
         events.scheduled(command, instrument, schedule.state());
         return Reason.NONE;
     }
@@ -100,7 +100,7 @@ public final class Phases {
     /** Performs the scheduled transition, if it is allowed from the current state. */
     void moveScheduled(final Instrument instrument) {
         final InstrumentState next = instrument.scheduled();
-        calls.schedule(instrument, 0, InstrumentState.NULL_VAL);
+        transitions.schedule(instrument, 0, InstrumentState.NULL_VAL);
         if (!instrument.isRemoved() && InstrumentStates.isMove(instrument.state(), next)) {
             move(instrument, next, StateReason.SCHEDULED);
         }
@@ -121,16 +121,16 @@ public final class Phases {
         final Task task = state.work().task();
         task.pop();
         if (uncross && !auctions.mayUncross(instrument, frame)) {
-            calls.extend(instrument, next, takeUnanswered());
+            transitions.extend(instrument, next, takeUnanswered());
             return;
         }
-        calls.enter(instrument, next);
+        transitions.enter(instrument, next);
         events.stateChanged(instrument, StateReason.get((short) frame.get(REASON)), takeUnanswered());
         task.push(Step.ACTIVATE);
         if (next == InstrumentState.CLOSED) {
             task.push(Step.NOTIFY);
-            sweeps.pushSweep(EndReason.DAY_END);
-            sweeps.pushSweep(EndReason.AUCTION_REMAINDER);
+            bulkCancels.pushSweep(EndReason.DAY_END);
+            bulkCancels.pushSweep(EndReason.AUCTION_REMAINDER);
         }
         if (uncross) {
             auctions.pushUncross(instrument);
@@ -153,7 +153,7 @@ public final class Phases {
         if (auctions.find(instrument)) {
             state.work().task().pop();
             events.indicative(instrument, auctions.price());
-            calls.planIndicative(instrument);
+            transitions.planIndicative(instrument);
         }
     }
 }

@@ -32,10 +32,10 @@ public final class ReopeningSteps {
 
     private final EngineState state;
     private final ExtensionCalls extensions;
-    private final StateTransitions calls;
+    private final StateTransitions transitions;
     private final Auctions auctions;
     private final Scheduler scheduler;
-    private final BulkCancellations sweeps;
+    private final BulkCancellations bulkCancels;
     private final MarketPublisher events;
     private long countedAt;
     private int loggedOn;
@@ -43,18 +43,18 @@ public final class ReopeningSteps {
     /** Creates the component, which publishes each transition to the operator session and thus to market data. */
     public ReopeningSteps(
         final EngineState state,
-        final StateTransitions calls,
+        final StateTransitions transitions,
         final Auctions auctions,
         final Scheduler scheduler,
-        final BulkCancellations sweeps,
+        final BulkCancellations bulkCancels,
         final MarketPublisher events,
         final ExtensionCalls extensions) {
         this.extensions = extensions;
         this.state = state;
-        this.calls = calls;
+        this.transitions = transitions;
         this.auctions = auctions;
         this.scheduler = scheduler;
-        this.sweeps = sweeps;
+        this.bulkCancels = bulkCancels;
         this.events = events;
         scheduler.on(Step.CHECK_REOPENING, (instrument, frame) -> advanceCheck(instrument));
         scheduler.on(Step.REOPEN, this::advanceUncross);
@@ -80,7 +80,7 @@ public final class ReopeningSteps {
         } else if (state.reopening(instrument) != null) {
             enter(instrument, InstrumentState.HALTED, Reopening.WAITING);
         } else if (now == InstrumentState.CLOSING_AUCTION) {
-            calls.enter(instrument, InstrumentState.HALTED);
+            transitions.enter(instrument, InstrumentState.HALTED);
             events.stateChanged(instrument, StateReason.OUTAGE, null);
         } else if (instrument.isMatching() || instrument.isCollecting()
             || now != InstrumentState.HALTED && state.directory().calendars().of(instrument) != null) {
@@ -96,7 +96,7 @@ public final class ReopeningSteps {
             || !CalendarSteps.takesPrecedence(calendar.stateAt(state.timeNs()))) {
             return false;
         }
-        calls.enter(instrument, InstrumentState.OPENING_AUCTION);
+        transitions.enter(instrument, InstrumentState.OPENING_AUCTION);
         events.stateChanged(instrument, StateReason.REOPENING, null);
         return true;
     }
@@ -202,7 +202,7 @@ public final class ReopeningSteps {
         } else {
             enter(instrument, wanted, to);
             state.work().task().push(Step.NOTIFY);
-            sweeps.pushSweep(EndReason.AUCTION_REMAINDER);
+            bulkCancels.pushSweep(EndReason.AUCTION_REMAINDER);
         }
     }
 
@@ -210,13 +210,13 @@ public final class ReopeningSteps {
     private void enter(final Instrument instrument, final InstrumentState next, final Reopening at) {
         final InstrumentState scheduled = instrument.scheduled();
         final long scheduledNs = instrument.scheduledNs();
-        calls.enter(instrument, next);
+        transitions.enter(instrument, next);
         if (scheduled == InstrumentState.CLOSING_AUCTION || scheduled == InstrumentState.CLOSED) {
-            calls.schedule(instrument, scheduledNs, scheduled);
+            transitions.schedule(instrument, scheduledNs, scheduled);
         }
         final boolean isOutage = at.step() == Reopening.OUTAGE;
         state.reopening(instrument, !isOutage && at.step() == at.plan().size() - 1 ? null : at);
-        calls.planIndicative(instrument);
+        transitions.planIndicative(instrument);
         events.stateChanged(
             instrument, isOutage && next == InstrumentState.HALTED ? StateReason.OUTAGE : StateReason.REOPENING, null);
     }

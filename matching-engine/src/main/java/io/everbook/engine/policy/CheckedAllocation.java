@@ -13,7 +13,7 @@ import java.util.Arrays;
 final class CheckedAllocation implements AllocationPolicy {
     private AllocationPolicy policy;
     private final PolicyFaults faults;
-    private long[] tips = new long[16];
+    private long[] peaks = new long[16];
 
     CheckedAllocation(final AllocationPolicy policy, final PolicyFaults faults) {
         this.policy = policy;
@@ -41,7 +41,7 @@ final class CheckedAllocation implements AllocationPolicy {
             policy.allocate(quantity, lotSize, minAllocation, shown, count, shares);
             if (!isSound(quantity, lotSize, count, shares)) {
                 throw new EverbookException("the allocation policy returned an invalid allocation of " + quantity
-                    + " as " + text(shares, count) + " among orders that display " + text(tips, count)
+                    + " as " + text(shares, count) + " among orders that display " + text(peaks, count)
                     + ", with a lot size of " + lotSize);
             }
         } catch (final Exception ex) {
@@ -52,10 +52,10 @@ final class CheckedAllocation implements AllocationPolicy {
 
     /** Keeps a copy, because the policy can modify the array. */
     private void remember(final long[] shown, final int count) {
-        if (tips.length < count) {
-            tips = new long[shown.length];
+        if (peaks.length < count) {
+            peaks = new long[shown.length];
         }
-        System.arraycopy(shown, 0, tips, 0, count);
+        System.arraycopy(shown, 0, peaks, 0, count);
     }
 
     private static String text(final long[] values, final int count) {
@@ -67,7 +67,7 @@ final class CheckedAllocation implements AllocationPolicy {
         boolean sound = true;
         for (int i = 0; i < count && sound; i++) {
             final long share = shares[i];
-            sound = share >= 0 && share <= tips[i] && share <= left && (share % lotSize == 0 || share == tips[i]);
+            sound = share >= 0 && share <= peaks[i] && share <= left && (share % lotSize == 0 || share == peaks[i]);
             left -= share;
         }
         return sound;

@@ -18,13 +18,13 @@ import java.util.function.LongSupplier;
  */
 public final class CheckedRisk implements RiskPolicy {
     private RiskPolicy policy;
-    private boolean judgesTrades;
+    private boolean checksTrades;
     private final BalanceTable balances;
     private final PolicyFaults faults;
 
     CheckedRisk(final RiskPolicy policy, final BalanceTable balances, final PolicyFaults faults) {
         this.policy = policy;
-        judgesTrades = policy.judgesTrades();
+        checksTrades = policy.judgesTrades();
         this.balances = balances;
         this.faults = faults;
     }
@@ -37,7 +37,7 @@ public final class CheckedRisk implements RiskPolicy {
     /** Installs a policy that has not read its state yet. */
     void begin(final Function<Balances, RiskPolicy> next) {
         policy = next.apply(balances);
-        judgesTrades = policy.judgesTrades();
+        checksTrades = policy.judgesTrades();
     }
 
     /**
@@ -55,7 +55,7 @@ public final class CheckedRisk implements RiskPolicy {
             if (balances.hasOverflowed()) {
                 throw new ArithmeticException("the next risk policy overflows a balance");
             }
-            judgesTrades = next.judgesTrades();
+            checksTrades = next.judgesTrades();
             policy = next;
             balances.keep();
             return true;
@@ -116,7 +116,7 @@ public final class CheckedRisk implements RiskPolicy {
 
     @Override
     public boolean judgesTrades() {
-        return judgesTrades;
+        return checksTrades;
     }
 
     @Override

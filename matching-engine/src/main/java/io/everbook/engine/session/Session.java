@@ -332,15 +332,6 @@ public final class Session {
     }
 
     /**
-     * The sequence of its last logon.
-     *
-     * @return 0 before the first.
-     */
-    public long logonSequence() {
-        return logonSequence;
-    }
-
-    /**
      * Notes a logon.
      *
      * @param sequence the sequence of the command.
@@ -355,7 +346,7 @@ public final class Session {
      * @param sequence to look back to.
      * @return whether it has, after that sequence.
      */
-    public boolean isHeardSince(final long sequence) {
+    public boolean isActiveSince(final long sequence) {
         return Math.max(logonSequence, lastCommandNumber == 0 ? 0 : window.sequence(lastCommandNumber)) > sequence;
     }
 

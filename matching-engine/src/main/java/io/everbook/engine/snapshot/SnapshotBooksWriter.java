@@ -91,7 +91,7 @@ final class SnapshotBooksWriter {
             .state(instrument.state())
             .scheduled(instrument.scheduled())
             .removed((short) (instrument.isRemoved() ? 1 : 0));
-        hand(InstrumentRecordEncoder.BLOCK_LENGTH);
+        emit(InstrumentRecordEncoder.BLOCK_LENGTH);
         writeRules(instrument.rules());
         if (instrument.rules().breakerBand() > 0) {
             writeBreaker(instrument.breaker());
@@ -106,7 +106,7 @@ final class SnapshotBooksWriter {
     private void writeRules(final InstrumentRules rules) {
         new InstrumentRulesStateEncoder().wrapAndApplyHeader(blank(), 0, messageHeader);
         InstrumentRules.SETTINGS.encode(rules, buffer, MessageHeaderEncoder.ENCODED_LENGTH);
-        hand(InstrumentRulesStateEncoder.BLOCK_LENGTH);
+        emit(InstrumentRulesStateEncoder.BLOCK_LENGTH);
     }
 
     private void writeBreaker(final Breaker breaker) {
@@ -116,7 +116,7 @@ final class SnapshotBooksWriter {
                 .bucket(breaker.value(i, 0))
                 .lowest(breaker.value(i, 1))
                 .highest(breaker.value(i, 2));
-            hand(BreakerStateEncoder.BLOCK_LENGTH);
+            emit(BreakerStateEncoder.BLOCK_LENGTH);
         }
     }
 
@@ -140,7 +140,7 @@ final class SnapshotBooksWriter {
             .orderId(orderId)
             .live(order == OrderSlab.NONE ? 0 : 1)
             .reason(EndReason.get((short) reason));
-        hand(WithdrawnStateEncoder.BLOCK_LENGTH);
+        emit(WithdrawnStateEncoder.BLOCK_LENGTH);
         if (order != OrderSlab.NONE) {
             writeOrder(order);
         }
@@ -158,7 +158,7 @@ final class SnapshotBooksWriter {
             .account(slab.account(order))
             .traits(slab.traits(order));
         orderState.clientOrderId().high(slab.clientIdHigh(order)).low(slab.clientIdLow(order));
-        hand(OrderStateEncoder.BLOCK_LENGTH);
+        emit(OrderStateEncoder.BLOCK_LENGTH);
         if (slab.isAnyOf(order, OrderSlab.SPECIAL)) {
             writeSpecial(order);
         }
@@ -170,7 +170,7 @@ final class SnapshotBooksWriter {
         for (int word = 0; word < SpecialTerms.WORDS; word++) {
             buffer.putLong(block + word * Long.BYTES, specials.get(order, word), SpecialOrderStateEncoder.BYTE_ORDER);
         }
-        hand(SpecialOrderStateEncoder.BLOCK_LENGTH);
+        emit(SpecialOrderStateEncoder.BLOCK_LENGTH);
     }
 
     private static int ordersOf(final BookSide side) {
@@ -186,7 +186,7 @@ final class SnapshotBooksWriter {
         return buffer;
     }
 
-    private void hand(final int blockLength) {
+    private void emit(final int blockLength) {
         sink.record(buffer, 0, MessageHeaderEncoder.ENCODED_LENGTH + blockLength);
     }
 }

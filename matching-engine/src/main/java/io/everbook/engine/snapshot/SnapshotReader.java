@@ -40,7 +40,7 @@ public final class SnapshotReader {
     private final SessionStateDecoder session = new SessionStateDecoder();
     private final DecidedStateDecoder decided = new DecidedStateDecoder();
     private boolean policiesNamed;
-    private boolean policiesTold;
+    private boolean policiesRecorded;
     private boolean accessUsed;
     private boolean hasExtras;
     private boolean limitsRaised;
@@ -86,7 +86,7 @@ public final class SnapshotReader {
         if (policiesNamed) {
             state.policies().readNames(words);
         }
-        if (policiesTold) {
+        if (policiesRecorded) {
             state.sitePolicies().read(words);
         }
         if (accessUsed) {
@@ -132,12 +132,12 @@ public final class SnapshotReader {
         cursor.check(start.partition() == bounds.partition(), "it belongs to partition " + start.partition());
         cursor.check(start.sequence() >= 0 && start.nextExecutionId() >= 1, "a counter is out of range");
         policiesNamed = (start.logicVersion() & SnapshotWriter.POLICIES_NAMED) != 0;
-        policiesTold = (start.logicVersion() & SnapshotWriter.POLICIES_TOLD) != 0;
+        policiesRecorded = (start.logicVersion() & SnapshotWriter.POLICIES_RECORDED) != 0;
         accessUsed = (start.logicVersion() & SnapshotWriter.ACCESS) != 0;
         hasExtras = (start.logicVersion() & SnapshotWriter.EXTRAS) != 0;
         limitsRaised = (start.logicVersion() & SnapshotWriter.LIMITS) != 0;
         final int counted = start.logicVersion()
-            & ~(SnapshotWriter.POLICIES_NAMED | SnapshotWriter.POLICIES_TOLD | SnapshotWriter.ACCESS
+            & ~(SnapshotWriter.POLICIES_NAMED | SnapshotWriter.POLICIES_RECORDED | SnapshotWriter.ACCESS
             | SnapshotWriter.EXTRAS | SnapshotWriter.LIMITS);
         final int logicVersion = counted - EngineState.FIRST_LOGIC_VERSION + bounds.logicVersion();
         cursor.check(counted >= EngineState.FIRST_LOGIC_VERSION

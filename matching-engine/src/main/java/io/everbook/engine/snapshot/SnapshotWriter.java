@@ -28,7 +28,7 @@ public final class SnapshotWriter {
     /** This flag is stored with the logic version, so that a build that cannot read the names refuses the snapshot. */
     static final int POLICIES_NAMED = 1 << 16;
     /** The same for those that sites have. */
-    static final int POLICIES_TOLD = 1 << 17;
+    static final int POLICIES_RECORDED = 1 << 17;
     /** The same for keys, quotas and approvals. */
     static final int ACCESS = 1 << 18;
     /** The same for {@link Extras}. */
@@ -70,7 +70,7 @@ public final class SnapshotWriter {
         writeFreeSlots();
         writeDealings(words);
         new SnapshotEndEncoder().wrapAndApplyHeader(blank(), 0, messageHeader).fullHash(fullHash).chain(chain);
-        hand(SnapshotEndEncoder.BLOCK_LENGTH);
+        emit(SnapshotEndEncoder.BLOCK_LENGTH);
     }
 
     /** What orders and sessions refer to. */
@@ -117,14 +117,14 @@ public final class SnapshotWriter {
             .freeSlots(slab.free())
             .slotsUsed(slab.used())
             .logicVersion(state.countedLogicVersion() | (state.policies().areNamed() ? POLICIES_NAMED : 0)
-                | (state.sitePolicies().isEmpty() ? 0 : POLICIES_TOLD) | (state.access().isUsed() ? ACCESS : 0)
+                | (state.sitePolicies().isEmpty() ? 0 : POLICIES_RECORDED) | (state.access().isUsed() ? ACCESS : 0)
                 | (hasExtras ? EXTRAS : 0) | (state.areLimitsRaised() ? LIMITS : 0))
             .members(state.siteVersions().voting())
             .siteVersions(state.siteVersions().count())
             .withdrawn(state.withdrawn().count())
             .lastEntryNumber(state.lastEntryNumber())
             .lastDisplayNumber(state.lastDisplayNumber());
-        hand(SnapshotStartEncoder.BLOCK_LENGTH);
+        emit(SnapshotStartEncoder.BLOCK_LENGTH);
     }
 
     private void writeLimits(final Limits limits) {
@@ -135,7 +135,7 @@ public final class SnapshotWriter {
             .maxConnections(limits.connections())
             .maxInstruments(limits.instruments())
             .maxAccounts(limits.accounts());
-        hand(LimitsStateEncoder.BLOCK_LENGTH);
+        emit(LimitsStateEncoder.BLOCK_LENGTH);
     }
 
     private void writeSiteVersions(final SiteVersions sites) {
@@ -144,7 +144,7 @@ public final class SnapshotWriter {
             encoder.wrapAndApplyHeader(blank(), 0, messageHeader)
                 .member(sites.memberAt(i))
                 .maxLogicVersion(sites.versionAt(i));
-            hand(SiteVersionEncoder.BLOCK_LENGTH);
+            emit(SiteVersionEncoder.BLOCK_LENGTH);
         }
     }
 
@@ -152,7 +152,7 @@ public final class SnapshotWriter {
         final ParticipantStateEncoder encoder = new ParticipantStateEncoder();
         for (int i = 0; i < state.participants().count(); i++) {
             encoder.wrapAndApplyHeader(blank(), 0, messageHeader).participant(state.participants().at(i));
-            hand(ParticipantStateEncoder.BLOCK_LENGTH);
+            emit(ParticipantStateEncoder.BLOCK_LENGTH);
         }
     }
 
@@ -162,7 +162,7 @@ public final class SnapshotWriter {
             encoder.wrapAndApplyHeader(blank(), 0, messageHeader)
                 .connection(state.connections().idAt(i))
                 .participant(state.connections().participantAt(i));
-            hand(ConnectionStateEncoder.BLOCK_LENGTH);
+            emit(ConnectionStateEncoder.BLOCK_LENGTH);
         }
     }
 
@@ -187,7 +187,7 @@ public final class SnapshotWriter {
             .withdraw(session.hasAnyOf(Role.WITHDRAW))
             .enrol(session.hasAnyOf(Role.ENROL))
             .prices(session.hasAnyOf(Role.PRICES));
-        hand(SessionStateEncoder.BLOCK_LENGTH);
+        emit(SessionStateEncoder.BLOCK_LENGTH);
         for (long number = session.firstDecided(); number <= session.lastCommandNumber(); number++) {
             writeDecided(session.window(), number);
         }
@@ -199,14 +199,14 @@ public final class SnapshotWriter {
             .sequence(window.sequence(number))
             .orderId(window.orderId(number))
             .result(window.result(number));
-        hand(DecidedStateEncoder.BLOCK_LENGTH);
+        emit(DecidedStateEncoder.BLOCK_LENGTH);
     }
 
     private void writeFreeSlots() {
         final FreeSlotEncoder encoder = new FreeSlotEncoder();
         for (int slot = slab.firstFree(); slot != OrderSlab.NONE; slot = slab.freeAfter(slot)) {
             encoder.wrapAndApplyHeader(blank(), 0, messageHeader).slot(slot).generation(slab.generation(slot));
-            hand(FreeSlotEncoder.BLOCK_LENGTH);
+            emit(FreeSlotEncoder.BLOCK_LENGTH);
         }
     }
 
@@ -215,7 +215,7 @@ public final class SnapshotWriter {
         return buffer;
     }
 
-    private void hand(final int blockLength) {
+    private void emit(final int blockLength) {
         sink.record(buffer, 0, MessageHeaderEncoder.ENCODED_LENGTH + blockLength);
     }
 }

@@ -35,21 +35,21 @@ public final class BulkCancellations {
     private final PendingWork work;
     private final Budget budget;
     private final Scheduler scheduler;
-    private final OrderCloser ending;
+    private final OrderCloser closer;
     private final Reserves reserves;
-    private long toldAt;
-    private int toldInRecord;
+    private long notifiedAt;
+    private int notifiedInRecord;
 
     /** Registers the sweeps with the scheduler. */
     public BulkCancellations(
-        final EngineState state, final Scheduler scheduler, final OrderCloser ending, final Reserves reserves) {
+        final EngineState state, final Scheduler scheduler, final OrderCloser closer, final Reserves reserves) {
         this.state = state;
         this.orders = state.orders();
         this.slab = state.slab();
         this.work = state.work();
         this.budget = state.budget();
         this.scheduler = scheduler;
-        this.ending = ending;
+        this.closer = closer;
         this.reserves = reserves;
         scheduler.on(Step.SWEEP_BOOK, this::sweepBook);
         scheduler.on(Step.SWEEP_DEFERRED, (instrument, frame) -> sweepDeferred());
@@ -59,7 +59,7 @@ public final class BulkCancellations {
             job.is(IS_STARTED) ? orders.nextOfAccount(job.getInt(ORDER)) : orders.firstOfAccount(job.getInt(OWNER))));
         scheduler.on(Step.NOTIFY, (instrument, frame) -> {
             work.task().pop();
-            tell();
+            notifyOwners();
         });
     }
 
@@ -73,7 +73,7 @@ public final class BulkCancellations {
         if (work.isFrozen(order)) {
             work.defer(state.instrumentOf(order), state.orderId(order), reason.value());
         } else {
-            ending.takeOut(order);
+            closer.takeOut(order);
             orders.withdraw(order);
             reserves.update(order);
             state.withdrawn().add(state.orderId(order), reason.value());
@@ -81,13 +81,13 @@ public final class BulkCancellations {
     }
 
     /** Notifies as many owners as this record may, outside its budget, and returns how many orders have ended. */
-    public int tell() {
+    public int notifyOwners() {
         final WithdrawnOrders queue = state.withdrawn();
         final long leftBefore = budget.left();
-        toldInRecord = toldAt == state.sequence() ? toldInRecord : 0;
-        toldAt = state.sequence();
+        notifiedInRecord = notifiedAt == state.sequence() ? notifiedInRecord : 0;
+        notifiedAt = state.sequence();
         int ended = 0;
-        while (queue.count() > 0 && toldInRecord < MOST && mayEnd(state.findOrder(queue.firstOrder()))) {
+        while (queue.count() > 0 && notifiedInRecord < MOST && mayEnd(state.findOrder(queue.firstOrder()))) {
             ended += endFirst(queue) ? 1 : 0;
         }
         budget.refund(leftBefore - budget.left());
@@ -97,7 +97,7 @@ public final class BulkCancellations {
     /** A sweep keeps its position by a deactivated order, and closing one leg of a list cancels the others. */
     private boolean mayEnd(final int order) {
         return (work.job() == null || work.job().step() == Step.STEER_INSTRUMENTS)
-            && (order == NONE || !ending.hasDependants(order) || !state.instrumentOf(order).isFrozen());
+            && (order == NONE || !closer.hasDependants(order) || !state.instrumentOf(order).isFrozen());
     }
 
     private boolean endFirst(final WithdrawnOrders queue) {
@@ -108,22 +108,22 @@ public final class BulkCancellations {
         }
         queue.removeFirst();
         final int events = (int) (state.nextExecutionId() - firstEvent);
-        toldInRecord += budget.isLimited() ? Math.max(1, events) : Math.min(1, events);
+        notifiedInRecord += budget.isLimited() ? Math.max(1, events) : Math.min(1, events);
         return order != NONE;
     }
 
     /** {@return how many orders are left for later records; a lower bound while a sweep is unfinished} */
-    public int untold() {
-        final int may = toldAt == state.sequence() ? MOST - toldInRecord : MOST;
+    public int unnotified() {
+        final int may = notifiedAt == state.sequence() ? MOST - notifiedInRecord : MOST;
         return Math.max(0, state.withdrawn().count() - Math.max(0, may));
     }
 
     private void end(final int order, final EndReason reason) {
         if (reason == EndReason.DAY_END || reason == EndReason.GOOD_TILL_DATE
             || reason == EndReason.AUCTION_REMAINDER) {
-            ending.expire(order, reason);
+            closer.expire(order, reason);
         } else {
-            ending.cancel(order, reason);
+            closer.cancel(order, reason);
         }
     }
 

@@ -21,16 +21,16 @@ public final class ClientIds {
     private final OrderSlab slab;
     private final Sessions sessions;
     private final SpecialPublisher events;
-    private final AccessPublisher answers;
+    private final AccessPublisher responses;
     private final SetClientIdWindowDecoder decoder = new SetClientIdWindowDecoder();
 
     /** Creates the handler. */
-    public ClientIds(final EngineState state, final SpecialPublisher events, final AccessPublisher answers) {
+    public ClientIds(final EngineState state, final SpecialPublisher events, final AccessPublisher responses) {
         this.state = state;
         this.slab = state.slab();
         this.sessions = state.sessions();
         this.events = events;
-        this.answers = answers;
+        this.responses = responses;
     }
 
     /** Sets the size of the sender's window. */
@@ -40,7 +40,7 @@ public final class ClientIds {
             return Reason.INVALID_FIELD;
         }
         sessions.keepClientIds(command.session(), decoder.orders());
-        answers.accepted(command);
+        responses.accepted(command);
         return Reason.NONE;
     }
 
@@ -65,19 +65,19 @@ public final class ClientIds {
      * Checks whether a new order is a retry, and if so publishes the first order's state. This precedes all other
      * checks, because a reject for a market that has since closed would imply that the order never traded.
      */
-    public boolean tellIfRepeat(final IncomingCommand command, final OrderTerms terms) {
-        return command.session().clientIds() != null && (tellIfEnded(command, terms) || tellIfLive(
+    public boolean publishIfRepeat(final IncomingCommand command, final OrderTerms terms) {
+        return command.session().clientIds() != null && (publishIfClosed(command, terms) || publishIfLive(
             command, terms, state.orders().find(command.session().slot(), terms.clientIdHigh, terms.clientIdLow)));
     }
 
-    private boolean tellIfEnded(final IncomingCommand command, final OrderTerms terms) {
+    private boolean publishIfClosed(final IncomingCommand command, final OrderTerms terms) {
         final ClientIdWindow window = command.session().clientIds();
         final long named = window.find(terms.clientIdHigh, terms.clientIdLow);
         if (named == ClientIdWindow.NONE) {
             return false;
         }
         command.orderId(window.get(named, ClientIdWindow.ORDER_ID));
-        if (!tellIfLive(command, terms, state.findOrder(command.orderId()))) {
+        if (!publishIfLive(command, terms, state.findOrder(command.orderId()))) {
             final long row = window.newestOfOrder(named);
             events.repeated(command, terms, (int) window.get(row, ClientIdWindow.INSTRUMENT),
                 window.get(row, ClientIdWindow.EXECUTED), 0,
@@ -86,7 +86,7 @@ public final class ClientIds {
         return true;
     }
 
-    private boolean tellIfLive(final IncomingCommand command, final OrderTerms terms, final int order) {
+    private boolean publishIfLive(final IncomingCommand command, final OrderTerms terms, final int order) {
         if (order == OrderSlab.NONE) {
             return false;
         }

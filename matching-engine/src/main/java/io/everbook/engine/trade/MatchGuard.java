@@ -34,9 +34,9 @@ public final class MatchGuard implements Guard, Owners {
     private final Orders orders;
     private final OrderSlab slab;
     private final SpecialPublisher events;
-    private final OrderCloser ending;
-    private final TradeHandler desk;
-    private final StateTransitions calls;
+    private final OrderCloser closer;
+    private final TradeHandler tradeHandler;
+    private final StateTransitions transitions;
     private final Reserves reserves;
     private final RiskPolicy policy;
     /** A trade that the policy is asked about. */
@@ -48,9 +48,9 @@ public final class MatchGuard implements Guard, Owners {
     public MatchGuard(
         final EngineState state,
         final SpecialPublisher events,
-        final OrderCloser ending,
-        final TradeHandler desk,
-        final StateTransitions calls,
+        final OrderCloser closer,
+        final TradeHandler tradeHandler,
+        final StateTransitions transitions,
         final Reserves reserves,
         final ExtensionClearing extension) {
         this.extension = extension;
@@ -58,9 +58,9 @@ public final class MatchGuard implements Guard, Owners {
         this.orders = state.orders();
         this.slab = orders.slab();
         this.events = events;
-        this.ending = ending;
-        this.desk = desk;
-        this.calls = calls;
+        this.closer = closer;
+        this.tradeHandler = tradeHandler;
+        this.transitions = transitions;
         this.reserves = reserves;
         policy = state.ledger().policy();
         trade = new Exposure(state.fees(), state.open());
@@ -68,10 +68,10 @@ public final class MatchGuard implements Guard, Owners {
 
     /** Whether an aggressor's matches must be checked one by one. */
     boolean isNeeded(final Instrument instrument) {
-        return instrument.rules().breakerBand() > 0 || takerMode != NONE || judgesTrades() || instrument.isCleared();
+        return instrument.rules().breakerBand() > 0 || takerMode != NONE || checksTrades() || instrument.isCleared();
     }
 
-    private boolean judgesTrades() {
+    private boolean checksTrades() {
         return policy != null && policy.judgesTrades();
     }
 
@@ -93,21 +93,21 @@ public final class MatchGuard implements Guard, Owners {
     }
 
     /** Has what an aggressor would meet checked as well; the order is NONE while it is not entered. */
-    public Liquidity judged(
+    public Liquidity riskChecked(
         final Liquidity liquidity,
         final Instrument instrument,
         final int account,
         final int side,
         final int order,
         final long most) {
-        if (!judgesTrades() || instrument.isCleared()) {
+        if (!checksTrades() || instrument.isCleared()) {
             return liquidity;
         }
         trade.of(account, instrument, side, most);
         if (order != OrderSlab.NONE) {
             trade.of(order);
         }
-        return liquidity.judged(most);
+        return liquidity.riskChecked(most);
     }
 
     /** {@return the order's own self-trade mode, or else its session's, as a raw schema value} */
@@ -155,7 +155,7 @@ public final class MatchGuard implements Guard, Owners {
     }
 
     private boolean isRefused(final int aggressor, final int maker) {
-        if (!judgesTrades() || slab.leaves(aggressor) > askedFrom) {
+        if (!checksTrades() || slab.leaves(aggressor) > askedFrom) {
             return false;
         }
         final Instrument instrument = state.instruments().at(slab.instrument(aggressor));
@@ -164,7 +164,7 @@ public final class MatchGuard implements Guard, Owners {
     }
 
     private long quantityBetween(final int aggressor, final int maker) {
-        return Math.min(slab.leaves(aggressor), orders.tip(maker));
+        return Math.min(slab.leaves(aggressor), orders.peak(maker));
     }
 
     private int accountOf(final int order) {
@@ -177,31 +177,31 @@ public final class MatchGuard implements Guard, Owners {
     }
 
     @Override
-    public Verdict judge(final Instrument instrument, final int aggressor, final int maker) {
+    public Verdict check(final Instrument instrument, final int aggressor, final int maker) {
         if (isSelfTrade(aggressor, maker)) {
             return prevent(instrument, aggressor, maker, takerMode);
         }
         if (instrument.isCleared()) {
-            return judgeByExtension(instrument, aggressor, maker);
+            return checkByExtension(instrument, aggressor, maker);
         }
         if (isRefused(aggressor, maker)) {
-            ending.cancel(aggressor, EndReason.INSUFFICIENT_BALANCE);
+            closer.cancel(aggressor, EndReason.INSUFFICIENT_BALANCE);
             return Verdict.GONE;
         }
         return checkBreaker(instrument, maker);
     }
 
     /** Also settles the trade, so that a fault of the extension can still prevent it (EXT-6). */
-    private Verdict judgeByExtension(final Instrument instrument, final int aggressor, final int maker) {
+    private Verdict checkByExtension(final Instrument instrument, final int aggressor, final int maker) {
         final io.everbook.api.extension.Verdict result =
             extension.check(instrument, aggressor, maker, quantityBetween(aggressor, maker), 0, 0, 0);
         if (result != io.everbook.api.extension.Verdict.TRADE) {
-            ending.cancel(result.cancelsMaker() ? maker : aggressor, result.reason());
+            closer.cancel(result.cancelsMaker() ? maker : aggressor, result.reason());
             return result.cancelsMaker() ? Verdict.AGAIN : Verdict.GONE;
         }
         final Verdict verdict = checkBreaker(instrument, maker);
         if (verdict == Verdict.TRADE && !extension.settle(instrument)) {
-            ending.cancel(aggressor, EndReason.EXTENSION);
+            closer.cancel(aggressor, EndReason.EXTENSION);
             return Verdict.GONE;
         }
         return verdict;
@@ -210,7 +210,7 @@ public final class MatchGuard implements Guard, Owners {
     private Verdict checkBreaker(final Instrument instrument, final int maker) {
         final InstrumentRules rules = instrument.rules();
         if (rules.breakerBand() > 0 && isBreach(instrument, rules, slab.price(maker))) {
-            calls.open(instrument, StateReason.CIRCUIT_BREAKER);
+            transitions.open(instrument, StateReason.CIRCUIT_BREAKER);
             return Verdict.STOP;
         }
         return Verdict.TRADE;
@@ -228,10 +228,10 @@ public final class MatchGuard implements Guard, Owners {
         }
         events.prevented(instrument, aggressor, maker, 0, mode);
         if (mode != CANCEL_OLDEST) {
-            ending.cancel(aggressor, EndReason.SELF_TRADE);
+            closer.cancel(aggressor, EndReason.SELF_TRADE);
         }
         if (mode != CANCEL_NEWEST && isThere(maker)) {
-            ending.cancel(maker, EndReason.SELF_TRADE);
+            closer.cancel(maker, EndReason.SELF_TRADE);
         }
         return mode == CANCEL_OLDEST ? Verdict.AGAIN : Verdict.GONE;
     }
@@ -251,13 +251,13 @@ public final class MatchGuard implements Guard, Owners {
         events.prevented(instrument, aggressor, maker, quantity, DECREMENT);
         final boolean gone = slab.leaves(aggressor) == 0;
         if (gone) {
-            ending.leave(aggressor, EndReason.SELF_TRADE);
+            closer.leave(aggressor, EndReason.SELF_TRADE);
         }
         if (isThere(maker)) {
-            desk.takeOffTip(maker, quantity);
-            desk.showNext(instrument, maker);
+            tradeHandler.reducePeak(maker, quantity);
+            tradeHandler.showNext(instrument, maker);
             if (slab.leaves(maker) == 0) {
-                ending.leave(maker, EndReason.SELF_TRADE);
+                closer.leave(maker, EndReason.SELF_TRADE);
             }
         }
         return gone ? Verdict.GONE : Verdict.AGAIN;

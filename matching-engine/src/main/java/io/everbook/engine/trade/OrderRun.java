@@ -44,8 +44,8 @@ public final class OrderRun {
     private final MatchGuard guard;
     private final Liquidity liquidity;
     private final TrialRun trial;
-    private final TradeHandler desk;
-    private final OrderCloser ending;
+    private final TradeHandler tradeHandler;
+    private final OrderCloser closer;
     private final SpecialPublisher events;
     private final Reserves reserves;
     private final ReduceOnlyOrders reductions;
@@ -56,8 +56,8 @@ public final class OrderRun {
     public OrderRun(
         final EngineState state,
         final MatchGuard guard,
-        final TradeHandler desk,
-        final OrderCloser ending,
+        final TradeHandler tradeHandler,
+        final OrderCloser closer,
         final SpecialPublisher events,
         final Reserves reserves,
         final ReduceOnlyOrders reductions,
@@ -67,13 +67,13 @@ public final class OrderRun {
         this.slab = orders.slab();
         this.specials = orders.specials();
         this.guard = guard;
-        this.desk = desk;
-        this.ending = ending;
+        this.tradeHandler = tradeHandler;
+        this.closer = closer;
         this.events = events;
         this.reserves = reserves;
         this.reductions = reductions;
         faults = state.policyFaults();
-        matcher = new Matcher(orders, desk, guard, state.policies().allocation(), state.budget());
+        matcher = new Matcher(orders, tradeHandler, guard, state.policies().allocation(), state.budget());
         trial = new TrialRun(state, guard, extension);
         liquidity = new Liquidity(orders, guard, state.budget());
     }
@@ -125,7 +125,7 @@ public final class OrderRun {
         final EndReason kill = killReason(instrument, order, limitKey, atOnce);
         guard.begin(slab.leaves(order) - atOnce, guard.mode(order));
         if (kill != null) {
-            ending.expire(order, kill);
+            closer.expire(order, kill);
         } else if (matcher.match(instrument, order, limitKey, guard.isNeeded(instrument))) {
             settle(instrument, order, opposite, ownKey, limitKey);
         }
@@ -171,8 +171,8 @@ public final class OrderRun {
         final boolean hidden = specials.get(order, SpecialTerms.DISPLAY) == 0;
         if (hidden) {
             slab.set(order, OrderSlab.HIDDEN);
-        } else if (desk.isIceberg(order)) {
-            desk.renewTip(order);
+        } else if (tradeHandler.isIceberg(order)) {
+            tradeHandler.refreshPeak(order);
         }
         place(instrument, order);
         if (!hidden && !slab.isMarket(order)) {
@@ -182,7 +182,7 @@ public final class OrderRun {
 
     private void place(final Instrument instrument, final int order) {
         if (instrument.rules().allocation() == Allocation.TOP_PRO_RATA && state.has(Feature.VENUE_RULES)) {
-            desk.rank(instrument.book().side(slab.side(order)), order);
+            tradeHandler.rank(instrument.book().side(slab.side(order)), order);
         }
         instrument.book().rest(order);
     }
@@ -246,20 +246,21 @@ public final class OrderRun {
         }
         liquidity.begin(instrument, slab.side(order), limitKey, guard.ownerOf(order),
             MatchGuard.own(guard.mode(order)), state.taskTimeNs());
-        return guard.judged(liquidity, instrument, state.accounts().idOf(slab.account(order)), slab.side(order), order,
-            quantity).holds(quantity);
+        return guard.riskChecked(
+            liquidity, instrument, state.accounts().idOf(slab.account(order)), slab.side(order), order, quantity)
+            .holds(quantity);
     }
 
     private void settle(
         final Instrument instrument, final int order, final BookSide opposite, final long ownKey, final long limitKey) {
         if (slab.leaves(order) == 0) {
-            ending.free(order);
+            closer.free(order);
         } else if (instrument.isCollecting()) {
             settleAtBreaker(instrument, order, slab.timeInForce(order));
         } else if (opposite.isReachedBy(limitKey)) {
             interrupt(instrument, order, ownKey, limitKey);
         } else if (opposite.isReachedBy(ownKey)) {
-            ending.expire(order, EndReason.EXECUTION_BAND);
+            closer.expire(order, EndReason.EXECUTION_BAND);
         } else {
             leave(instrument, order, opposite, ownKey);
         }
@@ -269,11 +270,11 @@ public final class OrderRun {
     private void leave(final Instrument instrument, final int order, final BookSide opposite, final long ownKey) {
         final int timeInForce = slab.timeInForce(order);
         if (timeInForce == FOK) {
-            ending.expire(order, EndReason.FILL_OR_KILL);
+            closer.expire(order, EndReason.FILL_OR_KILL);
         } else if (slab.isMarket(order)) {
             settleMarket(instrument, order, ownKey, opposite);
         } else if (timeInForce == IOC) {
-            ending.expire(order, EndReason.IMMEDIATE_OR_CANCEL);
+            closer.expire(order, EndReason.IMMEDIATE_OR_CANCEL);
         } else {
             rest(instrument, order);
         }
@@ -281,7 +282,7 @@ public final class OrderRun {
 
     private void settleAtBreaker(final Instrument instrument, final int order, final int timeInForce) {
         if (slab.isMarket(order) || !OrderTerms.isLasting(timeInForce)) {
-            ending.expire(order, EndReason.CIRCUIT_BREAKER);
+            closer.expire(order, EndReason.CIRCUIT_BREAKER);
         } else {
             rest(instrument, order);
         }
@@ -290,9 +291,9 @@ public final class OrderRun {
     private void settleMarket(
         final Instrument instrument, final int order, final long ownKey, final BookSide opposite) {
         if (ownKey == BookSide.ANY_PRICE && !isProtected(order)) {
-            ending.expire(order, EndReason.MARKET_REMAINDER);
+            closer.expire(order, EndReason.MARKET_REMAINDER);
         } else if (specials.get(order, SpecialTerms.RESTS) != 1) {
-            ending.expire(order, EndReason.PROTECTION);
+            closer.expire(order, EndReason.PROTECTION);
         } else {
             restAtProtection(instrument, order, opposite.key(ownKey));
         }

@@ -17,16 +17,16 @@ import io.everbook.protocol.SetMarketMakerProtectionDecoder;
 public final class QuoteProtection {
     private final EngineState state;
     private final OrderSlab slab;
-    private final OrderCloser ending;
+    private final OrderCloser closer;
     private final QuotePublisher publisher;
     private boolean holding;
     private final SetMarketMakerProtectionDecoder decoder = new SetMarketMakerProtectionDecoder();
 
     /** Creates the handler. */
-    public QuoteProtection(final EngineState state, final OrderCloser ending, final QuotePublisher publisher) {
+    public QuoteProtection(final EngineState state, final OrderCloser closer, final QuotePublisher publisher) {
         this.state = state;
         this.slab = state.slab();
-        this.ending = ending;
+        this.closer = closer;
         this.publisher = publisher;
     }
 
@@ -76,7 +76,7 @@ public final class QuoteProtection {
 
     private void cancel(final int order, final EndReason reason) {
         if (order != OrderSlab.NONE && slab.leaves(order) > 0 && !slab.isAnyOf(order, OrderSlab.WITHDRAWN)) {
-            ending.cancel(order, reason);
+            closer.cancel(order, reason);
         }
     }
 }

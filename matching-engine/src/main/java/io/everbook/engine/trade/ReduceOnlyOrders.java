@@ -35,8 +35,8 @@ public final class ReduceOnlyOrders {
     private final SpecialTerms specials;
     private final Positions positions;
     private final Reserves reserves;
-    private final TradeHandler desk;
-    private final OrderCloser ending;
+    private final TradeHandler tradeHandler;
+    private final OrderCloser closer;
     private final SpecialPublisher events;
     /** The legs of a list are checked before any of them counts. */
     private final int[] sorted = new int[MOST + 2];
@@ -47,16 +47,16 @@ public final class ReduceOnlyOrders {
     public ReduceOnlyOrders(
         final EngineState state,
         final Reserves reserves,
-        final TradeHandler desk,
-        final OrderCloser ending,
+        final TradeHandler tradeHandler,
+        final OrderCloser closer,
         final SpecialPublisher events) {
         this.state = state;
         this.slab = state.slab();
         this.specials = state.orders().specials();
         this.positions = state.ledger().allPositions();
         this.reserves = reserves;
-        this.desk = desk;
-        this.ending = ending;
+        this.tradeHandler = tradeHandler;
+        this.closer = closer;
         this.events = events;
     }
 
@@ -213,7 +213,7 @@ public final class ReduceOnlyOrders {
     private long cut(final int order, final long room) {
         final long open = Math.min(slab.leaves(order), lots(state.instrumentOf(order), room));
         if (open == 0) {
-            ending.cancel(order, EndReason.WOULD_NOT_REDUCE);
+            closer.cancel(order, EndReason.WOULD_NOT_REDUCE);
         } else if (open < slab.leaves(order)) {
             lower(order, open);
             reserves.update(order);
@@ -224,7 +224,7 @@ public final class ReduceOnlyOrders {
 
     private void lower(final int order, final long open) {
         if (slab.isAnyOf(order, OrderSlab.RESTING)) {
-            desk.lower(state.instrumentOf(order), order, slab.executed(order) + open);
+            tradeHandler.lower(state.instrumentOf(order), order, slab.executed(order) + open);
         } else {
             slab.terms(order, slab.price(order), slab.executed(order) + open, open);
         }

@@ -64,11 +64,11 @@ public final class StateTransitions {
     public void planIndicative(final Instrument instrument) {
         final long ofRules = instrument.rules().indicativeIntervalNs();
         final long intervalNs = ofRules == 0 && state.reopening(instrument) != null ? REOPENING_INDICATIVE_NS : ofRules;
-        final boolean tells = intervalNs > 0
+        final boolean publishes = intervalNs > 0
             && instrument.isCollecting() && instrument.state() != InstrumentState.PRE_OPEN;
-        instrument.indicativeNs(tells ? later(intervalNs) : 0);
+        instrument.indicativeNs(publishes ? later(intervalNs) : 0);
         state.indicatives()
-            .set(Timer.INDICATIVE.of(instrument.id()), tells ? instrument.indicativeNs() : DueTimes.NEVER);
+            .set(Timer.INDICATIVE.of(instrument.id()), publishes ? instrument.indicativeNs() : DueTimes.NEVER);
     }
 
     private long later(final long ns) {

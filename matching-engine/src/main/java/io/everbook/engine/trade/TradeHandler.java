@@ -21,7 +21,7 @@ public final class TradeHandler implements Executions {
     private final SpecialTerms specials;
     private final Clearing clearing;
     private final SpecialPublisher specialEvents;
-    private final OrderCloser ending;
+    private final OrderCloser closer;
     private final QuoteProtection protection;
 
     /** Creates the handler, which passes each trade to clearing, stop triggering, quote protection and lists. */
@@ -29,7 +29,7 @@ public final class TradeHandler implements Executions {
         final EngineState state,
         final Clearing clearing,
         final SpecialPublisher specialEvents,
-        final OrderCloser ending,
+        final OrderCloser closer,
         final QuoteProtection protection) {
         this.state = state;
         this.orders = state.orders();
@@ -37,7 +37,7 @@ public final class TradeHandler implements Executions {
         this.specials = orders.specials();
         this.clearing = clearing;
         this.specialEvents = specialEvents;
-        this.ending = ending;
+        this.closer = closer;
         this.protection = protection;
     }
 
@@ -72,7 +72,7 @@ public final class TradeHandler implements Executions {
         final int maker,
         final long quantity,
         final boolean showsNext) {
-        takeOffTip(maker, quantity);
+        reducePeak(maker, quantity);
         if (showsNext) {
             showNext(instrument, maker);
         }
@@ -89,19 +89,19 @@ public final class TradeHandler implements Executions {
     public void follow(final Instrument instrument, final int one, final int other, final long quantity) {
         protection.traded(instrument, one, quantity);
         protection.traded(instrument, other, quantity);
-        ending.traded(one);
-        ending.traded(other);
+        closer.traded(one);
+        closer.traded(other);
     }
 
     @Override
     public void filled(final int order) {
-        ending.free(order);
+        closer.free(order);
     }
 
     @Override
     public void showNext(final Instrument instrument, final int order) {
-        if (isIceberg(order) && specials.get(order, SpecialTerms.TIP) == 0 && slab.leaves(order) > 0) {
-            renewTip(order);
+        if (isIceberg(order) && specials.get(order, SpecialTerms.PEAK) == 0 && slab.leaves(order) > 0) {
+            refreshPeak(order);
             instrument.book().requeue(order);
             endTop(instrument.book().side(slab.side(order)), order);
             specialEvents.displayed(order, state.takeDisplayId());
@@ -129,20 +129,21 @@ public final class TradeHandler implements Executions {
     public void lower(final Instrument instrument, final int order, final long quantity) {
         instrument.book().lower(order, quantity);
         if (isIceberg(order)) {
-            specials.set(order, SpecialTerms.TIP, Math.min(specials.get(order, SpecialTerms.TIP), slab.leaves(order)));
+            specials.set(order, SpecialTerms.PEAK,
+                Math.min(specials.get(order, SpecialTerms.PEAK), slab.leaves(order)));
         }
     }
 
     /** Deducts a quantity from an iceberg's peak. */
-    void takeOffTip(final int order, final long quantity) {
+    void reducePeak(final int order, final long quantity) {
         if (isIceberg(order)) {
-            specials.set(order, SpecialTerms.TIP, specials.get(order, SpecialTerms.TIP) - quantity);
+            specials.set(order, SpecialTerms.PEAK, specials.get(order, SpecialTerms.PEAK) - quantity);
         }
     }
 
     /** Refreshes an iceberg's peak. */
-    void renewTip(final int order) {
-        specials.set(order, SpecialTerms.TIP, Math.min(specials.get(order, SpecialTerms.DISPLAY), slab.leaves(order)));
+    void refreshPeak(final int order) {
+        specials.set(order, SpecialTerms.PEAK, Math.min(specials.get(order, SpecialTerms.DISPLAY), slab.leaves(order)));
     }
 
     /** Whether an order shows only a part of its quantity at a time. */

@@ -111,9 +111,9 @@ final class TrialRun {
         if (own != Liquidity.Own.COUNT && guard.ownerOf(taker) == guard.ownerOf(maker)) {
             return own == Liquidity.Own.SKIP;
         }
-        final long tip = taken == 0 ? state.orders().tip(maker)
+        final long peak = taken == 0 ? state.orders().peak(maker)
             : Math.min(state.orders().specials().get(maker, SpecialTerms.DISPLAY), slab.leaves(maker) - taken);
-        final long quantity = Math.min(slab.leaves(taker) - filled, tip);
+        final long quantity = Math.min(slab.leaves(taker) - filled, peak);
         final Verdict verdict =
             clearing.check(instrument, taker, maker, quantity, trades, notional, value(maker, taken));
         if (verdict != Verdict.TRADE || isBreach(slab.price(maker)) || !clearing.post(instrument)) {

@@ -20,7 +20,7 @@ public final class Task {
     private static final int MAX_DEPTH = 12;
 
     private final Frame[] frames = new Frame[MAX_DEPTH];
-    private final TriggeredOrderQueue elections = new TriggeredOrderQueue();
+    private final TriggeredOrderQueue triggered = new TriggeredOrderQueue();
     private final RowHeap joiningStops = new RowHeap(2);
     private final RowHeap changedAccounts = new RowHeap(1);
     private final LongQueue pegs = new LongQueue();
@@ -93,7 +93,7 @@ public final class Task {
 
     /** {@return the orders that go live after a run} */
     public TriggeredOrderQueue elections() {
-        return elections;
+        return triggered;
     }
 
     /** {@return the entry numbers and ids of the stops that an auction price has triggered} */
@@ -131,7 +131,7 @@ public final class Task {
         for (int i = 0; i < depth; i++) {
             frames[i].write(out);
         }
-        elections.write(out);
+        triggered.write(out);
         joiningStops.write(out);
         changedAccounts.write(out);
         pegs.write(out);
@@ -145,7 +145,7 @@ public final class Task {
         for (int i = 0; i < depth; i++) {
             frames[i].read(in);
         }
-        elections.read(in);
+        triggered.read(in);
         joiningStops.read(in);
         changedAccounts.read(in);
         pegs.read(in);

@@ -73,9 +73,9 @@ class LiquidityTest {
                 return judged.add(quantity);
             }
         });
-        assertThat(begin(asking, book, Own.COUNT, 102).judged(14).holds(14)).isTrue();
+        assertThat(begin(asking, book, Own.COUNT, 102).riskChecked(14).holds(14)).isTrue();
         assertThat(judged).containsExactly(5L, 7L, 2L);
-        assertThat(begin(Own.COUNT, 102).judged(14).holds(14)).as("where nobody objects").isTrue();
+        assertThat(begin(Own.COUNT, 102).riskChecked(14).holds(14)).as("where nobody objects").isTrue();
     }
 
     @Test

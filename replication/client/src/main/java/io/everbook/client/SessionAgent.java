@@ -37,7 +37,7 @@ final class SessionAgent implements ClusterLink.Listener, EgressAdapter.Handler 
     private final CompactBatch received = new CompactBatch();
     private final SessionLogon logon;
     private final LogonTimer logonTimer;
-    private final LivenessMonitor watch;
+    private final LivenessMonitor liveness;
     private final Backoff backoff;
     private volatile ClientState state = ClientState.CONNECTING;
     private String dropReason;
@@ -76,7 +76,7 @@ final class SessionAgent implements ClusterLink.Listener, EgressAdapter.Handler 
         gapFiller = new GapFiller(config, inquiries, events, counters);
         logon = new SessionLogon(config, policy, pending, events, listener);
         logonTimer = new LogonTimer(timeouts);
-        watch = new LivenessMonitor(timeouts, pending);
+        liveness = new LivenessMonitor(timeouts, pending);
         backoff = new Backoff(timeouts);
         link.connect();
     }
@@ -109,7 +109,7 @@ final class SessionAgent implements ClusterLink.Listener, EgressAdapter.Handler 
 
     int doWork(final long now) {
         nowNs = now;
-        watch.polled(now);
+        liveness.polled(now);
         holding = holding && now - holdNs < 0;
         int work = link.poll(this);
         if (null != dropReason) {
@@ -118,7 +118,7 @@ final class SessionAgent implements ClusterLink.Listener, EgressAdapter.Handler 
         if (!state.isFinal()) {
             work += gapFiller.poll(now);
             work += pollState();
-            lookForDeleted();
+            checkForDeleted();
         }
         return work;
     }
@@ -131,7 +131,7 @@ final class SessionAgent implements ClusterLink.Listener, EgressAdapter.Handler 
     }
 
     /** Handles deleted records. Retention can also delete the record of the session's current logon. */
-    private void lookForDeleted() {
+    private void checkForDeleted() {
         if (gapFiller.isDeleted() && isListening()) {
             if (gapFiller.renews()) {
                 drop("the sites have deleted the record of this logon or the records of the missed events");
@@ -165,7 +165,7 @@ final class SessionAgent implements ClusterLink.Listener, EgressAdapter.Handler 
             state(ClientState.AWAITING_LEADER, nowNs, "the leader was lost during the logon");
             return 1;
         }
-        if (watch.isSilent(nowNs)) {
+        if (liveness.isSilent(nowNs)) {
             giveUp("no response to the logon");
             return 1;
         }
@@ -184,12 +184,12 @@ final class SessionAgent implements ClusterLink.Listener, EgressAdapter.Handler 
             state(ClientState.AWAITING_LEADER, nowNs, "the leader was lost");
             return 1;
         }
-        if (watch.isTestRequestIgnored(nowNs)) {
+        if (liveness.isTestRequestIgnored(nowNs)) {
             giveUp("no response to the test request");
             return 1;
         }
         keepAlive();
-        return send() + (watch.isTestRequestDue(nowNs) ? ask() : 0);
+        return send() + (liveness.isTestRequestDue(nowNs) ? ask() : 0);
     }
 
     private void keepAlive() {
@@ -235,7 +235,7 @@ final class SessionAgent implements ClusterLink.Listener, EgressAdapter.Handler 
     }
 
     private int ask() {
-        watch.asked(nowNs);
+        liveness.asked(nowNs);
         if (!publisher.testRequest()) {
             return 0;
         }
@@ -245,7 +245,7 @@ final class SessionAgent implements ClusterLink.Listener, EgressAdapter.Handler 
 
     private void logOn(final String reason) {
         logonTimer.start(nowNs);
-        watch.start(nowNs);
+        liveness.start(nowNs);
         state(ClientState.LOGGING_ON, nowNs, reason);
     }
 
@@ -329,7 +329,7 @@ final class SessionAgent implements ClusterLink.Listener, EgressAdapter.Handler 
 
     @Override
     public void onMessage(final DirectBuffer buffer, final int offset, final int length) {
-        watch.received(nowNs);
+        liveness.received(nowNs);
         if (received.decode(buffer, offset, length)) {
             publisher.compact(true);
             for (int i = 0; i < received.count(); i++) {
@@ -383,7 +383,7 @@ final class SessionAgent implements ClusterLink.Listener, EgressAdapter.Handler 
         counters.increment(ClientCounter.LOGONS);
         holding = false;
         backoff.reset();
-        watch.start(nowNs);
+        liveness.start(nowNs);
         state(ClientState.LOGGED_ON, nowNs, "logged on");
         observer.onLogonAnswered(logon.answer(), pending.first(), pending.last());
         logon.recover();
@@ -397,7 +397,7 @@ final class SessionAgent implements ClusterLink.Listener, EgressAdapter.Handler 
             return;
         }
         events.reached(event.lastEventNumber(), event.lastEventSequence());
-        final boolean missing = watch.answered(event.lastCommandNumber());
+        final boolean missing = liveness.answered(event.lastCommandNumber());
         if (missing && ClientState.LOGGED_ON == state && policy.resends()) {
             pending.sendAgainFrom(event.lastCommandNumber() + 1);
         }

@@ -50,7 +50,7 @@ final class DropCopyPart implements ReaderPart {
     }
 
     private final class Subscription implements RequesterSession {
-        private final ResponsePublication answers;
+        private final ResponsePublication responses;
         private final ReportBacklog backlog;
         private final int requester;
         private final JournalReader reader;
@@ -58,10 +58,10 @@ final class DropCopyPart implements ReaderPart {
         private boolean begun;
         private long nextHeartbeatNs;
 
-        private Subscription(final ResponsePublication answers, final int requester) {
-            this.answers = answers;
+        private Subscription(final ResponsePublication responses, final int requester) {
+            this.responses = responses;
             this.requester = requester;
-            backlog = new ReportBacklog(answers);
+            backlog = new ReportBacklog(responses);
             reader = JournalReader.open(config.journal());
             publisher = new DropCopyPublisher(reader, config.snapshots(), backlog::send);
         }
@@ -86,7 +86,7 @@ final class DropCopyPart implements ReaderPart {
         private int report() {
             int taken = 0;
             try {
-                while (begun && taken < RECORDS_A_TURN && backlog.isEmpty() && answers.hasRoom(ROOM)
+                while (begun && taken < RECORDS_A_TURN && backlog.isEmpty() && responses.hasRoom(ROOM)
                     && publisher.poll(1) == 1) {
                     taken++;
                 }

@@ -27,7 +27,7 @@ final class MarketDataPart implements ReaderPart {
     static final String READER_NAME = "market-data";
 
     private static final int RECORDS_A_TURN = 256;
-    private static final long TELL_NS = TimeUnit.SECONDS.toNanos(10);
+    private static final long REPORT_INTERVAL_NS = TimeUnit.SECONDS.toNanos(10);
     private static final long HEARTBEAT_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final Deque<AutoCloseable> opened = new ArrayDeque<>();
@@ -42,7 +42,7 @@ final class MarketDataPart implements ReaderPart {
     private boolean caughtUp;
     private long nextHeartbeatNs;
     private long nextSaveNs;
-    private long nextTellNs;
+    private long nextReportNs;
     private long droppedReported;
 
     MarketDataPart(final ReadersConfig config) {
@@ -55,14 +55,14 @@ final class MarketDataPart implements ReaderPart {
             live = open(new LivePublications(aeron, config.liveChannels()));
             publisher = begin(config.partition());
             requests = open(new RequestEndpoint(aeron, config.requestChannels(), Streams.MARKET_DATA_REQUESTS,
-                ReaderAuthenticator.open(), messages, (answers, requester) -> new Responses(answers)));
+                ReaderAuthenticator.open(), messages, (responses, requester) -> new Responses(responses)));
         } catch (final Throwable t) {
             CloseHelper.quietCloseAll(opened);
             throw t;
         }
         nextHeartbeatNs = System.nanoTime();
         nextSaveNs = nextHeartbeatNs + saveIntervalNs;
-        nextTellNs = nextHeartbeatNs;
+        nextReportNs = nextHeartbeatNs;
     }
 
     private <T extends AutoCloseable> T open(final T part) {
@@ -97,15 +97,15 @@ final class MarketDataPart implements ReaderPart {
             if (nowNs - nextHeartbeatNs >= 0) {
                 nextHeartbeatNs = nowNs + HEARTBEAT_NS;
                 publisher.heartbeat();
-                tellDropped(nowNs);
+                reportDropped(nowNs);
             }
         }
         return workCount;
     }
 
-    private void tellDropped(final long nowNs) {
-        if (live.dropped() > droppedReported && nowNs - nextTellNs >= 0) {
-            nextTellNs = nowNs + TELL_NS;
+    private void reportDropped(final long nowNs) {
+        if (live.dropped() > droppedReported && nowNs - nextReportNs >= 0) {
+            nextReportNs = nowNs + REPORT_INTERVAL_NS;
             droppedReported = live.dropped();
             messages.accept(READER_NAME + ": " + droppedReported + " live packets have been dropped so far because a"
                 + " subscriber was slow; subscribers request the missing packets again");

@@ -35,9 +35,9 @@ final class OutcomeQueriesPart implements ReaderPart {
     }
 
     private void answer(final long number, final DirectBuffer buffer, final int offset, final int length) {
-        final ResponsePublication answers = ways.get(number);
-        if (answers != null) {
-            answers.send(buffer, offset, length);
+        final ResponsePublication responses = ways.get(number);
+        if (responses != null) {
+            responses.send(buffer, offset, length);
         }
     }
 
@@ -55,9 +55,9 @@ final class OutcomeQueriesPart implements ReaderPart {
         private final long number = ++lastNumber;
         private final int requester;
 
-        private Session(final ResponsePublication answers, final int requester) {
+        private Session(final ResponsePublication responses, final int requester) {
             this.requester = requester;
-            ways.put(number, answers);
+            ways.put(number, responses);
         }
 
         @Override

@@ -22,15 +22,15 @@ final class ReaderAuthenticator {
     /** The firm id that stands for no firm. */
     static final int NO_FIRM = -1;
 
-    private static final CredentialVerifier.Verdict NOBODY = new CredentialVerifier.Verdict(null, null);
+    private static final CredentialVerifier.Verdict ANONYMOUS = new CredentialVerifier.Verdict(null, null);
 
     private final ReadersConfig config;
-    private final CredentialVerifier keeper;
+    private final CredentialVerifier verifier;
     private final ToIntFunction<ParticipantKey> firms;
 
     private ReaderAuthenticator(final ReadersConfig config, final ToIntFunction<ParticipantKey> firms) {
         this.config = config;
-        keeper = config == null ? null : keeper(config);
+        verifier = config == null ? null : verifier(config);
         this.firms = firms;
     }
 
@@ -53,7 +53,7 @@ final class ReaderAuthenticator {
         });
     }
 
-    private static CredentialVerifier keeper(final ReadersConfig config) {
+    private static CredentialVerifier verifier(final ReadersConfig config) {
         return new CredentialVerifier(claim -> Math.max(0, config.authenticator().applyAsInt(claim.credentials())),
             new KeyFile(config.site())::read, Runnable::run);
     }
@@ -62,14 +62,14 @@ final class ReaderAuthenticator {
         return key.participant() == Genesis.OPERATOR_PARTICIPANT ? EVERY_FIRM : key.participant();
     }
 
-    boolean hears(final String source, final ReturnAddress address) {
-        return keeper == null || keeper.allows(Claim.of(address.credentials()), source, timeNs())
+    boolean admits(final String source, final ReturnAddress address) {
+        return verifier == null || verifier.allows(Claim.of(address.credentials()), source, timeNs())
             && (address.generation() <= 0 || address.generation() <= Generation.read(config.site()).number());
     }
 
     CredentialVerifier.Verdict check(final String source, final ReturnAddress address) {
-        return keeper == null ? NOBODY
-            : keeper.request(Claim.of(address.credentials()), source, address.channel(), timeNs()).join();
+        return verifier == null ? ANONYMOUS
+            : verifier.request(Claim.of(address.credentials()), source, address.channel(), timeNs()).join();
     }
 
     /** Returns the firm whose records the key may see. The key may be null. */
@@ -79,7 +79,7 @@ final class ReaderAuthenticator {
 
     /** Returns the current keys. The instance changes whenever the keys may have changed. */
     Keyring keyring() {
-        return keeper == null ? Keyring.NONE : keeper.keyring();
+        return verifier == null ? Keyring.NONE : verifier.keyring();
     }
 
     /** Whether an earlier check still holds: the key is still valid, or there was none and the keyring is unchanged. */
@@ -88,7 +88,7 @@ final class ReaderAuthenticator {
     }
 
     boolean mayAsk(final ParticipantKey key, final long nowNs) {
-        return key == null || keeper.mayAsk(key.participant(), nowNs);
+        return key == null || verifier.mayAsk(key.participant(), nowNs);
     }
 
     private static long timeNs() {

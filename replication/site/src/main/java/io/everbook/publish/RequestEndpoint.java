@@ -110,14 +110,14 @@ final class RequestEndpoint implements AutoCloseable {
             }
         }
         address.read(buffer, offset);
-        final boolean hasRoom = authenticator.hears(source, address) && newcomers.take(nowNs)
+        final boolean hasRoom = authenticator.admits(source, address) && newcomers.take(nowNs)
             && (requesters.size() < REQUESTERS_MAX || removeUnheard());
         return hasRoom ? add(source, buffer, offset, addressLength) : null;
     }
 
     private boolean removeUnheard() {
         for (int i = 0; i < requesters.size(); i++) {
-            if (!requesters.get(i).isHeard()) {
+            if (!requesters.get(i).isConnected()) {
                 requesters.remove(i).close();
                 return true;
             }
@@ -132,13 +132,13 @@ final class RequestEndpoint implements AutoCloseable {
         if (verdict.refusal() != null) {
             refusals.add(verdict.refusal(), source);
         }
-        final ResponsePublication answers = new ResponsePublication(aeron, address, source);
+        final ResponsePublication responses = new ResponsePublication(aeron, address, source);
         try {
-            requesters.add(new Requester(buffer, offset, addressLength, answers,
-                sessions.open(answers, authenticator.firm(verdict.key())), verdict.key(), keyring, nowNs));
+            requesters.add(new Requester(buffer, offset, addressLength, responses,
+                sessions.open(responses, authenticator.firm(verdict.key())), verdict.key(), keyring, nowNs));
             return requesters.get(requesters.size() - 1);
         } catch (final Throwable t) {
-            answers.close();
+            responses.close();
             throw t;
         }
     }

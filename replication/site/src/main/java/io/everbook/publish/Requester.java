@@ -18,7 +18,7 @@ final class Requester implements AutoCloseable {
     private static final long IDLE_NS = TimeUnit.SECONDS.toNanos(10);
 
     private final UnsafeBuffer address;
-    private final ResponsePublication answers;
+    private final ResponsePublication responses;
     private final RequesterSession session;
     private final ParticipantKey key;
     private final Keyring checkedBy;
@@ -31,14 +31,14 @@ final class Requester implements AutoCloseable {
         final DirectBuffer buffer,
         final int offset,
         final int addressLength,
-        final ResponsePublication answers,
+        final ResponsePublication responses,
         final RequesterSession session,
         final ParticipantKey key,
         final Keyring checkedBy,
         final long nowNs) {
         address = new UnsafeBuffer(new byte[addressLength]);
         address.putBytes(0, buffer, offset, addressLength);
-        this.answers = answers;
+        this.responses = responses;
         this.session = session;
         this.key = key;
         this.checkedBy = checkedBy;
@@ -68,7 +68,7 @@ final class Requester implements AutoCloseable {
 
     void onRequest(final DirectBuffer buffer, final int offset, final int length, final long nowNs) {
         lastRequestNs = nowNs;
-        if (answers.isConnected()) {
+        if (responses.isConnected()) {
             session.onRequest(buffer, offset, length, nowNs);
         } else {
             early.putBytes(0, buffer, offset, length);
@@ -77,7 +77,7 @@ final class Requester implements AutoCloseable {
     }
 
     int poll(final long nowNs) {
-        if (earlyLength > 0 && answers.isConnected()) {
+        if (earlyLength > 0 && responses.isConnected()) {
             session.onRequest(early, 0, earlyLength, nowNs);
             earlyLength = 0;
         }
@@ -85,13 +85,13 @@ final class Requester implements AutoCloseable {
     }
 
     /** Whether the requester is connected to its response stream. */
-    boolean isHeard() {
-        return answers.isConnected();
+    boolean isConnected() {
+        return responses.isConnected();
     }
 
     /** Whether the requester has disconnected or has been idle for too long. */
     boolean isOver(final long nowNs) {
-        if (answers.isConnected()) {
+        if (responses.isConnected()) {
             lastConnectedNs = nowNs;
         }
         return nowNs - lastConnectedNs > TIMEOUT_NS || !session.isLasting() && nowNs - lastRequestNs > IDLE_NS;
@@ -99,6 +99,6 @@ final class Requester implements AutoCloseable {
 
     @Override
     public void close() {
-        CloseHelper.quietCloseAll(session, answers);
+        CloseHelper.quietCloseAll(session, responses);
     }
 }

@@ -29,9 +29,9 @@ interface RequesterSession extends AutoCloseable {
         /**
          * Opens a session.
          *
-         * @param answers the publication for responses.
+         * @param responses the publication for responses.
          * @param requester the participant; 0 for the operator, which may see everything; -1 if unauthenticated.
          */
-        RequesterSession open(ResponsePublication answers, int requester);
+        RequesterSession open(ResponsePublication responses, int requester);
     }
 }

@@ -12,23 +12,23 @@ import java.util.function.Supplier;
  * history. Used by the reader's thread.
  */
 final class SupersessionGuard implements ReaderPart {
-    private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(250);
+    private static final long CHECK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(250);
 
     private final Path site;
     private final ReaderPart part;
-    private long lookedNs = System.nanoTime();
+    private long checkedNs = System.nanoTime();
 
     SupersessionGuard(final Path site, final Supplier<ReaderPart> opening) {
         this.site = site;
-        look();
+        check();
         part = opening.get();
     }
 
     @Override
     public int doWork(final long nowNs) {
-        if (nowNs - lookedNs > LOOK_NS) {
-            lookedNs = nowNs;
-            look();
+        if (nowNs - checkedNs > CHECK_INTERVAL_NS) {
+            checkedNs = nowNs;
+            check();
         }
         return part.doWork(nowNs);
     }
@@ -38,7 +38,7 @@ final class SupersessionGuard implements ReaderPart {
         part.close();
     }
 
-    private void look() {
+    private void check() {
         final String superseded = Generation.superseded(site);
         if (!superseded.isEmpty()) {
             throw new EverbookException("the site is " + superseded);

@@ -48,10 +48,10 @@ public final class Agreement {
      * @param config          of this site.
      * @param responseChannel that the answer goes to.
      */
-    public static String toldTo(final SiteConfig config, final String responseChannel) {
-        final String told = config.agreement() + config.known().list().told();
-        return isAtSite(config, responseChannel) ? told
-            : told.lines().filter(line -> !isSecret(line)).collect(Collectors.joining("\n", "", "\n"));
+    public static String reportedTo(final SiteConfig config, final String responseChannel) {
+        final String reported = config.agreement() + config.known().list().statusLine();
+        return isAtSite(config, responseChannel) ? reported
+            : reported.lines().filter(line -> !isSecret(line)).collect(Collectors.joining("\n", "", "\n"));
     }
 
     /**

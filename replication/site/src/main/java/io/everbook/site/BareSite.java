@@ -21,6 +21,8 @@ import org.agrona.CloseHelper;
  * <p>It does not compare configurations with its peers, serve inquiries or make the start-up checks, so it must never
  * host a real exchange.
  *
+ * <p><b>Deprecated:</b> this type is internal, and stays public only for compatibility. Use {@link Site} instead.
+ *
  * @hidden
  */
 public final class BareSite implements AutoCloseable {

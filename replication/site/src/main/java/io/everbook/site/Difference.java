@@ -3,6 +3,9 @@ package io.everbook.site;
 /**
  * A setting that differs between the configurations of two sites.
  *
+ * <p><b>Deprecated:</b> this type is internal, and stays public only for compatibility. Run {@code everbook doctor}
+ * instead.
+ *
  * @param key the key in the properties file.
  * @param here the local value, or null if it is not set; a secret is shown as its fingerprint.
  * @param site the name of the other site.

@@ -157,7 +157,7 @@ public final class KnownSites implements SiteListSource, Ports.Lists {
     }
 
     @Override
-    public boolean hear(final DirectBuffer buffer, final int offset, final int length) {
+    public boolean onList(final DirectBuffer buffer, final int offset, final int length) {
         final boolean isList = secret.stamp().isOn(SiteList.SHAPE, buffer, offset, length);
         if (isList) {
             offer(SiteList.decode(buffer, offset));

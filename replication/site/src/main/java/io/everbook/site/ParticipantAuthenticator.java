@@ -35,7 +35,7 @@ public final class ParticipantAuthenticator implements Authenticator {
     private static final int CHALLENGE_LENGTH = 32;
 
     private final SecureRandom random = new SecureRandom();
-    private final CredentialVerifier keeper;
+    private final CredentialVerifier verifier;
     private final SiteState state;
     private final Map<Long, Logon> pending = new LinkedHashMap<>();
     private final Refusals refusals;
@@ -123,7 +123,7 @@ public final class ParticipantAuthenticator implements Authenticator {
         this.state = state;
         this.refusals = refusals;
         this.sources = sources;
-        keeper = new CredentialVerifier(
+        verifier = new CredentialVerifier(
             claim -> clusterSecret.opens(claim.credentials()) ? Genesis.SITES : participants.authenticate(claim),
             state::keyring, checks);
     }
@@ -198,7 +198,7 @@ public final class ParticipantAuthenticator implements Authenticator {
 
     private void answer(final SessionProxy session, final Logon logon, final long timeNs) {
         if (logon.check == null || logon.check.getNow(null) == CredentialVerifier.Verdict.LATER) {
-            logon.check = keeper.logon(logon.claim, logon.source, timeNs);
+            logon.check = verifier.logon(logon.claim, logon.source, timeNs);
         }
         final CredentialVerifier.Verdict verdict = logon.check.getNow(CredentialVerifier.Verdict.LATER);
         if (verdict == CredentialVerifier.Verdict.LATER) {

@@ -88,7 +88,7 @@ public record PeerStatus(
      * @hidden
      */
     @Internal
-    public static final String HEIR = "heir";
+    public static final String DESIGNATED_STANDBY = "heir";
     /**
      * Metric: what prevents a promotion.
      *
@@ -223,7 +223,7 @@ public record PeerStatus(
 
     /** {@return the id of the standby that holds the promotion right, or -1 if there is none} */
     public int heir() {
-        return figures.getOrDefault(HEIR, -1L).intValue();
+        return figures.getOrDefault(DESIGNATED_STANDBY, -1L).intValue();
     }
 
     /** {@return the replication status of a standby, or null if the site is not a standby} */

@@ -47,7 +47,7 @@ public final class Site implements AutoCloseable {
 
     private final CountDownLatch ended = new CountDownLatch(1);
     private final SiteResources resources;
-    private final SiteRoleAgent duties;
+    private final SiteRoleAgent roleAgent;
     private AutoCloseable readers;
 
     private Site(final SiteConfig config, final SiteParts parts) {
@@ -56,7 +56,7 @@ public final class Site implements AutoCloseable {
         AeronRelease.require();
         config.engine().requirePolicies();
         resources = new SiteResources(config, parts, ended::countDown);
-        duties = new SiteRoleAgent(resources);
+        roleAgent = new SiteRoleAgent(resources);
     }
 
     /**
@@ -231,7 +231,7 @@ public final class Site implements AutoCloseable {
      * @return the estimate in nanoseconds.
      */
     public long promisedGapNs() {
-        final MemberRuntime membership = duties.membership();
+        final MemberRuntime membership = roleAgent.membership();
         return membership == null ? resources.config.timers().gapNs() : membership.promisedGapNs();
     }
 
@@ -251,7 +251,7 @@ public final class Site implements AutoCloseable {
         synchronized (ended) {
             if (!resources.isClosing()) {
                 resources.beginClosing();
-                CloseHelper.closeAll(duties, readers, resources);
+                CloseHelper.closeAll(roleAgent, readers, resources);
             }
         }
         ended.countDown();
@@ -278,7 +278,7 @@ public final class Site implements AutoCloseable {
         readers = ReaderLauncher.launchConfigured(resources.config);
         warmUp();
         resources.launchDriver();
-        final boolean isStandby = duties.start();
+        final boolean isStandby = roleAgent.start();
         if (isStandby && !resources.warmsUp()) {
             // This only loads a member's classes, which a promotion would otherwise wait for.
             warmUp(resources.config, 0);
@@ -297,9 +297,9 @@ public final class Site implements AutoCloseable {
 
     private void warmUp() {
         if (resources.warmsUp()) {
-            resources.reporter.say("role=STARTING warming up");
+            resources.reporter.log("role=STARTING warming up");
             final long commands = warmUp(resources.config, resources.config.warmUpNs());
-            resources.reporter.say("role=STARTING warmed up by " + commands + " commands");
+            resources.reporter.log("role=STARTING warmed up by " + commands + " commands");
         }
     }
 }

@@ -42,7 +42,7 @@ public record SiteList(int number, List<SiteMember> sites) {
 
     /** Together with its header and HMAC, a list of this length fills one packet. */
     private static final int LENGTH_MAX = 1_300;
-    private static final String TOLD = "cluster.sites=";
+    private static final String STATUS_PREFIX = "cluster.sites=";
 
     /**
      * Creates a list.
@@ -80,8 +80,8 @@ public record SiteList(int number, List<SiteMember> sites) {
      * @param status the site's status.
      */
     public static SiteList toldBy(final PeerStatus status) {
-        return status.configuration().lines().filter(line -> line.startsWith(TOLD)).findFirst()
-            .map(line -> parse(line.substring(TOLD.length()))).orElse(new SiteList(0, List.of()));
+        return status.configuration().lines().filter(line -> line.startsWith(STATUS_PREFIX)).findFirst()
+            .map(line -> parse(line.substring(STATUS_PREFIX.length()))).orElse(new SiteList(0, List.of()));
     }
 
     /**
@@ -161,8 +161,8 @@ public record SiteList(int number, List<SiteMember> sites) {
      * @hidden
      */
     @Internal
-    public String told() {
-        return number == 0 ? "" : TOLD + render() + '\n';
+    public String statusLine() {
+        return number == 0 ? "" : STATUS_PREFIX + render() + '\n';
     }
 
     /**

@@ -12,6 +12,9 @@ import java.util.List;
 /**
  * A site's requirements on its machine and its peers, for tools that check them before the site starts.
  *
+ * <p><b>Deprecated:</b> this type is internal, and stays public only for compatibility. Run {@code everbook doctor}
+ * instead.
+ *
  * @hidden
  */
 public final class SiteRules {

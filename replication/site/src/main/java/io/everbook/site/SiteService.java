@@ -59,6 +59,8 @@ import java.util.stream.IntStream;
  * <p>After a planned migration or a promotion has ended the generation, the service ignores the rest of the log, and
  * clients resend those commands to the next generation. All methods run on the service's thread.
  *
+ * <p><b>Deprecated:</b> this type is internal, and stays public only for compatibility. Use {@link Site} instead.
+ *
  * @hidden
  */
 public final class SiteService implements ClusteredService {
@@ -311,7 +313,7 @@ public final class SiteService implements ClusteredService {
         }
         decide(timestamp, enforcer.origin(connection, buffer, offset, length), buffer, offset, length);
         divergence.applied(records.sequence(), records.chain());
-        enforcer.look();
+        enforcer.refreshKeys();
         final int taken = records.engine().templateTaken();
         if (cluster.role() == Cluster.Role.LEADER) {
             if (records.events().eventsLength() > 0) {

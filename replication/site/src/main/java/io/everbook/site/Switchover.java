@@ -144,9 +144,9 @@ public final class Switchover implements AutoCloseable {
     /** Sends no status queries until clients have had time to reconnect, so as not to delay them. */
     private boolean awaitNewLeader() {
         nextAskNs = System.nanoTime() + MOVE_NS;
-        final boolean isTold = pollUntil(() -> newLeaderNs != 0, MOVE_NS);
+        final boolean isNotified = pollUntil(() -> newLeaderNs != 0, MOVE_NS);
         nextAskNs = System.nanoTime() + CLIENTS_FIRST_NS;
-        return isTold;
+        return isNotified;
     }
 
     private PeerStatus leaderAfter(final long epoch) {

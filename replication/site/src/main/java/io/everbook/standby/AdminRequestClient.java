@@ -110,12 +110,12 @@ final class AdminRequestClient implements AutoCloseable {
     }
 
     /** Sends a list, which sites of older builds adopt at once. Returns whether a condition then holds in time. */
-    boolean tell(final List<SiteMember> sites, final SiteList list, final BooleanSupplier until) {
+    boolean sendList(final List<SiteMember> sites, final SiteList list, final BooleanSupplier until) {
         final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
         final int length = stamp().put(buffer, list.encode(buffer));
-        final List<ExclusivePublication> suppressed = new ArrayList<>(sites.stream().map(this::toward).toList());
+        final List<ExclusivePublication> unsent = new ArrayList<>(sites.stream().map(this::toward).toList());
         return holds(() -> {
-            suppressed.removeIf(to -> to.offer(buffer, 0, length) > 0);
+            unsent.removeIf(to -> to.offer(buffer, 0, length) > 0);
             return until.getAsBoolean();
         }, 2 * REACH_NS);
     }

@@ -12,7 +12,7 @@ import java.util.function.ToIntFunction;
  * instruments are halted until a reopening plan runs. Not thread safe.
  */
 public final class Promotion {
-    private final Attribution mandate;
+    private final Attribution attribution;
     private List<String> members = List.of();
     private boolean isPlanned;
     private boolean isForced;
@@ -24,7 +24,7 @@ public final class Promotion {
      * @param reason the reason to record in the log, up to 256 bytes of UTF-8.
      */
     public Promotion(final String reason) {
-        mandate = Standby.mandate(reason);
+        attribution = Standby.mandate(reason);
     }
 
     /**
@@ -74,12 +74,12 @@ public final class Promotion {
     }
 
     /** Whether the default target is the standby that holds the promotion right. */
-    boolean isForTheHeir() {
+    boolean isForDesignatedStandby() {
         return !isPlanned && !isForced;
     }
 
     AdminRequest order(final ToIntFunction<String> bits) {
         return new AdminRequest(isPlanned ? StandbyAction.MOVE : StandbyAction.PROMOTE,
-            members.stream().distinct().mapToInt(bits).sum(), isForced, keepsTrading, mandate);
+            members.stream().distinct().mapToInt(bits).sum(), isForced, keepsTrading, attribution);
     }
 }

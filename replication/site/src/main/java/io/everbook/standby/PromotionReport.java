@@ -52,15 +52,15 @@ public record PromotionReport(
     }
 
     static PromotionReport parse(final String text) {
-        final Map<String, String> told =
+        final Map<String, String> reported =
             text.lines().map(line -> line.split("=", 2)).collect(Collectors.toMap(pair -> pair[0], pair -> pair[1]));
         final List<Session> sessions = SESSION.matcher(text).results().map(row -> new Session(
             Integer.parseInt(row.group(1)), Integer.parseInt(row.group(2)), Boolean.parseBoolean(row.group(3)),
             Long.parseLong(row.group(4)), Long.parseLong(row.group(5)), Long.parseLong(row.group(6)))).toList();
-        return new PromotionReport(told.get("site"), Integer.parseInt(told.get("generation")),
-            List.of(told.get("members").split(",")), Instant.parse(told.get("received")),
-            Long.parseLong(told.get("leaderMs")), Long.parseLong(told.get("lastSequence")),
-            Long.parseLong(told.get("behind")), Boolean.parseBoolean(told.get("outage")), sessions,
-            told.containsKey("cut"), told.get("file"));
+        return new PromotionReport(reported.get("site"), Integer.parseInt(reported.get("generation")),
+            List.of(reported.get("members").split(",")), Instant.parse(reported.get("received")),
+            Long.parseLong(reported.get("leaderMs")), Long.parseLong(reported.get("lastSequence")),
+            Long.parseLong(reported.get("behind")), Boolean.parseBoolean(reported.get("outage")), sessions,
+            reported.containsKey("cut"), reported.get("file"));
     }
 }

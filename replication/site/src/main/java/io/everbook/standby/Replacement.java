@@ -37,7 +37,7 @@ public final class Replacement {
     private Duration wait = Duration.ofMinutes(10);
     private Consumer<String> progress = line -> { };
     private ReplacementStatusPoller sites;
-    private ReplacementProgress told;
+    private ReplacementProgress reporter;
     private SiteChange request;
 
     /**
@@ -105,17 +105,17 @@ public final class Replacement {
         try (ReplacementStatusPoller onlooker = new ReplacementStatusPoller(config, host)) {
             sites = onlooker;
             request = change;
-            told = new ReplacementProgress(progress, sites);
+            reporter = new ReplacementProgress(progress, sites);
             final Plan plan = plan(change);
             final SiteSet unlisted = plan.coming().only(site -> !sites.list().sites().contains(site));
             if (unlisted.stream().anyMatch(sites.members()::has)) {
-                handOver(plan, sites.members().without(unlisted), change);
+                migrate(plan, sites.members().without(unlisted), change);
             }
             welcome(plan, unlisted);
             awaitLevel(plan);
-            handOver(plan, plan.members(), change);
+            migrate(plan, plan.members(), change);
             dismiss(plan);
-            told.done();
+            reporter.done();
             return plan.members().all();
         }
     }
@@ -130,7 +130,7 @@ public final class Replacement {
             "only sites with ids up to " + (Epoch.SITES - 1) + " can vote in a new generation");
         requireWell(plan.staying());
         plan.staying().stream().forEach(this::requireAlike);
-        told.planned(plan);
+        reporter.planned(plan);
         return plan;
     }
 
@@ -138,11 +138,11 @@ public final class Replacement {
     private void welcome(final Plan plan, final SiteSet unlisted) {
         if (!unlisted.isEmpty()) {
             sites.alsoAsk(unlisted);
-            told.howToStart(unlisted);
+            reporter.howToStart(unlisted);
             unlisted.stream().forEach(this::awaitStart);
             requireWell(plan.staying());
             publish(sites.listed().with(unlisted), plan.staying().with(unlisted));
-            told.listed(unlisted);
+            reporter.listed(unlisted);
         }
     }
 
@@ -161,11 +161,11 @@ public final class Replacement {
             requireWell(plan.staying());
             require(System.nanoTime() - startNs < wait.toNanos(),
                 sites.trouble(plan.coming()) + ". Run the command again to continue");
-            told.catchingUp(plan.coming());
+            reporter.catchingUp(plan.coming());
         }
     }
 
-    private void handOver(final Plan plan, final SiteSet members, final SiteChange change) {
+    private void migrate(final Plan plan, final SiteSet members, final SiteChange change) {
         requireWell(members);
         final SiteSet before = sites.members();
         if (!before.isSameAs(members)) {
@@ -175,7 +175,7 @@ public final class Replacement {
             final PromotionReport report = ask(members.stream().filter(before::has).findFirst()
                 .orElse(members.all().get(0)), new AdminRequest(StandbyAction.MOVE, members.bits(), false, false,
                 change.mandate()));
-            told.handedOver(plan, before, members, report.lastSequence());
+            reporter.migrated(plan, before, members, report.lastSequence());
             sites.sees(() -> sites.members().isSameAs(members), TIMEOUT);
         }
     }
@@ -201,7 +201,7 @@ public final class Replacement {
             sites.members() + " are now the members: another request is changing the sites");
         if (!plan.keeps() && !plan.leaving().isEmpty()) {
             publish(sites.listed().without(plan.leaving()), plan.members());
-            told.dismissed(plan.leaving());
+            reporter.dismissed(plan.leaving());
         }
     }
 
@@ -216,8 +216,8 @@ public final class Replacement {
                     .filter(site -> sites.of(site).filter(each -> each.figures().containsKey(PeerStatus.PROTOCOL))
                         .isPresent())
                     .findFirst().ifPresent(site -> await(() -> orders.changeList(site, next, request)));
-                require(orders.tell(sites.listed().with(wanted).all(), next,
-                    () -> sites.look(() -> sites.have(mustHear, next))), "not all of " + mustHear
+                require(orders.sendList(sites.listed().with(wanted).all(), next,
+                    () -> sites.pollOnce(() -> sites.have(mustHear, next))), "not all of " + mustHear
                         + " accepted the new list of sites: a site is down, or another request is changing the list."
                         + " Run the command again");
             }

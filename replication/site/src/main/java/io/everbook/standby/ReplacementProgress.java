@@ -42,7 +42,7 @@ final class ReplacementProgress {
             + sequence(sites.leader()) + " records"));
     }
 
-    void handedOver(final Plan plan, final SiteSet before, final SiteSet members, final long lastSequence) {
+    void migrated(final Plan plan, final SiteSet before, final SiteSet members, final long lastSequence) {
         lines.accept(members + " vote from sequence " + (lastSequence + 1) + " on"
             + (plan.keeps() ? wayBack(members.without(before), before.without(members)) : ""));
     }

@@ -32,7 +32,7 @@ final class ReplacementStatusPoller implements AutoCloseable {
     /** Polls until the condition holds, and returns false after the timeout. */
     boolean sees(final BooleanSupplier condition, final Duration timeout) {
         final long startNs = System.nanoTime();
-        while (!look(condition)) {
+        while (!pollOnce(condition)) {
             if (System.nanoTime() - startNs > timeout.toNanos()) {
                 return false;
             }
@@ -42,7 +42,7 @@ final class ReplacementStatusPoller implements AutoCloseable {
     }
 
     /** Polls once and evaluates the condition. */
-    boolean look(final BooleanSupplier condition) {
+    boolean pollOnce(final BooleanSupplier condition) {
         while (survey.poll() > 0) {
             Thread.onSpinWait();
         }

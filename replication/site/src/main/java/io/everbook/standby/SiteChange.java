@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
 public final class SiteChange {
     private static final Pattern SITE = Pattern.compile("([^=,;@\\s]+)(?:=([0-9]{1,2}))?(?:@(\\S+))?");
 
-    private final Attribution mandate;
+    private final Attribution attribution;
     private final List<String> leaving = new ArrayList<>();
     private final List<Matcher> coming = new ArrayList<>();
     private boolean keeps;
@@ -31,7 +31,7 @@ public final class SiteChange {
      * @param reason the reason to record in the log.
      */
     public SiteChange(final String reason) {
-        mandate = Standby.mandate(reason);
+        attribution = Standby.mandate(reason);
     }
 
     /**
@@ -98,7 +98,7 @@ public final class SiteChange {
     }
 
     Attribution mandate() {
-        return mandate;
+        return attribution;
     }
 
     /** Computes the remaining work from the current sites and members. */

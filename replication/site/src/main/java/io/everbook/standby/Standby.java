@@ -96,8 +96,8 @@ public final class Standby {
      */
     public PromotionReport promote(final Promotion promotion) {
         final AdminRequest order = promotion.order(this::bit);
-        final boolean isOwn = config.standbys().isStandby() || !promotion.isForTheHeir();
-        return PromotionReport.parse(ask(site != null ? site : isOwn ? config.self() : heir(), order));
+        final boolean isOwn = config.standbys().isStandby() || !promotion.isForDesignatedStandby();
+        return PromotionReport.parse(ask(site != null ? site : isOwn ? config.self() : designatedStandby(), order));
     }
 
     /**
@@ -109,7 +109,7 @@ public final class Standby {
      */
     public void passRight(final String to, final String reason, final boolean force) {
         final AdminRequest order = new AdminRequest(StandbyAction.PASS_RIGHT, bit(to), force, false, mandate(reason));
-        ask(site != null ? site : force ? find(to) : heir(), order);
+        ask(site != null ? site : force ? find(to) : designatedStandby(), order);
     }
 
     /**
@@ -148,7 +148,7 @@ public final class Standby {
     }
 
     /** Trusts the site with the most records. If the log designates no standby, picks the one with the most records. */
-    private SiteMember heir() {
+    private SiteMember designatedStandby() {
         final List<PeerStatus> best = statuses()
             .sorted(Comparator.comparingLong(PeerStatus::epoch).thenComparingLong(PeerStatus::sequence).reversed())
             .toList();

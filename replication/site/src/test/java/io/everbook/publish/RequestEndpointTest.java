@@ -32,7 +32,7 @@ class RequestEndpointTest {
             .aeronDirectoryName(directory.resolve("aeron").toString()));
             Aeron aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(driver.aeronDirectoryName()));
             RequestEndpoint endpoint = new RequestEndpoint(aeron, List.of(channel), Streams.MARKET_DATA_REQUESTS,
-                ReaderAuthenticator.open(), refusals::add, (answers, firm) -> {
+                ReaderAuthenticator.open(), refusals::add, (responses, firm) -> {
                     throw new IllegalStateException("a session was opened");
                 })) {
             final Publication requests = aeron.addPublication(channel, Streams.MARKET_DATA_REQUESTS);

@@ -89,7 +89,7 @@ class KnownSitesTest {
     private static boolean tell(final SiteConfig to, final int number, final String sites, final String secret) {
         final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
         final int length = new SiteList(number, SiteMember.parseAll(sites)).encode(buffer);
-        return to.known().hear(buffer, 0, new ClusterSecret(secret).stamp().put(buffer, length));
+        return to.known().onList(buffer, 0, new ClusterSecret(secret).stamp().put(buffer, length));
     }
 
     private SiteConfig config() {

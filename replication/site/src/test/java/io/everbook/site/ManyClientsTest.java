@@ -67,7 +67,7 @@ class ManyClientsTest {
     private static void trade(final TestCluster sites, final AeronCluster client) {
         sites.await(() -> "a message taken", () -> client.offer(new UnsafeBuffer(new byte[64]), 0, 64) > 0);
         sites.await(() -> "every site has decided it", () -> IntStream.range(0, TestCluster.NAMES.size())
-            .allMatch(site -> Journals.hasHeard(sites.directory(site), client.clusterSessionId())));
+            .allMatch(site -> Journals.hasDecidedFrom(sites.directory(site), client.clusterSessionId())));
     }
 
     private static void awaitNewLeader(final TestCluster sites, final int old, final List<AeronCluster> clients) {

@@ -86,7 +86,7 @@ public final class Journals {
      * @param connection its number.
      * @return true if a record is of that connection.
      */
-    static boolean hasHeard(final Path site, final long connection) {
+    static boolean hasDecidedFrom(final Path site, final long connection) {
         final RecordView record = new RecordView();
         try (JournalReader reader = JournalReader.open(site.resolve("journal"))) {
             while (reader.next(record)) {

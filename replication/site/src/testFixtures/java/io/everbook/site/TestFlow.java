@@ -74,9 +74,9 @@ public final class TestFlow {
      */
     public static void snapshot(final TestCluster sites) {
         final int leader = sites.awaitLeader();
-        final ByteArrayOutputStream said = new ByteArrayOutputStream();
-        assertThat(ClusterTool.snapshot(sites.directory(leader).resolve("cluster").toFile(), new PrintStream(said)))
-            .as(said.toString()).isTrue();
+        final ByteArrayOutputStream output = new ByteArrayOutputStream();
+        assertThat(ClusterTool.snapshot(sites.directory(leader).resolve("cluster").toFile(), new PrintStream(output)))
+            .as(output.toString()).isTrue();
     }
 
     /** Sends messages that no site understands, each of a record of about a thousand bytes. */

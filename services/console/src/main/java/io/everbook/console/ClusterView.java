@@ -45,12 +45,6 @@ record ClusterView(SiteConfig config, Map<Integer, PeerStatus> answers) {
         return of(member).filter(status -> status.caughtUp() && status.generation() == generation()).isPresent();
     }
 
-    /** Returns the highest sequence of any site in the newest generation. */
-    long sequence() {
-        return answers.values().stream().filter(status -> status.generation() == generation())
-            .mapToLong(PeerStatus::sequence).max().orElse(0);
-    }
-
     /** Uses only the site's own status, because the statuses of two sites are taken at different times. */
     static long lagBytes(final PeerStatus status) {
         return status.standby() != null ? status.standby().lagBytes()

@@ -43,7 +43,7 @@ final class StatusPoller implements AutoCloseable {
     private void run() {
         while (!isClosed) {
             try {
-                look();
+                poll();
             } catch (final RuntimeException ex) {
                 System.getLogger(Console.class.getName())
                     .log(System.Logger.Level.WARNING, "polling the sites failed and will be retried", ex);
@@ -56,7 +56,7 @@ final class StatusPoller implements AutoCloseable {
         CloseHelper.quietClose(survey);
     }
 
-    private void look() {
+    private void poll() {
         if (survey == null) {
             survey = new SiteSurvey(config, host);
         }

@@ -58,7 +58,7 @@ final class Demo {
             }
             run.endWith(cleanup);
             runWatched(run);
-            return judge(run, workspace);
+            return evaluate(run, workspace);
         } finally {
             cleanup.close();
         }
@@ -73,12 +73,12 @@ final class Demo {
         }
     }
 
-    private boolean judge(final DemoRun run, final Workspace workspace) {
+    private boolean evaluate(final DemoRun run, final Workspace workspace) {
         final DemoChecks checks = new DemoChecks(config, run, workspace).check();
         final double seconds = (System.nanoTime() - startNs) / (double) TimeUnit.SECONDS.toNanos(1);
-        final DemoReport told = new DemoReport(config, run, checks, workspace, seconds);
-        told.write(report);
-        told.print(report);
+        final DemoReport demoReport = new DemoReport(config, run, checks, workspace, seconds);
+        demoReport.write(report);
+        demoReport.print(report);
         report.end();
         if (checks.isClean() && !config.keep()) {
             workspace.removeFiles();

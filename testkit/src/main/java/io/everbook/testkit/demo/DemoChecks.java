@@ -81,7 +81,7 @@ final class DemoChecks {
     }
 
     /** Returns the number of events that a client missed or received with different content. */
-    long holes() {
+    long missedEvents() {
         return tally.violated(Invariant.I23);
     }
 

@@ -60,7 +60,7 @@ final class DemoReport {
         printCounts(report);
         printFailovers(report);
         report.line("longest outage of the run, including the restarts of killed sites: %,d ms",
-            run.longestSilenceMs());
+            run.longestOutageMs());
         printInDoubt(report);
         printJournals(report);
         printFailures(report);
@@ -126,7 +126,7 @@ final class DemoReport {
         report.line("fills at the clients and in the journal: %s (%,d, of which %,d passive); missing or wrong events:"
             + " %d",
             checks.fills().different() == 0 ? "equal" : checks.fills().different() + " DIFFERENT",
-            checks.fills().all(), checks.fills().passive(), checks.holes());
+            checks.fills().all(), checks.fills().passive(), checks.missedEvents());
         report.line("journals of the %d sites, compared byte for byte without the engine: %s, last sequence %,d",
             DemoConfig.SITES.size(), checks.areJournalsEqual() ? "equal" : "NOT EQUAL", checks.lastSequence());
     }
@@ -166,7 +166,7 @@ final class DemoReport {
         fields.put("inDoubt", inDoubt.size());
         fields.put("inDoubtResolved", resolved());
         fields.put("failovers", failovers());
-        fields.put("longestSilenceMs", run.longestSilenceMs());
+        fields.put("longestSilenceMs", run.longestOutageMs());
         fields.put("journalsEqual", checks.areJournalsEqual());
         fields.put("lastSequence", checks.lastSequence());
         fields.put("seed", config.seed());
@@ -174,7 +174,7 @@ final class DemoReport {
         fields.put("fills", checks.fills().all());
         fields.put("passiveFills", checks.fills().passive());
         fields.put("fillsDifferent", checks.fills().different());
-        fields.put("holes", checks.holes());
+        fields.put("holes", checks.missedEvents());
         fields.put("checks", checked());
         fields.put("failures", failures());
         fields.put("seconds", Math.round(seconds * 10) / 10.0);
@@ -193,7 +193,7 @@ final class DemoReport {
             fields.put("cause", failover.cause().name());
             fields.put("gapMs", Math.round(failover.gapMs()));
             fields.put("inFlight", failover.inFlight());
-            fields.put("longestSilenceMs", Math.round(failover.longestSilenceMs()));
+            fields.put("longestSilenceMs", Math.round(failover.longestOutageMs()));
             fields.put("leader", failover.leader());
             fields.put("newLeader", failover.newLeader());
             fields.put("committedUnanswered", checks.committedUnanswered(i));

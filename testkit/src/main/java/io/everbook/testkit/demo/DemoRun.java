@@ -32,7 +32,7 @@ final class DemoRun implements AutoCloseable {
     private final Clients clients;
     private final List<Failover> failovers = new ArrayList<>();
     private volatile String phase = "starting the sites";
-    private List<TimeSpan> silences = List.of();
+    private List<TimeSpan> outages = List.of();
     private long[] answerTimes = {};
     private long unansweredAtLogons;
     private long flowNs;
@@ -61,7 +61,7 @@ final class DemoRun implements AutoCloseable {
         phase = "defining";
         clients.define();
         clients.awaitLoggedOn(LOGON_MS);
-        rehearse();
+        perform();
         CloseHelper.quietClose(clients);
         cluster.killAll();
         phase = "all sites stopped";
@@ -114,8 +114,8 @@ final class DemoRun implements AutoCloseable {
     }
 
     /** {@return the longest outage in milliseconds, including the restarts of killed sites} */
-    long longestSilenceMs() {
-        return TimeUnit.NANOSECONDS.toMillis(silences.stream().mapToLong(TimeSpan::lengthNs).max().orElse(0));
+    long longestOutageMs() {
+        return TimeUnit.NANOSECONDS.toMillis(outages.stream().mapToLong(TimeSpan::lengthNs).max().orElse(0));
     }
 
     @Override
@@ -123,7 +123,7 @@ final class DemoRun implements AutoCloseable {
         CloseHelper.quietCloseAll(clients, cluster, host);
     }
 
-    private void rehearse() {
+    private void perform() {
         final long startNs = System.nanoTime();
         try {
             flow();
@@ -173,7 +173,7 @@ final class DemoRun implements AutoCloseable {
     }
 
     private void measure() {
-        silences = clients.silences();
+        outages = clients.outages();
         unansweredAtLogons = clients.unansweredAtLogons();
         answerTimes = clients.answerTimes();
         failovers.forEach(failover -> failover.measure(answerTimes));

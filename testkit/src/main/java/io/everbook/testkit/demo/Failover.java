@@ -75,7 +75,7 @@ final class Failover {
 
     /**
      * Measures the failover time: the first significant interval without a response to any session that ends after the
-     * kill. It may begin after the kill, because responses in flight still arrive. {@link #longestSilenceMs()} also
+     * kill. It may begin after the kill, because responses in flight still arrive. {@link #longestOutageMs()} also
      * includes later outages while the killed site catches up.
      *
      * @param answers the times of all responses, in order.
@@ -119,7 +119,7 @@ final class Failover {
         return gapNs / 1e6;
     }
 
-    double longestSilenceMs() {
+    double longestOutageMs() {
         return longestNs / 1e6;
     }
 

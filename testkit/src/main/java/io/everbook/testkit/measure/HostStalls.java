@@ -64,7 +64,7 @@ public final class HostStalls implements AutoCloseable {
     }
 
     /** {@return the number of stalls, and their longest and total durations in milliseconds} */
-    public Map<String, Long> told() {
+    public Map<String, Long> summary() {
         return Map.of("count", (long) spans.size(),
             "longestMs", ms(spans.stream().mapToLong(TimeSpan::lengthNs).max().orElse(0)),
             "totalMs", ms(spans.stream().mapToLong(TimeSpan::lengthNs).sum()));

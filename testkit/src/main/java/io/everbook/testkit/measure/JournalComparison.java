@@ -40,25 +40,25 @@ public final class JournalComparison {
      * @return a description of the difference, or null if the common records are equal.
      */
     public String difference(final List<String> sites, final long upTo) {
-        final List<String> said = new CopyOnWriteArrayList<>();
+        final List<String> output = new CopyOnWriteArrayList<>();
         final ChildProcess process = ChildProcess.start(NAME, new JavaCommand().classPath(classPath()).of(
             JournalCompare.class.getName(),
             sites.stream().map(site -> workspace.journal(site).toString()).toArray(String[]::new)),
-            workspace.logs(), said::add);
+            workspace.logs(), output::add);
         final boolean ended = process.awaitExit(TIMEOUT_MS);
         process.close();
         if (!ended) {
             return "the comparison timed out";
         }
-        return process.exitCode() == 0 || isPrefix(said, upTo)
-            ? null : "exit code " + process.exitCode() + " " + said + ", see " + workspace.logs();
+        return process.exitCode() == 0 || isPrefix(output, upTo)
+            ? null : "exit code " + process.exitCode() + " " + output + ", see " + workspace.logs();
     }
 
-    private static boolean isPrefix(final List<String> said, final long upTo) {
-        if (said.isEmpty() || !said.get(said.size() - 1).startsWith("{")) {
+    private static boolean isPrefix(final List<String> output, final long upTo) {
+        if (output.isEmpty() || !output.get(output.size() - 1).startsWith("{")) {
             return false;
         }
-        final JsonObject result = JsonParser.parseString(said.get(said.size() - 1)).getAsJsonObject();
+        final JsonObject result = JsonParser.parseString(output.get(output.size() - 1)).getAsJsonObject();
         return result.get("prefixEqual").getAsBoolean() && result.get("records").getAsLong() >= upTo;
     }
 

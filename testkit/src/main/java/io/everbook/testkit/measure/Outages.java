@@ -19,7 +19,7 @@ public final class Outages {
     private final List<TimeSpan> ended = new ArrayList<>();
     private long answers;
     private long sinceNs;
-    private long lookedNs;
+    private long sampledNs;
 
     /**
      * Starts with no responses.
@@ -28,7 +28,7 @@ public final class Outages {
      */
     public Outages(final long nowNs) {
         sinceNs = nowNs;
-        lookedNs = nowNs;
+        sampledNs = nowNs;
     }
 
     /**
@@ -38,8 +38,8 @@ public final class Outages {
      * @param answered the total number of responses across all clients.
      * @param waiting whether a client is waiting for a response or to submit a command.
      */
-    public void look(final long nowNs, final long answered, final BooleanSupplier waiting) {
-        lookedNs = nowNs;
+    public void sample(final long nowNs, final long answered, final BooleanSupplier waiting) {
+        sampledNs = nowNs;
         if (answered != answers) {
             answers = answered;
             current().filter(silence -> silence.lengthNs() >= SHORTEST_NS).forEach(ended::add);
@@ -60,6 +60,6 @@ public final class Outages {
     }
 
     private Stream<TimeSpan> current() {
-        return Stream.of(new TimeSpan(sinceNs, lookedNs));
+        return Stream.of(new TimeSpan(sinceNs, sampledNs));
     }
 }

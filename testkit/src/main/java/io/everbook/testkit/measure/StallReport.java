@@ -14,7 +14,7 @@ import java.util.Map;
 public final class StallReport implements AutoCloseable {
     private final Workspace workspace = new Workspace("stalls", null);
     private final Cleanup cleanup = new Cleanup(workspace);
-    private final HostStalls standstills = new HostStalls(new CpuShares(false), workspace.logs());
+    private final HostStalls hostStalls = new HostStalls(new CpuShares(false), workspace.logs());
 
     /** Starts to measure. */
     public StallReport() {
@@ -26,14 +26,14 @@ public final class StallReport implements AutoCloseable {
      * @param report the report of the benchmark.
      */
     public void addTo(final Report report) {
-        final Map<String, Long> stalls = standstills.told();
+        final Map<String, Long> stalls = hostStalls.summary();
         report.field("standstills", stalls).line("machine stalls: %d, longest %d ms, total %d ms",
             stalls.get("count"), stalls.get("longestMs"), stalls.get("totalMs"));
     }
 
     @Override
     public void close() {
-        standstills.close();
+        hostStalls.close();
         cleanup.close();
         workspace.removeTemporary();
     }

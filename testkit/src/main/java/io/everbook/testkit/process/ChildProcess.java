@@ -23,7 +23,6 @@ public final class ChildProcess implements AutoCloseable {
     private final Process process;
     private final BufferedWriter input;
     private final Thread follower;
-    private volatile boolean deaf;
 
     private ChildProcess(final String name, final Process process, final Path out, final Consumer<String> onLine) {
         this.name = name;
@@ -75,19 +74,14 @@ public final class ChildProcess implements AutoCloseable {
      *
      * @param line the line to write.
      */
-    public synchronized void say(final String line) {
+    public synchronized void writeLine(final String line) {
         try {
             input.write(line);
             input.newLine();
             input.flush();
         } catch (final IOException e) {
-            deaf = true;
+            // The child is exiting or has exited.
         }
-    }
-
-    /** {@return whether a line could not be written because the child was exiting or had exited} */
-    boolean isDeaf() {
-        return deaf;
     }
 
     /** Sends SIGKILL and returns without waiting. */

@@ -196,8 +196,8 @@ public final class CpuShares implements AutoCloseable {
         }
 
         @Override
-        public String strangerAddress(final String name) {
-            return network.strangerAddress(name);
+        public String attackerAddress(final String name) {
+            return network.attackerAddress(name);
         }
 
         @Override

@@ -14,7 +14,7 @@ public interface Hosts {
         }
 
         @Override
-        public String strangerAddress(final String host) {
+        public String attackerAddress(final String host) {
             return "127.0.0.9";
         }
 
@@ -39,7 +39,7 @@ public interface Hosts {
      * @param host the name of the host.
      * @return an IP address.
      */
-    default String strangerAddress(final String host) {
+    default String attackerAddress(final String host) {
         return address(host);
     }
 

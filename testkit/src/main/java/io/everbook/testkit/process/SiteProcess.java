@@ -117,7 +117,7 @@ public final class SiteProcess implements AutoCloseable {
     /** Requests the site's state, which {@link #state()} returns once the response has arrived. */
     public void askState() {
         if (isAlive()) {
-            process.say(ControlledSite.STATUS);
+            process.writeLine(ControlledSite.STATUS);
         }
     }
 
@@ -127,7 +127,7 @@ public final class SiteProcess implements AutoCloseable {
      * @param offsetMs the clock offset in milliseconds, which is positive for a fast clock.
      */
     public void clock(final long offsetMs) {
-        process.say(ControlledSite.CLOCK + " " + offsetMs);
+        process.writeLine(ControlledSite.CLOCK + " " + offsetMs);
     }
 
     /** Makes the site print a thread dump, to help diagnose a failure. */
@@ -143,7 +143,7 @@ public final class SiteProcess implements AutoCloseable {
      * @param point the stop point's name.
      */
     public void arm(final String point) {
-        process.say(ControlledSite.ARM + " " + point);
+        process.writeLine(ControlledSite.ARM + " " + point);
     }
 
     /**

@@ -34,22 +34,22 @@ final class Campaign implements RunScript {
     }
 
     @Override
-    public void play(final RunContext stage) {
-        safety = new SafetyPhase(stage, kinds, atPeriodsEnd);
+    public void play(final RunContext context) {
+        safety = new SafetyPhase(context, kinds, atPeriodsEnd);
         if (safety.run(faultyNs)) {
-            new LivenessPhase(stage).run();
+            new LivenessPhase(context).run();
         }
-        stage.measured("faultySeconds", safety.faultyNs() / 1_000_000_000);
-        checkLosses(stage);
+        context.measured("faultySeconds", safety.faultyNs() / 1_000_000_000);
+        checkLosses(context);
     }
 
-    private static void checkLosses(final RunContext stage) {
-        final List<Loss> losses = stage.clients().losses();
-        final List<JsonObject> promotions = stage.rig().roles().promotions();
+    private static void checkLosses(final RunContext context) {
+        final List<Loss> losses = context.clients().losses();
+        final List<JsonObject> promotions = context.targets().roles().promotions();
         for (final Loss loss : losses) {
-            stage.check(Invariant.I1, promotions.stream().anyMatch(report -> PromotionLosses.explains(report, loss)),
+            context.check(Invariant.I1, promotions.stream().anyMatch(report -> PromotionLosses.explains(report, loss)),
                 () -> loss + " matches no promotion's report");
         }
-        stage.measured("lostInPromotions", losses.stream().mapToLong(Loss::commands).sum());
+        context.measured("lostInPromotions", losses.stream().mapToLong(Loss::commands).sum());
     }
 }

@@ -37,10 +37,10 @@ final class EngineComparison {
         try (Progress progress = report.progress("commands", commands)) {
             exitCode = BuildOutput.ENGINE.run(
                 MAIN, List.of(Long.toString(commands), Long.toString(seed), Boolean.toString(hostile)),
-                line -> hear(line, progress));
+                line -> onLine(line, progress));
         }
         final double seconds = (System.nanoTime() - startNs) / 1e9;
-        final boolean told = !met.isEmpty() || !failure.isEmpty();
+        final boolean reported = !met.isEmpty() || !failure.isEmpty();
         report.field("seed", seed).field("commands", commands).field("commandsPerSecond", (long) (commands / seconds))
             .field("differences", failure.isEmpty() ? 0 : 1).field("invariants", invariants()).field("met", met)
             .field("rare", rare).field("seconds", Math.round(seconds));
@@ -48,7 +48,7 @@ final class EngineComparison {
         rare.forEach((what, count) -> report.line("insufficient coverage: %s occurred %d times", what, count));
         failure.forEach(err::println);
         err.flush();
-        return end(!told ? Verdict.UNKNOWN : exitCode == 0 ? Verdict.VALID : Verdict.INVALID);
+        return end(!reported ? Verdict.UNKNOWN : exitCode == 0 ? Verdict.VALID : Verdict.INVALID);
     }
 
     private int end(final Verdict verdict) {
@@ -57,7 +57,7 @@ final class EngineComparison {
         return verdict.exitCode();
     }
 
-    private void hear(final String line, final Progress progress) {
+    private void onLine(final String line, final Progress progress) {
         final String[] words = line.split("\t", 3);
         switch (words[0]) {
             case "played" -> progress.at(Long.parseLong(words[1]));

@@ -24,7 +24,7 @@ final class FaultSequence {
     private final List<FaultKind> deck = new ArrayList<>();
     private final List<FaultKind> kinds;
     private final SplittableRandom random;
-    private final RunContext stage;
+    private final RunContext context;
     private int quota;
     private int dealt;
     private long nextNs;
@@ -40,12 +40,12 @@ final class FaultSequence {
      *
      * @param kinds the kinds of fault to inject.
      * @param random a dedicated source of randomness.
-     * @param stage the running test.
+     * @param context the running test.
      */
-    FaultSequence(final List<FaultKind> kinds, final SplittableRandom random, final RunContext stage) {
+    FaultSequence(final List<FaultKind> kinds, final SplittableRandom random, final RunContext context) {
         this.kinds = kinds;
         this.random = random;
-        this.stage = stage;
+        this.context = context;
     }
 
     /**
@@ -80,18 +80,19 @@ final class FaultSequence {
      */
     void duty(final long nowNs, final FaultSequence other) {
         if (fault == null) {
-            if (quota > 0 && nowNs - nextNs >= 0 && stage.rig().leader().isPresent()) {
+            if (quota > 0 && nowNs - nextNs >= 0 && context.targets().leader().isPresent()) {
                 strikeUnlessExcluded(other);
             }
         } else if (!lifted) {
             last(nowNs);
-        } else if (fault.isOver(stage.rig())) {
+        } else if (fault.isOver(context.targets())) {
             end(nowNs);
         } else if (nowNs - liftedNs > RECOVERY_NS) {
-            stage.rig().sites().forEach(SiteProcess::printThreads);
+            context.targets().sites().forEach(SiteProcess::printThreads);
             throw new EverbookException(kind.label() + " on " + fault.target() + " ended "
                 + TimeUnit.NANOSECONDS.toSeconds(RECOVERY_NS) + " s ago, but the run is still waiting for "
-                + fault.awaited() + "; site states: " + stage.rig().sites().stream().map(SiteProcess::state).toList());
+                + fault.awaited() + "; site states: "
+                + context.targets().sites().stream().map(SiteProcess::state).toList());
         }
     }
 
@@ -125,25 +126,25 @@ final class FaultSequence {
         kind = deck.remove(deck.size() - 1);
         fault = kind.make(random.split());
         lifted = false;
-        record = stage.strike(kind, fault, random.nextBoolean() ? BURST : 0).record();
+        record = context.strike(kind, fault, random.nextBoolean() ? BURST : 0).record();
         struckNs = System.nanoTime();
     }
 
     private void last(final long nowNs) {
         final long lastNs = nowNs - struckNs;
         if (lastNs >= fault.holdNs() && (fault.isRipe() || lastNs - fault.holdNs() > ActiveFault.RIPE_NS)) {
-            fault.end(stage.rig());
+            fault.end(context.targets());
             lifted = true;
             liftedNs = System.nanoTime();
             record.lifted(liftedNs);
         } else {
-            fault.tick(stage.rig(), lastNs);
+            fault.tick(context.targets(), lastNs);
         }
     }
 
     private void end(final long nowNs) {
         record.over(nowNs);
-        fault.complaints().forEach(what -> stage.complain(kind.label() + ": " + what));
+        fault.complaints().forEach(what -> context.complain(kind.label() + ": " + what));
         fault = null;
         nextNs = nowNs + TimeUnit.MILLISECONDS.toNanos(random.nextLong(MAX_PAUSE_MS));
     }

@@ -64,39 +64,39 @@ final class InjectedBugRuns {
         arguments.addAll(List.of("--dir", directory.toString()));
         final List<String> lines = new ArrayList<>();
         final int exitCode = BuildOutput.REPLICATION.run(MAIN, arguments, lines::add);
-        final JsonObject told = lines.isEmpty() || !lines.get(lines.size() - 1).startsWith("{")
+        final JsonObject reported = lines.isEmpty() || !lines.get(lines.size() - 1).startsWith("{")
             ? new JsonObject() : JsonParser.parseString(lines.get(lines.size() - 1)).getAsJsonObject();
-        final List<String> by = violated(told);
+        final List<String> by = violated(reported);
         final boolean caught = exitCode == ExitCode.CHECK_FAILED && !by.isEmpty();
-        verdicts.add(caught ? Verdict.VALID : told.has("rigFailure") ? Verdict.UNKNOWN : Verdict.INVALID);
-        results.add(result(bug, caught, by, told));
-        report.line("  exit %d, %s", exitCode, caught ? "caught by " + by + ": " + first(told) : "NOT caught");
+        verdicts.add(caught ? Verdict.VALID : reported.has("rigFailure") ? Verdict.UNKNOWN : Verdict.INVALID);
+        results.add(result(bug, caught, by, reported));
+        report.line("  exit %d, %s", exitCode, caught ? "caught by " + by + ": " + first(reported) : "NOT caught");
         if (caught) {
             Workspace.remove(directory);
         }
     }
 
     private static Map<String, Object> result(
-        final InjectedBug bug, final boolean caught, final List<String> by, final JsonObject told) {
+        final InjectedBug bug, final boolean caught, final List<String> by, final JsonObject reported) {
         final Map<String, Object> result = new LinkedHashMap<>();
         result.put("planted", bug.label());
         result.put("caught", caught);
-        result.put("seconds", told.has("seconds") ? told.get("seconds").getAsLong() : -1);
+        result.put("seconds", reported.has("seconds") ? reported.get("seconds").getAsLong() : -1);
         result.put("by", by);
-        result.put("what", first(told));
-        result.put("seed", told.has("seed") ? told.get("seed").getAsLong() : -1);
+        result.put("what", first(reported));
+        result.put("seed", reported.has("seed") ? reported.get("seed").getAsLong() : -1);
         return result;
     }
 
-    private static List<String> violated(final JsonObject told) {
+    private static List<String> violated(final JsonObject reported) {
         final List<String> by = new ArrayList<>();
-        final JsonArray violated = told.has("violated") ? told.getAsJsonArray("violated") : new JsonArray();
+        final JsonArray violated = reported.has("violated") ? reported.getAsJsonArray("violated") : new JsonArray();
         violated.forEach(invariant -> by.add(invariant.getAsString()));
         return by;
     }
 
-    private static String first(final JsonObject told) {
-        return violated(told).stream().findFirst().map(invariant -> told.getAsJsonObject("failures")
+    private static String first(final JsonObject reported) {
+        return violated(reported).stream().findFirst().map(invariant -> reported.getAsJsonObject("failures")
             .getAsJsonArray(invariant).get(0).getAsString()).orElse("");
     }
 

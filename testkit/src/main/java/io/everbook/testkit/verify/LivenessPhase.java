@@ -17,41 +17,41 @@ final class LivenessPhase {
         FaultKind.PAUSE_LEADER, FaultKind.PAUSE_FOLLOWER, FaultKind.ISOLATE_LEADER, FaultKind.ISOLATE_FOLLOWER);
     private static final List<FaultKind> HEALED =
         List.of(FaultKind.PAUSE_LEADER, FaultKind.ISOLATE_LEADER, FaultKind.UNPLUG_LEADER);
-    private final RunContext stage;
+    private final RunContext context;
 
-    LivenessPhase(final RunContext stage) {
-        this.stage = stage;
+    LivenessPhase(final RunContext context) {
+        this.context = context;
     }
 
     /** Runs the phase. The first fault stays active afterwards. */
     void run() {
         final ActiveFault forGood = strike(PERMANENT);
-        stage.excuse(forGood.target());
+        context.excuse(forGood.target());
         requireAnswers("with the permanent fault " + forGood.kind().label());
         final ActiveFault healed = strike(HEALED);
         healed.last().recover();
         requireAnswers("once the quorum was restored after " + healed.kind().label());
         forGood.over();
-        stage.requireTiming(goesOn(),
+        context.requireTiming(goesOn(),
             "responses stopped with a restored quorum and the permanent fault " + forGood.kind().label());
     }
 
     private ActiveFault strike(final List<FaultKind> kinds) {
-        return stage.strike(kinds.get(stage.random().nextInt(kinds.size())));
+        return context.strike(kinds.get(context.random().nextInt(kinds.size())));
     }
 
     private void requireAnswers(final String when) {
-        final long before = stage.clients().answered();
-        stage.requireLive(stage.watch(() -> stage.clients().answered() > before + 10, RunContext.BOUND_MS),
+        final long before = context.clients().answered();
+        context.requireLive(context.watch(() -> context.clients().answered() > before + 10, RunContext.BOUND_MS),
             () -> "no response within " + RunContext.BOUND_MS + " ms " + when);
     }
 
     private boolean goesOn() {
         boolean going = true;
         for (long ms = 0; going && ms < STEADY_MS; ms += MAX_SILENCE_MS / 4) {
-            final long before = stage.clients().answered();
-            stage.steady(MAX_SILENCE_MS / 4);
-            going = stage.watch(() -> stage.clients().answered() > before, MAX_SILENCE_MS);
+            final long before = context.clients().answered();
+            context.steady(MAX_SILENCE_MS / 4);
+            going = context.watch(() -> context.clients().answered() > before, MAX_SILENCE_MS);
         }
         return going;
     }

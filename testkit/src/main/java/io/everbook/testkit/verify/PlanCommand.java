@@ -72,7 +72,7 @@ public final class PlanCommand implements Callable<Integer> {
             workspace.removeFiles();
             workspace.removeTemporary();
         }
-        topology.tell(report.field("timersProfile", profile), profile);
+        topology.report(report.field("timersProfile", profile), profile);
         return ExitCode.DONE;
     }
 

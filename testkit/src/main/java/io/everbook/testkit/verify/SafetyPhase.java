@@ -26,8 +26,8 @@ final class SafetyPhase {
     private static final int MAX_OTHER_FAULTS = 5;
     private final Predicate<RunContext> atPeriodsEnd;
     private final SplittableRandom random;
-    private final RunContext stage;
-    private final FaultTargets rig;
+    private final RunContext context;
+    private final FaultTargets targets;
     private final FaultSequence siteFaults;
     private final FaultSequence otherFaults;
     private long faultyNs;
@@ -37,17 +37,17 @@ final class SafetyPhase {
     /**
      * Creates the phase.
      *
-     * @param stage the run.
+     * @param context the run.
      * @param kinds the kinds of fault to inject.
      * @param atPeriodsEnd called after each period; returns whether to continue.
      */
-    SafetyPhase(final RunContext stage, final List<FaultKind> kinds, final Predicate<RunContext> atPeriodsEnd) {
-        this.random = stage.random().split();
-        this.stage = stage;
-        this.rig = stage.rig();
+    SafetyPhase(final RunContext context, final List<FaultKind> kinds, final Predicate<RunContext> atPeriodsEnd) {
+        this.random = context.random().split();
+        this.context = context;
+        this.targets = context.targets();
         this.atPeriodsEnd = atPeriodsEnd;
-        this.siteFaults = new FaultSequence(injectable(FaultKind.ofSites(), kinds), random.split(), stage);
-        this.otherFaults = new FaultSequence(injectable(FaultKind.ofOthers(), kinds), random.split(), stage);
+        this.siteFaults = new FaultSequence(injectable(FaultKind.ofSites(), kinds), random.split(), context);
+        this.otherFaults = new FaultSequence(injectable(FaultKind.ofOthers(), kinds), random.split(), context);
     }
 
     /**
@@ -63,16 +63,16 @@ final class SafetyPhase {
             && (faultyNs >= wantedNs || System.nanoTime() - checkingNs - endNs > 0);
         boolean goOn = true;
         while (goOn && !isComplete.getAsBoolean()) {
-            rig.trimDisks();
-            rig.snapshot();
+            targets.trimDisks();
+            targets.snapshot();
             if (periods++ > 0 && random.nextInt(4) == 0) {
-                stage.steady(QUIET_MS);
+                context.steady(QUIET_MS);
             } else {
                 period(isComplete);
             }
-            stage.resolve(RESOLVE_MS);
+            context.resolve(RESOLVE_MS);
             final long checkStartNs = System.nanoTime();
-            goOn = atPeriodsEnd.test(stage);
+            goOn = atPeriodsEnd.test(context);
             checkingNs += System.nanoTime() - checkStartNs;
         }
         return goOn;
@@ -86,7 +86,7 @@ final class SafetyPhase {
     private List<FaultKind> injectable(final List<FaultKind> all, final List<FaultKind> wanted) {
         final List<FaultKind> kinds = all.stream().filter(wanted::contains).toList();
         kinds.stream().filter(kind -> kind.unavailable() != null)
-            .forEach(kind -> stage.warn("NOT INJECTED: " + kind.label(), kind.unavailable()));
+            .forEach(kind -> context.warn("NOT INJECTED: " + kind.label(), kind.unavailable()));
         return kinds.stream().filter(kind -> kind.unavailable() == null).toList();
     }
 
@@ -98,7 +98,7 @@ final class SafetyPhase {
         while (!siteFaults.isDone() || !otherFaults.isDone()) {
             final long nowNs = System.nanoTime();
             final boolean faulty = siteFaults.isFaulty() || otherFaults.isFaulty();
-            stage.look();
+            context.poll();
             siteFaults.duty(nowNs, otherFaults);
             otherFaults.duty(nowNs, siteFaults);
             if (isComplete.getAsBoolean()) {
@@ -110,7 +110,7 @@ final class SafetyPhase {
             Waiting.pause();
             faultyNs += faulty ? System.nanoTime() - nowNs : 0;
             if (snapshotLater && !taken && siteFaults.isFaulty()) {
-                rig.snapshot();
+                targets.snapshot();
                 taken = true;
             }
         }

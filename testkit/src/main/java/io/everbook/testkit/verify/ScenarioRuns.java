@@ -75,7 +75,7 @@ final class ScenarioRuns {
     }
 
     private void unknown(final Scenario scenario, final String key, final String cause) {
-        tell(scenario.label() + " is " + Verdict.UNKNOWN + ": " + cause);
+        print(scenario.label() + " is " + Verdict.UNKNOWN + ": " + cause);
         results.add(Map.of("scenario", scenario.label(), "verdict", Verdict.UNKNOWN.name(), key, cause));
     }
 
@@ -89,9 +89,9 @@ final class ScenarioRuns {
         report.line("%s, seed %d", scenario.label(), config.seed());
         final Verdict verdict;
         try (Cleanup cleanup = new Cleanup(workspace);
-            VerifyRun run = new VerifyRun(config, workspace, scenario.parts(config.rate()), cleanup, this::tell)) {
+            VerifyRun run = new VerifyRun(config, workspace, scenario.parts(config.rate()), cleanup, this::print)) {
             run.play(scenario.play());
-            tell(scenario, run, workspace);
+            report(scenario, run, workspace);
             verdict = run.verdict();
         }
         // The mount points can be removed only now.
@@ -101,7 +101,7 @@ final class ScenarioRuns {
         }
     }
 
-    private void tell(final Scenario scenario, final VerifyRun run, final Workspace workspace) {
+    private void report(final Scenario scenario, final VerifyRun run, final Workspace workspace) {
         final Map<String, Object> result = new LinkedHashMap<>();
         result.put("scenario", scenario.label());
         result.put("verdict", run.verdict().name());
@@ -113,12 +113,12 @@ final class ScenarioRuns {
         result.put("rpoRecords", run.checks().lost());
         result.put("faults", run.faults().countByKind());
         result.put("longestGapMs", run.faults().longestGapMsByKind());
-        result.put("longestSilenceMs", run.silences());
+        result.put("longestSilenceMs", run.outages());
         result.put("figures", run.figures());
         result.put("checked", checked(run));
         result.put("failures", run.tally().failures());
         results.add(result);
-        tell(scenario.label() + " has ended: " + run.separateVerdicts() + " " + run.tally().failures());
+        print(scenario.label() + " has ended: " + run.separateVerdicts() + " " + run.tally().failures());
         report.line("  sent %,d, acknowledged %,d, lost %d, unknown %d; longest outage in ms %s", run.counts().sent(),
             run.counts().acknowledged(), run.checks().lost(), run.counts().unknown(),
             run.faults().longestGapMsByKind());
@@ -137,7 +137,7 @@ final class ScenarioRuns {
         return checked;
     }
 
-    private void tell(final String line) {
+    private void print(final String line) {
         live.println(line);
         live.flush();
     }

@@ -48,55 +48,56 @@ final class Topology implements RunScript {
     }
 
     @Override
-    public void play(final RunContext stage) {
+    public void play(final RunContext context) {
         for (int way = 0; way < WAYS; way++) {
-            stage.rig().links().impose(
+            context.targets().links().impose(
                 LinkFault.delayed(Duration.ofNanos(Math.round(roundTripsMs.get(way) * 1e6 / 2)), Duration.ZERO),
                 Link.between(List.of(VerifyConfig.SITES.get(ENDS[way][0])),
                     List.of(VerifyConfig.SITES.get(ENDS[way][1]))));
         }
-        stage.rig().links().bypassSoundLinks();
-        leads.add(measure(stage));
-        leads.add(measure(stage));
+        context.targets().links().bypassSoundLinks();
+        leads.add(measure(context));
+        leads.add(measure(context));
     }
 
-    private static Lead measure(final RunContext stage) {
-        stage.clients().flow(true);
-        stage.steady(WARM_MS);
-        final SiteProcess leader = stage.rig().leader().orElseThrow(() -> new EverbookException("there is no leader"));
-        stage.clients().takeRoundTrips();
-        final double bytes = aSecond(stage, () -> followersBytes(stage, leader));
-        final Histogram roundTrips = stage.clients().takeRoundTrips();
-        final long most = throughput(stage);
+    private static Lead measure(final RunContext context) {
+        context.clients().flow(true);
+        context.steady(WARM_MS);
+        final SiteProcess leader = context.targets().leader()
+            .orElseThrow(() -> new EverbookException("there is no leader"));
+        context.clients().takeRoundTrips();
+        final double bytes = aSecond(context, () -> followersBytes(context, leader));
+        final Histogram roundTrips = context.clients().takeRoundTrips();
+        final long most = throughput(context);
         return new Lead(leader.member() + 1, roundTrips.getValueAtPercentile(50) / 1e6,
-            roundTrips.getValueAtPercentile(99) / 1e6, most, bytes * TimeUnit.DAYS.toSeconds(1) / 1e9, kill(stage));
+            roundTrips.getValueAtPercentile(99) / 1e6, most, bytes * TimeUnit.DAYS.toSeconds(1) / 1e9, kill(context));
     }
 
-    private static long throughput(final RunContext stage) {
-        stage.clients().floodByAll(TimeUnit.MILLISECONDS.toNanos(MEASURE_MS));
-        final long most = Math.round(aSecond(stage, stage.clients()::answered));
-        stage.steady(1_000);
+    private static long throughput(final RunContext context) {
+        context.clients().floodByAll(TimeUnit.MILLISECONDS.toNanos(MEASURE_MS));
+        final long most = Math.round(aSecond(context, context.clients()::answered));
+        context.steady(1_000);
         return most;
     }
 
-    private static long kill(final RunContext stage) {
-        final ActiveFault struck = stage.strike(FaultKind.KILL_LEADER);
-        stage.requireAnswers("the loss of the leader");
+    private static long kill(final RunContext context) {
+        final ActiveFault struck = context.strike(FaultKind.KILL_LEADER);
+        context.requireAnswers("the loss of the leader");
         struck.last(1_000).recover();
-        struck.record().measure(stage.clients().answerTimes());
+        struck.record().measure(context.clients().answerTimes());
         return TimeUnit.NANOSECONDS.toMillis(struck.record().gapNs());
     }
 
-    private static double aSecond(final RunContext stage, final LongSupplier count) {
+    private static double aSecond(final RunContext context, final LongSupplier count) {
         final long before = count.getAsLong();
         final long startNs = System.nanoTime();
-        stage.steady(MEASURE_MS);
+        context.steady(MEASURE_MS);
         return (count.getAsLong() - before) * 1e9 / (System.nanoTime() - startNs);
     }
 
     /** Clients communicate only with the leader, so the followers' traffic is the traffic between providers. */
-    private static long followersBytes(final RunContext stage, final SiteProcess leader) {
-        return stage.rig().sites().stream().filter(site -> site != leader).mapToLong(Topology::bytes).sum();
+    private static long followersBytes(final RunContext context, final SiteProcess leader) {
+        return context.targets().sites().stream().filter(site -> site != leader).mapToLong(Topology::bytes).sum();
     }
 
     private static long bytes(final SiteProcess site) {
@@ -108,7 +109,7 @@ final class Topology implements RunScript {
         }
     }
 
-    void tell(final Report report, final TimerProfile profile) {
+    void report(final Report report, final TimerProfile profile) {
         final Table table =
             new Table(">leader", ">p50, ms", ">p99, ms", ">max commands/s", ">GB a day", ">failover, ms");
         leads.forEach(lead -> table.row(Table.Tone.PLAIN, lead.leader(), tenths(lead.p50Ms()), tenths(lead.p99Ms()),

@@ -317,10 +317,10 @@ public final class VerifyCommand implements Callable<Integer> {
                 err.flush();
             })) {
             run.play(play == null ? run.campaign() : play);
-            final VerifyReport told =
+            final VerifyReport verifyReport =
                 new VerifyReport(run, workspace, repeat(config), (System.nanoTime() - startNs) / 1e9);
-            told.write(report);
-            told.print(report);
+            verifyReport.write(report);
+            verifyReport.print(report);
             report.end();
             if (run.verdict() == Verdict.VALID && !config.keep()) {
                 workspace.removeFiles();

@@ -82,7 +82,7 @@ final class VerifyReport {
     }
 
     private String withMajority(final String kind) {
-        final Long ms = run.silences().get(kind);
+        final Long ms = run.outages().get(kind);
         return ms == null ? "" : String.format(", %,7d ms with a healthy majority", ms);
     }
 
@@ -118,7 +118,7 @@ final class VerifyReport {
         fields.put("conditions", invariants(false));
         fields.put("rtoMs", rto());
         fields.put("longestGapMs", run.faults().longestGapMsByKind());
-        fields.put("longestSilenceMs", run.silences());
+        fields.put("longestSilenceMs", run.outages());
         fields.put("violated", run.tally().violations());
         fields.put("failures", run.tally().failures());
         fields.put("files", workspace.disk().toString());

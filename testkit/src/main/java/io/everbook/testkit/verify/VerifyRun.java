@@ -54,17 +54,17 @@ final class VerifyRun implements AutoCloseable {
     private final Workspace workspace;
     private final Map<String, LoopDisk> disks = new LinkedHashMap<>();
     private final CpuShares shares;
-    private final HostStalls standstills;
+    private final HostStalls hostStalls;
     private final VirtualNetwork network;
     private final SiteGroup sites;
     private final ClientHost host;
     private final Clients clients;
-    private final FaultTargets rig;
+    private final FaultTargets targets;
     private final FaultLog faults;
-    private final RunContext stage;
+    private final RunContext context;
     private List<Invariant> caughtEarly = List.of();
     private Clients.Counts counts;
-    private Map<String, Long> silences = Map.of();
+    private Map<String, Long> outages = Map.of();
     private long longestOutageMs;
     private long levelSequence;
 
@@ -89,9 +89,9 @@ final class VerifyRun implements AutoCloseable {
         shares = new CpuShares(!config.isHeavy());
         final Hosts hosts = shares.on(network);
         shares.join(ClientHost.NAME);
-        standstills = new HostStalls(shares, workspace.logs());
+        hostStalls = new HostStalls(shares, workspace.logs());
         cleanup.alsoClose(shares);
-        cleanup.alsoClose(standstills);
+        cleanup.alsoClose(hostStalls);
         cleanup.alsoClose(network);
         for (final String site : config.sites()) {
             final LoopDisk disk =
@@ -103,15 +103,15 @@ final class VerifyRun implements AutoCloseable {
         cleanup.alsoKill(sites);
         host = new ClientHost(market, sites, hosts, workspace, parts.opener());
         clients = new Clients(host, new HistoryWriter(workspace.history()), config.seed(), config.rate());
-        rig = new FaultTargets(sites, network.faults(), clients, workspace, disks, shares);
+        targets = new FaultTargets(sites, network.faults(), clients, workspace, disks, shares);
         faults = new FaultLog(this::logLengths, live);
-        stage = new RunContext(config.seed(), rig, clients, tally, faults, standstills);
+        context = new RunContext(config.seed(), targets, clients, tally, faults, hostStalls);
         if (config.isOrderly()) {
             // No session repeats a command on purpose here.
             List.of(Invariant.I7, Invariant.I8).forEach(tally::spare);
         }
         if (CpuShares.unavailable() != null) {
-            stage.warn("NO EQUAL SHARES: a busy neighbour slows down all sites", CpuShares.unavailable());
+            context.warn("NO EQUAL SHARES: a busy neighbour slows down all sites", CpuShares.unavailable());
         }
     }
 
@@ -132,13 +132,13 @@ final class VerifyRun implements AutoCloseable {
             sites.start();
             clients.define();
             clients.flow(true);
-            play.play(stage);
+            play.play(context);
             if (caughtEarly.isEmpty()) {
                 end();
             }
         } catch (final RuntimeException e) {
             // A violation that was found before the rig failed still counts.
-            final boolean hasFailed = !tally.violations().isEmpty() || !rig.deadUnasked().isEmpty();
+            final boolean hasFailed = !tally.violations().isEmpty() || !targets.deadUnasked().isEmpty();
             tally.violated(Invariant.RUN, hasFailed ? "the run was aborted: " + e : RigException.violation(e));
         }
         stop();
@@ -166,18 +166,18 @@ final class VerifyRun implements AutoCloseable {
     }
 
     /** {@return the longest outage with a healthy majority, in milliseconds by fault label} */
-    Map<String, Long> silences() {
-        return silences;
+    Map<String, Long> outages() {
+        return outages;
     }
 
     Map<String, Object> figures() {
-        final Map<String, Object> figures = new LinkedHashMap<>(stage.figures());
-        rig.electionSteps().interrupted().forEach((step, count) -> figures.put("killed in " + step, count));
+        final Map<String, Object> figures = new LinkedHashMap<>(context.figures());
+        targets.electionSteps().interrupted().forEach((step, count) -> figures.put("killed in " + step, count));
         return figures;
     }
 
     int snapshots() {
-        return rig.snapshotsTaken();
+        return targets.snapshotsTaken();
     }
 
     Verdict verdict() {
@@ -203,7 +203,7 @@ final class VerifyRun implements AutoCloseable {
 
     @Override
     public void close() {
-        CloseHelper.quietCloseAll(rig, clients, sites, host, standstills, network, shares);
+        CloseHelper.quietCloseAll(targets, clients, sites, host, hostStalls, network, shares);
         if (verdict() != Verdict.VALID || config.keep()) {
             config.sites().forEach(this::copyFiles);
         }
@@ -229,12 +229,12 @@ final class VerifyRun implements AutoCloseable {
         settle();
         clients.sendLast(SETTLE_MS);
         settle();
-        tally.check(Invariant.RUN, stage.watch(() -> isLevel(stage.well()), SETTLE_MS),
+        tally.check(Invariant.RUN, context.watch(() -> isLevel(context.well()), SETTLE_MS),
             () -> "the healthy sites did not reach the same sequence");
     }
 
     private void settle() {
-        tally.check(Invariant.RUN, stage.watch(() -> clients.open() == 0, SETTLE_MS),
+        tally.check(Invariant.RUN, context.watch(() -> clients.open() == 0, SETTLE_MS),
             () -> clients.open() + " commands are unresolved at the end of the run");
     }
 
@@ -248,9 +248,9 @@ final class VerifyRun implements AutoCloseable {
         if (clients.failure() == null) {
             counts = clients.counts();
             faults.measure(clients.answerTimes());
-            silences = stage.checkSilences(tally);
-            longestOutageMs = stage.longestOutageMs();
-            stage.measured("standstills", standstills.told());
+            outages = context.checkOutages(tally);
+            longestOutageMs = context.longestOutageMs();
+            context.measured("standstills", hostStalls.summary());
         } else {
             counts = new Clients.Counts(0, 0, 0, 0, 0);
         }
@@ -265,7 +265,7 @@ final class VerifyRun implements AutoCloseable {
             clients.flush();
             final Tally early = new Tally();
             new RunChecks(early).check(evidence(false));
-            stage.checkSilences(early);
+            context.checkOutages(early);
             caughtEarly = Stream.concat(early.violations().stream(), tally.violations().stream()).distinct().toList();
             clients.flow(true);
         }
@@ -296,9 +296,9 @@ final class VerifyRun implements AutoCloseable {
     }
 
     private void endPositions(final String site) {
-        if (!stage.excused().contains(site)) {
+        if (!context.excused().contains(site)) {
             try (JournalReader reader = JournalReader.open(workspace.journal(site))) {
-                stage.endPositions(site, reader.lastSequence());
+                context.endPositions(site, reader.lastSequence());
             } catch (final EverbookException e) {
                 tally.violated(Invariant.I5, site + ": " + e.getMessage());
             }
@@ -307,7 +307,7 @@ final class VerifyRun implements AutoCloseable {
 
     private Evidence evidence(final boolean complete) {
         final List<String> level = new ArrayList<>(complete ? config.sites() : List.of());
-        level.removeAll(stage.excused());
+        level.removeAll(context.excused());
         return Evidence.of(workspace, config.sites(), level, levelSequence, complete);
     }
 

@@ -50,7 +50,7 @@ class LiveJournalTest {
             }
 
             assertThat(content(journal, false)).isEqualTo(names);
-            writer.say("end");
+            writer.writeLine("end");
             assertThat(writer.awaitExit(START_MS)).isTrue();
             assertThat(writer.exitCode()).isZero();
         }

@@ -175,7 +175,7 @@ final class PartitionHealRun implements AutoCloseable {
 
     /** The longest silence that began in that time, in milliseconds. */
     private long longest(final long fromNs, final long toNs) {
-        return clients.silences().stream().filter(silence -> silence.fromNs() >= fromNs && silence.fromNs() < toNs)
+        return clients.outages().stream().filter(silence -> silence.fromNs() >= fromNs && silence.fromNs() < toNs)
             .mapToLong(silence -> TimeUnit.NANOSECONDS.toMillis(silence.lengthNs())).max().orElse(0);
     }
 }

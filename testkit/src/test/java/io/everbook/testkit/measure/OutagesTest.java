@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 class OutagesTest {
     private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);
-    private final Outages silences = new Outages(0);
+    private final Outages outages = new Outages(0);
 
     @Test
     void shouldFindTheLongestSilenceWhereverItFell() {
@@ -18,7 +18,7 @@ class OutagesTest {
         look(6, 3, true);
         look(7, 4, true);
 
-        assertThat(silences.longest()).isEqualTo(new TimeSpan(2 * SECOND_NS, 6 * SECOND_NS));
+        assertThat(outages.longest()).isEqualTo(new TimeSpan(2 * SECOND_NS, 6 * SECOND_NS));
     }
 
     @Test
@@ -29,7 +29,7 @@ class OutagesTest {
         look(10, 2, false);
         look(20, 2, false);
 
-        assertThat(silences.longest()).isEqualTo(new TimeSpan(8 * SECOND_NS, 10 * SECOND_NS));
+        assertThat(outages.longest()).isEqualTo(new TimeSpan(8 * SECOND_NS, 10 * SECOND_NS));
     }
 
     @Test
@@ -37,10 +37,10 @@ class OutagesTest {
         look(1, 1, true);
         look(9, 1, true);
 
-        assertThat(silences.all()).last().isEqualTo(new TimeSpan(SECOND_NS, 9 * SECOND_NS));
+        assertThat(outages.all()).last().isEqualTo(new TimeSpan(SECOND_NS, 9 * SECOND_NS));
     }
 
     private void look(final long second, final long answered, final boolean waiting) {
-        silences.look(second * SECOND_NS, answered, () -> waiting);
+        outages.sample(second * SECOND_NS, answered, () -> waiting);
     }
 }

@@ -82,7 +82,7 @@ public final class CredentialVerifier {
 
     /** Checks a logon from address:port, at a time since the epoch. */
     public CompletableFuture<Verdict> logon(final Claim claim, final String source, final long timeNs) {
-        return check(claim, source, timeNs, () -> judge(claim, timeNs, source, source));
+        return check(claim, source, timeNs, () -> evaluate(claim, timeNs, source, source));
     }
 
     /** Checks a request from address:port, whose answers go to a channel. */
@@ -90,7 +90,7 @@ public final class CredentialVerifier {
         final Claim claim, final String source, final String channel, final long timeNs) {
         final String endpoint = Credentials.endpoint(channel);
         return check(claim, source, timeNs,
-            () -> claim.isFor(endpoint) ? judge(claim, timeNs, source, endpoint) : Verdict.WRONG);
+            () -> claim.isFor(endpoint) ? evaluate(claim, timeNs, source, endpoint) : Verdict.WRONG);
     }
 
     /** Charges one query to the participant's quota, and returns false if the quota is exhausted. */
@@ -129,7 +129,7 @@ public final class CredentialVerifier {
         return verdict;
     }
 
-    private Verdict judge(final Claim claim, final long timeNs, final String source, final String answeredAt) {
+    private Verdict evaluate(final Claim claim, final long timeNs, final String source, final String answeredAt) {
         final Keyring keys = keyring();
         final ParticipantKey defined = keys.find(claim);
         final ParticipantKey key = defined == null ? ParticipantKey.configured(configured.applyAsInt(claim)) : defined;

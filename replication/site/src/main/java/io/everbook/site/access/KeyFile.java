@@ -41,13 +41,13 @@ import static java.lang.Integer.parseInt;
  * <p>A damaged file authorises no client until the site has rewritten it. Not thread safe.
  */
 public final class KeyFile {
-    private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(50);
+    private static final long POLL_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
     private final Path file;
     private Keyring followed = Keyring.UNKNOWN;
     private Instant seen;
     private String parsed;
-    private long lookNs = System.nanoTime();
+    private long nextPollNs = System.nanoTime();
 
     /** Refers to the key file in a site's directory, which need not exist. */
     public KeyFile(final Path siteDirectory) {
@@ -80,8 +80,8 @@ public final class KeyFile {
 
     /** {@return the file's keys, cached for up to 50 ms} */
     public Keyring read() {
-        if (System.nanoTime() - lookNs >= 0) {
-            lookNs = System.nanoTime() + LOOK_NS;
+        if (System.nanoTime() - nextPollNs >= 0) {
+            nextPollNs = System.nanoTime() + POLL_INTERVAL_NS;
             try {
                 readIfNew();
             } catch (final IOException ex) {

@@ -50,19 +50,19 @@ public final class AdaptiveTimeouts {
     }
 
     /** Registers the timeouts as metrics. Thread safe. */
-    public void addTo(final StatusMetrics figures) {
-        figures.add(FOUND, () -> TimerProfile.millis(steps[own].heartbeatTimeoutNs()));
-        figures.add("silenceLimitMs", () -> TimerProfile.millis(inForce().heartbeatTimeoutNs()));
-        figures.add("promisedGapMs", () -> TimerProfile.millis(inForce().gapNs()));
+    public void addTo(final StatusMetrics metrics) {
+        metrics.add(FOUND, () -> TimerProfile.millis(steps[own].heartbeatTimeoutNs()));
+        metrics.add("silenceLimitMs", () -> TimerProfile.millis(inForce().heartbeatTimeoutNs()));
+        metrics.add("promisedGapMs", () -> TimerProfile.millis(inForce().gapNs()));
     }
 
     /** Sets the largest {@link #FOUND} value of the peers. One other thread may call it. */
-    public void told(final long limitMs) {
+    public void onPeerLimit(final long limitMs) {
         others = stepFor(TimeUnit.MILLISECONDS.toNanos(limitMs));
     }
 
     /** Records an interval between two heartbeats of a live member. */
-    void onSilence(final long silenceNs, final long nowNs) {
+    void onHeartbeatInterval(final long silenceNs, final long nowNs) {
         final int needed = stepFor((long) (MARGIN * silenceNs));
         if (needed > own) {
             calmNs = nowNs - narrowedNs < calmNs ? Math.min(2 * calmNs, LONGEST_CALM_NS) : CALM_NS;

@@ -17,7 +17,7 @@ import java.util.concurrent.TimeUnit;
  */
 public final class CatchupCompletion {
     /** A member that sends nothing for longer is considered absent again. */
-    private static final long HEARD_NS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long ABSENCE_TIMEOUT_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
     /** The time for the member to join the live log, and for the catch-up to deliver everything before it. */
     private static final long LISTENING_NS = TimeUnit.MILLISECONDS.toNanos(300);
@@ -52,7 +52,7 @@ public final class CatchupCompletion {
     }
 
     private boolean isNear(final ClusterMember member, final long nowNs) {
-        return nowNs - member.timeOfLastAppendPositionNs() < HEARD_NS
+        return nowNs - member.timeOfLastAppendPositionNs() < ABSENCE_TIMEOUT_NS
             && members.own().logPosition() - member.logPosition() < CatchupEndpoint.NEAR;
     }
 }

@@ -153,7 +153,7 @@ public final class ConsensusMembers {
     }
 
     /** Sets the last heartbeat time of all other members. The time may be in the future. */
-    void heard(final long atNs) {
+    void setHeartbeatTimes(final long atNs) {
         for (final ClusterMember member : all) {
             member.timeOfLastAppendPositionNs(atNs);
         }
@@ -161,7 +161,7 @@ public final class ConsensusMembers {
 
     /** Makes a leader find its followers silent. Repeat it until the election begins, since reports undo it. */
     void stepDown(final long nowNs) {
-        heard(nowNs - UNHEARD_NS);
+        setHeartbeatTimes(nowNs - UNHEARD_NS);
     }
 
     /** Makes the module poll for new streams and notify clients now, instead of at its next 10 ms tick. */
@@ -172,24 +172,24 @@ public final class ConsensusMembers {
     }
 
     /** Sets the leader's last heartbeat time, which may be in the future. */
-    void leaderHeard(final long atNs) {
+    void setLeaderHeartbeatTime(final long atNs) {
         if (all.length > 0) {
             AeronField.LAST_LOG_UPDATE_NS.setLong(agent, atNs);
         }
     }
 
     /** When this follower last received a heartbeat from its leader. */
-    long leaderHeardNs() {
+    long leaderHeartbeatNs() {
         return AeronField.LAST_LOG_UPDATE_NS.getLong(agent);
     }
 
     /** When this site last received any message from a leader, including while it joins the log. */
-    long leaderToldNs() {
+    long leaderMessageNs() {
         return all.length > 0 ? AeronField.LAST_LEADER_UPDATE_NS.getLong(agent) : 0;
     }
 
     /** Sets the heartbeat timeout. The module uses its own copy of the value in its context. */
-    void silenceLimit(final long nanoseconds) {
+    void setHeartbeatTimeout(final long nanoseconds) {
         if (all.length > 0) {
             AeronField.HEARTBEAT_TIMEOUT_NS.setLong(agent, nanoseconds);
         }

@@ -21,7 +21,7 @@ import org.agrona.DirectBuffer;
  */
 final class CutGuard implements FragmentHandler {
     private final MessageHeaderDecoder messageHeader = new MessageHeaderDecoder();
-    private final NewLeadershipTermDecoder told = new NewLeadershipTermDecoder();
+    private final NewLeadershipTermDecoder newTerm = new NewLeadershipTermDecoder();
     private final ConsensusMembers members;
     private final FragmentHandler module;
     private final Log errors;
@@ -37,7 +37,7 @@ final class CutGuard implements FragmentHandler {
     @Override
     public void onFragment(final DirectBuffer buffer, final int offset, final int length, final Header header) {
         if (messageHeader.wrap(buffer, offset).templateId() == NewLeadershipTermDecoder.TEMPLATE_ID) {
-            newest = Math.max(newest, told.wrapAndApplyHeader(buffer, offset, messageHeader).leadershipTermId());
+            newest = Math.max(newest, newTerm.wrapAndApplyHeader(buffer, offset, messageHeader).leadershipTermId());
             if (isLate() && cuts()) {
                 warn();
                 return;
@@ -47,19 +47,19 @@ final class CutGuard implements FragmentHandler {
     }
 
     private boolean isLate() {
-        return told.leadershipTermId() == told.logLeadershipTermId() || told.leadershipTermId() < newest;
+        return newTerm.leadershipTermId() == newTerm.logLeadershipTermId() || newTerm.leadershipTermId() < newest;
     }
 
     private boolean cuts() {
-        return told.nextTermBaseLogPosition() != AeronArchive.NULL_POSITION
-            && told.nextTermBaseLogPosition() < members.own().logPosition();
+        return newTerm.nextTermBaseLogPosition() != AeronArchive.NULL_POSITION
+            && newTerm.nextTermBaseLogPosition() < members.own().logPosition();
     }
 
     private void warn() {
-        if (warnedOf != told.leadershipTermId()) {
-            warnedOf = told.leadershipTermId();
-            errors.warn("member " + told.leaderMemberId() + " announced term " + warnedOf + " too late: the log is not"
-                + " truncated at " + told.nextTermBaseLogPosition());
+        if (warnedOf != newTerm.leadershipTermId()) {
+            warnedOf = newTerm.leadershipTermId();
+            errors.warn("member " + newTerm.leaderMemberId() + " announced term " + warnedOf
+                + " too late: the log is not truncated at " + newTerm.nextTermBaseLogPosition());
         }
     }
 }

@@ -31,15 +31,15 @@ public final class ElectionClock implements ClusterClock {
     private final Nomination nomination;
     private final ConsensusMembers members;
     private final ConsensusSessions sessions;
-    private final PreVoteCheck canvass;
+    private final PreVoteCheck preVote;
     private final HeartbeatIntervalTracker heartbeats;
-    private final SlowElectionReport course = new SlowElectionReport(LOGGER);
+    private final SlowElectionReport electionReport = new SlowElectionReport(LOGGER);
     private final ElectionTimeouts timeout;
     private final TermGuard terms;
-    private final CatchupCompletion level;
+    private final CatchupCompletion catchup;
     private final StalledRecording stalled;
     private final StalledTerm stalledTerm;
-    private final AdaptiveTimeouts fit;
+    private final AdaptiveTimeouts timeouts;
     private final Pauses pauses;
     private final LogSnapshots snapshots;
     private final ConsensusModule.Context context;
@@ -55,7 +55,7 @@ public final class ElectionClock implements ClusterClock {
         final Nomination nomination,
         final ConsensusMembers members,
         final ConsensusSessions sessions,
-        final AdaptiveTimeouts fit,
+        final AdaptiveTimeouts timeouts,
         final Pauses pauses,
         final LogSnapshots snapshots,
         final ConsensusModule.Context context) {
@@ -63,14 +63,14 @@ public final class ElectionClock implements ClusterClock {
         this.nomination = nomination;
         this.members = members;
         this.sessions = sessions;
-        canvass = new PreVoteCheck(members, fit);
-        heartbeats = new HeartbeatIntervalTracker(members, fit);
-        timeout = new ElectionTimeouts(members, fit, context);
+        preVote = new PreVoteCheck(members, timeouts);
+        heartbeats = new HeartbeatIntervalTracker(members, timeouts);
+        timeout = new ElectionTimeouts(members, timeouts, context);
         terms = new TermGuard(members, context);
-        level = new CatchupCompletion(members);
-        stalled = new StalledRecording(members, fit, LOGGER);
+        catchup = new CatchupCompletion(members);
+        stalled = new StalledRecording(members, timeouts, LOGGER);
         stalledTerm = new StalledTerm(members);
-        this.fit = fit;
+        this.timeouts = timeouts;
         this.pauses = pauses;
         this.snapshots = snapshots;
         this.context = context;
@@ -99,7 +99,7 @@ public final class ElectionClock implements ClusterClock {
             onState(now);
             if (now == ElectionState.CLOSED.code()) {
                 pauses.running(System.nanoTime());
-                fit.onTime(clock.timeNanos());
+                timeouts.onTime(clock.timeNanos());
                 snapshots.enter(context);
             } else {
                 pauses.busy();
@@ -110,7 +110,7 @@ public final class ElectionClock implements ClusterClock {
 
     private void onState(final long now) {
         final long nowNs = System.nanoTime();
-        final boolean quorum = canvass.isQuorum(nowNs, now == ElectionState.CANVASS.code());
+        final boolean quorum = preVote.isQuorum(nowNs, now == ElectionState.CANVASS.code());
         context.appointedLeaderId(nomination.appointed(nowNs, quorum, context.electionTimeoutNs()));
         final boolean isSettled = now == ElectionState.CLOSED.code();
         heartbeats.listen(isSettled, leads());
@@ -127,7 +127,7 @@ public final class ElectionClock implements ClusterClock {
             terms.apply();
         }
         if (isSettled && leads()) {
-            level.apply(clock.timeNanos());
+            catchup.apply(clock.timeNanos());
             stalled.apply(clock.timeNanos());
             stalledTerm.apply(context.commitPositionCounter().getPlain(), clock.timeNanos());
             sessions.connect(clock.timeNanos());
@@ -137,9 +137,9 @@ public final class ElectionClock implements ClusterClock {
     private void enter(final long now) {
         stopPoints.reached(StopPoint.ELECTION_STEP, now);
         if (state >= 0 && state != ElectionState.CLOSED.code()) {
-            course.left(state, System.nanoTime());
+            electionReport.left(state, System.nanoTime());
         } else {
-            course.begin(System.nanoTime());
+            electionReport.begin(System.nanoTime());
             returned = false;
         }
         returned |= now == ElectionState.FOLLOWER_CATCHUP.code();
@@ -164,14 +164,14 @@ public final class ElectionClock implements ClusterClock {
         final long joinedNs = nowNs + timeout.joiningNs();
         nomination.elected(members.leader());
         if (leads()) {
-            members.heard(joinedNs);
+            members.setHeartbeatTimes(joinedNs);
             stalledTerm.elected(context.commitPositionCounter().getPlain(), nowNs);
         } else {
-            members.leaderHeard(returned ? nowNs : joinedNs);
+            members.setLeaderHeartbeatTime(returned ? nowNs : joinedNs);
         }
         heartbeats.countFrom(timeout.isStarted() ? joinedNs : nowNs + WARMING_UP_NS);
         if (timeout.isStarted()) {
-            course.end(System.nanoTime(), fit.inForce().gapNs() - fit.inForce().heartbeatTimeoutNs());
+            electionReport.end(System.nanoTime(), timeouts.inForce().gapNs() - timeouts.inForce().heartbeatTimeoutNs());
         }
         timeout.elected(nowNs);
     }

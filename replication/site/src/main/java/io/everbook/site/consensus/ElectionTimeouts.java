@@ -29,7 +29,7 @@ final class ElectionTimeouts {
     private static final int LATE_VOTES = 3;
 
     private final ConsensusMembers members;
-    private final AdaptiveTimeouts fit;
+    private final AdaptiveTimeouts timeouts;
     private final ConsensusModule.Context context;
     private boolean started;
     private boolean founds;
@@ -37,9 +37,9 @@ final class ElectionTimeouts {
     private int lostBallots;
 
     ElectionTimeouts(
-        final ConsensusMembers members, final AdaptiveTimeouts fit, final ConsensusModule.Context context) {
+        final ConsensusMembers members, final AdaptiveTimeouts timeouts, final ConsensusModule.Context context) {
         this.members = members;
-        this.fit = fit;
+        this.timeouts = timeouts;
         this.context = context;
     }
 
@@ -50,7 +50,7 @@ final class ElectionTimeouts {
 
     /** The extension of the heartbeat timeout while members join a new leader's log. */
     long joiningNs() {
-        return Math.min((JOINING - 1) * fit.inForce().heartbeatTimeoutNs(), LONGEST_JOINING_NS);
+        return Math.min((JOINING - 1) * timeouts.inForce().heartbeatTimeoutNs(), LONGEST_JOINING_NS);
     }
 
     /** The start of a generation counts as joining, because all components start and all clients connect at once. */
@@ -83,30 +83,30 @@ final class ElectionTimeouts {
     void apply(final long state, final boolean quorum, final long nowNs) {
         final long silenceNs = silenceNs(state, nowNs);
         final boolean leaderless = started && quorum && state == ElectionState.CANVASS.code();
-        members.silenceLimit(isCutOffInCatchup(state, nowNs) ? 0 : silenceNs);
+        members.setHeartbeatTimeout(isCutOffInCatchup(state, nowNs) ? 0 : silenceNs);
         context.leaderHeartbeatTimeoutNs(leaderless ? 0 : silenceNs).electionTimeoutNs(ballotNs(state, silenceNs));
     }
 
     private long silenceNs(final long state, final long nowNs) {
         if (!started) {
-            return JOINING * fit.inForce().canvassTimeoutNs();
+            return JOINING * timeouts.inForce().canvassTimeoutNs();
         }
         final boolean isJoining = state > ElectionState.FOLLOWER_BALLOT.code() && state != ElectionState.CLOSED.code();
-        return fit.inForce().heartbeatTimeoutNs() + (isJoining || nowNs < settledNs ? joiningNs() : 0);
+        return timeouts.inForce().heartbeatTimeoutNs() + (isJoining || nowNs < settledNs ? joiningNs() : 0);
     }
 
     private long ballotNs(final long state, final long silenceNs) {
         if (state == ElectionState.CANDIDATE_BALLOT.code() && members.isBallotDecided()) {
             return 0;
         }
-        final long shortestNs = (started ? 1 : STARTING) * fit.inForce().electionTimeoutNs();
+        final long shortestNs = (started ? 1 : STARTING) * timeouts.inForce().electionTimeoutNs();
         final long ns = Math.max(shortestNs, Math.min(shortestNs << lostBallots, silenceNs));
         return isBallot(state) ? LATE_VOTES * ns : ns;
     }
 
     private boolean isCutOffInCatchup(final long state, final long nowNs) {
         return started && state == ElectionState.FOLLOWER_CATCHUP.code()
-            && nowNs - members.leaderToldNs() > fit.inForce().heartbeatTimeoutNs();
+            && nowNs - members.leaderMessageNs() > timeouts.inForce().heartbeatTimeoutNs();
     }
 
     private static boolean isBallot(final long state) {

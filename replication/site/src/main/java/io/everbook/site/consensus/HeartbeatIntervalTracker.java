@@ -17,15 +17,15 @@ final class HeartbeatIntervalTracker {
     private static final long RETURNING_NS = TimeUnit.SECONDS.toNanos(10);
 
     private final ConsensusMembers members;
-    private final AdaptiveTimeouts fit;
+    private final AdaptiveTimeouts timeouts;
     /** The time of each member's last message, or 0 if none is expected. */
-    private long[] heardNs = {};
+    private long[] receivedNs = {};
     /** The time from which each member's intervals are measured. */
     private long[] countNs = {};
 
-    HeartbeatIntervalTracker(final ConsensusMembers members, final AdaptiveTimeouts fit) {
+    HeartbeatIntervalTracker(final ConsensusMembers members, final AdaptiveTimeouts timeouts) {
         this.members = members;
-        this.fit = fit;
+        this.timeouts = timeouts;
     }
 
     /**
@@ -36,13 +36,13 @@ final class HeartbeatIntervalTracker {
      */
     void listen(final boolean isSettled, final boolean leads) {
         final ClusterMember[] all = members.all();
-        if (heardNs.length != all.length) {
-            heardNs = new long[all.length];
+        if (receivedNs.length != all.length) {
+            receivedNs = new long[all.length];
             countNs = new long[all.length];
         }
         for (int i = 0; i < all.length; i++) {
             if (all[i].id() != members.self()) {
-                hear(i, isSettled && !leads ? ofLeader(all[i]) : all[i].timeOfLastAppendPositionNs(), isSettled);
+                onMessage(i, isSettled && !leads ? ofLeader(all[i]) : all[i].timeOfLastAppendPositionNs(), isSettled);
             }
         }
     }
@@ -55,18 +55,18 @@ final class HeartbeatIntervalTracker {
     }
 
     private long ofLeader(final ClusterMember member) {
-        return member.isLeader() ? members.leaderHeardNs() : 0;
+        return member.isLeader() ? members.leaderHeartbeatNs() : 0;
     }
 
-    private void hear(final int member, final long signNs, final boolean isSettled) {
-        final long silenceNs = heardNs[member] > 0 ? signNs - heardNs[member] : 0;
+    private void onMessage(final int member, final long signNs, final boolean isSettled) {
+        final long silenceNs = receivedNs[member] > 0 ? signNs - receivedNs[member] : 0;
         if (silenceNs > AWAY_NS) {
             countNs[member] = signNs + RETURNING_NS;
         } else if (silenceNs > 0 && signNs > countNs[member]) {
-            fit.onSilence(silenceNs, signNs);
+            timeouts.onHeartbeatInterval(silenceNs, signNs);
         }
         if (isSettled || silenceNs > 0) {
-            heardNs[member] = isSettled ? signNs : 0;
+            receivedNs[member] = isSettled ? signNs : 0;
         }
     }
 }

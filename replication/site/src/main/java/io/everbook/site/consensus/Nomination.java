@@ -26,7 +26,7 @@ import java.util.function.IntSupplier;
  */
 public final class Nomination {
     private static final long ONE_ELECTION_NS = TimeUnit.SECONDS.toNanos(2);
-    private static final int NOBODY = -2;
+    private static final int NO_CANDIDATE = -2;
     /** If one of three members does not canvass, the others are nominated only after the heartbeat timeout. */
     private static final int PREFERRED = 2;
     /** How many rounds a deferred member leaves to the others, whose first ballot may fail. */
@@ -126,14 +126,14 @@ public final class Nomination {
             return first.member();
         }
         if (!quorumCanvasses || isHeld) {
-            return NOBODY;
+            return NO_CANDIDATE;
         }
         if (isFounding && nowNs - canvassNs < timers.canvassTimeoutNs()) {
             return members.get(0).id();
         }
         final long waitNs =
             (rank(elected < 0 ? lastLeader.getAsInt() : elected) + (isLast ? LAST * members.size() : 0)) * ballotNs;
-        return nowNs - canvassNs < waitNs ? NOBODY : Aeron.NULL_VALUE;
+        return nowNs - canvassNs < waitNs ? NO_CANDIDATE : Aeron.NULL_VALUE;
     }
 
     /**

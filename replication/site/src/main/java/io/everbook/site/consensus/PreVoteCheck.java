@@ -16,14 +16,14 @@ final class PreVoteCheck {
     private static final int REPORTS = 3;
 
     private final ConsensusMembers members;
-    private final AdaptiveTimeouts fit;
-    private long[] toldNs = {};
-    private long[] heardNs = {};
+    private final AdaptiveTimeouts timeouts;
+    private long[] reportedNs = {};
+    private long[] receivedNs = {};
     private int[] reports = {};
 
-    PreVoteCheck(final ConsensusMembers members, final AdaptiveTimeouts fit) {
+    PreVoteCheck(final ConsensusMembers members, final AdaptiveTimeouts timeouts) {
         this.members = members;
-        this.fit = fit;
+        this.timeouts = timeouts;
     }
 
     /**
@@ -36,29 +36,29 @@ final class PreVoteCheck {
     boolean isQuorum(final long nowNs, final boolean isCanvassing) {
         final ClusterMember[] all = members.all();
         if (reports.length != all.length) {
-            toldNs = new long[all.length];
-            heardNs = new long[all.length];
+            reportedNs = new long[all.length];
+            receivedNs = new long[all.length];
             reports = new int[all.length];
         }
         int canvassing = isCanvassing ? 1 : 0;
         for (int i = 0; i < all.length; i++) {
-            hear(i, all[i].timeOfLastAppendPositionNs(), nowNs, isCanvassing);
+            onMessage(i, all[i].timeOfLastAppendPositionNs(), nowNs, isCanvassing);
             canvassing += all[i].id() != members.self() && reports[i] >= REPORTS ? 1 : 0;
         }
         return all.length > 0 && canvassing >= ClusterMember.quorumThreshold(all.length);
     }
 
-    private void hear(final int member, final long lastNs, final long nowNs, final boolean isCanvassing) {
-        final SiteTimers timers = fit.inForce();
-        if (!isCanvassing || nowNs - heardNs[member] > timers.heartbeatTimeoutNs() / 2) {
+    private void onMessage(final int member, final long lastNs, final long nowNs, final boolean isCanvassing) {
+        final SiteTimers timers = timeouts.inForce();
+        if (!isCanvassing || nowNs - receivedNs[member] > timers.heartbeatTimeoutNs() / 2) {
             reports[member] = 0;
         }
-        final boolean told = toldNs[member] != lastNs;
-        toldNs[member] = lastNs;
-        final boolean isApart = reports[member] == 0 || nowNs - heardNs[member] >= timers.statusIntervalNs() / 2;
-        if (told && isCanvassing && isApart) {
+        final boolean isNew = reportedNs[member] != lastNs;
+        reportedNs[member] = lastNs;
+        final boolean isApart = reports[member] == 0 || nowNs - receivedNs[member] >= timers.statusIntervalNs() / 2;
+        if (isNew && isCanvassing && isApart) {
             reports[member]++;
-            heardNs[member] = nowNs;
+            receivedNs[member] = nowNs;
         }
     }
 }

@@ -27,7 +27,7 @@ public final class SessionSourceTracker implements ParticipantAuthenticator.Sess
     private final ConnectionOwners owners;
     private volatile List<ClusterClientSession> open;
     private volatile Collection<ClusterClientSession> pending;
-    private boolean isTold;
+    private boolean isReported;
 
     /** Clears the owners of the previous generation's connections. */
     SessionSourceTracker(final ConnectionOwners owners) {
@@ -49,16 +49,16 @@ public final class SessionSourceTracker implements ParticipantAuthenticator.Sess
 
     /** An election has begun or ended. */
     void forget() {
-        isTold = false;
+        isReported = false;
     }
 
     /** Called on the leader before it polls the ingress. */
-    void tell() {
-        if (!isTold && open != null) {
+    void report() {
+        if (!isReported && open != null) {
             final Map<Long, String> channels = new HashMap<>();
             open.forEach(session -> channels.put(session.id(), responseChannel(session)));
             owners.begin(channels);
-            isTold = true;
+            isReported = true;
         }
     }
 

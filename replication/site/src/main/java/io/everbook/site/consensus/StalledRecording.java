@@ -13,18 +13,18 @@ import io.everbook.site.TimerProfile;
  * election that a follower wins with its longer log. Runs on the consensus module's thread.
  */
 final class StalledRecording {
-    private static final int SILENCES = 2;
+    private static final int HEARTBEAT_TIMEOUTS = 2;
 
     private final ConsensusMembers members;
-    private final AdaptiveTimeouts fit;
+    private final AdaptiveTimeouts timeouts;
     private final Log errors;
     private long recorded = Long.MIN_VALUE;
     private long movedNs;
     private boolean isGivenUp;
 
-    StalledRecording(final ConsensusMembers members, final AdaptiveTimeouts fit, final Log errors) {
+    StalledRecording(final ConsensusMembers members, final AdaptiveTimeouts timeouts, final Log errors) {
         this.members = members;
-        this.fit = fit;
+        this.timeouts = timeouts;
         this.errors = errors;
     }
 
@@ -39,7 +39,7 @@ final class StalledRecording {
             recorded = position;
             movedNs = nowNs;
             isGivenUp = false;
-        } else if (nowNs - movedNs >= SILENCES * fit.inForce().heartbeatTimeoutNs()) {
+        } else if (nowNs - movedNs >= HEARTBEAT_TIMEOUTS * timeouts.inForce().heartbeatTimeoutNs()) {
             giveUp(nowNs);
         }
     }

@@ -46,7 +46,7 @@ public final class CatchupEndpoint extends WakingReceiver {
     private int replay = NONE;
     private int replayedTermId;
     private int replayedOffset;
-    private long heardNs;
+    private long receivedNs;
     private boolean stopped;
 
     CatchupEndpoint(
@@ -83,7 +83,7 @@ public final class CatchupEndpoint extends WakingReceiver {
             replay = index;
             replayedTermId = Integer.MIN_VALUE;
             stopped = false;
-            heardNs = System.nanoTime();
+            receivedNs = System.nanoTime();
         }
         return index;
     }
@@ -106,7 +106,7 @@ public final class CatchupEndpoint extends WakingReceiver {
                 stopped = true;
                 return 0;
             }
-            heardNs = System.nanoTime();
+            receivedNs = System.nanoTime();
             onReplayed(header.termId(), header.termOffset()
                 + (DataHeaderFlyweight.isHeartbeat(buffer, length) ? 0 : length));
         } else if (replay != NONE && isFarAhead(header) && isReplaying()) {
@@ -121,7 +121,7 @@ public final class CatchupEndpoint extends WakingReceiver {
     }
 
     private boolean isReplaying() {
-        return replay != NONE && !stopped && System.nanoTime() - heardNs <= SILENCE_NS;
+        return replay != NONE && !stopped && System.nanoTime() - receivedNs <= SILENCE_NS;
     }
 
     private void onReplayed(final int termId, final int offset) {

@@ -19,22 +19,22 @@ public final class DriverMetrics {
     }
 
     /** Registers the metrics, which can be read while the driver runs. */
-    public static void add(final StatusMetrics figures, final MediaDriver driver) {
-        JvmMetrics.add(figures);
-        add(figures, "naksSent", driver, SystemCounterDescriptor.NAK_MESSAGES_SENT);
-        add(figures, "naksReceived", driver, SystemCounterDescriptor.NAK_MESSAGES_RECEIVED);
-        add(figures, "resentBytes", driver, SystemCounterDescriptor.RETRANSMITTED_BYTES);
-        add(figures, "shortSends", driver, SystemCounterDescriptor.SHORT_SENDS);
-        add(figures, "packetsRefused", driver, SystemCounterDescriptor.INVALID_PACKETS);
+    public static void add(final StatusMetrics metrics, final MediaDriver driver) {
+        JvmMetrics.add(metrics);
+        add(metrics, "naksSent", driver, SystemCounterDescriptor.NAK_MESSAGES_SENT);
+        add(metrics, "naksReceived", driver, SystemCounterDescriptor.NAK_MESSAGES_RECEIVED);
+        add(metrics, "resentBytes", driver, SystemCounterDescriptor.RETRANSMITTED_BYTES);
+        add(metrics, "shortSends", driver, SystemCounterDescriptor.SHORT_SENDS);
+        add(metrics, "packetsRefused", driver, SystemCounterDescriptor.INVALID_PACKETS);
         final CountersManager counters = driver.context().countersManager();
-        figures.add("archiveLongestTurnUs", () -> TimeUnit.NANOSECONDS.toMicros(
+        metrics.add("archiveLongestTurnUs", () -> TimeUnit.NANOSECONDS.toMicros(
             largest(counters, AeronCounters.ARCHIVE_MAX_CYCLE_TIME_TYPE_ID)));
     }
 
     private static void add(
-        final StatusMetrics figures, final String name, final MediaDriver driver,
+        final StatusMetrics metrics, final String name, final MediaDriver driver,
         final SystemCounterDescriptor counter) {
-        figures.add(name, driver.context().systemCounters().get(counter)::get);
+        metrics.add(name, driver.context().systemCounters().get(counter)::get);
     }
 
     private static long largest(final CountersManager counters, final int type) {

@@ -34,7 +34,7 @@ public final class PathProbe implements AutoCloseable {
     private int longest = LinkPacket.MIN_LENGTH;
     private int confirmations;
     private long sentNs = System.nanoTime() - SILENT_ROUND_NS;
-    private long heardNs = sentNs;
+    private long receivedNs = sentNs;
 
     /** Prepares to probe the consensus port of a peer from the local site's address. */
     public PathProbe(final SiteConfig config, final SiteMember peer) throws IOException {
@@ -58,10 +58,10 @@ public final class PathProbe implements AutoCloseable {
         if (!isDone() && nowNs - sentNs >= ROUND_NS) {
             try {
                 receive(nowNs);
-                final boolean isHeard = nowNs - heardNs < SILENT_ROUND_NS;
-                if (!isDone() && (isHeard || nowNs - sentNs >= SILENT_ROUND_NS)) {
+                final boolean isReachable = nowNs - receivedNs < SILENT_ROUND_NS;
+                if (!isDone() && (isReachable || nowNs - sentNs >= SILENT_ROUND_NS)) {
                     sentNs = nowNs;
-                    sendRound(isHeard);
+                    sendRound(isReachable);
                 }
             } catch (final IOException lost) {
                 sentNs = nowNs;
@@ -86,17 +86,17 @@ public final class PathProbe implements AutoCloseable {
             if (from.equals(peer) && LinkPacket.kind(packet) == LinkPacket.PROBE_RESPONSE
                 && length >= longest && length <= wanted) {
                 // A paused site responds to many silent rounds at once, and those had no longer probes.
-                confirmations = length > longest ? 0 : confirmations + (heardNs == nowNs ? 0 : 1);
+                confirmations = length > longest ? 0 : confirmations + (receivedNs == nowNs ? 0 : 1);
                 longest = length;
-                heardNs = nowNs;
+                receivedNs = nowNs;
             }
         }
     }
 
     /** The lengths ascend, because the kernel may refuse a long one. */
-    private void sendRound(final boolean isHeard) throws IOException {
+    private void sendRound(final boolean isReachable) throws IOException {
         send(longest);
-        if (isHeard) {
+        if (isReachable) {
             for (int step = FrameDescriptor.FRAME_ALIGNMENT; longest + step < wanted; step *= 2) {
                 send(longest + step);
             }

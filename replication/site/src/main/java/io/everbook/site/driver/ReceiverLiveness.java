@@ -26,18 +26,18 @@ public final class ReceiverLiveness {
      *
      * @return by {@link System#nanoTime()}, 0 for never.
      */
-    public long heardNs(final String endpoint) {
+    public long lastStatusNs(final String endpoint) {
         final Receiver receiver = receivers.get(endpoint);
-        return receiver == null ? 0 : receiver.heardNs;
+        return receiver == null ? 0 : receiver.lastStatusNs;
     }
 
     /** The receiver at one endpoint. */
     static final class Receiver {
         private int channels;
-        private volatile long heardNs;
+        private volatile long lastStatusNs;
 
-        void heard() {
-            heardNs = System.nanoTime();
+        void onStatus() {
+            lastStatusNs = System.nanoTime();
         }
     }
 }

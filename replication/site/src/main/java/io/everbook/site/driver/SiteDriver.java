@@ -46,14 +46,14 @@ public final class SiteDriver {
      */
     public static MediaDriver.Context context(
         final SiteConfig config,
-        final StatusMetrics figures,
+        final StatusMetrics metrics,
         final ReceiverLiveness liveness,
         final ConnectionOwners owners,
         final SocketSleeper sleeper,
         final ThreadFactory threads,
         final ErrorHandler errors) {
         final SendFailures failures = new SendFailures(errors, LOGGER, SystemNanoClock.INSTANCE);
-        figures.add("sendsRefused", failures::count);
+        metrics.add("sendsRefused", failures::count);
         owners.guard(config.clusterSecret()::opens, config.timers().sessionTimeoutNs());
         return AcceleratedClock.give(new MediaDriver.Context(), config.timers())
             .aeronDirectoryName(config.aeronDirectory())

@@ -63,7 +63,7 @@ public final class SiteSender extends WakingSender {
         final int length,
         final InetSocketAddress source,
         final DriverConductorProxy conductor) {
-        receiver.heard();
+        receiver.onStatus();
         super.onStatusMessage(message, buffer, length, source, conductor);
     }
 

@@ -22,7 +22,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class ClientWatch implements AutoCloseable {
     /** The metric with the age in milliseconds of the last status message from a client, or -1 if there was none. */
-    static final String HEARD = "clientHeardMsAgo";
+    static final String STATUS_AGE = "clientHeardMsAgo";
 
     private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(10);
     /** Tolerates the loss of two status messages. */
@@ -41,17 +41,17 @@ final class ClientWatch implements AutoCloseable {
     private long polledNs = System.nanoTime();
     /** The last status message of the clients that have left, which a peer's recent status may still include. */
     private long leftNs = Long.MIN_VALUE;
-    private long handedOverNs = System.nanoTime() - INTERVAL_NS;
+    private long switchoverNs = System.nanoTime() - INTERVAL_NS;
 
     /** A stream to one client, and since when there has been one. */
     private record Probe(long registration, long openedNs, long sinceNs) {
     }
 
-    ClientWatch(final Aeron aeron, final ReceiverLiveness liveness, final StatusMetrics figures, final Log errors) {
+    ClientWatch(final Aeron aeron, final ReceiverLiveness liveness, final StatusMetrics metrics, final Log errors) {
         this.aeron = aeron;
         this.liveness = liveness;
         this.errors = errors;
-        figures.add(HEARD, () -> heardMsAgo(System.nanoTime()));
+        metrics.add(STATUS_AGE, () -> statusAgeMs(System.nanoTime()));
     }
 
     boolean isDue(final long nowNs) {
@@ -72,7 +72,7 @@ final class ClientWatch implements AutoCloseable {
 
     /** Whether no client has responded for so long that this site may be unreachable for all of them. */
     boolean isSilent(final long nowNs) {
-        return !probes.isEmpty() && nowNs - lastSignNs() >= SILENT_NS && nowNs - handedOverNs >= INTERVAL_NS;
+        return !probes.isEmpty() && nowNs - lastSignNs() >= SILENT_NS && nowNs - switchoverNs >= INTERVAL_NS;
     }
 
     /**
@@ -80,12 +80,12 @@ final class ClientWatch implements AutoCloseable {
      *
      * @return the best peer that clients have reached since, or -1 if there is none.
      */
-    int heir(final PeerViews peers) {
+    int switchoverTarget(final PeerViews peers) {
         return peers.fittestHearingClients(lastSignNs() + LATER_NS);
     }
 
-    void handedOver(final long nowNs, final int target) {
-        handedOverNs = nowNs;
+    void onSwitchover(final long nowNs, final int target) {
+        switchoverNs = nowNs;
         errors.warn("the leader hands over to member " + target + ", which clients can reach: the leader has received"
             + " nothing from clients for " + TimerProfile.millis(nowNs - lastSignNs()) + " ms");
     }
@@ -97,7 +97,7 @@ final class ClientWatch implements AutoCloseable {
     }
 
     private boolean isLost(final ClientStream client, final Probe probe, final long nowNs) {
-        return nowNs - Math.max(heardNs(client), probe.openedNs()) >= RENEW_NS;
+        return nowNs - Math.max(lastStatusNs(client), probe.openedNs()) >= RENEW_NS;
     }
 
     private Probe open(final ClientStream client, final long nowNs, final long sinceNs) {
@@ -115,13 +115,13 @@ final class ClientWatch implements AutoCloseable {
         return true;
     }
 
-    private long heardMsAgo(final long nowNs) {
-        final long heardNs = probes.keySet().stream().mapToLong(this::heardNs).max().orElse(0);
-        return heardNs == 0 ? -1 : TimerProfile.millis(nowNs - heardNs);
+    private long statusAgeMs(final long nowNs) {
+        final long lastStatusNs = probes.keySet().stream().mapToLong(this::lastStatusNs).max().orElse(0);
+        return lastStatusNs == 0 ? -1 : TimerProfile.millis(nowNs - lastStatusNs);
     }
 
-    private long heardNs(final ClientStream client) {
-        return liveness.heardNs(client.endpoint());
+    private long lastStatusNs(final ClientStream client) {
+        return liveness.lastStatusNs(client.endpoint());
     }
 
     private long lastSignNs() {
@@ -130,6 +130,6 @@ final class ClientWatch implements AutoCloseable {
 
     /** A client does not count as inactive before its probe was opened. */
     private long signNs(final Map.Entry<ClientStream, Probe> probe) {
-        return Math.max(heardNs(probe.getKey()), probe.getValue().sinceNs());
+        return Math.max(lastStatusNs(probe.getKey()), probe.getValue().sinceNs());
     }
 }

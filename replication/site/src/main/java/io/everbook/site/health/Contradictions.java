@@ -17,7 +17,7 @@ final class Contradictions {
     private final String what;
     private final ChainHistory own;
     private final Roster roster;
-    private boolean told = true;
+    private boolean reported = true;
 
     /**
      * Creates a tracker without reports.
@@ -64,7 +64,7 @@ final class Contradictions {
             word.agreed(sequence);
         } else if (!word.differs()) {
             word.contradicted(sequence, own.valueAt(sequence), value, timeNs);
-            told = false;
+            reported = false;
         }
     }
 
@@ -96,9 +96,9 @@ final class Contradictions {
     }
 
     /** True once after each new contradiction. */
-    boolean tellOnce() {
-        final boolean isNews = !told;
-        told = true;
+    boolean takeUnreported() {
+        final boolean isNews = !reported;
+        reported = true;
         return isNews;
     }
 

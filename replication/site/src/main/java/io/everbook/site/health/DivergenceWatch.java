@@ -75,8 +75,8 @@ public final class DivergenceWatch {
         chains.onReport(report.member(), report.reportedSequence(), report.chain(), timeNs);
         hashes.onReport(report.member(), report.hashedSequence(), report.fullHash(), timeNs);
         differing = Math.max(chains.count(), hashes.count());
-        judge(chains, timeNs, leader);
-        judge(hashes, timeNs, leader);
+        evaluate(chains, timeNs, leader);
+        evaluate(hashes, timeNs, leader);
     }
 
     /** How many sites contradict this one; any thread. */
@@ -84,7 +84,7 @@ public final class DivergenceWatch {
         return differing;
     }
 
-    private void judge(final Contradictions against, final long timeNs, final int leader) {
+    private void evaluate(final Contradictions against, final long timeNs, final int leader) {
         if (against.count() == 0 || !against.allHaveSpoken() && timeNs - against.contradictedNs() < timeoutNs) {
             return;
         }
@@ -96,7 +96,7 @@ public final class DivergenceWatch {
                 + " sequence " + chains.agreedSequence() + ". Keep its directory as evidence, find the difference with"
                 + " ./everbook journal diff, and rebuild the site with ./everbook site --config FILE --seed-from PEER");
         }
-        if (against.tellOnce()) {
+        if (against.takeUnreported()) {
             complaint.about(against.inWords());
         }
     }

@@ -22,7 +22,7 @@ final class GrayWatch {
     private final Log errors;
     private long windowNs = System.nanoTime();
     private long warnedNs = windowNs - WARN_INTERVAL_NS;
-    private long handedOverNs;
+    private long switchoverNs;
     private long commitNs;
     private long clockAheadNs;
     private int bad;
@@ -32,7 +32,7 @@ final class GrayWatch {
         this.limits = limits;
         this.timers = timers.widest();
         this.errors = errors;
-        handedOverNs = windowNs - TimeUnit.MILLISECONDS.toNanos(limits.intervalMs());
+        switchoverNs = windowNs - TimeUnit.MILLISECONDS.toNanos(limits.intervalMs());
     }
 
     /** Notes how long a part of the log has been waiting, or had waited, for its commit. */
@@ -59,18 +59,18 @@ final class GrayWatch {
      * @param roundTripNs the longest to a peer of those asked last.
      * @return whether the leader should hand over.
      */
-    boolean judge(final long nowNs, final boolean leads, final long pauseNs, final long roundTripNs) {
+    boolean evaluate(final long nowNs, final boolean leads, final long pauseNs, final long roundTripNs) {
         windowNs = nowNs;
         warn(nowNs, pauseNs, roundTripNs);
         reason = leads ? why(pauseNs) : "";
         bad = reason.isEmpty() ? 0 : bad + 1;
         commitNs = 0;
-        return bad >= BAD_WINDOWS && nowNs - handedOverNs >= ms(limits.intervalMs());
+        return bad >= BAD_WINDOWS && nowNs - switchoverNs >= ms(limits.intervalMs());
     }
 
     /** Records a switchover, which suppresses further ones for the configured interval. */
-    void handedOver(final long nowNs, final int target) {
-        handedOverNs = nowNs;
+    void onSwitchover(final long nowNs, final int target) {
+        switchoverNs = nowNs;
         bad = 0;
         errors.warn("the leader hands over to member " + target + ": " + reason);
     }

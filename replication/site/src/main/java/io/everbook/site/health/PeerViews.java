@@ -30,8 +30,8 @@ final class PeerViews {
         }
 
         /** The estimate is conservative, because the peer measured the age some time after the request was sent. */
-        boolean hasHeardClientsSince(final long sinceNs) {
-            final long agoMs = status.figures().getOrDefault(ClientWatch.HEARD, -1L);
+        boolean hasClientContactSince(final long sinceNs) {
+            final long agoMs = status.figures().getOrDefault(ClientWatch.STATUS_AGE, -1L);
             return agoMs >= 0 && askedNs - TimeUnit.MILLISECONDS.toNanos(agoMs) - sinceNs > 0;
         }
     }
@@ -107,7 +107,7 @@ final class PeerViews {
      * @return its id, -1 if there is none.
      */
     int fittestHearingClients(final long sinceNs) {
-        return fittest(view -> view.hasHeardClientsSince(sinceNs));
+        return fittest(view -> view.hasClientContactSince(sinceNs));
     }
 
     private int fittest(final Predicate<View> isWanted) {

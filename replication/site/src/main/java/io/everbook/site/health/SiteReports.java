@@ -74,7 +74,7 @@ final class SiteReports {
     private void sendMark() {
         final SafeMarkCommand mark = state.takeMark();
         if (mark != null) {
-            session.say(mark.command(config.engine().partition()));
+            session.send(mark.command(config.engine().partition()));
         }
     }
 

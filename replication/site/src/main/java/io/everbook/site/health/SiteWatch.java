@@ -58,7 +58,7 @@ public final class SiteWatch implements Agent {
     private final SystemSession session;
     private final SiteReports reports;
     private final PeerViews views = new PeerViews();
-    private final AdaptiveTimeouts fit;
+    private final AdaptiveTimeouts timeouts;
     private final LogRecording recording;
     private final LogReach reach;
     private final LeaderMover mover;
@@ -106,8 +106,8 @@ public final class SiteWatch implements Agent {
         clients = new ClientWatch(aeron, monitored.receivers(), state.figures(), LOGGER);
         commits = new CommitWait(aeron.countersReader(), recording);
         snapshots = monitored.snapshots();
-        fit = monitored.fit();
-        fit.addTo(state.figures());
+        timeouts = monitored.fit();
+        timeouts.addTo(state.figures());
         purge = new LogPurge(config.directory(), config.snapshots().keep(), monitored.deletedLog());
         mover = new LeaderMover(config.member(), state, moves, nomination, recording, session, LOGGER);
     }
@@ -179,10 +179,10 @@ public final class SiteWatch implements Agent {
             commits.reset();
         }
         gray.clock(state.standing().clockAheadNs());
-        if (gray.isDue(nowNs) && gray.judge(nowNs, leads, pauses.take(), views.roundTripNs())) {
+        if (gray.isDue(nowNs) && gray.evaluate(nowNs, leads, pauses.take(), views.roundTripNs())) {
             final int target = views.fittest();
             if (target >= 0 && mover.begin(target)) {
-                gray.handedOver(nowNs, target);
+                gray.onSwitchover(nowNs, target);
             }
         }
     }
@@ -191,9 +191,9 @@ public final class SiteWatch implements Agent {
         clients.poll(state.clients(), nowNs);
         if (leads && clients.isSilent(nowNs)) {
             nextAskNs = Math.min(nextAskNs, lastAskNs + ASK_AT_ONCE_NS / Math.max(1, others.size()));
-            final int target = clients.heir(views);
+            final int target = clients.switchoverTarget(views);
             if (target >= 0 && mover.begin(target)) {
-                clients.handedOver(nowNs, target);
+                clients.onSwitchover(nowNs, target);
             }
         }
     }
@@ -203,7 +203,7 @@ public final class SiteWatch implements Agent {
         if (others.isEmpty() || nowNs - nextAskNs < 0) {
             return;
         }
-        fit.told(views.largest(AdaptiveTimeouts.FOUND));
+        timeouts.onPeerLimit(views.largest(AdaptiveTimeouts.FOUND));
         publishPeers();
         lastAskNs = nowNs;
         nextAskNs = nowNs + (state.caughtUp() ? ASK_INTERVAL_NS : ASK_SOON_NS) / others.size();

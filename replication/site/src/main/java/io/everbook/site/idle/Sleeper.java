@@ -13,10 +13,10 @@ import java.util.concurrent.TimeUnit;
  * <p>Under full load a wake-up costs more than the work that it announces. A thread that repeatedly finds work
  * therefore polls for longer before it sleeps, as Aeron's strategies do, and work accumulates in the meantime.
  *
- * <p>Used by its own thread, except for {@link #hear}.
+ * <p>Used by its own thread, except for {@link #onMessage}.
  */
 public abstract class Sleeper implements IdleStrategy {
-    static final int LOOKS_IN_A_HURRY = 25;
+    static final int FAST_POLLS = 25;
     static final int PIECES = 64;
     private static final long HURRY_NS = PIECES * TimeUnit.MICROSECONDS.toNanos(100);
 
@@ -24,7 +24,7 @@ public abstract class Sleeper implements IdleStrategy {
     private final ThreadWaker waker;
     private final int part;
     private volatile Thread drowsy;
-    private int looks;
+    private int polls;
     private int pieces;
     private long piecesSinceNs;
     private boolean isInAHurry;
@@ -52,7 +52,7 @@ public abstract class Sleeper implements IdleStrategy {
         return part;
     }
 
-    final void hear() {
+    final void onMessage() {
         final Thread sleeping = drowsy;
         if (sleeping != null) {
             wake(sleeping);
@@ -68,22 +68,22 @@ public abstract class Sleeper implements IdleStrategy {
             onPieces(pieces(workCount));
         }
         if (workCount <= 0) {
-            look();
+            poll();
         }
     }
 
     /** A wait inside a duty cycle, for an answer to what was done just before. */
     @Override
     public final void idle() {
-        if (looks == 0) {
+        if (polls == 0) {
             waker.ring(this, ThreadWaker.ALL);
         }
-        look();
+        poll();
     }
 
     @Override
     public final void reset() {
-        looks = 0;
+        polls = 0;
         hurry.reset();
         if (isInAHurry && drowsy != null) {
             drowsy = null;
@@ -105,9 +105,9 @@ public abstract class Sleeper implements IdleStrategy {
         }
     }
 
-    private void look() {
-        looks++;
-        if (isInAHurry && looks <= LOOKS_IN_A_HURRY) {
+    private void poll() {
+        polls++;
+        if (isInAHurry && polls <= FAST_POLLS) {
             hurry.idle();
         } else if (drowsy == null) {
             drowsy = Thread.currentThread();

@@ -68,7 +68,7 @@ public final class ThreadWaker {
         VarHandle.fullFence();
         for (final Sleeper sleeper : sleepers) {
             if (sleeper != by && (sleeper.part() & parts) != 0) {
-                sleeper.hear();
+                sleeper.onMessage();
             }
         }
     }

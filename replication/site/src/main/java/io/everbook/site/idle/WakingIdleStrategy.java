@@ -37,8 +37,8 @@ public final class WakingIdleStrategy implements IdleStrategy {
 
     @Override
     public void idle() {
-        driver.hear();
-        archive.hear();
+        driver.onMessage();
+        archive.onMessage();
         LockSupport.parkNanos(napNs);
         napNs = Math.min(napNs + napNs / 2, LONGEST_NAP_NS);
     }

@@ -62,7 +62,7 @@ public final class InquiryAgent implements Agent {
     private final EventReplayRequestDecoder replayRequest = new EventReplayRequestDecoder();
     private final FragmentHandler onFragment = this::onFragment;
     private final InquiryAuthenticator authenticator;
-    private final AdminRequestAdapter orders;
+    private final AdminRequestAdapter adminRequests;
     private final Refusals refusals;
     private final InquirySlots ofSites;
     private final InquirySlots ofOthers;
@@ -94,7 +94,7 @@ public final class InquiryAgent implements Agent {
         this.reporter = reporter;
         refusals = new Refusals("inquiries", errors::warn);
         authenticator = new InquiryAuthenticator(config, state, clock, refusals);
-        orders = new AdminRequestAdapter(config, state, clock, authenticator);
+        adminRequests = new AdminRequestAdapter(config, state, clock, authenticator);
         ofSites = new InquirySlots(refusals);
         ofOthers = new InquirySlots(refusals);
         aeron = InquiryClient.connect(config.aeronDirectory(), "inquiry", halt);
@@ -158,8 +158,8 @@ public final class InquiryAgent implements Agent {
         } else if (STATE.measure(buffer, offset, length) != MessageShape.REFUSED) {
             query(source, StateRequest.of(new StateRequestDecoder().wrapAndApplyHeader(buffer, offset, messageHeader)));
         } else if (AdminRequestAdapter.SHAPE.measure(buffer, offset, length) != MessageShape.REFUSED) {
-            places(source).begin(() -> orders.take(aeron, source, buffer, offset, length));
-        } else if (!config.known().hear(buffer, offset, length)) {
+            places(source).begin(() -> adminRequests.take(aeron, source, buffer, offset, length));
+        } else if (!config.known().onList(buffer, offset, length)) {
             refusals.add("the request is malformed or of an unknown type");
         }
     }
@@ -173,10 +173,10 @@ public final class InquiryAgent implements Agent {
         final long correlationId = statusRequest.correlationId();
         final int end = statusRequest.limit();
         authenticator.status(source, channel, InquiryAuthenticator.credentials(buffer, end, offset + length - end),
-            () -> tellStatus(places(source), channel, stream, correlationId));
+            () -> sendStatus(places(source), channel, stream, correlationId));
     }
 
-    private void tellStatus(
+    private void sendStatus(
         final InquirySlots places, final String channel, final int stream, final long correlationId) {
         final long nowNs = System.nanoTime();
         places.begin(
@@ -190,7 +190,7 @@ public final class InquiryAgent implements Agent {
         final int end = replayRequest.limit();
         if (!state.standing().serves(InquiryAuthenticator.generation(buffer, end, offset + length - end))) {
             refusals.add("this site's generation has ended", source);
-        } else if (authenticator.hears(source, request)) {
+        } else if (authenticator.admits(source, request)) {
             places(source).begin(
                 () -> new ReplayJob(
                     aeron, request, System.nanoTime(), journal(), authenticator.replay(source, request), state));

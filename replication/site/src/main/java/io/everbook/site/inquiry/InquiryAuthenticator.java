@@ -37,14 +37,14 @@ final class InquiryAuthenticator {
     private final SiteConfig config;
     private final SiteClock clock;
     private final Refusals refusals;
-    private final CredentialVerifier keeper;
+    private final CredentialVerifier verifier;
 
     InquiryAuthenticator(
         final SiteConfig config, final SiteState state, final SiteClock clock, final Refusals refusals) {
         this.config = config;
         this.clock = clock;
         this.refusals = refusals;
-        keeper =
+        verifier =
             new CredentialVerifier(config.participants()::authenticate, state::keyring,
                 CredentialVerifier.thread("inquirers"));
     }
@@ -85,7 +85,7 @@ final class InquiryAuthenticator {
     /** Returns the name of the operator's key in an admin request; empty if it carries no personal key. */
     CompletableFuture<String> person(final String source, final String channel, final byte[] credentials) {
         return credentials.length == 0 ? CompletableFuture.completedFuture("")
-            : keeper.request(Claim.of(credentials), source, channel, clock.readNs())
+            : verifier.request(Claim.of(credentials), source, channel, clock.readNs())
                 .thenApply(InquiryAuthenticator::nameOf);
     }
 
@@ -101,11 +101,11 @@ final class InquiryAuthenticator {
     /** Sends the status, at once or after a key check. Before logic version 3 it needs no key. */
     void status(final String source, final String channel, final byte[] credentials, final Runnable tell) {
         final Claim claim = Claim.of(credentials);
-        if (keeper.keyring() == Keyring.NONE || Agreement.isAtSite(config, channel)
-            || keeper.allows(claim, source, clock.readNs()) && isOfSites(credentials, channel)) {
+        if (verifier.keyring() == Keyring.NONE || Agreement.isAtSite(config, channel)
+            || verifier.allows(claim, source, clock.readNs()) && isOfSites(credentials, channel)) {
             tell.run();
         } else {
-            keeper.request(claim, source, channel, clock.readNs())
+            verifier.request(claim, source, channel, clock.readNs())
                 .thenAccept(verdict -> checked.add(() -> status(source, verdict, tell)));
         }
     }
@@ -125,7 +125,7 @@ final class InquiryAuthenticator {
 
     /** Starts a copy once the key is verified and authorised to read the journal. */
     void copy(final String source, final CopyRequest request, final Runnable begin) {
-        keeper.request(Claim.of(request.credentials()), source, request.responseChannel(), clock.readNs())
+        verifier.request(Claim.of(request.credentials()), source, request.responseChannel(), clock.readNs())
             .thenAccept(verdict -> checked.add(verdict.key() != null && verdict.key().has(KeyRight.JOURNAL) ? begin
                 : () -> refusals.add(verdict.key() == null ? verdict.refusal() : "the key is not authorised to read"
                     + " the journal", source)));
@@ -133,7 +133,7 @@ final class InquiryAuthenticator {
 
     /** Serves or refuses a query of the engine's state once its key is checked. A throttled one gets no response. */
     void state(final String source, final StateRequest request, final Runnable serve, final Consumer<String> refuse) {
-        keeper.request(Claim.of(request.credentials()), source, request.responseChannel(), clock.readNs())
+        verifier.request(Claim.of(request.credentials()), source, request.responseChannel(), clock.readNs())
             .thenAccept(verdict -> checked.add(() -> {
                 if (verdict.key() != null && Topics.allows(verdict.key(), request.topic())) {
                     serve.run();
@@ -149,18 +149,18 @@ final class InquiryAuthenticator {
     }
 
     /** Whether a replay request may be checked now. Otherwise it is counted as refused. */
-    boolean hears(final String source, final ReplayRequest request) {
-        final boolean hears = keeper.allows(Claim.of(request.credentials()), source, clock.readNs());
-        if (!hears) {
+    boolean admits(final String source, final ReplayRequest request) {
+        final boolean isAllowed = verifier.allows(Claim.of(request.credentials()), source, clock.readNs());
+        if (!isAllowed) {
             refusals.add(CredentialVerifier.Verdict.LATER.refusal(), source);
         }
-        return hears;
+        return isAllowed;
     }
 
     /** Starts checking a replay request. The supplier returns null until the check is done and the quota allows it. */
     Supplier<CredentialVerifier.Verdict> replay(final String source, final ReplayRequest request) {
         final CompletableFuture<CredentialVerifier.Verdict> check =
-            keeper.request(Claim.of(request.credentials()), source, request.responseChannel(), clock.readNs());
+            verifier.request(Claim.of(request.credentials()), source, request.responseChannel(), clock.readNs());
         return () -> check.isDone() ? counted(source, check.join()) : null;
     }
 
@@ -169,6 +169,6 @@ final class InquiryAuthenticator {
             refusals.add(verdict.refusal(), source);
             return verdict;
         }
-        return keeper.mayAsk(verdict.key().participant(), System.nanoTime()) ? verdict : null;
+        return verifier.mayAsk(verdict.key().participant(), System.nanoTime()) ? verdict : null;
     }
 }

@@ -59,7 +59,7 @@ abstract class InquiryJob implements AutoCloseable {
         if (publication == null) {
             publication = aeron.getExclusivePublication(registrationId);
         }
-        if (!isHeard()) {
+        if (!isConnected()) {
             return isAnswered();
         }
         final long before = publication.position();
@@ -76,7 +76,7 @@ abstract class InquiryJob implements AutoCloseable {
     }
 
     /** Whether the requester is connected to its response stream. */
-    final boolean isHeard() {
+    final boolean isConnected() {
         return publication != null && publication.isConnected();
     }
 

@@ -58,7 +58,7 @@ final class InquirySlots implements AutoCloseable {
 
     private boolean removeUnheard() {
         for (int i = 0; i < jobs.size(); i++) {
-            if (!jobs.get(i).isHeard()) {
+            if (!jobs.get(i).isConnected()) {
                 CloseHelper.quietClose(jobs.remove(i));
                 return true;
             }

@@ -76,7 +76,7 @@ public final class KeyRecovery {
                 throw new EverbookException("no leader responded within " + TIMEOUT_S + " s. Check the sites with"
                     + " 'everbook status', and run this command again on the host of " + config.name());
             }
-            if (session.poll(nowNs, true) && response == null && nowNs - sendNs >= 0 && session.say(command)) {
+            if (session.poll(nowNs, true) && response == null && nowNs - sendNs >= 0 && session.send(command)) {
                 sendNs = nowNs + RESEND_NS;
             }
             LockSupport.parkNanos(POLL_NS);

@@ -105,7 +105,7 @@ final class StatusJob extends InquiryJob {
             .fresh(state.fresh() ? 1 : 0)
             .logStart(state.logStart());
         put(config.name(), encoder::putSiteName);
-        put(Agreement.toldTo(config, responseChannel), encoder::putConfiguration);
+        put(Agreement.reportedTo(config, responseChannel), encoder::putConfiguration);
         put(state.notReady(), encoder::putNotReady);
         final int length = MessageHeaderEncoder.ENCODED_LENGTH + encoder.encodedLength();
         return to.offer(buffer, 0, length + state.figures().encode(buffer, length)) > 0;

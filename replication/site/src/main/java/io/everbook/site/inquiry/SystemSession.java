@@ -138,7 +138,7 @@ public final class SystemSession implements AutoCloseable {
     }
 
     /** Sends an encoded command, and returns whether it was sent. */
-    public boolean say(final DirectBuffer command) {
+    public boolean send(final DirectBuffer command) {
         return cluster != null && ingress.offer(cluster, command, command.capacity());
     }
 

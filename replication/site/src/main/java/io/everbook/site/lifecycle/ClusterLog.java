@@ -140,7 +140,7 @@ final class ClusterLog implements Ports.Log {
         if (decree != null) {
             final long nowNs = System.nanoTime();
             session = session == null ? new SystemSession(site.config, site.roster(), aeron) : session;
-            if (session.poll(nowNs, isLeaderKnown) && (decree != sent || nowNs - sentNs > RESEND_NS) && session.say(
+            if (session.poll(nowNs, isLeaderKnown) && (decree != sent || nowNs - sentNs > RESEND_NS) && session.send(
                 decree.command(site.config.engine().partition(), generation.number(), site.config.member()))) {
                 sent = decree;
                 sentNs = nowNs;

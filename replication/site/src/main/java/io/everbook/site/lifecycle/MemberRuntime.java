@@ -236,7 +236,7 @@ public final class MemberRuntime implements AutoCloseable {
     }
 
     private void copyLog(final String peer, final long toPosition) {
-        resources.reporter.say("role=STARTING copying the log of " + peer);
+        resources.reporter.log("role=STARTING copying the log of " + peer);
         LogSeed.copy(config, SiteMember.find(config.sites(), peer), contexts::startArchive, toPosition);
     }
 

@@ -30,13 +30,13 @@ final class ProtocolReporter implements Ports.Observer {
             site.state.notReady(reason);
             LOGGER.warn(reason);
         } else {
-            site.reporter.say("state=" + to + " was " + from + ": " + reason);
+            site.reporter.log("state=" + to + " was " + from + ": " + reason);
         }
     }
 
     @Override
     public void onEvent(final String text) {
-        site.reporter.say(text);
+        site.reporter.log(text);
     }
 
     @Override
@@ -45,7 +45,7 @@ final class ProtocolReporter implements Ports.Observer {
         if (!what.isEmpty() && site.state.standing().state() == SiteProtocol.State.WAITING
             && System.nanoTime() - printedNs > REPEAT_NS) {
             printedNs = System.nanoTime();
-            site.reporter.say("role=STARTING waiting for " + what);
+            site.reporter.log("role=STARTING waiting for " + what);
         }
     }
 

@@ -71,13 +71,13 @@ public final class SiteContexts {
     private static final long ARCHIVE_TIMEOUT_NS = 1_000_000_000L;
     private static final long START_TIMEOUT_NS = 10_000_000_000L;
 
-    private final WakeupRules audience = new WakeupRules();
+    private final WakeupRules wakeupRules = new WakeupRules();
     private final ThreadWaker waker;
     private final ParkingSleeper archiveSleeper;
     private final Refusals unauthenticated = new Refusals("connections", LOGGER::warn);
     private final ConsensusMembers members;
     private final ConsensusSessions sessions;
-    private final AdaptiveTimeouts fit;
+    private final AdaptiveTimeouts timeouts;
     private final ReceiverLiveness receivers;
     private final DeletedLog deletedLog = new DeletedLog();
     private final JoinGuard joins = new JoinGuard(SystemNanoClock.INSTANCE);
@@ -106,10 +106,10 @@ public final class SiteContexts {
         halt = resources.halt;
         receivers = resources.receivers;
         driverSleeper = resources.driverSleeper();
-        archiveSleeper = waker.add(new ParkingSleeper(waker, ThreadWaker.ARCHIVE, audience::ofArchive));
+        archiveSleeper = waker.add(new ParkingSleeper(waker, ThreadWaker.ARCHIVE, wakeupRules::ofArchive));
         members = new ConsensusMembers(config.member());
         sessions = new ConsensusSessions(resources.owners, resources.state::maxConnections);
-        fit = new AdaptiveTimeouts(config.timers(), LOGGER);
+        timeouts = new AdaptiveTimeouts(config.timers(), LOGGER);
         snapshots = new LogSnapshots(config.snapshots(), directory.cluster(), directory.journal());
         resources.state.figures().add("connectionsRefused", unauthenticated::count);
         resources.state.times().goBy(clock::readNs);
@@ -127,7 +127,7 @@ public final class SiteContexts {
         final Aeron aeron = drivenClient("archive");
         final PartThreads threads = threads("archive");
         final IdleStrategy idle = resources.cpus.idle(CpuPlan.Role.ARCHIVE, archiveSleeper, threads::isCurrent);
-        return audience.with(new Archive.Context())
+        return wakeupRules.with(new Archive.Context())
             .aeron(aeron)
             .ownsAeronClient(true)
             .errorCounter(ArchiveCounters.allocate(aeron, new ExpandableArrayBuffer(),
@@ -164,11 +164,11 @@ public final class SiteContexts {
 
     private ConsensusModule.Context consensusModule(final SiteState state) {
         final SiteTimers timers = config.timers();
-        final ConsensusModule.Context context = audience.with(new ConsensusModule.Context());
+        final ConsensusModule.Context context = wakeupRules.with(new ConsensusModule.Context());
         final Aeron aeron = drivenClient("consensus module");
         final PartThreads threads = threads("consensus module");
         final IdleStrategy idle = resources.cpus.idle(CpuPlan.Role.CONSENSUS, waker.add(
-            new ParkingSleeper(waker, ThreadWaker.CONSENSUS, audience::ofConsensusModule)), threads::isCurrent);
+            new ParkingSleeper(waker, ThreadWaker.CONSENSUS, wakeupRules::ofConsensusModule)), threads::isCurrent);
         return context
             .aeron(aeron)
             .ownsAeronClient(true)
@@ -219,7 +219,7 @@ public final class SiteContexts {
 
     private ElectionClock electionClock(final ConsensusModule.Context context) {
         final ElectionClock elections =
-            new ElectionClock(clock, nomination, members, sessions, fit, pauses, snapshots, context);
+            new ElectionClock(clock, nomination, members, sessions, timeouts, pauses, snapshots, context);
         elections.stopAt(resources.parts.stopPoints());
         if (isNewGeneration) {
             elections.founds();
@@ -231,7 +231,7 @@ public final class SiteContexts {
     public ClusteredServiceContainer.Context container(final ClusteredService service) {
         final PartThreads threads = threads("service container");
         final IdleStrategy idle = resources.cpus.idle(CpuPlan.Role.SERVICE, waker.add(new ParkingSleeper(
-            waker, ThreadWaker.SERVICE, () -> audience.ofService(resources.state.isWorkDue()))), threads::isCurrent);
+            waker, ThreadWaker.SERVICE, () -> wakeupRules.ofService(resources.state.isWorkDue()))), threads::isCurrent);
         return new ClusteredServiceContainer.Context()
             .aeronDirectoryName(config.aeronDirectory())
             .aeron(serviceClient())
@@ -308,7 +308,7 @@ public final class SiteContexts {
 
     /** The timeouts in force. */
     AdaptiveTimeouts fit() {
-        return fit;
+        return timeouts;
     }
 
     /** The liveness of the receivers of this site's streams. */

@@ -56,7 +56,7 @@ public final class SiteRoleAgent implements AutoCloseable {
     private Thread thread;
     private long steppedNs = System.nanoTime() - STEP_NS;
     private long statusNs = steppedNs - STATUS_NS;
-    private volatile PromotionBlocker obstacle = PromotionBlocker.EMPTY;
+    private volatile PromotionBlocker blocker = PromotionBlocker.EMPTY;
 
     /** Starts nothing yet. */
     public SiteRoleAgent(final SiteResources site) {
@@ -117,16 +117,16 @@ public final class SiteRoleAgent implements AutoCloseable {
             new DirectoryDisk(site.directory, config.directory(), config.durability()), journal, log, config.known(),
             new ProtocolReporter(site, journal));
         protocol = new SiteProtocol(settings, ports, shared, peers, System.nanoTime());
-        final StatusMetrics figures = site.state.figures();
-        figures.add(PeerStatus.PROTOCOL, () -> 1);
-        figures.add(PeerStatus.GENERATION, () -> shared.generation().number());
-        figures.add(PeerStatus.MEMBERS, () -> shared.generation().members());
-        figures.add(PeerStatus.OBSTACLE, () -> obstacle.ordinal());
-        figures.add("clockAheadUs", () -> TimeUnit.NANOSECONDS.toMicros(shared.clockAheadNs()));
-        figures.add(PeerStatus.HEIR, shared::heirSite);
-        figures.add(PeerStatus.PROVEN, () -> DrillMarker.readMs(config.directory()));
-        figures.add(PeerStatus.BACKUP_MS, () -> BackupMarker.read(config.directory()).timeMs());
-        figures.add(PeerStatus.BACKUP_SEQUENCE, () -> BackupMarker.read(config.directory()).sequence());
+        final StatusMetrics metrics = site.state.figures();
+        metrics.add(PeerStatus.PROTOCOL, () -> 1);
+        metrics.add(PeerStatus.GENERATION, () -> shared.generation().number());
+        metrics.add(PeerStatus.MEMBERS, () -> shared.generation().members());
+        metrics.add(PeerStatus.OBSTACLE, () -> blocker.ordinal());
+        metrics.add("clockAheadUs", () -> TimeUnit.NANOSECONDS.toMicros(shared.clockAheadNs()));
+        metrics.add(PeerStatus.DESIGNATED_STANDBY, shared::heirSite);
+        metrics.add(PeerStatus.PROVEN, () -> DrillMarker.readMs(config.directory()));
+        metrics.add(PeerStatus.BACKUP_MS, () -> BackupMarker.read(config.directory()).timeMs());
+        metrics.add(PeerStatus.BACKUP_SEQUENCE, () -> BackupMarker.read(config.directory()).sequence());
         site.answer();
         beacons = Beacons.start(site, protocol, peers);
     }
@@ -182,7 +182,7 @@ public final class SiteRoleAgent implements AutoCloseable {
         }
         if (nowNs - statusNs >= STATUS_NS) {
             statusNs = nowNs;
-            obstacle = protocol.obstacle();
+            blocker = protocol.obstacle();
         }
         return workCount;
     }

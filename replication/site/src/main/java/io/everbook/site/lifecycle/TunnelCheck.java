@@ -62,7 +62,7 @@ public final class TunnelCheck {
         final TreeSet<String> tunnels = new TreeSet<>();
         Roster.of(config).others().forEach(peer -> tunnels.add(String.valueOf(routes.interfaceTo(address(peer)))));
         if (!tunnels.isEmpty()) {
-            reporter.say("role=STARTING reaches the other sites through the tunnel " + String.join(", ", tunnels));
+            reporter.log("role=STARTING reaches the other sites through the tunnel " + String.join(", ", tunnels));
         }
     }
 

@@ -51,10 +51,10 @@ public final class MoneyMetrics {
     }
 
     /** Registers the metrics of an engine, replacing those of an earlier one. */
-    public MoneyMetrics(final MoneyView money, final StatusMetrics figures) {
+    public MoneyMetrics(final MoneyView money, final StatusMetrics metrics) {
         this.money = money;
         publish();
-        figures.addAll(PREFIX, this::read);
+        metrics.addAll(PREFIX, this::read);
     }
 
     /** Returns null if a status does not have the metrics. */

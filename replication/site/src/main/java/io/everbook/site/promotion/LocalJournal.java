@@ -40,7 +40,7 @@ public final class LocalJournal implements Ports.Journal, AutoCloseable {
     private final SiteResources site;
     private final SiteState state;
     private final Aeron aeron;
-    private final JournalSyncer forcing;
+    private final JournalSyncer syncer;
     private final Checksums checksums;
     private JournalEnd end = JournalEnd.EMPTY;
     private StandbyReplica replica;
@@ -54,7 +54,7 @@ public final class LocalJournal implements Ports.Journal, AutoCloseable {
         this.site = site;
         this.aeron = aeron;
         state = site.state;
-        forcing = new JournalSyncer(site.directory.journal(), () -> end().sequence());
+        syncer = new JournalSyncer(site.directory.journal(), () -> end().sequence());
         checksums = new Checksums(site.directory.journal());
         if (site.directory.hasJournal()) {
             readEnds();
@@ -87,7 +87,7 @@ public final class LocalJournal implements Ports.Journal, AutoCloseable {
     public void report(final int source, final Beacon furthest, final boolean isCaughtUp, final String notReady) {
         final long behind = furthest == null ? 0 : Math.max(0, furthest.sequence() - end.sequence());
         if (isCaughtUp || furthest != null && behind == 0) {
-            replica.tellKeys();
+            replica.publishKeys();
         }
         state.caughtUp(isCaughtUp);
         state.notReady(notReady);
@@ -123,12 +123,12 @@ public final class LocalJournal implements Ports.Journal, AutoCloseable {
 
     @Override
     public void startSync() {
-        forcing.start();
+        syncer.start();
     }
 
     @Override
     public long synced() {
-        return forcing.forced();
+        return syncer.forced();
     }
 
     @Override

@@ -95,7 +95,7 @@ final class StandbyReplica implements StandbyFeedReceiver.Sink {
     }
 
     /** Call it only when the standby has caught up. Before that, it would reinstate revoked keys. */
-    void tellKeys() {
+    void publishKeys() {
         names.update(records.engine(), state);
         if (accessChanges != records.engine().accessChanges() && records.sequence() > 0) {
             accessChanges = records.engine().accessChanges();

@@ -70,7 +70,8 @@ public final class Comparison {
             return "To rotate the secret, first add the new secret to every site as " + SECRET_ALSO
                 + ", then swap the two secrets on one site at a time, then remove the old secret";
         }
-        return (key.equals(TIMEOUT) || key.equals(INTERVAL)) && !(hears(here, there) && hears(there, here))
+        return (key.equals(TIMEOUT) || key.equals(INTERVAL))
+            && !(toleratesHeartbeatsOf(here, there) && toleratesHeartbeatsOf(there, here))
             ? "One site would time out between the other's heartbeats: raise " + TIMEOUT + " on all sites before you"
                 + " raise " + INTERVAL + ", and lower them in the opposite order" : "";
     }
@@ -96,7 +97,7 @@ public final class Comparison {
         return from.get(SECRET).equals(site.get(SECRET)) || from.get(SECRET).equals(site.get(SECRET_ALSO));
     }
 
-    private static boolean hears(final Map<String, String> site, final Map<String, String> from) {
+    private static boolean toleratesHeartbeatsOf(final Map<String, String> site, final Map<String, String> from) {
         return ValueType.INTEGER.parse(TIMEOUT, site.get(TIMEOUT))
             >= (long) HEARTBEATS_A_TIMEOUT * ValueType.INTEGER.parse(INTERVAL, from.get(INTERVAL));
     }

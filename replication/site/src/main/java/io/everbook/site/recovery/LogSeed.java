@@ -37,7 +37,7 @@ import java.util.function.Supplier;
 public final class LogSeed {
     private static final Log LOGGER = Log.of(LogSeed.class);
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
-    private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long POLL_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final int SERVICE = 0;
     private static final int REPLAY_STREAM = 25;
     private static final int MAX_ATTEMPTS = 10;
@@ -232,7 +232,7 @@ public final class LogSeed {
         long reached = 0;
         long deadlineNs = System.nanoTime() + TIMEOUT_NS;
         while (!ended || !stopped) {
-            LockSupport.parkNanos(LOOK_NS);
+            LockSupport.parkNanos(POLL_INTERVAL_NS);
             archive.pollForRecordingSignals();
             final long now = replicated < 0 || stopped ? reached : archive.getRecordingPosition(replicated);
             if (now != reached) {

@@ -138,9 +138,9 @@ public final class PeerSurvey implements AutoCloseable {
         }
         if (status.member() != config.member() && status.generation() == generation.number()) {
             answers.put(status.member(), status);
-            final Peers.Received heard = peers.of(status.member());
+            final Peers.Received received = peers.of(status.member());
             if (!status.figures().containsKey(PeerStatus.PROTOCOL)
-                && (heard == null || heard.sentNs() == 0 || !heard.isRecent(System.nanoTime()))) {
+                && (received == null || received.sentNs() == 0 || !received.isRecent(System.nanoTime()))) {
                 peers.put(beaconOf(status), true, 0, 0, System.nanoTime());
             }
         }

@@ -48,7 +48,7 @@ public final class ReplicationAgent implements Agent {
     private static final Log LOGGER = Log.of(ReplicationAgent.class);
     private static final MessageShape SHAPE = MessageShape.of(SiteBeaconDecoder.class);
     private static final long INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
-    private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(5);
+    private static final long POLL_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(5);
     private static final long GONE_NS = TimeUnit.SECONDS.toNanos(2);
     private static final int FRAGMENT_LIMIT = 16;
 
@@ -60,17 +60,17 @@ public final class ReplicationAgent implements Agent {
     private final SiteListSource listing;
     private final Path journal;
     private final int catchUp;
-    private final MessageAuthenticator stamp;
+    private final MessageAuthenticator authenticator;
     private final Peers peers;
     private final SiteProtocol protocol;
     private final LongSupplier applied;
     private final SessionMarks marks;
     private final Subscription subscription;
     private Beacon now;
-    private Beacon told;
-    private long lookedNs = System.nanoTime();
-    private long toldNs = lookedNs;
-    private long fedNs = lookedNs - GONE_NS;
+    private Beacon lastSent;
+    private long polledNs = System.nanoTime();
+    private long lastSentNs = polledNs;
+    private long fedNs = polledNs - GONE_NS;
     private long round;
     private long sequence;
     private int feeds;
@@ -98,14 +98,14 @@ public final class ReplicationAgent implements Agent {
         final SiteListSource listing,
         final Path journal,
         final int catchUp,
-        final MessageAuthenticator stamp,
+        final MessageAuthenticator authenticator,
         final Peers peers,
         final SiteProtocol protocol, final LongSupplier applied) {
         this.aeron = aeron;
         this.listing = listing;
         this.journal = journal;
         this.catchUp = catchUp;
-        this.stamp = stamp;
+        this.authenticator = authenticator;
         this.peers = peers;
         this.protocol = protocol;
         this.applied = applied;
@@ -116,7 +116,7 @@ public final class ReplicationAgent implements Agent {
 
     /** Whether records have left lately and are still wanted, so that the next are worth looking for often. */
     public boolean isFeeding() {
-        return lookedNs - fedNs < GONE_NS && feeds > 0;
+        return polledNs - fedNs < GONE_NS && feeds > 0;
     }
 
     @Override
@@ -125,7 +125,8 @@ public final class ReplicationAgent implements Agent {
         int workCount = 0;
         try {
             workCount += subscription.poll(onFragment, FRAGMENT_LIMIT);
-            workCount += nowNs - lookedNs >= LOOK_NS || protocol.beacon().isNewsAfter(told) ? look(nowNs) : 0;
+            workCount += nowNs - polledNs >= POLL_INTERVAL_NS || protocol.beacon().isNewsAfter(lastSent)
+                ? poll(nowNs) : 0;
             feeds = 0;
             for (int i = 0; i < links.size(); i++) {
                 workCount += feed(links.get(i), nowNs);
@@ -138,21 +139,21 @@ public final class ReplicationAgent implements Agent {
         return workCount;
     }
 
-    private int look(final long nowNs) {
-        lookedNs = nowNs;
+    private int poll(final long nowNs) {
+        polledNs = nowNs;
         now = protocol.beacon();
         sequence = Math.max(now.sequence(), applied.getAsLong());
-        final boolean isDue = now.isNewsAfter(told) || nowNs - toldNs >= INTERVAL_NS;
+        final boolean isDue = now.isNewsAfter(lastSent) || nowNs - lastSentNs >= INTERVAL_NS;
         if (isDue) {
-            if (told != null && told.history().number() != now.history().number()) {
+            if (lastSent != null && lastSent.history().number() != now.history().number()) {
                 peers.commands().clear();
                 marks.close();
             }
-            told = now;
-            toldNs = nowNs;
+            lastSent = now;
+            lastSentNs = nowNs;
             round++;
             relist(nowNs);
-            links.forEach(link -> tell(link, nowNs));
+            links.forEach(link -> sendBeacon(link, nowNs));
         }
         // Before the first record the writer may still be making the journal.
         if (now.hops() == 0 && sequence > 0 && hasStandbys) {
@@ -174,33 +175,33 @@ public final class ReplicationAgent implements Agent {
         endpoints.forEach((site, endpoint) -> links.add(new Link(site, endpoint)));
     }
 
-    private void tell(final Link link, final long nowNs) {
-        final Peers.Received heard = peers.of(link.site);
-        if (now.list().number() > 0 && (heard == null || nowNs - heard.atNs() > 2 * INTERVAL_NS)) {
+    private void sendBeacon(final Link link, final long nowNs) {
+        final Peers.Received received = peers.of(link.site);
+        if (now.list().number() > 0 && (received == null || nowNs - received.atNs() > 2 * INTERVAL_NS)) {
             send(link, listing.encode(buffer));
         }
         final SiteBeaconEncoder beacon = BeaconCodec.encode(now, link.site, buffer)
-            .sentNs(nowNs).echoNs(heard == null ? 0 : heard.sentNs() + nowNs - heard.atNs());
-        marks.encode(beacon, heard == null ? Long.MAX_VALUE : heard.beacon().sequence(), round);
+            .sentNs(nowNs).echoNs(received == null ? 0 : received.sentNs() + nowNs - received.atNs());
+        marks.encode(beacon, received == null ? Long.MAX_VALUE : received.beacon().sequence(), round);
         send(link, beacon.limit());
     }
 
     private void send(final Link link, final int unstamped) {
-        final int length = stamp.put(buffer, unstamped);
+        final int length = authenticator.put(buffer, unstamped);
         if (link.beacons.offer(buffer, 0, length) == Publication.ADMIN_ACTION) {
             link.beacons.offer(buffer, 0, length);
         }
     }
 
     private int feed(final Link link, final long nowNs) {
-        final Peers.Received heard = peers.of(link.site);
-        final boolean isWanted = heard != null && nowNs - heard.atNs() < GONE_NS && now.feeds(heard.beacon());
-        if (link.feed != null && (!isWanted || link.feed.id() != heard.beacon().want().id())) {
+        final Peers.Received received = peers.of(link.site);
+        final boolean isWanted = received != null && nowNs - received.atNs() < GONE_NS && now.feeds(received.beacon());
+        if (link.feed != null && (!isWanted || link.feed.id() != received.beacon().want().id())) {
             link.feed.close();
             link.feed = null;
         }
         if (isWanted && link.feed == null) {
-            link.feed = new StandbyFeedSender(aeron, link.endpoint, journal, heard.beacon().want(), catchUp);
+            link.feed = new StandbyFeedSender(aeron, link.endpoint, journal, received.beacon().want(), catchUp);
             fedNs = nowNs;
             return 1;
         }
@@ -210,8 +211,8 @@ public final class ReplicationAgent implements Agent {
     }
 
     private void onFragment(final DirectBuffer message, final int offset, final int length, final Header header) {
-        if (!stamp.isOn(SHAPE, message, offset, length)) {
-            if (!listing.hear(message, offset, length)) {
+        if (!authenticator.isOn(SHAPE, message, offset, length)) {
+            if (!listing.onList(message, offset, length)) {
                 refusals.add("the message is not signed with the cluster secret",
                     ((Image) header.context()).sourceIdentity());
             }

@@ -24,7 +24,7 @@ import java.util.Map;
 final class SessionMarks implements AutoCloseable {
     private static final int RECORDS_A_TURN = 4_096;
     /** The number of sessions that fit into one beacon packet. */
-    static final int TOLD_AT_ONCE = 17;
+    static final int SESSIONS_PER_BEACON = 17;
     /** With more recent sessions than this, a scan of all sessions soon finds enough of them. */
     private static final int RECENT_MAX = 1_024;
     private static final int LENGTH = 2 * Long.BYTES;
@@ -36,7 +36,7 @@ final class SessionMarks implements AutoCloseable {
     private final List<Mark> recent = new ArrayList<>();
     /** The head of a ring of the marks, in the order of their last commands. */
     private final Mark head = new Mark();
-    private final UnsafeBuffer told = new UnsafeBuffer(new byte[TOLD_AT_ONCE * LENGTH]);
+    private final UnsafeBuffer beaconSessions = new UnsafeBuffer(new byte[SESSIONS_PER_BEACON * LENGTH]);
     private final RecordView record = new RecordView();
     private final EventCursor events = new EventCursor();
     private final Path journal;
@@ -101,15 +101,15 @@ final class SessionMarks implements AutoCloseable {
     void encode(final SiteBeaconEncoder to, final long above, final long round) {
         final List<Mark> candidates = candidates(above);
         int length = 0;
-        for (int i = 0; i < candidates.size() && length < told.capacity(); i++) {
-            final Mark mark = candidates.get(Math.floorMod(round * TOLD_AT_ONCE + i, candidates.size()));
+        for (int i = 0; i < candidates.size() && length < beaconSessions.capacity(); i++) {
+            final Mark mark = candidates.get(Math.floorMod(round * SESSIONS_PER_BEACON + i, candidates.size()));
             if (mark.sequence > above) {
-                told.putLong(length, mark.session, ByteOrder.LITTLE_ENDIAN);
-                told.putLong(length + Long.BYTES, mark.command, ByteOrder.LITTLE_ENDIAN);
+                beaconSessions.putLong(length, mark.session, ByteOrder.LITTLE_ENDIAN);
+                beaconSessions.putLong(length + Long.BYTES, mark.command, ByteOrder.LITTLE_ENDIAN);
                 length += LENGTH;
             }
         }
-        to.putSessions(told, 0, length);
+        to.putSessions(beaconSessions, 0, length);
     }
 
     /** A standby usually lacks few commands, so idle sessions are not visited. */

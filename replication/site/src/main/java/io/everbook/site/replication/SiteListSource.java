@@ -20,5 +20,5 @@ public interface SiteListSource {
     int encode(MutableDirectBuffer buffer);
 
     /** Offers a list to the state machine. Returns false unless the bytes are a list signed by the cluster secret. */
-    boolean hear(DirectBuffer buffer, int offset, int length);
+    boolean onList(DirectBuffer buffer, int offset, int length);
 }

@@ -22,7 +22,7 @@ public final class StandbyFeedReceiver implements FragmentHandler {
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final FedRecordsDecoder block = new FedRecordsDecoder();
     private final UnsafeBuffer records = new UnsafeBuffer(new byte[StandbyFeedSender.PACKET + RecordDeltaCodec.ROOM]);
-    private final RecordDeltaCodec packing = new RecordDeltaCodec();
+    private final RecordDeltaCodec deltaCodec = new RecordDeltaCodec();
     private final SecureRandom random = new SecureRandom();
     private final Sink sink;
     private Beacon.Want want = Beacon.Want.NOTHING;
@@ -74,10 +74,10 @@ public final class StandbyFeedReceiver implements FragmentHandler {
             return false;
         }
         records.putBytes(0, buffer, offset, length);
-        packing.clear();
+        deltaCodec.clear();
         for (int at = 0; at < length; next++) {
-            at = packing.take(records, at, length);
-            if (at == RecordDeltaCodec.MALFORMED || !packing.give(sink)) {
+            at = deltaCodec.take(records, at, length);
+            if (at == RecordDeltaCodec.MALFORMED || !deltaCodec.give(sink)) {
                 return false;
             }
         }

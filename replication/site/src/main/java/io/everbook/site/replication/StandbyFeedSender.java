@@ -36,7 +36,7 @@ final class StandbyFeedSender implements AutoCloseable {
     private final UnsafeBuffer message = new UnsafeBuffer(new byte[PACKET + RecordDeltaCodec.ROOM]);
     private final FedRecordsEncoder block =
         new FedRecordsEncoder().wrapAndApplyHeader(message, 0, new MessageHeaderEncoder());
-    private final RecordDeltaCodec packing = new RecordDeltaCodec();
+    private final RecordDeltaCodec deltaCodec = new RecordDeltaCodec();
     private final RecordView record = new RecordView();
     private final Aeron aeron;
     private final Path journal;
@@ -125,7 +125,7 @@ final class StandbyFeedSender implements AutoCloseable {
         if (isRecordLeft) {
             block.firstSequence(record.sequence());
             length = BLOCK_END;
-            packing.clear();
+            deltaCodec.clear();
         }
         final long limit = readBytes + JOURNAL_BYTES_A_PACKET;
         while (isRecordLeft && readBytes < limit && put()) {
@@ -138,7 +138,7 @@ final class StandbyFeedSender implements AutoCloseable {
 
     /** False if it has to wait for the next packet. */
     private boolean put() {
-        final int end = packing.put(record, message, length);
+        final int end = deltaCodec.put(record, message, length);
         length = end <= FILLED ? end : length;
         return end <= FILLED;
     }

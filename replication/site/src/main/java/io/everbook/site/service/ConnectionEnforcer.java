@@ -48,7 +48,7 @@ public final class ConnectionEnforcer {
         this.silence = silence;
         state.figures().add("connectionsOverQuota", refusals::count);
         cluster.clientSessions().forEach(this::count);
-        look();
+        refreshKeys();
     }
 
     /** Counts a new connection, and closes it if it is over quota or revoked. */
@@ -81,7 +81,7 @@ public final class ConnectionEnforcer {
     }
 
     /** During a replay of journaled records the site keeps its latest keys, so revoked keys are not reinstated. */
-    public void look() {
+    public void refreshKeys() {
         if (!records.isReplaying()) {
             names.update(records.engine(), state);
         }

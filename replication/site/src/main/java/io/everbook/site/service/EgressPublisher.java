@@ -30,7 +30,7 @@ public final class EgressPublisher {
     /** The longest message, in bytes. */
     public static final int MAX_LENGTH = CommandBatchWriter.MAX_LENGTH;
 
-    private static final long NOBODY = 0;
+    private static final long NO_CONNECTION = 0;
 
     private final EventCursor events = new EventCursor();
     private final Egress egress;
@@ -98,7 +98,7 @@ public final class EgressPublisher {
     }
 
     private void add(final long to, final DirectBuffer buffer, final int offset, final int length) {
-        if (to != NOBODY) {
+        if (to != NO_CONNECTION) {
             if (!pending.hasRoomFor(length)) {
                 flush();
             }

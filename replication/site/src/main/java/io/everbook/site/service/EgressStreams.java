@@ -26,17 +26,17 @@ public final class EgressStreams implements EgressPublisher.Egress {
     private final SessionMessageHeaderEncoder message =
         new SessionMessageHeaderEncoder().wrapAndApplyHeader(header, 0, new MessageHeaderEncoder());
     private final Cluster cluster;
-    private final SwitchoverPreconnector reception;
+    private final SwitchoverPreconnector preconnector;
 
     /** Creates the egress to the cluster's client sessions. */
     public EgressStreams(final Cluster cluster, final String ingressChannel, final String ingressEndpoint) {
         this.cluster = cluster;
-        reception = new SwitchoverPreconnector(cluster, ingressChannel, ingressEndpoint);
+        preconnector = new SwitchoverPreconnector(cluster, ingressChannel, ingressEndpoint);
     }
 
     @Override
     public void prepareFor(final LeaderMoves.Step step, final long nowNs) {
-        reception.poll(step, nowNs);
+        preconnector.poll(step, nowNs);
     }
 
     @Override
@@ -56,7 +56,7 @@ public final class EgressStreams implements EgressPublisher.Egress {
             return null;
         }
         try {
-            final Publication laid = reception.take(connection);
+            final Publication laid = preconnector.take(connection);
             final Publication stream = laid != null ? laid
                 : cluster.aeron().addPublication(session.responseChannel(), session.responseStreamId());
             streams.put(connection, stream);

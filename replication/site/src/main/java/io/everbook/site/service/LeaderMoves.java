@@ -84,9 +84,9 @@ public final class LeaderMoves {
             LOGGER.warn("the switchover was refused: it requires dual control (approval by a second person)");
         } else if (isInTime(timestamp)) {
             if (move.step() == BEGUN && cluster.role() == Cluster.Role.LEADER) {
-                cluster.forEachClientSession(session -> tellToHold(egress, session.id()));
+                cluster.forEachClientSession(session -> sendLeaderMoving(egress, session.id()));
             }
-            hand(new Step(move.moveId(), move.step(), move.target(), sequence));
+            publish(new Step(move.moveId(), move.step(), move.target(), sequence));
         }
         return true;
     }
@@ -99,12 +99,12 @@ public final class LeaderMoves {
         while (events.next()) {
             if (events.templateId() == CommandAcceptedDecoder.TEMPLATE_ID && isInTime(timestamp)) {
                 final int target = new MoveLeaderDecoder().wrapAndApplyHeader(buffer, offset, messageHeader).target();
-                hand(new Step(sequence, ASKED, target, sequence));
+                publish(new Step(sequence, ASKED, target, sequence));
             }
         }
     }
 
-    private void hand(final Step step) {
+    private void publish(final Step step) {
         newest = step;
         onStep.run();
     }
@@ -113,7 +113,7 @@ public final class LeaderMoves {
         return Math.abs(clock.readNs() - timestamp) < LATE_NS;
     }
 
-    private void tellToHold(final EgressPublisher.Egress egress, final long connection) {
+    private void sendLeaderMoving(final EgressPublisher.Egress egress, final long connection) {
         new LeaderMovingEncoder().wrapAndApplyHeader(moving, 0, new MessageHeaderEncoder()).target(move.target());
         egress.offer(connection, moving, 0, MOVING_LENGTH);
     }

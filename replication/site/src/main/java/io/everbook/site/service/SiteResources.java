@@ -186,7 +186,7 @@ public final class SiteResources implements AutoCloseable {
         CloseHelper.close(records);
         records = SiteRecords.open(config, directory, parts, state, at);
         if (records.sequence() > 0) {
-            reporter.say("role=STARTING restored sequence=" + records.sequence());
+            reporter.log("role=STARTING restored sequence=" + records.sequence());
         }
     }
 

@@ -24,7 +24,7 @@ public final class SiteStateUpdater {
 
     private final SiteRecords records;
     private final SiteState state;
-    private final GenerationState standing;
+    private final GenerationState generationState;
     private final OutageView view;
     private final MoneyMetrics money;
     private final ExtensionMetrics extensions;
@@ -36,19 +36,19 @@ public final class SiteStateUpdater {
     public SiteStateUpdater(final SiteRecords records, final SiteState state) {
         this.records = records;
         this.state = state;
-        standing = state.standing();
+        generationState = state.standing();
         view = records.engine().outage();
         money = new MoneyMetrics(records.engine().money(), state.figures());
         extensions = new ExtensionMetrics(records.engine(), state.figures());
         engineTimeNs.set(records.engine().timeNs());
         state.figures().add(PeerStatus.ENGINE_TIME_MS, () -> TimeUnit.NANOSECONDS.toMillis(engineTimeNs.get()));
-        standing.onEngine(records.engine(), records.chain());
+        generationState.onEngine(records.engine(), records.chain());
         state.disk().onEngine(view);
     }
 
     /** After each record. */
     public void onApplied(final DirectBuffer command, final int offset) {
-        standing.onRecord(records.engine(), records.chain(), command, offset);
+        generationState.onRecord(records.engine(), records.chain(), command, offset);
         final int template = records.engine().templateTaken();
         money.onRecord(template);
         extensions.onRecord(template);
@@ -63,7 +63,7 @@ public final class SiteStateUpdater {
         state.logicVersions(records.engine().logicVersion(), records.engine().maxLogicVersion());
         state.firstStart().onReports(records.engine().firstReports());
         if (limits != records.engine().limits()) {
-            lookAtLimits();
+            updateLimits();
         }
         money.publish();
         engineTimeNs.setRelease(records.engine().timeNs());
@@ -74,7 +74,7 @@ public final class SiteStateUpdater {
         }
     }
 
-    private void lookAtLimits() {
+    private void updateLimits() {
         limits = records.engine().limits();
         state.maxConnections(limits.maxConnections());
         state.figures().replace(LIMIT, Map.of(

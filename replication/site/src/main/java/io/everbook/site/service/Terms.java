@@ -15,10 +15,10 @@ public final class Terms {
     private volatile long lostAlive;
 
     /** Registers the metrics of leadership terms. */
-    public Terms(final StatusMetrics figures) {
-        figures.add("termBeganMs", () -> beganMs);
-        figures.add("termGapUs", () -> gapUs);
-        figures.add("termsLostAlive", () -> lostAlive);
+    public Terms(final StatusMetrics metrics) {
+        metrics.add("termBeganMs", () -> beganMs);
+        metrics.add("termGapUs", () -> gapUs);
+        metrics.add("termsLostAlive", () -> lostAlive);
     }
 
     /**

@@ -19,11 +19,11 @@ public final class DiskState {
     private volatile List<Integer> reported = List.of();
     private volatile boolean refusesOrders;
 
-    DiskState(final StatusMetrics figures) {
-        figures.add("diskFreeBytes", () -> freeBytes);
-        figures.add(MISSING_BYTES, () -> missingBytes);
-        figures.add(SHORT, () -> missingBytes > 0 ? 1 : 0);
-        figures.add(ORDERS_REFUSED, () -> refusesOrders ? 1 : 0);
+    DiskState(final StatusMetrics metrics) {
+        metrics.add("diskFreeBytes", () -> freeBytes);
+        metrics.add(MISSING_BYTES, () -> missingBytes);
+        metrics.add(SHORT, () -> missingBytes > 0 ? 1 : 0);
+        metrics.add(ORDERS_REFUSED, () -> refusesOrders ? 1 : 0);
     }
 
     void measured(final long free, final long missing) {

@@ -15,12 +15,12 @@ public final class ExtensionMetrics {
     private static final Pattern KEY = Pattern.compile(PREFIX + "\\d{1,5}");
 
     private final MatchingEngine engine;
-    private final StatusMetrics figures;
+    private final StatusMetrics metrics;
 
     /** Registers the metrics of an engine, replacing those of an earlier one. */
-    public ExtensionMetrics(final MatchingEngine engine, final StatusMetrics figures) {
+    public ExtensionMetrics(final MatchingEngine engine, final StatusMetrics metrics) {
         this.engine = engine;
-        this.figures = figures;
+        this.metrics = metrics;
         publish();
     }
 
@@ -43,7 +43,7 @@ public final class ExtensionMetrics {
     }
 
     private void publish() {
-        figures.replace(PREFIX, engine.extensions().list().stream()
+        metrics.replace(PREFIX, engine.extensions().list().stream()
             .collect(Collectors.toMap(each -> Integer.toString(each.id()), each -> each.failed() ? 1L : 0L)));
     }
 }

@@ -14,18 +14,18 @@ public final class JvmMetrics {
     }
 
     /** Registers the JVM's memory and garbage collection metrics. */
-    public static void add(final StatusMetrics figures) {
+    public static void add(final StatusMetrics metrics) {
         final Runtime runtime = Runtime.getRuntime();
         final List<GarbageCollectorMXBean> collectors = ManagementFactory.getGarbageCollectorMXBeans();
         final long startedMs = ManagementFactory.getRuntimeMXBean().getStartTime();
         final long build = BuildVersion.number();
-        figures.add(BuildVersion.METRIC, () -> build);
-        figures.add("startedMs", () -> startedMs);
-        figures.add("heapBytes", () -> runtime.totalMemory() - runtime.freeMemory());
-        figures.add("heapMaxBytes", runtime::maxMemory);
-        figures.add("collections",
+        metrics.add(BuildVersion.METRIC, () -> build);
+        metrics.add("startedMs", () -> startedMs);
+        metrics.add("heapBytes", () -> runtime.totalMemory() - runtime.freeMemory());
+        metrics.add("heapMaxBytes", runtime::maxMemory);
+        metrics.add("collections",
             () -> collectors.stream().mapToLong(GarbageCollectorMXBean::getCollectionCount).sum());
-        figures.add("collectionsMs",
+        metrics.add("collectionsMs",
             () -> collectors.stream().mapToLong(GarbageCollectorMXBean::getCollectionTime).sum());
     }
 }

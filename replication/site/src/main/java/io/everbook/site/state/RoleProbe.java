@@ -66,9 +66,9 @@ public final class RoleProbe {
     }
 
     /** As {@link #role()}, of a site that may have no vote. */
-    public int role(final GenerationState standing) {
-        return switch (standing.state()) {
-            case VOTING -> standing.isEnding() ? STARTING : role();
+    public int role(final GenerationState generationState) {
+        return switch (generationState.state()) {
+            case VOTING -> generationState.isEnding() ? STARTING : role();
             case STARTING, WAITING, HANDING_OVER -> STARTING;
             case CATCHING_UP, ABSTAINING, STANDBY -> Beacon.STANDBY;
             case SUPERSEDED, REMOVED -> Beacon.SUPERSEDED;

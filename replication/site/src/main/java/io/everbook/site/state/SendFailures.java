@@ -72,7 +72,7 @@ public final class SendFailures implements ErrorHandler {
         outages.values().removeIf(outage -> nowNs - outage.lastNs > FORGOTTEN_NS);
         if (outages.size() < MAX_HOSTS) {
             outages.put(host, new Outage(nowNs));
-            say(what + "; these packets are counted as lost until sending succeeds again");
+            warn(what + "; these packets are counted as lost until sending succeeds again");
         }
     }
 
@@ -80,12 +80,12 @@ public final class SendFailures implements ErrorHandler {
         final Outage outage = outages.get(host);
         if (outage != null && clock.nanoTime() - outage.lastNs > QUIET_NS) {
             outages.remove(host);
-            say("datagrams to " + host + " are sent again; " + outage.packets + " were lost in "
+            warn("datagrams to " + host + " are sent again; " + outage.packets + " were lost in "
                 + TimeUnit.NANOSECONDS.toMillis(outage.lastNs - outage.sinceNs) + " ms");
         }
     }
 
-    private void say(final String what) {
+    private void warn(final String what) {
         log.warn(Instant.now() + " driver: " + what);
     }
 

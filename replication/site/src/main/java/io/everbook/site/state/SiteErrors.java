@@ -42,7 +42,7 @@ import java.util.stream.Stream;
  */
 public final class SiteErrors implements ErrorHandler {
 
-    private static final int TOLD_AT_ONCE = 100;
+    private static final int LOG_BURST = 100;
     private static final int LOGGED_PER_SECOND = 1;
     /** Causes can form a cycle. */
     private static final int MOST_CAUSES = 100;
@@ -53,7 +53,7 @@ public final class SiteErrors implements ErrorHandler {
     private final Log log;
     private final Halt halt;
     private final DeletedLog deleted;
-    private final TokenBucket told = new TokenBucket(TOLD_AT_ONCE, LOGGED_PER_SECOND);
+    private final TokenBucket logBudget = new TokenBucket(LOG_BURST, LOGGED_PER_SECOND);
     private long suppressed;
 
     /** Creates the error handler of the named component; fatal errors call {@code halt}. */
@@ -112,7 +112,7 @@ public final class SiteErrors implements ErrorHandler {
     }
 
     private synchronized boolean mayLog() {
-        if (!told.take(System.nanoTime())) {
+        if (!logBudget.take(System.nanoTime())) {
             suppressed++;
             return false;
         }

@@ -35,7 +35,7 @@ public final class SiteReporter {
     }
 
     /** Logs one {@code SITE} line. */
-    public void say(final String text) {
+    public void log(final String text) {
         out.info("SITE " + site + ' ' + text);
     }
 
@@ -48,7 +48,7 @@ public final class SiteReporter {
             role = newRole;
             epoch = moment.epoch();
             notReady = reason;
-            say(line(moment) + (reason.isEmpty() ? " ready=true" : " ready=false why: " + reason));
+            log(line(moment) + (reason.isEmpty() ? " ready=true" : " ready=false why: " + reason));
         }
         if (settled && !ready) {
             ready = true;

@@ -25,14 +25,14 @@ import java.util.concurrent.atomic.AtomicReference;
 public final class SiteState {
     private static final String STARTING = "starting";
 
-    private final GenerationState standing = new GenerationState();
+    private final GenerationState generationState = new GenerationState();
     private final AtomicLong version = new AtomicLong();
     private final AtomicLong logPosition = new AtomicLong();
     private final AtomicLong lastWork = new AtomicLong();
     private final AtomicBoolean isWorkDue = new AtomicBoolean();
     private final FirstStart firstStart = new FirstStart();
-    private final StatusMetrics figures = new StatusMetrics();
-    private final DiskState disk = new DiskState(figures);
+    private final StatusMetrics metrics = new StatusMetrics();
+    private final DiskState disk = new DiskState(metrics);
     private final CommandTimes times = new CommandTimes();
     private final EngineReads reads = new EngineReads();
     private final Map<Integer, Usage> usages = new ConcurrentHashMap<>();
@@ -289,7 +289,7 @@ public final class SiteState {
 
     /** The site's generation and its role in it. */
     public GenerationState standing() {
-        return standing;
+        return generationState;
     }
 
     /** Clears the state of the log and its connections when the site stops being a member. */
@@ -326,7 +326,7 @@ public final class SiteState {
 
     /** The metrics of the site's components. */
     public StatusMetrics figures() {
-        return figures;
+        return metrics;
     }
 
     /** The free space of this site and of the members. */

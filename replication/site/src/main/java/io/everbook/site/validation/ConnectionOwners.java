@@ -51,10 +51,10 @@ public final class ConnectionOwners {
     private static final class Owner {
         private final InetAddress address;
         private final String alias;
-        private boolean isHeard;
+        private boolean hasReceived;
         private int image;
         /** The address is also checked, because an eavesdropper can learn the image's session id. */
-        private InetAddress heardFrom;
+        private InetAddress receivedFrom;
 
         /** A null address allows any. */
         Owner(final InetAddress address, final String alias) {
@@ -64,19 +64,19 @@ public final class ConnectionOwners {
 
         Owner(final int image) {
             this(null, "");
-            isHeard = true;
+            hasReceived = true;
             this.image = image;
         }
 
         boolean is(final int session, final InetAddress source, final long token) {
-            if (!isHeard && isAt(source) && accepts(token)) {
-                isHeard = true;
+            if (!hasReceived && isAt(source) && accepts(token)) {
+                hasReceived = true;
                 image = session;
             }
-            if (isHeard && image == session && heardFrom == null) {
-                heardFrom = source;
+            if (hasReceived && image == session && receivedFrom == null) {
+                receivedFrom = source;
             }
-            return isHeard && image == session && heardFrom.equals(source);
+            return hasReceived && image == session && receivedFrom.equals(source);
         }
 
         private boolean accepts(final long token) {
@@ -152,7 +152,7 @@ public final class ConnectionOwners {
     }
 
     /** Checks whether an image may send on a connection. */
-    Verdict judge(final long connection, final int image, final InetAddress source, final long token) {
+    Verdict check(final long connection, final int image, final InetAddress source, final long token) {
         final Long2ObjectHashMap<Owner> known = all;
         if (known == null) {
             return Verdict.OWN;

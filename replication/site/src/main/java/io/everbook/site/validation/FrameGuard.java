@@ -167,7 +167,7 @@ final class FrameGuard {
 
     /** A message for a connection that has been closed is harmless, and is not counted as a violation. */
     private boolean isOwn(final UnsafeBuffer packet, final int offset, final InetSocketAddress source) {
-        final ConnectionOwners.Verdict verdict = owners.judge(
+        final ConnectionOwners.Verdict verdict = owners.check(
             SessionMessages.connection(packet, offset + HEADER_LENGTH),
             DataHeaderFlyweight.sessionId(packet, offset), source.getAddress(),
             packet.getLong(offset + DataHeaderFlyweight.RESERVED_VALUE_OFFSET, ByteOrder.LITTLE_ENDIAN));

@@ -42,7 +42,7 @@ public class GuardedEndpoint extends ReceiveChannelEndpoint {
     private final FrameGuard frames;
     private final MalformedSenderFilter malformedSenders = new MalformedSenderFilter();
     private final GuardedImages images;
-    private final ReceiveBudget intake;
+    private final ReceiveBudget receiveBudget;
     private final CachedNanoClock clock;
     private final AtomicCounter invalid;
     private final Refusals refusals;
@@ -91,7 +91,7 @@ public class GuardedEndpoint extends ReceiveChannelEndpoint {
             context.threadingMode() != ThreadingMode.SHARED && context.threadingMode() != ThreadingMode.INVOKER;
         frames = new FrameGuard(owners);
         images = new GuardedImages();
-        intake = new ReceiveBudget(context.systemCounters().get(SystemCounterDescriptor.BYTES_RECEIVED));
+        receiveBudget = new ReceiveBudget(context.systemCounters().get(SystemCounterDescriptor.BYTES_RECEIVED));
         clock = context.receiverCachedNanoClock();
         invalid = context.systemCounters().get(SystemCounterDescriptor.INVALID_PACKETS);
         refusals = new Refusals("packets to " + channel.originalUriString(),
@@ -100,7 +100,7 @@ public class GuardedEndpoint extends ReceiveChannelEndpoint {
 
     @Override
     public InetSocketAddress receive(final ByteBuffer buffer) {
-        return intake.receive(this, buffer, imageCount);
+        return receiveBudget.receive(this, buffer, imageCount);
     }
 
     /** Reads the next packet from a sender that is not ignored. Returns its source, or null if there is none. */
@@ -158,7 +158,7 @@ public class GuardedEndpoint extends ReceiveChannelEndpoint {
      */
     private boolean probe(
         final DataHeaderFlyweight header, final InetSocketAddress source, final int transport, final long nowNs) {
-        if (!images.isHeard(header.streamId(), header.sessionId()) || !images.mayBeCalled(source, nowNs)) {
+        if (!images.isAccepted(header.streamId(), header.sessionId()) || !images.mayBeCalled(source, nowNs)) {
             return false;
         }
         heartbeat.putBytes(0, header, 0, DataHeaderFlyweight.HEADER_LENGTH);
@@ -175,7 +175,7 @@ public class GuardedEndpoint extends ReceiveChannelEndpoint {
         final int transport) {
         final int stream = setup.streamId();
         final int session = setup.sessionId();
-        if (length < SetupFlyweight.HEADER_LENGTH || !images.isHeard(stream, session)) {
+        if (length < SetupFlyweight.HEADER_LENGTH || !images.isAccepted(stream, session)) {
             return;
         }
         final GuardedImage known = images.find(stream, session);

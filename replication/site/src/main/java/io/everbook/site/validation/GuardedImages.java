@@ -54,7 +54,7 @@ final class GuardedImages {
         images.clear();
     }
 
-    synchronized boolean isHeard(final int stream, final int session) {
+    synchronized boolean isAccepted(final int stream, final int session) {
         return streams.contains(stream) || isAskedFor(stream, session);
     }
 

@@ -36,7 +36,8 @@ class CredentialVerifierTest {
 
     @TempDir
     private Path directory;
-    private final CredentialVerifier keeper = new CredentialVerifier(Claim::participant, () -> KEYRING, Runnable::run);
+    private final CredentialVerifier verifier = new CredentialVerifier(Claim::participant, () -> KEYRING,
+        Runnable::run);
 
     @ParameterizedTest
     @CsvSource({"10.21.255.1:9, true", "10.22.0.1:9, false", "192.0.2.7:9, true", "192.0.2.6:9, false",
@@ -50,9 +51,9 @@ class CredentialVerifierTest {
         assertThat(request("10.20.0.1:9", "10.22.0.1:9", 0).refusal()).contains("accepted only from 10.20.0.0/15");
         assertThat(request("10.20.0.1:9", "10.20.0.1:9", 100 * SECOND_NS).refusal())
             .isEqualTo("the key desk of participant 7 has expired");
-        assertThat(keeper.logon(secret("7:old"), "10.20.0.1:9", 0).join().refusal())
+        assertThat(verifier.logon(secret("7:old"), "10.20.0.1:9", 0).join().refusal())
             .isEqualTo("the key auth of participant 7 is revoked");
-        assertThat(keeper.logon(secret("8:old"), "10.20.0.1:9", 0).join().key()).isNotNull();
+        assertThat(verifier.logon(secret("8:old"), "10.20.0.1:9", 0).join().key()).isNotNull();
     }
 
     @Test
@@ -77,8 +78,8 @@ class CredentialVerifierTest {
 
     @Test
     void shouldCountQuestionsAndMessagesByParticipant() {
-        assertThat(IntStream.range(0, 100).filter(i -> keeper.mayAsk(7, 0))).hasSize(3);
-        assertThat(IntStream.range(0, 100).filter(i -> keeper.mayAsk(8, 0))).hasSize(100);
+        assertThat(IntStream.range(0, 100).filter(i -> verifier.mayAsk(7, 0))).hasSize(3);
+        assertThat(IntStream.range(0, 100).filter(i -> verifier.mayAsk(8, 0))).hasSize(100);
 
         final Usage usage = new Usage(7);
         usage.follow(KEYRING);
@@ -117,7 +118,7 @@ class CredentialVerifierTest {
         final String channel = "aeron:udp?endpoint=" + answeredAt;
         final byte[] shown =
             Credentials.of(("7:" + TestCluster.PRIVATE_KEY).getBytes(US_ASCII)).forRequest(channel.getBytes(US_ASCII));
-        return keeper.request(Claim.of(shown), source, channel, timeNs).join();
+        return verifier.request(Claim.of(shown), source, channel, timeNs).join();
     }
 
     private static Claim secret(final String credentials) {

@@ -20,21 +20,21 @@ class AdaptiveTimeoutsTest {
     private static final long MINUTE = 60_000 * MS;
 
     private final ByteArrayOutputStream said = new ByteArrayOutputStream();
-    private final AdaptiveTimeouts fit = fit(TimerProfile.AUTO);
+    private final AdaptiveTimeouts timeouts = fit(TimerProfile.AUTO);
     private long nowNs = System.currentTimeMillis() * MS;
 
     @ParameterizedTest
     @CsvSource({"20, 200", "66, 200", "70, 300", "110, 500", "170, 1000", "990, 1000"})
     void shouldWidenAtOnceByAsManyStepsAsTheSilenceOfALivingMemberTakes(final long silentMs, final long limitMs) {
-        fit.onSilence(silentMs * MS, nowNs);
+        timeouts.onHeartbeatInterval(silentMs * MS, nowNs);
 
         assertThat(limitMs()).isEqualTo(limitMs);
     }
 
     @Test
     void shouldSayOnceWhatItWidensAndWhy() {
-        fit.onSilence(110 * MS, nowNs);
-        fit.onSilence(105 * MS, nowNs);
+        timeouts.onHeartbeatInterval(110 * MS, nowNs);
+        timeouts.onHeartbeatInterval(105 * MS, nowNs);
 
         assertThat(said.toString().lines()).containsExactly("WARN a live member sent no heartbeat for 110 ms: "
             + "the heartbeat timeout is now 500 ms (was 200 ms)");
@@ -42,34 +42,34 @@ class AdaptiveTimeoutsTest {
 
     @Test
     void shouldGoBackAfterACalmTimeAndWaitTwiceAsLongAfterARelapse() {
-        fit.onSilence(80 * MS, nowNs);
+        timeouts.onHeartbeatInterval(80 * MS, nowNs);
         assertThat(minutesUntil(200)).isEqualTo(1);
-        fit.onSilence(80 * MS, nowNs);
+        timeouts.onHeartbeatInterval(80 * MS, nowNs);
         assertThat(minutesUntil(200)).isEqualTo(2);
         nowNs += 3 * MINUTE;
-        fit.onSilence(80 * MS, nowNs);
+        timeouts.onHeartbeatInterval(80 * MS, nowNs);
         assertThat(minutesUntil(200)).isEqualTo(1);
     }
 
     @Test
     void shouldStayWideWhileSilencesAskForIt() {
-        fit.onSilence(80 * MS, nowNs);
+        timeouts.onHeartbeatInterval(80 * MS, nowNs);
         for (int minute = 0; minute < 10; minute++) {
             nowNs += MINUTE;
-            fit.onSilence(70 * MS, nowNs);
-            fit.onTime(nowNs);
+            timeouts.onHeartbeatInterval(70 * MS, nowNs);
+            timeouts.onTime(nowNs);
             assertThat(limitMs()).isEqualTo(300);
         }
     }
 
     @Test
     void shouldTakeWhatAPeerFoundAndNotTellItAsItsOwn() {
-        fit.told(500);
+        timeouts.onPeerLimit(500);
 
         assertThat(limitMs()).isEqualTo(500);
         assertThat(figures()).containsEntry("silenceLimitMs", 500L).containsEntry("promisedGapMs", 680L)
             .containsEntry(AdaptiveTimeouts.FOUND, 200L);
-        fit.told(200);
+        timeouts.onPeerLimit(200);
         assertThat(limitMs()).isEqualTo(200);
     }
 
@@ -77,18 +77,18 @@ class AdaptiveTimeoutsTest {
     @CsvSource({"LAN, 200", "METRO, 300", "WAN, 1000"})
     void shouldKeepTheLimitsOfAFixedProfile(final TimerProfile profile, final long limitMs) {
         final AdaptiveTimeouts fixed = fit(profile);
-        fixed.onSilence(limitMs * MS, nowNs);
-        fixed.told(1_000);
+        fixed.onHeartbeatInterval(limitMs * MS, nowNs);
+        fixed.onPeerLimit(1_000);
 
         assertThat(fixed.inForce().heartbeatTimeoutNs()).isEqualTo(limitMs * MS);
         assertThat(said.toString()).isEmpty();
     }
 
     private Map<String, Long> figures() {
-        final StatusMetrics figures = new StatusMetrics();
-        fit.addTo(figures);
+        final StatusMetrics metrics = new StatusMetrics();
+        timeouts.addTo(metrics);
         final ExpandableArrayBuffer message = new ExpandableArrayBuffer();
-        return StatusMetrics.decode(message, 0, figures.encode(message, 0));
+        return StatusMetrics.decode(message, 0, metrics.encode(message, 0));
     }
 
     private AdaptiveTimeouts fit(final TimerProfile profile) {
@@ -98,7 +98,7 @@ class AdaptiveTimeoutsTest {
     private long minutesUntil(final long limitMs) {
         for (int minutes = 1; minutes < 100; minutes++) {
             nowNs += MINUTE;
-            fit.onTime(nowNs);
+            timeouts.onTime(nowNs);
             if (limitMs() == limitMs) {
                 return minutes;
             }
@@ -107,6 +107,6 @@ class AdaptiveTimeoutsTest {
     }
 
     private long limitMs() {
-        return fit.inForce().heartbeatTimeoutNs() / MS;
+        return timeouts.inForce().heartbeatTimeoutNs() / MS;
     }
 }

@@ -15,7 +15,7 @@ class CatchupCompletionTest {
 
     private final FakeConductor conductor = new FakeConductor(0);
     private final ClusterMember returning = conductor.activeMembers[1];
-    private final CatchupCompletion level = new CatchupCompletion(conductor.members(0));
+    private final CatchupCompletion catchup = new CatchupCompletion(conductor.members(0));
 
     CatchupCompletionTest() {
         conductor.activeMembers[0].logPosition(LOG);
@@ -25,11 +25,11 @@ class CatchupCompletionTest {
     @Test
     void shouldEndTheCatchUpOfWhoIsNearAndCountForACommitOnlyWhatItHolds() {
         returning.logPosition(LOG - 1_000);
-        level.apply(HEARD_NS);
+        catchup.apply(HEARD_NS);
         assertThat(returning.catchupReplaySessionId()).isEqualTo(REPLAY);
 
         hearLater();
-        level.apply(returning.timeOfLastAppendPositionNs());
+        catchup.apply(returning.timeOfLastAppendPositionNs());
         assertThat(returning.catchupReplaySessionId()).isEqualTo(-1);
         assertThat(returning.logPosition()).isEqualTo(LOG - 1_000);
     }
@@ -37,12 +37,12 @@ class CatchupCompletionTest {
     @Test
     void shouldWaitForWhoIsFarBehindOrAway() {
         returning.logPosition(LOG - CatchupEndpoint.NEAR);
-        level.apply(HEARD_NS);
+        catchup.apply(HEARD_NS);
         hearLater();
-        level.apply(returning.timeOfLastAppendPositionNs());
+        catchup.apply(returning.timeOfLastAppendPositionNs());
         returning.logPosition(LOG - 1_000);
-        level.apply(returning.timeOfLastAppendPositionNs() + TimeUnit.SECONDS.toNanos(1));
-        level.apply(returning.timeOfLastAppendPositionNs() + TimeUnit.SECONDS.toNanos(2));
+        catchup.apply(returning.timeOfLastAppendPositionNs() + TimeUnit.SECONDS.toNanos(1));
+        catchup.apply(returning.timeOfLastAppendPositionNs() + TimeUnit.SECONDS.toNanos(2));
 
         assertThat(returning.catchupReplaySessionId()).isEqualTo(REPLAY);
     }

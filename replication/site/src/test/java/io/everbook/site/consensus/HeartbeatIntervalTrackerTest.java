@@ -14,8 +14,8 @@ class HeartbeatIntervalTrackerTest {
     private static final long MS = 1_000_000;
 
     private final FakeConductor conductor = new FakeConductor(0);
-    private final AdaptiveTimeouts fit = new AdaptiveTimeouts(SiteTimers.of(Map.of()), Log.to(System.err));
-    private final HeartbeatIntervalTracker hearing = new HeartbeatIntervalTracker(conductor.members(0), fit);
+    private final AdaptiveTimeouts timeouts = new AdaptiveTimeouts(SiteTimers.of(Map.of()), Log.to(System.err));
+    private final HeartbeatIntervalTracker hearing = new HeartbeatIntervalTracker(conductor.members(0), timeouts);
     private long nowNs = System.currentTimeMillis() * MS;
 
     @BeforeEach
@@ -113,6 +113,6 @@ class HeartbeatIntervalTrackerTest {
     }
 
     private long limitMs() {
-        return fit.inForce().heartbeatTimeoutNs() / MS;
+        return timeouts.inForce().heartbeatTimeoutNs() / MS;
     }
 }

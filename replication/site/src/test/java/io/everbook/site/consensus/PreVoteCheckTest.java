@@ -14,7 +14,7 @@ class PreVoteCheckTest {
 
     private final ClusterMember[] members = ClusterMember.parse("0,a:1,a:2,a:3,a:4,a:5|1,b:1,b:2,b:3,b:4,b:5|"
         + "2,c:1,c:2,c:3,c:4,c:5");
-    private final PreVoteCheck canvass = new PreVoteCheck(new ConsensusMembers(0, members),
+    private final PreVoteCheck preVote = new PreVoteCheck(new ConsensusMembers(0, members),
         new AdaptiveTimeouts(SiteTimers.of(Map.of("statusInterval", 10L)), Log.to(System.err)));
     private long nowNs = System.nanoTime();
 
@@ -32,7 +32,7 @@ class PreVoteCheckTest {
             nowNs += MS / 5;
             hears(1);
             hears(2);
-            assertThat(canvass.isQuorum(nowNs, true)).isFalse();
+            assertThat(preVote.isQuorum(nowNs, true)).isFalse();
         }
     }
 
@@ -42,7 +42,7 @@ class PreVoteCheckTest {
         heard(1);
         assertThat(heard(1)).isTrue();
         nowNs += 101 * MS;
-        assertThat(canvass.isQuorum(nowNs, true)).isFalse();
+        assertThat(preVote.isQuorum(nowNs, true)).isFalse();
         assertThat(heard(1)).isFalse();
     }
 
@@ -51,16 +51,16 @@ class PreVoteCheckTest {
         for (int i = 0; i < 5; i++) {
             nowNs += 10 * MS;
             hears(1);
-            assertThat(canvass.isQuorum(nowNs, false)).isFalse();
+            assertThat(preVote.isQuorum(nowNs, false)).isFalse();
         }
         nowNs += 10 * MS;
-        assertThat(canvass.isQuorum(nowNs, true)).isFalse();
+        assertThat(preVote.isQuorum(nowNs, true)).isFalse();
     }
 
     private boolean heard(final int member) {
         nowNs += 10 * MS;
         hears(member);
-        return canvass.isQuorum(nowNs, true);
+        return preVote.isQuorum(nowNs, true);
     }
 
     private void hears(final int member) {

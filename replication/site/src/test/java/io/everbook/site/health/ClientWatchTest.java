@@ -45,11 +45,11 @@ class ClientWatchTest {
     private static final ClientStream CLIENT = new ClientStream(FreePorts.endpoint(), 102);
 
     private final ByteArrayOutputStream said = new ByteArrayOutputStream();
-    private final StatusMetrics figures = new StatusMetrics();
+    private final StatusMetrics metrics = new StatusMetrics();
     private final ReceiverLiveness signs = new ReceiverLiveness();
     private final MediaDriver site = MediaDriver.launch(site());
     private final Aeron siteClient = client(site);
-    private final ClientWatch watch = new ClientWatch(siteClient, signs, figures, Log.to(new PrintStream(said)));
+    private final ClientWatch watch = new ClientWatch(siteClient, signs, metrics, Log.to(new PrintStream(said)));
     private final MediaDriver customer = MediaDriver.launch(customer());
     private final Aeron customerClient = client(customer);
     private final Subscription egress =
@@ -69,10 +69,10 @@ class ClientWatchTest {
         cut = true;
         Deadline.await(30, () -> "silence", () -> poll() && watch.isSilent(System.nanoTime()));
 
-        assertThat(watch.heir(peerThatHeardClients(heardMsAgo()))).isEqualTo(-1);
-        assertThat(watch.heir(peerThatHeardClients(-1))).isEqualTo(-1);
-        assertThat(watch.heir(peerThatHeardClients(100))).isEqualTo(1);
-        watch.handedOver(System.nanoTime(), 1);
+        assertThat(watch.switchoverTarget(peerThatHeardClients(heardMsAgo()))).isEqualTo(-1);
+        assertThat(watch.switchoverTarget(peerThatHeardClients(-1))).isEqualTo(-1);
+        assertThat(watch.switchoverTarget(peerThatHeardClients(100))).isEqualTo(1);
+        watch.onSwitchover(System.nanoTime(), 1);
         assertThat(said.toString()).contains("hands over to member 1, which clients can reach");
         assertThat(watch.isSilent(System.nanoTime())).isFalse();
     }
@@ -99,7 +99,7 @@ class ClientWatchTest {
 
         watch.poll(List.of(dead), System.nanoTime());
 
-        assertThat(watch.heir(peers)).isEqualTo(-1);
+        assertThat(watch.switchoverTarget(peers)).isEqualTo(-1);
     }
 
     @Test
@@ -122,13 +122,13 @@ class ClientWatchTest {
 
     private long heardMsAgo() {
         final UnsafeBuffer told = new UnsafeBuffer(new byte[256]);
-        return StatusMetrics.decode(told, 0, figures.encode(told, 0)).get(ClientWatch.HEARD);
+        return StatusMetrics.decode(told, 0, metrics.encode(told, 0)).get(ClientWatch.STATUS_AGE);
     }
 
     private static PeerViews peerThatHeardClients(final long msAgo) {
         final PeerViews peers = new PeerViews();
         final PeerStatus status = new PeerStatus(1, 1, "b", RoleProbe.FOLLOWER, 0, 9, 0, 1, 0, 0, 0, 0, 1, 1, true,
-            false, 0, "", "", Map.of(ClientWatch.HEARD, msAgo));
+            false, 0, "", "", Map.of(ClientWatch.STATUS_AGE, msAgo));
         peers.onAnswer(status, System.nanoTime(), TimeUnit.MILLISECONDS.toNanos(2));
         return peers;
     }

@@ -26,7 +26,7 @@ class GrayWatchTest {
             assertThat(judge(true, 120)).isFalse();
         }
         assertThat(judge(true, 120)).isTrue();
-        watch.handedOver(nowNs, 2);
+        watch.onSwitchover(nowNs, 2);
         assertThat(said.toString()).contains("hands over to member 2: it paused for 120 ms, gray.pauseMs=100");
 
         for (int second = 0; second < 59; second++) {
@@ -61,13 +61,13 @@ class GrayWatchTest {
     @Test
     void shouldWarnOnceAMinuteThatTheTimersAreUnsafeAndNameTheProfileThatIsSafe() {
         nowNs += SECOND;
-        watch.judge(nowNs, false, 190 * MS, 3 * MS);
+        watch.evaluate(nowNs, false, 190 * MS, 3 * MS);
         judge(false, 195);
 
         assertThat(said.toString()).containsOnlyOnce("WARN").contains(
             "this site paused for 190 ms, the limit is 163 ms; timers.profile=METRO is safe");
         nowNs += 61 * SECOND;
-        watch.judge(nowNs, false, 0, 80 * MS);
+        watch.evaluate(nowNs, false, 0, 80 * MS);
         assertThat(said.toString()).contains(
             "a round trip to a peer took 80 ms, the limit is 6 ms; timers.profile=WAN is safe");
     }
@@ -75,7 +75,7 @@ class GrayWatchTest {
     @Test
     void shouldNotWarnOfWhatTheTimersFitThemselvesTo() {
         nowNs += SECOND;
-        watch(TimerProfile.AUTO).judge(nowNs, false, 700 * MS, 80 * MS);
+        watch(TimerProfile.AUTO).evaluate(nowNs, false, 700 * MS, 80 * MS);
 
         assertThat(said.toString()).isEmpty();
     }
@@ -88,6 +88,6 @@ class GrayWatchTest {
     private boolean judge(final boolean leads, final long pauseMs) {
         nowNs += SECOND;
         assertThat(watch.isDue(nowNs)).isTrue();
-        return watch.judge(nowNs, leads, pauseMs * MS, 0);
+        return watch.evaluate(nowNs, leads, pauseMs * MS, 0);
     }
 }

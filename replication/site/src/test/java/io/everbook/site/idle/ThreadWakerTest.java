@@ -87,7 +87,7 @@ class ThreadWakerTest {
             sleeper.idle(1);
         }
 
-        look(Sleeper.LOOKS_IN_A_HURRY);
+        look(Sleeper.FAST_POLLS);
         other.idle(1);
         assertThat(sleeper.wakes).isZero();
 

@@ -20,33 +20,33 @@ class JournalSyncerTest {
     @Test
     void shouldTellWhatWasWrittenBeforeItBeganAndRunOneSyncAtATime() {
         JournalWriter.open(JournalConfig.builder().directory(directory).conclude()).close();
-        final JournalSyncer forcing = new JournalSyncer(directory, () -> written, pending::add);
+        final JournalSyncer syncer = new JournalSyncer(directory, () -> written, pending::add);
 
-        forcing.start();
+        syncer.start();
         written = 9;
-        forcing.start();
-        assertThat(forcing.forced()).isZero();
+        syncer.start();
+        assertThat(syncer.forced()).isZero();
         pending.remove().run();
-        assertThat(forcing.forced()).isEqualTo(7);
+        assertThat(syncer.forced()).isEqualTo(7);
 
         assertThat(pending).isEmpty();
 
-        forcing.start();
+        syncer.start();
         pending.remove().run();
-        assertThat(forcing.forced()).isEqualTo(9);
+        assertThat(syncer.forced()).isEqualTo(9);
     }
 
     @Test
     void shouldTellNothingThatItCouldNotForceAndTryAgain() {
-        final JournalSyncer forcing = new JournalSyncer(directory, () -> written, pending::add);
+        final JournalSyncer syncer = new JournalSyncer(directory, () -> written, pending::add);
 
-        forcing.start();
+        syncer.start();
         pending.remove().run();
-        assertThat(forcing.forced()).isZero();
+        assertThat(syncer.forced()).isZero();
 
         JournalWriter.open(JournalConfig.builder().directory(directory).conclude()).close();
-        forcing.start();
+        syncer.start();
         pending.remove().run();
-        assertThat(forcing.forced()).isEqualTo(7);
+        assertThat(syncer.forced()).isEqualTo(7);
     }
 }

@@ -62,7 +62,7 @@ public class ComparisonTest {
     @Test
     void shouldCompareTheFirstMembersUntilAListHasReplacedThem() {
         final String ours = agreement("cluster.members=a=0@10.0.0.1:9000");
-        final String listed = agreement(null) + new SiteList(1, SiteMember.parseAll(MEMBERS)).told();
+        final String listed = agreement(null) + new SiteList(1, SiteMember.parseAll(MEMBERS)).statusLine();
 
         assertThat(Comparison.of(ours, told(listed, 0, 6))).hasSize(2);
         assertThat(Comparison.of(ours, told(agreement(null), 32, 6))).hasSize(2);
@@ -73,9 +73,9 @@ public class ComparisonTest {
     void shouldMissNoSecretThatAStrangerIsNotTold() {
         final SiteConfig config = config("cluster.secretAlso=new");
 
-        assertThat(Agreement.toldTo(config, "aeron:udp?endpoint=10.0.0.9:1")).doesNotContain("fingerprint");
+        assertThat(Agreement.reportedTo(config, "aeron:udp?endpoint=10.0.0.9:1")).doesNotContain("fingerprint");
         assertThat(Comparison.of(config.agreement(),
-            told(Agreement.toldTo(config, "aeron:udp?endpoint=10.0.0.9:1"), 0, 6))).isEmpty();
+            told(Agreement.reportedTo(config, "aeron:udp?endpoint=10.0.0.9:1"), 0, 6))).isEmpty();
     }
 
     @Test

@@ -42,12 +42,12 @@ class BeaconCodecTest {
 
     @Test
     void shouldCarryEveryFieldOfTheLargestBeaconInOnePacket() {
-        final byte[] sessions = new byte[SessionMarks.TOLD_AT_ONCE * 2 * Long.BYTES];
-        final MessageAuthenticator stamp = new ClusterSecret("secret").stamp();
-        final int length = stamp.put(
+        final byte[] sessions = new byte[SessionMarks.SESSIONS_PER_BEACON * 2 * Long.BYTES];
+        final MessageAuthenticator authenticator = new ClusterSecret("secret").stamp();
+        final int length = authenticator.put(
             buffer, BeaconCodec.encode(BEACON, RECEIVER, buffer).putSessions(sessions, 0, sessions.length).limit());
 
-        assertThat(stamp.isOn(MessageShape.of(SiteBeaconDecoder.class), buffer, 0, length)).isTrue();
+        assertThat(authenticator.isOn(MessageShape.of(SiteBeaconDecoder.class), buffer, 0, length)).isTrue();
         assertThat(decode()).isEqualTo(BEACON);
     }
 

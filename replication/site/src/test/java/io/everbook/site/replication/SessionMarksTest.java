@@ -39,9 +39,9 @@ class SessionMarksTest implements EventListener {
             IntStream.range(500, 540).forEach(id -> exchange.logon(id, this).submit(new MassCancel()));
             marks.follow(0);
 
-            assertThat(reported(marks, copied, 40 / SessionMarks.TOLD_AT_ONCE + 1).values())
+            assertThat(reported(marks, copied, 40 / SessionMarks.SESSIONS_PER_BEACON + 1).values())
                 .hasSize(40).containsOnly(2L);
-            assertThat(reported(marks, 0, SESSIONS / SessionMarks.TOLD_AT_ONCE + 1)).hasSize(SESSIONS);
+            assertThat(reported(marks, 0, SESSIONS / SessionMarks.SESSIONS_PER_BEACON + 1)).hasSize(SESSIONS);
             assertThat(reported(marks, exchange.sequence(), 1)).isEmpty();
         }
     }

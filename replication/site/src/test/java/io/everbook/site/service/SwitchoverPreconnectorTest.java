@@ -39,42 +39,42 @@ class SwitchoverPreconnectorTest {
 
     @Test
     void shouldLayNoMoreStreamsThanItsLimitAndGiveUpThoseThatNobodyTook() {
-        final SwitchoverPreconnector reception = open(
+        final SwitchoverPreconnector preconnector = open(
             IntStream.rangeClosed(1, SwitchoverPreconnector.MOST_CLIENTS + 5)
                 .mapToObj(id -> session(id, CLIENTS)).toList());
-        await(reception, 0, SwitchoverPreconnector.MOST_CLIENTS, 1);
+        await(preconnector, 0, SwitchoverPreconnector.MOST_CLIENTS, 1);
 
-        final Publication taken = take(reception, SwitchoverPreconnector.MOST_CLIENTS);
-        await(reception, 0, SwitchoverPreconnector.MOST_CLIENTS, 0);
-        assertThat(reception.take(SwitchoverPreconnector.MOST_CLIENTS + 1)).isNull();
+        final Publication taken = take(preconnector, SwitchoverPreconnector.MOST_CLIENTS);
+        await(preconnector, 0, SwitchoverPreconnector.MOST_CLIENTS, 0);
+        assertThat(preconnector.take(SwitchoverPreconnector.MOST_CLIENTS + 1)).isNull();
 
-        await(reception, SwitchoverPreconnector.KEPT_NS, 1, 0);
+        await(preconnector, SwitchoverPreconnector.KEPT_NS, 1, 0);
         assertThat(taken.isClosed()).isFalse();
     }
 
     @Test
     void shouldGoOnBesideAChannelThatTheDriverRefusesAndStopListeningWhereNoMoveFollows() {
-        final SwitchoverPreconnector reception =
+        final SwitchoverPreconnector preconnector =
             open(List.of(session(1, "aeron:udp?endpoint=nowhere"), session(2, CLIENTS)));
-        await(reception, 0, 1, 1);
+        await(preconnector, 0, 1, 1);
         try (Publication client = aeron.addPublication("aeron:udp?term-length=64k|linger=0|endpoint=" + INGRESS,
             AeronCluster.Configuration.ingressStreamId())) {
             Deadline.await(20, () -> "a listener in the consensus module's place", client::isConnected);
         }
 
-        await(reception, SwitchoverPreconnector.KEPT_NS, 0, 0);
-        assertThat(reception.take(1)).isNull();
+        await(preconnector, SwitchoverPreconnector.KEPT_NS, 0, 0);
+        assertThat(preconnector.take(1)).isNull();
     }
 
     @Test
     void shouldLayNothingUnderALeaderThatBeginsAtOnceNorForAnotherTarget() {
-        final SwitchoverPreconnector reception = reception(List.of(session(1, CLIENTS)));
+        final SwitchoverPreconnector preconnector = reception(List.of(session(1, CLIENTS)));
         for (final LeaderMoves.Step step : List.of(ASKED, step(LeaderMoves.BEGUN, SELF))) {
-            reception.poll(step, 0);
+            preconnector.poll(step, 0);
         }
         final LeaderMoves.Step other = step(LeaderMoves.ASKED, SELF + 1);
-        reception.poll(other, SwitchoverPreconnector.DELAY_NS);
-        reception.poll(other, SwitchoverPreconnector.NEEDED_NS);
+        preconnector.poll(other, SwitchoverPreconnector.DELAY_NS);
+        preconnector.poll(other, SwitchoverPreconnector.NEEDED_NS);
 
         // The driver takes its commands in order.
         aeron.addCounter(1_001, "behind the reception").close();
@@ -88,28 +88,28 @@ class SwitchoverPreconnectorTest {
     }
 
     private SwitchoverPreconnector open(final List<ClientSession> sessions) {
-        final SwitchoverPreconnector reception = reception(sessions);
-        reception.poll(ASKED, -SwitchoverPreconnector.DELAY_NS);
-        return reception;
+        final SwitchoverPreconnector preconnector = reception(sessions);
+        preconnector.poll(ASKED, -SwitchoverPreconnector.DELAY_NS);
+        return preconnector;
     }
 
     private static LeaderMoves.Step step(final int step, final int target) {
         return new LeaderMoves.Step(1, step, target, 1);
     }
 
-    private static Publication take(final SwitchoverPreconnector reception, final long connection) {
+    private static Publication take(final SwitchoverPreconnector preconnector, final long connection) {
         final Publication[] taken = {null};
         Deadline.await(20, () -> "a stream", () -> {
-            taken[0] = reception.take(connection);
+            taken[0] = preconnector.take(connection);
             return taken[0] != null;
         });
         return taken[0];
     }
 
     private void await(
-        final SwitchoverPreconnector reception, final long nowNs, final int streams, final int listening) {
+        final SwitchoverPreconnector preconnector, final long nowNs, final int streams, final int listening) {
         Deadline.await(20, () -> streams + " streams and " + listening + " listening", () -> {
-            reception.poll(ASKED, nowNs);
+            preconnector.poll(ASKED, nowNs);
             return count(AeronCounters.DRIVER_SENDER_POSITION_TYPE_ID) == streams
                 && count(AeronCounters.DRIVER_RECEIVE_CHANNEL_STATUS_TYPE_ID) == listening;
         });

@@ -11,8 +11,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 class TermsTest {
     private static final LeaderMoves.Step NONE = new LeaderMoves.Step(0, 0, -1, 0);
 
-    private final StatusMetrics figures = new StatusMetrics();
-    private final Terms terms = new Terms(figures);
+    private final StatusMetrics metrics = new StatusMetrics();
+    private final Terms terms = new Terms(metrics);
 
     @Test
     void shouldCountElectionsUnderItsOwnLeadButNotMoves() {
@@ -31,6 +31,6 @@ class TermsTest {
 
     private Map<String, Long> told() {
         final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
-        return StatusMetrics.decode(buffer, 0, figures.encode(buffer, 0));
+        return StatusMetrics.decode(buffer, 0, metrics.encode(buffer, 0));
     }
 }

@@ -43,15 +43,15 @@ class ExtensionMetricsTest implements ExtensionFactory, Extension {
         }
 
         final List<String> statuses = new ArrayList<>();
-        final StatusMetrics figures = new StatusMetrics();
+        final StatusMetrics statusMetrics = new StatusMetrics();
         final ExpandableArrayBuffer status = new ExpandableArrayBuffer();
         try (JournalReader reader = JournalReader.open(directory.resolve("journal"))) {
             final MatchingEngine engine = new EngineStart(config, directory.resolve("snapshots")).earliest(reader);
-            final ExtensionMetrics metrics = new ExtensionMetrics(engine, figures);
+            final ExtensionMetrics metrics = new ExtensionMetrics(engine, statusMetrics);
             final JournalReplay replay = new JournalReplay(engine, reader, sequence -> false);
             while (replay.next(new RecordView())) {
                 metrics.onRecord(engine.templateTaken());
-                final int length = figures.encode(status, 0);
+                final int length = statusMetrics.encode(status, 0);
                 statuses.add(ExtensionMetrics.decode(StatusMetrics.decode(status, 0, length)).toString());
             }
         }

@@ -151,8 +151,8 @@ class FrameGuardTest {
         final ConnectionOwners speakers = new ConnectionOwners();
         speakers.open(1, 77);
 
-        assertThat(speakers.judge(1, 77, InetAddress.getByName("10.0.0.1"), 0)).isEqualTo(ConnectionOwners.Verdict.OWN);
-        assertThat(speakers.judge(1, 77, InetAddress.getByName("10.0.0.2"), 0))
+        assertThat(speakers.check(1, 77, InetAddress.getByName("10.0.0.1"), 0)).isEqualTo(ConnectionOwners.Verdict.OWN);
+        assertThat(speakers.check(1, 77, InetAddress.getByName("10.0.0.2"), 0))
             .isEqualTo(ConnectionOwners.Verdict.FOREIGN);
     }
 
@@ -164,7 +164,7 @@ class FrameGuardTest {
         speakers.keep(connection -> connection == 2);
 
         assertThat(speakers.size()).isEqualTo(1);
-        assertThat(speakers.judge(2, 1, InetAddress.getLoopbackAddress(), 0)).isEqualTo(ConnectionOwners.Verdict.OWN);
+        assertThat(speakers.check(2, 1, InetAddress.getLoopbackAddress(), 0)).isEqualTo(ConnectionOwners.Verdict.OWN);
     }
 
     private static byte[] command(final int length) {

@@ -59,7 +59,7 @@ final class MarketStream {
         });
     }
 
-    void handOver() {
-        topics.values().forEach(FanOut.Topic::handOver);
+    void flushToSubscribers() {
+        topics.values().forEach(FanOut.Topic::flushToSubscribers);
     }
 }

@@ -96,11 +96,6 @@ public final class Params {
         return otherwise;
     }
 
-    /** Returns a time given in milliseconds or microseconds as nanoseconds; 0 if it was not sent. */
-    long firstNs(final String name) {
-        return nanos(whole(name, 0));
-    }
-
     /** Returns the last nanosecond of such a time; the end of time if it was not sent. */
     long lastNs(final String name) {
         return nanos(whole(name, Long.MAX_VALUE - 1) + 1) - 1;

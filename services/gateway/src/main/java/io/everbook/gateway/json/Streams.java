@@ -122,7 +122,7 @@ final class Streams implements ExchangeViewListener {
     /** Runs a change of a connection's format so that it neither misses a message nor gets one twice. */
     void changeFormat(final WebSocketConnection socket, final Runnable change) {
         socket.streams().forEach((name, instrument) -> {
-            stream(name, instrument).handOver();
+            stream(name, instrument).flushToSubscribers();
             stream(name, instrument).remove(socket, name);
         });
         change.run();

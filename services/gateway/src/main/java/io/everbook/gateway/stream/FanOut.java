@@ -85,7 +85,7 @@ public final class FanOut {
     private void beginRound(final long nowNs) {
         beforeRound.run();
         for (final Topic topic : pending) {
-            topic.handOver();
+            topic.flushToSubscribers();
             unflushed.addAll(topic.subscribers);
         }
         pending.clear();
@@ -126,13 +126,13 @@ public final class FanOut {
             }
             // One large message, such as the tickers of all symbols, is no backlog and waits for its round.
             if (frames.writeBytes(bytes).readableBytes() - bytes.length >= BATCH_MAX) {
-                handOver();
+                flushToSubscribers();
                 subscribers.forEach(Subscriber::flush);
             }
         }
 
         /** Queues the waiting messages at the current subscribers. The next round still makes the socket writes. */
-        public void handOver() {
+        public void flushToSubscribers() {
             if (frames != null) {
                 // Direct, or each socket would copy it, and read-only, or TLS might append to it.
                 final ByteBuf shared = ByteBufAllocator.DEFAULT.directBuffer(frames.readableBytes()).writeBytes(frames);

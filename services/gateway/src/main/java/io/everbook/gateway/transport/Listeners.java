@@ -68,11 +68,6 @@ public final class Listeners implements AutoCloseable {
         }
     }
 
-    /** Starts to listen. The event loop must run for the returned future to complete. */
-    public ChannelFuture open(final InetSocketAddress address, final ProtocolServer protocol) {
-        return open(address, protocol, false);
-    }
-
     /** Starts to listen, and optionally requires a PROXY protocol header from trusted proxies. */
     public ChannelFuture open(final InetSocketAddress address, final ProtocolServer protocol, final boolean hasHeader) {
         final ChannelFuture bound = new ServerBootstrap().group(loop).channel(NioServerSocketChannel.class)

@@ -33,8 +33,8 @@ final class ProofChecker {
     /** By stored proof. It outlives a gateway's rebuild after a promotion, which is when all customers reconnect. */
     private static final Map<String, Credential> CREDENTIALS = new LinkedHashMap<>(16, 0.75f, true);
 
-    private final LogonThrottle signatureBrake = new LogonThrottle(100, 20);
-    private final LogonThrottle passwordBrake = new LogonThrottle(10, 1);
+    private final LogonThrottle signatureThrottle = new LogonThrottle(100, 20);
+    private final LogonThrottle passwordThrottle = new LogonThrottle(10, 1);
     private final Map<Attempt, List<Consumer<Refusal>>> repeats = new HashMap<>();
     private final CheckQueue signatures;
     private final CheckQueue cheapPasswords;
@@ -66,17 +66,17 @@ final class ProofChecker {
         if (proof.secret() == null) {
             final Predicate<Proofs> isProven = proofs -> proofs.hasSigned(proof.message(), proof.signature());
             if (proof.isAwaited() == null || credential.proofs() == Proofs.NONE) {
-                signatures.submit(source, () -> evaluate(signatureBrake, source, credential, isProven), then);
+                signatures.submit(source, () -> evaluate(signatureThrottle, source, credential, isProven), then);
             } else {
                 // Anyone at the address can make the key's last check fail, so the throttle would lock its owner out.
                 signatures.submit(
-                    source, proof.isAwaited(), () -> examine(signatureBrake, source, credential, isProven), then);
+                    source, proof.isAwaited(), () -> examine(signatureThrottle, source, credential, isProven), then);
             }
             return;
         }
         final byte[] password = proof.secret().getBytes(ISO_8859_1);
         final Supplier<Refusal> work =
-            () -> evaluate(passwordBrake, source, credential, proofs -> proofs.hasSecret(password));
+            () -> evaluate(passwordThrottle, source, credential, proofs -> proofs.hasSecret(password));
         if (credential.proofs().isCheapToCheck()) {
             cheapPasswords.submit(source, work, then);
         } else {

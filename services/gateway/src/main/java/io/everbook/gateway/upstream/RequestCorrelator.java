@@ -45,7 +45,7 @@ public final class RequestCorrelator implements ExchangeViewListener {
     private final Map<Long, Request> waiting = new LinkedHashMap<>();
     private final Deque<PausedEntry> paused = new ArrayDeque<>();
     private final IntHashSet equipped = new IntHashSet();
-    private final BiConsumer<Request, String> back = this::onHandedBack;
+    private final BiConsumer<Request, String> back = this::onReturned;
     private final ExchangeView exchange;
     private final ExchangeLink link;
     private long nextTicket = 1 + new SecureRandom().nextLong(TICKETS);
@@ -157,7 +157,7 @@ public final class RequestCorrelator implements ExchangeViewListener {
         }
     }
 
-    private void onHandedBack(final Request request, final String reason) {
+    private void onReturned(final Request request, final String reason) {
         if (waiting.remove(request.ticket()) != null) {
             equipped.remove(request.session());
             request.callback().onFailed(reason, false);

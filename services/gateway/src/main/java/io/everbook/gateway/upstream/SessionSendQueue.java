@@ -92,7 +92,7 @@ final class SessionSendQueue {
      */
     private int logOn(final Batch batch, final long nowNs) {
         if (Stream.concat(sent.stream(), unsent.stream()).noneMatch(request -> request.isWanted().getAsBoolean())) {
-            handBack("the request was withdrawn");
+            returnAll("the request was withdrawn");
             return 0;
         }
         final long mark = batch.nextMark();
@@ -121,11 +121,11 @@ final class SessionSendQueue {
 
     void onLogonRefused(final long mark, final Reason reason) {
         if (state == State.LOGGING_ON && mark == logonMark) {
-            handBack("the gateway's key is not authorised for session " + session + ": " + reason);
+            returnAll("the gateway's key is not authorised for session " + session + ": " + reason);
         }
     }
 
-    private void handBack(final String reason) {
+    private void returnAll(final String reason) {
         final List<Request> all = Stream.concat(sent.stream(), unsent.stream()).toList();
         sent.clear();
         unsent.clear();

@@ -138,7 +138,7 @@ public final class RestoreCommand implements Callable<Integer> {
     }
 
     private void restoreSite(final SiteConfig site, final ObjectStore store) throws IOException {
-        final Attribution mandate = new Attribution("", (force ? "forced restore: " : "restore: ") + reason);
+        final Attribution attribution = new Attribution("", (force ? "forced restore: " : "restore: ") + reason);
         final Backup backup = open(store);
         site.engine().requirePolicies();
         RestoreChecks.requireSameEngine(site.engine(), backup.engine());
@@ -156,7 +156,7 @@ public final class RestoreCommand implements Callable<Integer> {
                 site.member(), new JournalEnd(end.generation(), end.sequence(), end.checksum(), 0), own, others);
             final History next = restoration.next(
                 afterGeneration == null ? restoration.highestPossible() : afterGeneration, end.engine().outage(),
-                mandate, SystemEpochNanoClock.INSTANCE.nanoTime());
+                attribution, SystemEpochNanoClock.INSTANCE.nanoTime());
             final String file = Restoration.write(
                 next, end.engine().outage(), (name, text) -> SyncedFile.write(draft.resolve(name), text));
             replaceList(site, draft.resolve(KnownSites.FILE), next);

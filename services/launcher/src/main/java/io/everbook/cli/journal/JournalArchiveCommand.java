@@ -23,7 +23,7 @@ import java.util.concurrent.locks.LockSupport;
     description = "Compress the journal's completed files into an archive directory. From then on, retention deletes"
         + " only files that have been archived.")
 public final class JournalArchiveCommand implements Callable<Integer> {
-    private static final long LOOK_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final long POLL_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
 
     @Parameters(paramLabel = "DIR", description = "Journal directory.")
     private Path directory;
@@ -58,7 +58,7 @@ public final class JournalArchiveCommand implements Callable<Integer> {
         final JournalArchive archive = new JournalArchive(to);
         long files = add(archive);
         while (follow && !Thread.currentThread().isInterrupted()) {
-            LockSupport.parkNanos(LOOK_NS);
+            LockSupport.parkNanos(POLL_INTERVAL_NS);
             files += add(archive);
         }
         report.line("%s holds sequences up to %d.", to, archive.lastSequence());

@@ -94,13 +94,13 @@ public final class JournalDiffCommand implements Callable<Integer> {
                 reader.next(record);
                 return DecodedRecord.of(schema, record);
             }
-            return said(directory, "ends at sequence " + reader.lastSequence(), shown);
+            return reportMissing(directory, "ends at sequence " + reader.lastSequence(), shown);
         } catch (final JournalException e) {
-            return said(directory, e.getMessage(), shown);
+            return reportMissing(directory, e.getMessage(), shown);
         }
     }
 
-    private DecodedRecord said(final Path directory, final String what, final Map<String, Object> shown) {
+    private DecodedRecord reportMissing(final Path directory, final String what, final Map<String, Object> shown) {
         report.line("  %s", what);
         shown.put(directory.toString(), what);
         return null;

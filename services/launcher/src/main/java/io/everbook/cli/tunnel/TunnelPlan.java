@@ -49,10 +49,6 @@ final class TunnelPlan {
         addresses.forEach(this::checkFamily);
     }
 
-    Set<String> names() {
-        return addresses.keySet();
-    }
-
     void requireKnown(final String option, final Set<String> names) {
         for (final String name : names) {
             require(addresses.containsKey(name), option + ": unknown name " + name + "; expected one of "

@@ -289,9 +289,9 @@ final class EveryMessage implements AutoCloseable {
     }
 
     private void appendOutage() {
-        final Attribution mandate = new Attribution("alice", "fire");
-        appendWithoutAnswer(new ControlCommand(1, DecreeKind.NAME_HEIR, 3, 0, 0, mandate, false).command(1, 0, 1));
-        appendWithoutAnswer(new Generation(35, 8, 0, 0, false, true, mandate).command(1));
+        final Attribution attribution = new Attribution("alice", "fire");
+        appendWithoutAnswer(new ControlCommand(1, DecreeKind.NAME_HEIR, 3, 0, 0, attribution, false).command(1, 0, 1));
+        appendWithoutAnswer(new Generation(35, 8, 0, 0, false, true, attribution).command(1));
         final UnsafeBuffer lost =
             new UnsafeBuffer(new byte[MessageHeaderEncoder.ENCODED_LENGTH + LostCommandEncoder.BLOCK_LENGTH]);
         appendWithoutAnswer(new LostCommandEncoder().wrapAndApplyHeader(lost, 0, message).buffer());

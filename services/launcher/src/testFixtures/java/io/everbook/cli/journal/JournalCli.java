@@ -12,7 +12,7 @@ import java.util.List;
  * Runs {@code everbook journal …} in this process, and keeps what it says.
  */
 final class JournalCli {
-    private final StringWriter said = new StringWriter();
+    private final StringWriter output = new StringWriter();
     private int exitCode;
 
     static JournalCli run(final Object... words) {
@@ -21,7 +21,7 @@ final class JournalCli {
         for (final Object word : words) {
             args.add(word.toString());
         }
-        final PrintWriter writer = new PrintWriter(run.said, true);
+        final PrintWriter writer = new PrintWriter(run.output, true);
         final String[] typed = args.toArray(String[]::new);
         run.exitCode = Everbook.commandLineFor(typed).setOut(writer).setErr(writer).execute(typed);
         return run;
@@ -32,7 +32,7 @@ final class JournalCli {
     }
 
     String text() {
-        return said.toString();
+        return output.toString();
     }
 
     List<String> lines() {

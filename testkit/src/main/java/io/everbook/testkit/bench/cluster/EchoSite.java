@@ -17,7 +17,7 @@ public final class EchoSite {
     static final String MTU_PROPERTY = "everbook.echo.mtu";
 
     private final SiteConfig config;
-    private final EchoService service = new EchoService(Integer.getInteger(MTU_PROPERTY), this::say);
+    private final EchoService service = new EchoService(Integer.getInteger(MTU_PROPERTY), this::printRole);
     private boolean ready;
 
     private EchoSite(final SiteConfig config) {
@@ -38,7 +38,7 @@ public final class EchoSite {
         Runtime.getRuntime().halt(0);
     }
 
-    private void say() {
+    private void printRole() {
         final String role = service.isLeader() ? "LEADER" : "FOLLOWER";
         System.out.println("SITE " + config.name() + " role=" + role + " epoch=1 sequence=0");
         if (!ready) {

@@ -60,7 +60,7 @@ final class FailoverTable {
         if (moves > 0) {
             final FailoverRun trial = new FailoverRun(rate, steadyMs, settings, directory);
             final double[] gaps = trial.move(moves);
-            tell("switchoverMs", "moves", "planned switchover", trial.inDoubt(), gaps);
+            report("switchoverMs", "moves", "planned switchover", trial.inDoubt(), gaps);
         }
         measure("failoverDefaultsMs", "kill -9 with Aeron's default timers", defaultKills, aeronDefaults());
     }
@@ -69,22 +69,22 @@ final class FailoverTable {
         if (count > 0) {
             final FailoverRun trial = new FailoverRun(rate, steadyMs, with, directory);
             final double[] gaps = trial.run(count);
-            tell(key, "kills", words, trial.inDoubt(), gaps);
+            report(key, "kills", words, trial.inDoubt(), gaps);
         }
     }
 
-    private void tell(
+    private void report(
         final String key, final String counted, final String words, final long inDoubt, final double... gaps) {
-        final Map<String, Object> told = new LinkedHashMap<>();
+        final Map<String, Object> fields = new LinkedHashMap<>();
         final List<Double> inTurn = Arrays.stream(gaps).mapToObj(FailoverTable::rounded).toList();
         Arrays.sort(gaps);
-        told.put(counted, gaps.length);
-        told.put("min", rounded(gaps[0]));
-        told.put("median", rounded(FailoverRun.median(gaps)));
-        told.put("max", rounded(gaps[gaps.length - 1]));
-        told.put("inDoubt", inDoubt);
-        told.put("inTurn", inTurn);
-        report.field(key, told);
+        fields.put(counted, gaps.length);
+        fields.put("min", rounded(gaps[0]));
+        fields.put("median", rounded(FailoverRun.median(gaps)));
+        fields.put("max", rounded(gaps[gaps.length - 1]));
+        fields.put("inDoubt", inDoubt);
+        fields.put("inTurn", inTurn);
+        report.field(key, fields);
         report.line("%-36s %3d times   min %.0f   median %.0f   max %.0f ms without responses   in doubt %d", words,
             gaps.length, gaps[0], FailoverRun.median(gaps), gaps[gaps.length - 1], inDoubt);
     }

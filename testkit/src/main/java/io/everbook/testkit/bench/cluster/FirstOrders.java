@@ -43,8 +43,8 @@ public final class FirstOrders {
             final Measurement later = trial.later();
             report.field("later", Map.of("perSecond", Math.round(later.perSecond), "p99Us", Math.round(later.p99Us)));
             report.line("steady state: %.0f commands/s; p99 %.0f µs at %d/s", later.perSecond, later.p99Us, RATE);
-            trial.tell("cold", trial.first(0), later);
-            trial.tell("warmedUp", trial.first(warmUpMs), later);
+            trial.report("cold", trial.first(0), later);
+            trial.report("warmedUp", trial.first(warmUpMs), later);
         }
     }
 
@@ -61,14 +61,14 @@ public final class FirstOrders {
             load(sites(warmUpMs), client -> p99Us(client.paced(1, RATE))));
     }
 
-    private void tell(final String key, final Measurement first, final Measurement later) {
-        final Map<String, Object> told = new LinkedHashMap<>();
-        told.put("firstSecond", Math.round(first.perSecond));
-        told.put("firstSecondRatio", Timed.rounded(first.perSecond / later.perSecond));
-        told.put("firstThousandP99Us", Math.round(first.p99Us));
-        told.put("firstThousandP99Ratio", Timed.rounded(first.p99Us / later.p99Us));
-        report.field(key, told);
-        report.line("%-9s %s", key, told);
+    private void report(final String key, final Measurement first, final Measurement later) {
+        final Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("firstSecond", Math.round(first.perSecond));
+        fields.put("firstSecondRatio", Timed.rounded(first.perSecond / later.perSecond));
+        fields.put("firstThousandP99Us", Math.round(first.p99Us));
+        fields.put("firstThousandP99Ratio", Timed.rounded(first.p99Us / later.p99Us));
+        report.field(key, fields);
+        report.line("%-9s %s", key, fields);
     }
 
     private MeasuredCluster sites(final int warmUpMs) {

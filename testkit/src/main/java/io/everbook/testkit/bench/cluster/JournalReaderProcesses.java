@@ -40,19 +40,11 @@ final class JournalReaderProcesses implements AutoCloseable {
         Waiting.until(() -> read.size() == sites.size(), START_MS, () -> "the readers of the journals to start");
     }
 
-    Map<String, Long> pids() {
-        final Map<String, Long> pids = new java.util.LinkedHashMap<>();
-        for (int i = 0; i < processes.size(); i++) {
-            pids.put(sites.get(i).name() + "-reader", processes.get(i).pid());
-        }
-        return pids;
-    }
-
     /** Waits until each reader has reached the sequence that its site reports. */
     void awaitCaughtUp() {
         Waiting.until(() -> {
             sites.forEach(SiteProcess::askState);
-            processes.forEach(process -> process.say(""));
+            processes.forEach(process -> process.writeLine(""));
             return sites.stream().allMatch(site -> read.get(site.name()) >= site.state().sequence());
         }, CATCH_UP_MS, () -> "the readers to reach the ends of the journals: " + read);
     }

@@ -40,7 +40,7 @@ final class StabilityBenchmark {
         try (LoadDriver driver = new LoadDriver()) {
             run(new ExchangeCluster(new ReplicationSettings(0, WINDOW, sites), driver.aeron()), minutes);
         }
-        tell(minutes);
+        report(minutes);
         return elections;
     }
 
@@ -65,7 +65,7 @@ final class StabilityBenchmark {
         }
     }
 
-    private void tell(final double minutes) {
+    private void report(final double minutes) {
         final double throughput = commands / Math.max(1, measuredSeconds);
         final Map<String, Object> calm = new LinkedHashMap<>();
         calm.put("minutes", minutes);

@@ -93,10 +93,10 @@ public final class EngineBenchCommand implements Callable<Integer> {
             final EngineBenchmark race =
                 new EngineBenchmark(sources.get(flow), rounds, engine -> showProgress(flow, engine, sources.size()));
             race.run(forks);
-            race.tell(flow, report);
+            race.report(flow, report);
             figures.put(flow, race.described());
             draw(flow, race);
-            passed &= race.isAgreed() && race.ownBytes() < MOST_BYTES && race.frontDoorRatio() >= floor;
+            passed &= race.isAgreed() && race.ownBytes() < MOST_BYTES && race.fullPathRatio() >= floor;
         }
         if (results != null) {
             save(figures);
@@ -133,10 +133,10 @@ public final class EngineBenchCommand implements Callable<Integer> {
 
     private void save(final Map<String, Object> figures) throws IOException {
         Files.createDirectories(results);
-        final Map<String, Object> told = new LinkedHashMap<>(Machine.facts());
-        told.put("flags", EngineBenchmark.FLAGS);
-        told.put("flows", figures);
-        Files.writeString(results.resolve("engine.json"), Report.toJson(told) + "\n");
+        final Map<String, Object> fields = new LinkedHashMap<>(Machine.facts());
+        fields.put("flags", EngineBenchmark.FLAGS);
+        fields.put("flows", figures);
+        Files.writeString(results.resolve("engine.json"), Report.toJson(fields) + "\n");
         Files.writeString(results.resolve("engine-throughput.svg"), BarChart.draw(
             "Million messages per second, one thread", rates, EngineBenchmark.ENTRANTS, "%.1f"));
         Files.writeString(results.resolve("engine-latency.svg"), BarChart.draw(

@@ -23,9 +23,9 @@ import java.util.stream.Collectors;
  */
 final class EngineBenchmark {
     static final String CORE = "core";
-    static final String FRONT_DOOR = "front-door";
+    static final String FULL_PATH = "front-door";
     static final String EXCHANGE_CORE = "exchange-core";
-    static final List<String> ENTRANTS = List.of(CORE, FRONT_DOOR, EXCHANGE_CORE, "exchange-core-door", "parity");
+    static final List<String> ENTRANTS = List.of(CORE, FULL_PATH, EXCHANGE_CORE, "exchange-core-door", "parity");
     /** The heap is pre-touched, because page faults would otherwise penalise the engines that allocate. */
     static final List<String> FLAGS = List.of("-Xms3g", "-Xmx3g", "-Xmn1g", "-XX:+AlwaysPreTouch", "-XX:+UseSerialGC",
         "-XX:MarkSweepAlwaysCompactCount=1", "-XX:+UnlockDiagnosticVMOptions", "-XX:+DebugNonSafepoints");
@@ -62,7 +62,7 @@ final class EngineBenchmark {
 
     private JsonObject trial(final String entrant) {
         final List<String> lines = new ArrayList<>();
-        final String last = entrant.equals(FRONT_DOOR) && results.get(entrant).isEmpty() ? STAGES : "";
+        final String last = entrant.equals(FULL_PATH) && results.get(entrant).isEmpty() ? STAGES : "";
         final int exitCode = BuildOutput.BENCHMARKS.run(
             MAIN, List.of(entrant, flow, Integer.toString(rounds), last), lines::add, FLAGS.toArray(String[]::new));
         if (exitCode != ExitCode.DONE || lines.isEmpty()) {
@@ -79,11 +79,11 @@ final class EngineBenchmark {
 
     /** Returns the bytes allocated per message by the core or the full command path, whichever is larger. */
     double ownBytes() {
-        return Math.max(median(CORE, "bytesPerMessage"), median(FRONT_DOOR, "bytesPerMessage"));
+        return Math.max(median(CORE, "bytesPerMessage"), median(FULL_PATH, "bytesPerMessage"));
     }
 
-    double frontDoorRatio() {
-        return ratio(FRONT_DOOR);
+    double fullPathRatio() {
+        return ratio(FULL_PATH);
     }
 
     /** Returns the median of one result field for each engine. */
@@ -111,7 +111,7 @@ final class EngineBenchmark {
         return FailoverRun.median(ratios);
     }
 
-    void tell(final String name, final Report report) {
+    void report(final String name, final Report report) {
         final JsonObject any = results.get(CORE).get(0);
         report.line("");
         report.line("%s (%s): %,d messages, %,d reports, %s", name, flow.equals(name) ? "generated" : flow,
@@ -123,11 +123,11 @@ final class EngineBenchmark {
             median(entrant, "perSecond") / MILLION, ratio(entrant), median(entrant, "bytesPerMessage"),
             median(entrant, "p50Ns"), median(entrant, "p99Ns"), median(entrant, "p999Ns"),
             any.has(BYTES_PER_ORDER) ? Math.round(median(entrant, BYTES_PER_ORDER)) : "-"));
-        tellResponses(report);
+        reportResponses(report);
         report.line("Time of the full command path by stage, ns: %s", stages());
     }
 
-    private void tellResponses(final Report report) {
+    private void reportResponses(final Report report) {
         report.line("Response time in µs by arrival rate in messages per second: p50 / p99.9");
         ENTRANTS.forEach(entrant -> report.line("%-18s %s", entrant, messageRates().stream()
             .map(rate -> String.format(Locale.ROOT, "%,d: %,.1f / %,.0f", Integer.parseInt(rate),
@@ -146,7 +146,7 @@ final class EngineBenchmark {
 
     private Map<String, Long> stages() {
         final Map<String, Long> stages = new LinkedHashMap<>();
-        results.get(FRONT_DOOR).get(0).getAsJsonObject(STAGES_NS).entrySet()
+        results.get(FULL_PATH).get(0).getAsJsonObject(STAGES_NS).entrySet()
             .forEach(stage -> stages.put(stage.getKey(), Math.round(stage.getValue().getAsDouble())));
         return stages;
     }

@@ -123,7 +123,7 @@ final class GatewayStartBench {
 
     private void restartTwice(final int recordsBeforeKill) {
         try (ChildProcess process = start(Start.AFTER_STOP)) {
-            process.say(Integer.toString(recordsBeforeKill));
+            process.writeLine(Integer.toString(recordsBeforeKill));
             awaitResult(process);
             process.kill();
         }
@@ -153,7 +153,7 @@ final class GatewayStartBench {
 
     private void stop(final ChildProcess process) {
         try (process) {
-            process.say("");
+            process.writeLine("");
             GatewayLoad.require(process.awaitExit(TIMEOUT_MS) && process.exitCode() == 0,
                 "the gateway did not shut down cleanly; see " + logs);
         }

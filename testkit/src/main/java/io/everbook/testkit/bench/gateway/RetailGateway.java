@@ -55,11 +55,11 @@ final class RetailGateway implements AutoCloseable {
                 results.add(Long.parseLong(line.substring(GatewayStartProcess.RESULT.length())));
             }
         });
-        process.say(master.text());
+        process.writeLine(master.text());
     }
 
     long ask(final RetailProcess.Query query) {
-        process.say(query.name());
+        process.writeLine(query.name());
         Waiting.holds(() -> !results.isEmpty() || !process.isAlive(), TIMEOUT_MS);
         GatewayLoad.require(!results.isEmpty(), "the gateway's process failed; see " + logs);
         return results.remove();

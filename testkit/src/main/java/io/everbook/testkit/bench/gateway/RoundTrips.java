@@ -49,7 +49,7 @@ final class RoundTrips {
             ways.put("library", number -> order(client, number));
             ways.put("fix", number -> order(fix, number));
             ways.put("json", number -> order(json, number));
-            tell(time(ways, rounds, client), report);
+            report(time(ways, rounds, client), report);
         }
     }
 
@@ -76,7 +76,7 @@ final class RoundTrips {
         return times;
     }
 
-    private static void tell(final Map<String, Histogram> times, final Report report) {
+    private static void report(final Map<String, Histogram> times, final Report report) {
         final long floorNs = times.get("library").getValueAtPercentile(50);
         times.forEach((way, histogram) -> {
             final long p50 = histogram.getValueAtPercentile(50);

@@ -89,8 +89,8 @@ public final class JournalBenchCommand implements Callable<Integer> {
         final Workspace workspace = new Workspace("bench-journal", directory);
         try {
             measure(new JournalBenchmarks(workspace.disk(), records), workspace.disk());
-            store.measure(workspace.disk(), records).forEach(this::tell);
-            tell("snapshot", snapshot.measure(workspace.disk()).described());
+            store.measure(workspace.disk(), records).forEach(this::report);
+            report("snapshot", snapshot.measure(workspace.disk()).described());
         } finally {
             workspace.removeFiles();
             workspace.removeTemporary();
@@ -112,7 +112,7 @@ public final class JournalBenchCommand implements Callable<Integer> {
             }
         }
         conclude("ratio", "exchange", "bareQueue");
-        tell("stagesNs", stages());
+        report("stagesNs", stages());
         sides.besidePausedReader(rounds, (beside, after) -> {
             report.line("with a paused reader %.0f/s, after the reader has exited %.0f/s", beside, after);
             note("exchangeBesidePausedReader", beside);
@@ -120,9 +120,9 @@ public final class JournalBenchCommand implements Callable<Integer> {
         });
         conclude("pausedReaderRatio", "exchangeBesidePausedReader", "exchangeAfterReader");
         report.field("rates", rates);
-        tell("seek", sides.seeks(seeks));
+        report("seek", sides.seeks(seeks));
         for (final int commands : new int[] {1, 100, 10_000}) {
-            tell("syncAfter" + commands, sides.syncs(commands < 10_000 ? syncs : Math.max(1, syncs / 10), commands));
+            report("syncAfter" + commands, sides.syncs(commands < 10_000 ? syncs : Math.max(1, syncs / 10), commands));
         }
     }
 
@@ -172,11 +172,11 @@ public final class JournalBenchCommand implements Callable<Integer> {
         report.line("%-20s %.3f", key, median);
     }
 
-    private void tell(final String key, final Histogram histogram) {
-        tell(key, Timed.described(histogram));
+    private void report(final String key, final Histogram histogram) {
+        report(key, Timed.described(histogram));
     }
 
-    private void tell(final String key, final Map<String, Object> figures) {
+    private void report(final String key, final Map<String, Object> figures) {
         report.field(key, figures);
         report.line("%-20s %s", key, figures);
     }

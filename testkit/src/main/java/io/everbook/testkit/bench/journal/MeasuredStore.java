@@ -12,7 +12,7 @@ import java.util.function.Consumer;
  */
 final class MeasuredStore implements AutoCloseable {
     private final OutcomeStore store;
-    private String said = "no error was reported";
+    private String lastMessage = "no error was reported";
 
     /**
      * Creates the store, which opens in its first duty cycle.
@@ -33,7 +33,7 @@ final class MeasuredStore implements AutoCloseable {
      */
     MeasuredStore(final Path directory, final Path journal, final Consumer<OutcomeConfig.Builder> setting) {
         final OutcomeConfig.Builder builder = OutcomeConfig.builder()
-            .directory(directory).journal(journal).messages(message -> said = message);
+            .directory(directory).journal(journal).messages(message -> lastMessage = message);
         setting.accept(builder);
         store = new OutcomeStore(builder.conclude());
     }
@@ -47,7 +47,7 @@ final class MeasuredStore implements AutoCloseable {
     int turn() {
         final int work = store.doWork();
         if (store.sequence() < 0) {
-            throw new EverbookException("the outcome store cannot be measured: " + said);
+            throw new EverbookException("the outcome store cannot be measured: " + lastMessage);
         }
         return work;
     }

@@ -36,7 +36,7 @@ public final class JournalFollower {
         follower.start();
         for (int next = System.in.read(); next >= 0; next = System.in.read()) {
             if (next == '\n') {
-                say("READ");
+                print("READ");
             }
         }
     }
@@ -47,7 +47,7 @@ public final class JournalFollower {
         try (JournalReader reader = JournalReader.open(directory)) {
             reader.seek(reader.lastSequence() + 1);
             read = reader.lastSequence();
-            say("READING");
+            print("READING");
             while (!Thread.interrupted()) {
                 final boolean found = reader.next(record);
                 if (found) {
@@ -58,7 +58,7 @@ public final class JournalFollower {
         }
     }
 
-    private static void say(final String word) {
+    private static void print(final String word) {
         System.out.println(word + " sequence=" + read);
         System.out.flush();
     }

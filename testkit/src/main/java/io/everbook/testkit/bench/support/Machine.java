@@ -51,8 +51,8 @@ public final class Machine {
                 Path.of(Machine.class.getProtectionDomain().getCodeSource().getLocation().getPath()).getParent();
             final Process git = new ProcessBuilder("git", "-C", classes.toString(), "describe", "--always", "--dirty")
                 .redirectError(ProcessBuilder.Redirect.DISCARD).start();
-            final String said = new String(git.getInputStream().readAllBytes(), StandardCharsets.US_ASCII).trim();
-            return git.waitFor() == 0 ? said : UNKNOWN;
+            final String output = new String(git.getInputStream().readAllBytes(), StandardCharsets.US_ASCII).trim();
+            return git.waitFor() == 0 ? output : UNKNOWN;
         } catch (final IOException e) {
             return UNKNOWN;
         } catch (final InterruptedException e) {

@@ -19,7 +19,7 @@ public final class ScriptDryRun {
     private final MatchingEngine engine = new MatchingEngine(EngineConfig.defaults());
     private final EventBuffer events = new EventBuffer();
     private final UnsafeBuffer command = new UnsafeBuffer(new byte[0]);
-    private final ExchangeResponses answers = new ExchangeResponses();
+    private final ExchangeResponses responses = new ExchangeResponses();
     private long eventCount;
 
     /** Creates a dry run with an empty engine. */
@@ -62,7 +62,7 @@ public final class ScriptDryRun {
     }
 
     private void requireOneAnswer(final byte... bytes) {
-        final int count = answers.completed(events.buffer(), events.eventsOffset(), events.eventsLength());
+        final int count = responses.completed(events.buffer(), events.eventsOffset(), events.eventsLength());
         if (count != 1) {
             throw new EverbookException("a command has " + count + " responses instead of one: "
                 + HexFormat.of().formatHex(bytes));

@@ -134,7 +134,7 @@ public final class MalformedMessages implements AutoCloseable {
 
         private int send() {
             try {
-                hear();
+                receive();
                 final ByteBuffer bytes = packet.byteBuffer();
                 bytes.clear().limit(write(streams.get(random.nextInt(STREAMS))));
                 return channel.send(bytes, to) > 0 ? 1 : 0;
@@ -148,7 +148,7 @@ public final class MalformedMessages implements AutoCloseable {
             channel.close();
         }
 
-        private void hear() throws IOException {
+        private void receive() throws IOException {
             while (channel.receive(answer.clear()) != null) {
                 answer.flip();
                 streams.forEach(stream -> stream.onStatus(answer));

@@ -65,11 +65,11 @@ public final class UnauthenticatedSender {
                 .threadingMode(ThreadingMode.SHARED).sharedIdleStrategy(new SleepingMillisIdleStrategy(2))
             .asyncExecutorEnabled(false).termBufferSparseFile(true).dirDeleteOnShutdown(true));
             Aeron aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(driver.aeronDirectoryName()))) {
-            final UnauthenticatedSender stranger =
+            final UnauthenticatedSender sender =
                 new UnauthenticatedSender(SiteMember.parseAll(args[0]), args[2], aeron);
-            stranger.run(args[3], Long.parseLong(args[4]),
+            sender.run(args[3], Long.parseLong(args[4]),
                 Map.of("revoked", credentials(args[5]), "expired", credentials(args[6]),
-                    "replayed", stranger.overhear(args[7])));
+                    "replayed", sender.overhear(args[7])));
         }
     }
 
@@ -125,10 +125,10 @@ public final class UnauthenticatedSender {
     }
 
     private CredentialsSupplier overhear(final String credentials) {
-        final CapturedLogon heard = new CapturedLogon(credentials(credentials));
-        logOn("good", heard);
-        counts.put("secrets heard", heard.holds(credentials.substring(credentials.lastIndexOf(':') + 1)) ? 1L : 0L);
-        return heard;
+        final CapturedLogon captured = new CapturedLogon(credentials(credentials));
+        logOn("good", captured);
+        counts.put("secrets heard", captured.holds(credentials.substring(credentials.lastIndexOf(':') + 1)) ? 1L : 0L);
+        return captured;
     }
 
     private void logOn(final String kind, final CredentialsSupplier credentials) {

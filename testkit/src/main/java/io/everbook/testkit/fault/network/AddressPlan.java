@@ -19,7 +19,7 @@ final class AddressPlan {
         return "10.88." + (index + 1) + ".2";
     }
 
-    static String stranger(final int index) {
+    static String attackerAddress(final int index) {
         return "10.88." + (index + 1) + ".3";
     }
 

@@ -17,14 +17,4 @@ public record LinkCounts(long forwarded, long dropped, long duplicated, long reo
         final long[] n = words.stream().mapToLong(Long::parseLong).toArray();
         return new LinkCounts(n[0], n[1], n[2], n[3]);
     }
-
-    /**
-     * {@return the sums of these counters and others}
-     *
-     * @param other counts.
-     */
-    public LinkCounts plus(final LinkCounts other) {
-        return new LinkCounts(forwarded + other.forwarded, dropped + other.dropped,
-            duplicated + other.duplicated, reordered + other.reordered);
-    }
 }

@@ -136,7 +136,7 @@ final class Namespaces implements AutoCloseable {
         return Stream.of(
             "link set lo up",
             "addr add " + AddressPlan.host(host) + "/24 dev " + INTERFACE,
-            "addr add " + AddressPlan.stranger(host) + "/24 dev " + INTERFACE,
+            "addr add " + AddressPlan.attackerAddress(host) + "/24 dev " + INTERFACE,
             "link set " + INTERFACE + " up",
             "route add " + AddressPlan.NETWORK + " via " + AddressPlan.router(host));
     }

@@ -102,15 +102,15 @@ public final class Tunnels {
 
     private void route(final int host) {
         others(host).forEach(peer -> {
-            SystemCommand.run(inside(host, "ip", "route", "add", AddressPlan.stranger(peer), "via",
-                AddressPlan.router(host), "src", AddressPlan.stranger(host)));
+            SystemCommand.run(inside(host, "ip", "route", "add", AddressPlan.attackerAddress(peer), "via",
+                AddressPlan.router(host), "src", AddressPlan.attackerAddress(host)));
             SystemCommand.run(inside(host, "ip", "route", "add", AddressPlan.host(peer), "dev", device(host), "src",
                 AddressPlan.host(host)));
         });
     }
 
     private String[] entry(final int peer) {
-        return new String[] {"peer", publicKeys[peer], "endpoint", AddressPlan.stranger(peer) + ":" + PORT,
+        return new String[] {"peer", publicKeys[peer], "endpoint", AddressPlan.attackerAddress(peer) + ":" + PORT,
             "allowed-ips", AddressPlan.host(peer) + "/32"};
     }
 

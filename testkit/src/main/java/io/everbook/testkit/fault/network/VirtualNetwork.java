@@ -86,23 +86,14 @@ public final class VirtualNetwork implements Hosts, AutoCloseable {
         }
     }
 
-    /**
-     * The hosts.
-     *
-     * @return their names.
-     */
-    public List<String> hosts() {
-        return hosts;
-    }
-
     @Override
     public String address(final String host) {
         return OUTSIDE.equals(host) ? AddressPlan.router(0) : AddressPlan.host(index(host));
     }
 
     @Override
-    public String strangerAddress(final String host) {
-        return OUTSIDE.equals(host) ? AddressPlan.router(hosts.size() - 1) : AddressPlan.stranger(index(host));
+    public String attackerAddress(final String host) {
+        return OUTSIDE.equals(host) ? AddressPlan.router(hosts.size() - 1) : AddressPlan.attackerAddress(index(host));
     }
 
     @Override

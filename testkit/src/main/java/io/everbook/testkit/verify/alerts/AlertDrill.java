@@ -45,7 +45,7 @@ public final class AlertDrill {
         "EverbookExtensionFailed", "EverbookInstrumentUnpriced");
     private static final long PATIENCE_MS = 45_000;
     private static final long AFTER_MS = 3_000;
-    private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(250);
+    private static final long POLL_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(250);
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(1_500);
 
     private final Map<String, Set<String>> fired = new LinkedHashMap<>();
@@ -118,7 +118,7 @@ public final class AlertDrill {
                 List.of(watched.sites.sites().get(SITES.size() - 1)));
             reader();
             disk();
-            Files.createFile(workspace.site(followerThatFeedsNobody().name()).resolve("forget"));
+            Files.createFile(workspace.site(followerWithoutStandby().name()).resolve("forget"));
             expect("a follower forgets a command, and halts", "EverbookChainsUnequal", "EverbookOneLossFromStop");
         }
         Prometheus.alerts().stream().filter(alert -> fired.values().stream().noneMatch(some -> some.contains(alert)))
@@ -128,7 +128,7 @@ public final class AlertDrill {
     }
 
     /** A standby that copies wrong records stops too, and has an alert of its own. */
-    private SiteProcess followerThatFeedsNobody() throws IOException {
+    private SiteProcess followerWithoutStandby() throws IOException {
         final String source = Files.readAllLines(workspace.logs().resolve(SITES.get(SITES.size() - 1) + ".out"))
             .stream().filter(line -> line.contains(" source=")).reduce("", (before, last) -> last);
         final SiteProcess leader = watched.leader();
@@ -186,8 +186,8 @@ public final class AlertDrill {
     private void expect(final String cause, final String... alerts) {
         final Set<String> expected = Set.of(alerts);
         final Set<String> seen = new TreeSet<>();
-        Waiting.holds(() -> look(seen).containsAll(expected), PATIENCE_MS);
-        Waiting.holds(() -> !look(seen).equals(expected), expected.isEmpty() ? 5 * AFTER_MS : AFTER_MS);
+        Waiting.holds(() -> pollAlerts(seen).containsAll(expected), PATIENCE_MS);
+        Waiting.holds(() -> !pollAlerts(seen).equals(expected), expected.isEmpty() ? 5 * AFTER_MS : AFTER_MS);
         fired.put(cause, seen);
         report.line("%s: %s", cause, seen);
         if (!seen.equals(expected)) {
@@ -196,13 +196,13 @@ public final class AlertDrill {
     }
 
     private void awaitQuiet() {
-        if (!Waiting.holds(() -> look(new HashSet<>()).isEmpty(), PATIENCE_MS)) {
+        if (!Waiting.holds(() -> pollAlerts(new HashSet<>()).isEmpty(), PATIENCE_MS)) {
             failures.add(prometheus.firing() + " did not clear after the cause was removed");
         }
     }
 
-    private Set<String> look(final Set<String> seen) {
-        LockSupport.parkNanos(LOOK_NS);
+    private Set<String> pollAlerts(final Set<String> seen) {
+        LockSupport.parkNanos(POLL_INTERVAL_NS);
         seen.addAll(prometheus.firing());
         return seen;
     }

@@ -46,10 +46,6 @@ final class MonitoredSites implements AutoCloseable {
         return Consoles.launch(sites, workspace, port);
     }
 
-    long answered() {
-        return clients.answered();
-    }
-
     SiteProcess leader() {
         Waiting.until(() -> {
             sites.askStates();

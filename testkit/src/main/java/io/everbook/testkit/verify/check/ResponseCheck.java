@@ -14,7 +14,6 @@ final class ResponseCheck {
     private final DecisionCheck decisions;
     private final Tally tally;
     private long lost;
-    private long unresolved;
 
     ResponseCheck(final HistoryFacts history, final DecisionCheck decisions, final Tally tally) {
         this.history = history;
@@ -31,10 +30,6 @@ final class ResponseCheck {
         return lost;
     }
 
-    long unresolved() {
-        return unresolved;
-    }
-
     private void check(final Submission submission) {
         final SessionModel model = decisions.model(submission.session);
         final Decision decision = model == null ? null : model.decision(submission.number);
@@ -44,8 +39,6 @@ final class ResponseCheck {
             tally.check(Invariant.I7, decision == null || decision.digest() != submission.digest
                 || isOfAnother(submission), () -> submission + " was reported as never sequenced, but is at sequence "
                     + decision.sequence());
-        } else {
-            unresolved++;
         }
     }
 

@@ -23,7 +23,6 @@ public final class RunChecks {
     private Fills fills;
     private long lost;
     private long duplicated;
-    private long unresolved;
     private long lastSequence;
     private int initialLogicVersion;
 
@@ -115,7 +114,6 @@ public final class RunChecks {
         duplicated = decisions.duplicated();
         initialLogicVersion = decisions.initialLogicVersion();
         fills = new Fills(record.fills(), record.passiveFills(), events.fillsDifferent());
-        unresolved = answers.unresolved();
     }
 
     /**
@@ -159,11 +157,6 @@ public final class RunChecks {
     public List<InDoubt> inDoubtAt(final long timeNs) {
         return history.sessions().stream().sorted(Comparator.comparingInt(SessionFacts::session))
             .flatMap(session -> session.inDoubtAt(timeNs)).toList();
-    }
-
-    /** {@return the number of commands whose outcome is not in the history} */
-    public long unresolved() {
-        return unresolved;
     }
 
     /**

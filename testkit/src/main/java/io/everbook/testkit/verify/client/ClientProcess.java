@@ -19,7 +19,7 @@ public final class ClientProcess implements AutoCloseable {
     private static final long END_MS = 20_000;
 
     private final ChildProcess process;
-    private volatile String told = "";
+    private volatile String output = "";
 
     /**
      * The client's counts.
@@ -37,16 +37,16 @@ public final class ClientProcess implements AutoCloseable {
     }
 
     ClientProcess(final List<String> command, final Path logs) {
-        process = ChildProcess.start("guest", command, logs, line -> told = line);
+        process = ChildProcess.start("guest", command, logs, line -> output = line);
     }
 
     /** {@return the client's counts, once all its orders have a response} */
     public Result end() {
-        process.say("end");
-        final String[] words = process.awaitExit(END_MS) ? told.split(" ", 4) : new String[0];
+        process.writeLine("end");
+        final String[] words = process.awaitExit(END_MS) ? output.split(" ", 4) : new String[0];
         if (words.length < 4) {
-            throw new EverbookException("the client process exited without printing its counts; its output was '" + told
-                + "'");
+            throw new EverbookException("the client process exited without printing its counts; its output was '"
+                + output + "'");
         }
         return new Result(Long.parseLong(words[0]), Long.parseLong(words[1]), Long.parseLong(words[2]),
             Path.of(words[3]));

@@ -41,7 +41,7 @@ public final class Clients implements AutoCloseable {
     private static final long HALT_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(700);
     private final LongArrayList answers = new LongArrayList();
     private final Histogram roundTrips = new Histogram(2);
-    private final Outages silences = new Outages(System.nanoTime());
+    private final Outages outages = new Outages(System.nanoTime());
     private final List<TradedSession> traded = new ArrayList<>();
     private final List<UnrulySession> unruly = new ArrayList<>();
     private final List<SessionActor> all = new ArrayList<>();
@@ -247,8 +247,8 @@ public final class Clients implements AutoCloseable {
     }
 
     /** {@return the periods so far, in order, in which a well-behaved client waited and no response arrived} */
-    public List<TimeSpan> silences() {
-        return loop.call(silences::all);
+    public List<TimeSpan> outages() {
+        return loop.call(outages::all);
     }
 
     /** Flushes the history to its file. */
@@ -391,7 +391,7 @@ public final class Clients implements AutoCloseable {
             submitted += session.recorder().submitted();
         }
         sent = submitted;
-        silences.look(nowNs, answered, () -> traded.stream().anyMatch(session -> session.isWaiting(nowNs)));
+        outages.sample(nowNs, answered, () -> traded.stream().anyMatch(session -> session.isWaiting(nowNs)));
         return work;
     }
 

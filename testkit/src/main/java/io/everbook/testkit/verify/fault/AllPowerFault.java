@@ -23,19 +23,19 @@ final class AllPowerFault extends Fault {
     }
 
     @Override
-    public void strike(final FaultTargets rig) {
-        victim(rig.leaderNow());
-        rig.sites().forEach(site -> {
-            rig.mayEnd(site);
-            rig.signal(site, "STOP");
+    public void strike(final FaultTargets targets) {
+        victim(targets.leaderNow());
+        targets.sites().forEach(site -> {
+            targets.mayEnd(site);
+            targets.signal(site, "STOP");
         });
     }
 
     @Override
-    public void tick(final FaultTargets rig, final long lastNs) {
+    public void tick(final FaultTargets targets, final long lastNs) {
         if (!cut) {
             cut = true;
-            rig.sites().forEach(site -> DiskFault.cutPower(rig, site, random()));
+            targets.sites().forEach(site -> DiskFault.cutPower(targets, site, random()));
         }
     }
 
@@ -45,29 +45,29 @@ final class AllPowerFault extends Fault {
     }
 
     @Override
-    public void lift(final FaultTargets rig) {
-        rig.sites().forEach(site -> {
-            DiskFault.forgetBoot(rig, site);
-            rig.start(site);
-            rig.mayEnd(site);
+    public void lift(final FaultTargets targets) {
+        targets.sites().forEach(site -> {
+            DiskFault.forgetBoot(targets, site);
+            targets.start(site);
+            targets.mayEnd(site);
         });
     }
 
     @Override
-    public boolean isOver(final FaultTargets rig) {
-        rig.sites().stream().filter(site -> !site.isAlive()).findFirst().ifPresent(site -> seed(rig, site));
-        final boolean over = rig.sites().stream().allMatch(site -> isCaughtUp(rig, site));
+    public boolean isOver(final FaultTargets targets) {
+        targets.sites().stream().filter(site -> !site.isAlive()).findFirst().ifPresent(site -> seed(targets, site));
+        final boolean over = targets.sites().stream().allMatch(site -> isCaughtUp(targets, site));
         if (over) {
-            rig.sites().forEach(rig::mustRun);
+            targets.sites().forEach(targets::mustRun);
         }
         return over;
     }
 
-    private void seed(final FaultTargets rig, final SiteProcess site) {
+    private void seed(final FaultTargets targets, final SiteProcess site) {
         final long nowNs = System.nanoTime();
-        if (rig.leader().isPresent() && (seededNs == 0 || nowNs - seededNs > SEED_AGAIN_NS)) {
+        if (targets.leader().isPresent() && (seededNs == 0 || nowNs - seededNs > SEED_AGAIN_NS)) {
             seededNs = nowNs;
-            rig.startFromLeader(site);
+            targets.startFromLeader(site);
         }
     }
 }

@@ -42,12 +42,12 @@ final class ClientFault extends Fault {
     }
 
     @Override
-    public void strike(final FaultTargets rig) {
-        deed.happen(rig.clients(), random().nextInt(SESSIONS), holdNs());
+    public void strike(final FaultTargets targets) {
+        deed.happen(targets.clients(), random().nextInt(SESSIONS), holdNs());
     }
 
     @Override
-    public void lift(final FaultTargets rig) {
-        rig.askStates();
+    public void lift(final FaultTargets targets) {
+        targets.askStates();
     }
 }

@@ -31,36 +31,36 @@ final class ClockSkewFault extends Fault {
     }
 
     @Override
-    public void strike(final FaultTargets rig) {
-        leader = rig.leaderNow();
-        final List<SiteProcess> members = rig.roles().members();
+    public void strike(final FaultTargets targets) {
+        leader = targets.leaderNow();
+        final List<SiteProcess> members = targets.roles().members();
         victim(members.get((members.indexOf(leader) + 1) % members.size()));
-        rig.kill(victim());
-        rig.start(victim(), -random().nextLong(MIN_BEHIND_MS, MAX_BEHIND_MS));
+        targets.kill(victim());
+        targets.start(victim(), -random().nextLong(MIN_BEHIND_MS, MAX_BEHIND_MS));
     }
 
     @Override
-    public void tick(final FaultTargets rig, final long lastNs) {
-        if (!killed && isCaughtUp(rig, victim()) && leader.state().isLeader()) {
+    public void tick(final FaultTargets targets, final long lastNs) {
+        if (!killed && isCaughtUp(targets, victim()) && leader.state().isLeader()) {
             killed = true;
-            rig.kill(leader);
+            targets.kill(leader);
         }
     }
 
     @Override
-    public void lift(final FaultTargets rig) {
+    public void lift(final FaultTargets targets) {
         if (killed) {
-            rig.start(leader);
+            targets.start(leader);
         }
     }
 
     @Override
-    public boolean isOver(final FaultTargets rig) {
-        final boolean well = isCaughtUp(rig, victim()) && isCaughtUp(rig, leader);
+    public boolean isOver(final FaultTargets targets) {
+        final boolean well = isCaughtUp(targets, victim()) && isCaughtUp(targets, leader);
         if (well && !right) {
             right = true;
-            rig.kill(victim());
-            rig.start(victim());
+            targets.kill(victim());
+            targets.start(victim());
             return false;
         }
         return well;

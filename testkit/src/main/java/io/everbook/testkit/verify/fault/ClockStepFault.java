@@ -17,13 +17,13 @@ final class ClockStepFault extends Fault {
     }
 
     @Override
-    public void strike(final FaultTargets rig) {
-        victim(random().nextBoolean() ? rig.leaderNow() : rig.followerNow(random()))
+    public void strike(final FaultTargets targets) {
+        victim(random().nextBoolean() ? targets.leaderNow() : targets.followerNow(random()))
             .clock(STEPS_MS[random().nextInt(STEPS_MS.length)]);
     }
 
     @Override
-    public void lift(final FaultTargets rig) {
+    public void lift(final FaultTargets targets) {
         victim().clock(0);
     }
 }

@@ -23,8 +23,8 @@ final class ConfigurationFault extends RefusalFault {
     }
 
     @Override
-    void spoil(final FaultTargets rig) {
-        final Path file = rig.workspace().configuration(victim().name());
+    void spoil(final FaultTargets targets) {
+        final Path file = targets.workspace().configuration(victim().name());
         try {
             own = Files.readString(file);
             Files.writeString(file, own + KEY + "=65536\n");
@@ -34,7 +34,7 @@ final class ConfigurationFault extends RefusalFault {
     }
 
     @Override
-    public void lift(final FaultTargets rig) {
+    public void lift(final FaultTargets targets) {
         if (victim().state().ready()) {
             complain(" joined although its " + KEY + " differs from the other sites");
         }
@@ -42,10 +42,10 @@ final class ConfigurationFault extends RefusalFault {
             complain(" is still running although its " + KEY + " differs from the other sites");
         }
         try {
-            Files.writeString(rig.workspace().configuration(victim().name()), own);
+            Files.writeString(targets.workspace().configuration(victim().name()), own);
         } catch (final IOException e) {
             throw new UncheckedIOException("cannot restore the configuration of " + victim().name(), e);
         }
-        rig.start(victim());
+        targets.start(victim());
     }
 }

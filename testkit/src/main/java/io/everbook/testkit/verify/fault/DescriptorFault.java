@@ -24,18 +24,18 @@ final class DescriptorFault extends Fault {
     }
 
     @Override
-    public void strike(final FaultTargets rig) {
-        victim(random().nextBoolean() ? rig.leaderNow() : rig.followerNow(random()));
-        rig.mayEnd(victim());
+    public void strike(final FaultTargets targets) {
+        victim(random().nextBoolean() ? targets.leaderNow() : targets.followerNow(random()));
+        targets.mayEnd(victim());
         final String[] open = new File("/proc/" + victim().pid() + "/fd").list();
         final int limit = open == null ? 1 : open.length;
         SystemCommand.run("prlimit", "--pid", Long.toString(victim().pid()), "--nofile=" + limit + ":" + limit);
-        rig.snapshot();
+        targets.snapshot();
     }
 
     @Override
-    public void lift(final FaultTargets rig) {
-        rig.kill(victim());
-        rig.start(victim());
+    public void lift(final FaultTargets targets) {
+        targets.kill(victim());
+        targets.start(victim());
     }
 }

@@ -61,80 +61,81 @@ final class DiskFault extends Fault {
     }
 
     @Override
-    public void strike(final FaultTargets rig) {
-        victim(leader ? rig.leaderNow() : rig.followerNow(random()));
-        rig.mayEnd(victim());
+    public void strike(final FaultTargets targets) {
+        victim(leader ? targets.leaderNow() : targets.followerNow(random()));
+        targets.mayEnd(victim());
         if (disaster == Disaster.POWER_CUT) {
-            rig.signal(victim(), "STOP");
+            targets.signal(victim(), "STOP");
         } else if (disaster == Disaster.LOST) {
-            rig.kill(victim());
+            targets.kill(victim());
         }
     }
 
     @Override
-    public void tick(final FaultTargets rig, final long lastNs) {
+    public void tick(final FaultTargets targets, final long lastNs) {
         // A site releases its reserve when the disk is full, so that space is taken as well.
         if (!struck || disaster == Disaster.FULL) {
             struck = true;
             switch (disaster) {
-                case POWER_CUT -> cutPower(rig, victim(), random());
-                case FULL -> rig.disk(victim()).fill(0);
-                case READ_ONLY -> rig.disk(victim()).failReadOnly();
+                case POWER_CUT -> cutPower(targets, victim(), random());
+                case FULL -> targets.disk(victim()).fill(0);
+                case READ_ONLY -> targets.disk(victim()).failReadOnly();
                 default -> victim().kill();
             }
         }
     }
 
     @Override
-    public void lift(final FaultTargets rig) {
-        rig.kill(victim());
+    public void lift(final FaultTargets targets) {
+        targets.kill(victim());
         victim().kill();
         switch (disaster) {
-            case FULL -> rig.disk(victim()).free();
-            case READ_ONLY -> rig.disk(victim()).repair();
-            case LOST -> Workspace.remove(rig.workspace().site(victim().name()));
-            default -> forgetBoot(rig, victim());
+            case FULL -> targets.disk(victim()).free();
+            case READ_ONLY -> targets.disk(victim()).repair();
+            case LOST -> Workspace.remove(targets.workspace().site(victim().name()));
+            default -> forgetBoot(targets, victim());
         }
         if (disaster != Disaster.LOST) {
-            rig.start(victim());
-            rig.mayEnd(victim());
+            targets.start(victim());
+            targets.mayEnd(victim());
         }
     }
 
     @Override
-    public boolean isOver(final FaultTargets rig) {
-        seed(rig);
-        final boolean over = super.isOver(rig);
+    public boolean isOver(final FaultTargets targets) {
+        seed(targets);
+        final boolean over = super.isOver(targets);
         if (over) {
-            rig.mustRun(victim());
+            targets.mustRun(victim());
         }
         return over;
     }
 
     /** A peer that is not ready refuses the request, and the operator retries. */
-    private void seed(final FaultTargets rig) {
+    private void seed(final FaultTargets targets) {
         final long nowNs = System.nanoTime();
-        if (!victim().isAlive() && rig.leader().isPresent() && (seededNs == 0 || nowNs - seededNs > SEED_AGAIN_NS)) {
+        if (!victim().isAlive() && targets.leader().isPresent()
+            && (seededNs == 0 || nowNs - seededNs > SEED_AGAIN_NS)) {
             seededNs = nowNs;
-            rig.startFromLeader(victim());
+            targets.startFromLeader(victim());
         }
     }
 
-    static void cutPower(final FaultTargets rig, final SiteProcess site, final SplittableRandom random) {
-        rig.disk(site).cutPower();
-        rig.kill(site);
+    static void cutPower(final FaultTargets targets, final SiteProcess site, final SplittableRandom random) {
+        targets.disk(site).cutPower();
+        targets.kill(site);
         site.kill();
         if (random.nextBoolean()) {
-            rig.disk(site).restorePower();
+            targets.disk(site).restorePower();
         } else {
-            rig.disk(site).restorePower(random.nextLong());
+            targets.disk(site).restorePower(random.nextLong());
         }
     }
 
     /** Simulates a reboot by changing the boot id that the site and its journal have stored. */
-    static void forgetBoot(final FaultTargets rig, final SiteProcess site) {
-        forget(rig.workspace().site(site.name()).resolve("running"), "an earlier boot");
-        forget(rig.workspace().journal(site.name()).resolve("writer.boot"), "1");
+    static void forgetBoot(final FaultTargets targets, final SiteProcess site) {
+        forget(targets.workspace().site(site.name()).resolve("running"), "an earlier boot");
+        forget(targets.workspace().journal(site.name()).resolve("writer.boot"), "1");
     }
 
     private static void forget(final Path noted, final String earlier) {

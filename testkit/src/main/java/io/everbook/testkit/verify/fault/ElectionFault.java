@@ -30,23 +30,23 @@ final class ElectionFault extends Fault {
     }
 
     @Override
-    public void strike(final FaultTargets rig) {
-        members = rig.roles().members();
-        at(rig.leaderNow());
-        armNextStep(rig);
-        tick(rig, 0);
+    public void strike(final FaultTargets targets) {
+        members = targets.roles().members();
+        at(targets.leaderNow());
+        armNextStep(targets);
+        tick(targets, 0);
     }
 
     @Override
-    public void tick(final FaultTargets rig, final long lastNs) {
+    public void tick(final FaultTargets targets, final long lastNs) {
         if (lastNs - cutNs > CUT_NS) {
             heal();
         }
-        if (restartStopped(rig) || hasCut && lastNs - cutNs > STEP_NS) {
-            armNextStep(rig);
+        if (restartStopped(targets) || hasCut && lastNs - cutNs > STEP_NS) {
+            armNextStep(targets);
         } else if (!hasCut && members.stream().allMatch(site -> site.state().caughtUp())) {
-            rig.leader().ifPresent(leader -> {
-                cut = rig.links().partition(List.of(leader.name()), rig.othersOf(leader));
+            targets.leader().ifPresent(leader -> {
+                cut = targets.links().partition(List.of(leader.name()), targets.othersOf(leader));
                 hasCut = true;
                 cutNs = lastNs;
             });
@@ -54,30 +54,30 @@ final class ElectionFault extends Fault {
     }
 
     @Override
-    public void lift(final FaultTargets rig) {
+    public void lift(final FaultTargets targets) {
         heal();
         members.forEach(site -> site.arm(StopPoint.ELECTION_STEP, NO_STEP));
     }
 
     @Override
-    public boolean isOver(final FaultTargets rig) {
-        return !restartStopped(rig) && members.stream().allMatch(site -> isCaughtUp(rig, site));
+    public boolean isOver(final FaultTargets targets) {
+        return !restartStopped(targets) && members.stream().allMatch(site -> isCaughtUp(targets, site));
     }
 
     /** The step is reached in the election that is running, in a restarted site's, or in one that a cut starts. */
-    private void armNextStep(final FaultTargets rig) {
-        final ElectionState step = rig.electionSteps().next();
+    private void armNextStep(final FaultTargets targets) {
+        final ElectionState step = targets.electionSteps().next();
         members.forEach(site -> site.arm(StopPoint.ELECTION_STEP, step.code()));
         heal();
         hasCut = false;
     }
 
-    private boolean restartStopped(final FaultTargets rig) {
+    private boolean restartStopped(final FaultTargets targets) {
         final List<SiteProcess> stopped = members.stream().filter(SiteProcess::isStopped).toList();
         for (final SiteProcess site : stopped) {
-            rig.electionSteps().onInterrupted(ElectionState.get(site.stoppedAt()));
-            rig.kill(site);
-            rig.start(site);
+            targets.electionSteps().onInterrupted(ElectionState.get(site.stoppedAt()));
+            targets.kill(site);
+            targets.start(site);
         }
         return !stopped.isEmpty();
     }

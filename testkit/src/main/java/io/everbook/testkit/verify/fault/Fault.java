@@ -47,17 +47,17 @@ public abstract class Fault {
     /**
      * Injects the fault.
      *
-     * @param rig the targets of the run.
+     * @param targets the targets of the run.
      */
-    public abstract void strike(FaultTargets rig);
+    public abstract void strike(FaultTargets targets);
 
     /**
      * Called repeatedly while the fault is active.
      *
-     * @param rig the targets of the run.
+     * @param targets the targets of the run.
      * @param lastNs how long it has lasted.
      */
-    public void tick(final FaultTargets rig, final long lastNs) {
+    public void tick(final FaultTargets targets, final long lastNs) {
     }
 
     /** {@return whether the fault has had its intended effect; until then its end is postponed for a limited time} */
@@ -68,27 +68,27 @@ public abstract class Fault {
     /**
      * Removes the fault.
      *
-     * @param rig the targets of the run.
+     * @param targets the targets of the run.
      */
-    public abstract void lift(FaultTargets rig);
+    public abstract void lift(FaultTargets targets);
 
     /**
      * {@return whether the target has recovered}
      *
-     * @param rig the targets of the run.
+     * @param targets the targets of the run.
      */
-    public boolean isOver(final FaultTargets rig) {
-        return victim == null ? rig.clients().answered() > answeredAtLift : isCaughtUp(rig, victim);
+    public boolean isOver(final FaultTargets targets) {
+        return victim == null ? targets.clients().answered() > answeredAtLift : isCaughtUp(targets, victim);
     }
 
     /**
      * Removes the fault and records the time for {@link #isOver}.
      *
-     * @param rig the targets of the run.
+     * @param targets the targets of the run.
      */
-    public final void end(final FaultTargets rig) {
-        lift(rig);
-        answeredAtLift = rig.clients().answered();
+    public final void end(final FaultTargets targets) {
+        lift(targets);
+        answeredAtLift = targets.clients().answered();
     }
 
     /** {@return descriptions of the violations that the fault's own checks have found} */
@@ -126,18 +126,19 @@ public abstract class Fault {
     }
 
     /** Kills a follower and waits for it to exit. */
-    final void stopFollower(final FaultTargets rig) {
-        victim(rig.followerNow(random()));
-        rig.kill(victim());
+    final void stopFollower(final FaultTargets targets) {
+        victim(targets.followerNow(random()));
+        targets.kill(victim());
         victim.kill();
     }
 
     /** Returns whether a site is ready and has caught up with the leader, and the cluster is responding. */
-    final boolean isCaughtUp(final FaultTargets rig, final SiteProcess site) {
-        if (!site.isAlive() || !site.state().caughtUp() || rig.clients().answered() <= answeredAtLift) {
+    final boolean isCaughtUp(final FaultTargets targets, final SiteProcess site) {
+        if (!site.isAlive() || !site.state().caughtUp() || targets.clients().answered() <= answeredAtLift) {
             return false;
         }
-        return rig.leader().filter(leader -> site.state().sequence() + NEAR >= leader.state().sequence()).isPresent();
+        return targets.leader().filter(leader -> site.state().sequence() + NEAR >= leader.state().sequence())
+            .isPresent();
     }
 
     /** The number of records by which a follower may lag, because sites are queried at different moments. */

@@ -67,7 +67,7 @@ public final class FaultTargets implements AutoCloseable {
     private final Clients clients;
     private final Workspace workspace;
     private final Map<String, LoopDisk> disks;
-    private final CpuShares processors;
+    private final CpuShares cpuShares;
     private Future<?> snapshot;
     private int snapshotsTaken;
 
@@ -79,17 +79,17 @@ public final class FaultTargets implements AutoCloseable {
      * @param clients the running clients.
      * @param workspace the directories of the run.
      * @param disks the disks of the sites, by name.
-     * @param processors the CPU shares of the hosts.
+     * @param cpuShares the CPU shares of the hosts.
      */
     public FaultTargets(final SiteGroup sites, final LinkFaults links, final Clients clients, final Workspace workspace,
-        final Map<String, LoopDisk> disks, final CpuShares processors) {
+        final Map<String, LoopDisk> disks, final CpuShares cpuShares) {
         this.sites = sites;
         this.roles = new SiteRoles(sites.sites());
         this.links = links;
         this.clients = clients;
         this.workspace = workspace;
         this.disks = disks;
-        this.processors = processors;
+        this.cpuShares = cpuShares;
         sites().stream().map(SiteProcess::name).filter(SiteGroup::isSpare).forEach(meantToBeDown::add);
     }
 
@@ -118,7 +118,7 @@ public final class FaultTargets implements AutoCloseable {
     }
 
     CpuShares processors() {
-        return processors;
+        return cpuShares;
     }
 
     /**
@@ -164,7 +164,7 @@ public final class FaultTargets implements AutoCloseable {
         final Path files = workspace.disk().resolve("network");
         final List<String> words = new ArrayList<>(List.of("--to", files.toString(), "--allow",
             VirtualNetwork.ADDRESSES, "--config", workspace.configuration(sites().get(0).name()).toString()));
-        sites().forEach(site -> words.add("--endpoint=" + site.name() + "=" + strangerAddress(site.name()) + ":51820"));
+        sites().forEach(site -> words.add("--endpoint=" + site.name() + "=" + attackerAddress(site.name()) + ":51820"));
         new CommandLine(new NetworkCommand()).setOut(new PrintWriter(Writer.nullWriter()))
             .execute(words.toArray(String[]::new));
         sites().forEach(site -> links.tunnels().guard(
@@ -178,11 +178,11 @@ public final class FaultTargets implements AutoCloseable {
      * @param lines receives the sender's output.
      * @return the sender's process.
      */
-    public ChildProcess startStranger(final List<String> more, final Consumer<String> lines) {
+    public ChildProcess startAttacker(final List<String> more, final Consumer<String> lines) {
         final List<String> command = new ArrayList<>(new JavaCommand().flag("-Xmx128m").flag("-XX:+UseSerialGC")
             .flag("-XX:TieredStopAtLevel=1").of(UnauthenticatedSender.class.getName(), members(),
                 workspace.shm().resolve("stranger").toString(), sites.hosts().address(VirtualNetwork.OUTSIDE),
-                strangerAddress(VirtualNetwork.OUTSIDE)));
+                attackerAddress(VirtualNetwork.OUTSIDE)));
         command.addAll(more);
         return ChildProcess.start(
             "stranger", sites.hosts().inside(VirtualNetwork.OUTSIDE, command), workspace.logs(), lines);
@@ -231,7 +231,7 @@ public final class FaultTargets implements AutoCloseable {
     public Process flood(final SiteProcess site, final int seconds, final int perSecond) {
         final List<String> command = new ArrayList<>(List.of("chrt", "--idle", "0"));
         command.addAll(RunComponents.siteJava().of(MalformedMessages.class.getName(),
-            addresses(), Integer.toString(site.member()), strangerAddress(ClientHost.NAME), "1",
+            addresses(), Integer.toString(site.member()), attackerAddress(ClientHost.NAME), "1",
             Integer.toString(seconds * perSecond), Integer.toString(perSecond)));
         return run(ClientHost.NAME, command);
     }
@@ -300,8 +300,8 @@ public final class FaultTargets implements AutoCloseable {
         return sites.members();
     }
 
-    String strangerAddress(final String host) {
-        return sites.hosts().strangerAddress(host);
+    String attackerAddress(final String host) {
+        return sites.hosts().attackerAddress(host);
     }
 
     /**

@@ -57,39 +57,39 @@ final class KillFault extends Fault {
     }
 
     @Override
-    public void strike(final FaultTargets rig) {
-        victim(leader ? rig.leaderNow() : rig.followerNow(random()));
+    public void strike(final FaultTargets targets) {
+        victim(leader ? targets.leaderNow() : targets.followerNow(random()));
         if (point == null) {
-            kill(rig, 0);
+            kill(targets, 0);
         } else {
             victim().arm(point.name());
         }
         if (point == StopPoint.MID_SNAPSHOT) {
-            rig.snapshot();
+            targets.snapshot();
         }
     }
 
     @Override
-    public void tick(final FaultTargets rig, final long lastNs) {
+    public void tick(final FaultTargets targets, final long lastNs) {
         if (!killed && (victim().isStopped() || lastNs > WAIT_FOR_POINT_NS)) {
-            kill(rig, lastNs);
+            kill(targets, lastNs);
         }
         if (again && killed && lastNs - killedAtNs > againNs / 2 && !victim().isAlive()) {
-            rig.start(victim());
+            targets.start(victim());
         } else if (again && killed && lastNs - killedAtNs > againNs) {
             again = false;
-            rig.kill(victim());
+            targets.kill(victim());
         }
     }
 
     @Override
-    public void lift(final FaultTargets rig) {
-        rig.start(victim());
+    public void lift(final FaultTargets targets) {
+        targets.start(victim());
     }
 
-    private void kill(final FaultTargets rig, final long lastNs) {
+    private void kill(final FaultTargets targets, final long lastNs) {
         killed = true;
         killedAtNs = lastNs;
-        rig.kill(victim());
+        targets.kill(victim());
     }
 }

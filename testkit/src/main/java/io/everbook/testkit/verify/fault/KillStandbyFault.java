@@ -9,12 +9,12 @@ final class KillStandbyFault extends Fault {
     }
 
     @Override
-    public void strike(final FaultTargets rig) {
-        rig.kill(victim(rig.roles().standby()));
+    public void strike(final FaultTargets targets) {
+        targets.kill(victim(targets.roles().standby()));
     }
 
     @Override
-    public void lift(final FaultTargets rig) {
-        rig.start(victim());
+    public void lift(final FaultTargets targets) {
+        targets.start(victim());
     }
 }

@@ -21,20 +21,20 @@ final class KillTwoFault extends Fault {
     }
 
     @Override
-    public void strike(final FaultTargets rig) {
-        final SiteProcess spared = random().nextBoolean() ? rig.leaderNow() : rig.followerNow(random());
-        killed = rig.roles().members().stream().filter(site -> site != spared).toList();
-        killed.forEach(rig::kill);
+    public void strike(final FaultTargets targets) {
+        final SiteProcess spared = random().nextBoolean() ? targets.leaderNow() : targets.followerNow(random());
+        killed = targets.roles().members().stream().filter(site -> site != spared).toList();
+        killed.forEach(targets::kill);
         victim(killed.get(0));
     }
 
     @Override
-    public void lift(final FaultTargets rig) {
-        killed.forEach(rig::start);
+    public void lift(final FaultTargets targets) {
+        killed.forEach(targets::start);
     }
 
     @Override
-    public boolean isOver(final FaultTargets rig) {
-        return killed.stream().allMatch(site -> isCaughtUp(rig, site));
+    public boolean isOver(final FaultTargets targets) {
+        return killed.stream().allMatch(site -> isCaughtUp(targets, site));
     }
 }

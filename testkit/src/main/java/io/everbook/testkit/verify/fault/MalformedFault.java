@@ -27,16 +27,16 @@ final class MalformedFault extends Fault {
     }
 
     @Override
-    public void strike(final FaultTargets rig) {
-        final SiteProcess site = rig.sites().get(random().nextInt(rig.sites().size()));
-        sender = rig.run(ClientHost.NAME, new JavaCommand().flag("-Xmx64m").flag("-XX:TieredStopAtLevel=1").of(
-            MalformedMessages.class.getName(), rig.addresses(), Integer.toString(site.member()),
-            rig.strangerAddress(ClientHost.NAME), Long.toString(random().nextLong()), Integer.toString(TO_EACH_PORT),
-            Integer.toString(A_SECOND)));
+    public void strike(final FaultTargets targets) {
+        final SiteProcess site = targets.sites().get(random().nextInt(targets.sites().size()));
+        sender = targets.run(ClientHost.NAME, new JavaCommand().flag("-Xmx64m").flag("-XX:TieredStopAtLevel=1").of(
+            MalformedMessages.class.getName(), targets.addresses(), Integer.toString(site.member()),
+            targets.attackerAddress(ClientHost.NAME), Long.toString(random().nextLong()),
+            Integer.toString(TO_EACH_PORT), Integer.toString(A_SECOND)));
     }
 
     @Override
-    public void lift(final FaultTargets rig) {
+    public void lift(final FaultTargets targets) {
         sending = sender.isAlive();
         sender.destroyForcibly();
     }

@@ -26,23 +26,24 @@ final class MoveFault extends Procedure {
     }
 
     @Override
-    public void strike(final FaultTargets rig) {
-        final SiteProcess target = rig.roles().standby();
-        final List<SiteProcess> members = rig.roles().allBut(anyOf(rig.roles().members()));
-        awaitCaughtUp(rig, rig.sites());
+    public void strike(final FaultTargets targets) {
+        final SiteProcess target = targets.roles().standby();
+        final List<SiteProcess> members = targets.roles().allBut(anyOf(targets.roles().members()));
+        awaitCaughtUp(targets, targets.sites());
         if (killsLeader) {
-            moveAndKill(rig, target, members, at(rig.leaderNow()));
+            moveAndKill(targets, target, members, at(targets.leaderNow()));
         } else {
             atNoSite();
-            move(rig, target, members);
+            move(targets, target, members);
         }
-        awaitCaughtUp(rig, rig.sites());
+        awaitCaughtUp(targets, targets.sites());
     }
 
     private void moveAndKill(
-        final FaultTargets rig, final SiteProcess target, final List<SiteProcess> members, final SiteProcess leader) {
-        final OperatorCommand command = moveCommand(rig, target, members);
-        then(rig.roles()::beginHandOver);
+        final FaultTargets targets, final SiteProcess target, final List<SiteProcess> members,
+        final SiteProcess leader) {
+        final OperatorCommand command = moveCommand(targets, target, members);
+        then(targets.roles()::beginMigration);
         if (random().nextBoolean()) {
             then(command::poll);
             pause(500, 2_500);
@@ -50,10 +51,10 @@ final class MoveFault extends Procedure {
             await("the migration to begin",
                 () -> command.poll() || !leader.state().isLeader() || !hasRole(target, "STANDBY"));
         }
-        then(() -> rig.kill(leader));
+        then(() -> targets.kill(leader));
         pause(600, 2_000);
-        then(() -> rig.start(leader));
+        then(() -> targets.start(leader));
         repeat(command, () -> vote(members));
-        awaitHandOver(rig, members);
+        awaitMigration(targets, members);
     }
 }

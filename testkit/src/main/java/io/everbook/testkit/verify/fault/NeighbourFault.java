@@ -29,18 +29,18 @@ final class NeighbourFault extends Fault {
     }
 
     @Override
-    public void strike(final FaultTargets rig) {
-        victim(random().nextBoolean() ? rig.leaderNow() : rig.followerNow(random()));
-        files = rig.disk(victim()).directory().resolve("neighbour");
-        rig.processors().confine(victim().name());
-        load = rig.run(victim().name(), command());
+    public void strike(final FaultTargets targets) {
+        victim(random().nextBoolean() ? targets.leaderNow() : targets.followerNow(random()));
+        files = targets.disk(victim()).directory().resolve("neighbour");
+        targets.processors().confine(victim().name());
+        load = targets.run(victim().name(), command());
     }
 
     @Override
-    public void lift(final FaultTargets rig) {
+    public void lift(final FaultTargets targets) {
         SystemCommand.succeeds("kill", "-KILL", "--", "-" + load.pid());
         load.onExit().join();
-        rig.processors().release(victim().name());
+        targets.processors().release(victim().name());
         Workspace.remove(files);
     }
 

@@ -36,7 +36,7 @@ final class NetworkFault extends Fault {
      */
     @FunctionalInterface
     private interface Cut {
-        ActiveLinkFault make(NetworkFault fault, FaultTargets rig);
+        ActiveLinkFault make(NetworkFault fault, FaultTargets targets);
     }
 
     /**
@@ -55,30 +55,30 @@ final class NetworkFault extends Fault {
 
     /** Cut off from the other sites alone: its clients still reach it. */
     static Fault isolateLeaderFromSites(final SplittableRandom random) {
-        return new NetworkFault(random, false, (fault, rig) -> {
-            final SiteProcess leader = fault.victim(rig.leaderNow());
-            return rig.links().partition(List.of(leader.name()), rig.othersOf(leader));
+        return new NetworkFault(random, false, (fault, targets) -> {
+            final SiteProcess leader = fault.victim(targets.leaderNow());
+            return targets.links().partition(List.of(leader.name()), targets.othersOf(leader));
         });
     }
 
     static Fault isolateLeader(final SplittableRandom random) {
         return new NetworkFault(random, false,
-            (fault, rig) -> rig.links().isolate(fault.victim(rig.leaderNow()).name()));
+            (fault, targets) -> targets.links().isolate(fault.victim(targets.leaderNow()).name()));
     }
 
     static Fault isolateFollower(final SplittableRandom random) {
         return new NetworkFault(random, false,
-            (fault, rig) -> rig.links().isolate(fault.victim(rig.followerNow(fault.random())).name()));
+            (fault, targets) -> targets.links().isolate(fault.victim(targets.followerNow(fault.random())).name()));
     }
 
     static Fault isolateStandby(final SplittableRandom random) {
         return new NetworkFault(random, false,
-            (fault, rig) -> rig.links().isolate(fault.at(rig.roles().standby()).name()));
+            (fault, targets) -> targets.links().isolate(fault.at(targets.roles().standby()).name()));
     }
 
     static Fault unplugLeader(final SplittableRandom random) {
         return new NetworkFault(random, false,
-            (fault, rig) -> rig.links().unplug(fault.victim(rig.leaderNow()).name()));
+            (fault, targets) -> targets.links().unplug(fault.victim(targets.leaderNow()).name()));
     }
 
     static Fault oneWay(final SplittableRandom random) {
@@ -101,9 +101,9 @@ final class NetworkFault extends Fault {
 
     /** Nothing is left to lift: the new key stays. */
     static Fault changeKey(final SplittableRandom random) {
-        return new NetworkFault(random, false, (fault, rig) -> {
-            rig.links().tunnels().changeKey(fault.victim(rig.leaderNow()).name());
-            return rig.links().impose(LinkFault.NONE, List.of());
+        return new NetworkFault(random, false, (fault, targets) -> {
+            targets.links().tunnels().changeKey(fault.victim(targets.leaderNow()).name());
+            return targets.links().impose(LinkFault.NONE, List.of());
         });
     }
 
@@ -112,23 +112,23 @@ final class NetworkFault extends Fault {
     }
 
     static Fault loseInterface(final SplittableRandom random) {
-        return new NetworkFault(random, false, (fault, rig) -> rig.links().sends().loseInterface(
-            fault.victim(random.nextBoolean() ? rig.leaderNow() : rig.followerNow(random)).name()));
+        return new NetworkFault(random, false, (fault, targets) -> targets.links().sends().loseInterface(
+            fault.victim(random.nextBoolean() ? targets.leaderNow() : targets.followerNow(random)).name()));
     }
 
     /** Limits one site's inbound bandwidth from the other sites to 1 Mbit/s. */
     static Fault oneMegabit(final SplittableRandom random) {
-        return new NetworkFault(random, false, (fault, rig) -> {
-            final SiteProcess site = fault.victim(rig.followerNow(random));
-            return rig.links().impose(LinkFault.narrow(MEGABIT_BYTES, QUEUE_BYTES),
-                rig.othersOf(site).stream().map(other -> new Link(other, site.name())).toList());
+        return new NetworkFault(random, false, (fault, targets) -> {
+            final SiteProcess site = fault.victim(targets.followerNow(random));
+            return targets.links().impose(LinkFault.narrow(MEGABIT_BYTES, QUEUE_BYTES),
+                targets.othersOf(site).stream().map(other -> new Link(other, site.name())).toList());
         });
     }
 
     static Fault flapping(final SplittableRandom random) {
-        return new NetworkFault(random, true, (fault, rig) -> {
-            final SiteProcess site = fault.victim() == null ? fault.victim(rig.leaderNow()) : fault.victim();
-            return rig.links().isolate(site.name());
+        return new NetworkFault(random, true, (fault, targets) -> {
+            final SiteProcess site = fault.victim() == null ? fault.victim(targets.leaderNow()) : fault.victim();
+            return targets.links().isolate(site.name());
         });
     }
 
@@ -162,7 +162,7 @@ final class NetworkFault extends Fault {
     }
 
     static Fault clientsFromSite(final SplittableRandom random) {
-        return clientsFrom(random, rig -> rig.sites().get(random.nextInt(rig.sites().size())));
+        return clientsFrom(random, targets -> targets.sites().get(random.nextInt(targets.sites().size())));
     }
 
     static Fault clientsFromLeader(final SplittableRandom random) {
@@ -170,49 +170,49 @@ final class NetworkFault extends Fault {
     }
 
     private static Fault clientsFrom(final SplittableRandom random, final Function<FaultTargets, SiteProcess> choice) {
-        return new NetworkFault(random, false, (fault, rig) ->
-            rig.links().partition(List.of(ClientHost.NAME), List.of(fault.at(choice.apply(rig)).name())));
+        return new NetworkFault(random, false, (fault, targets) ->
+            targets.links().partition(List.of(ClientHost.NAME), List.of(fault.at(choice.apply(targets)).name())));
     }
 
     @Override
-    public void strike(final FaultTargets rig) {
-        inForce = cut.make(this, rig);
+    public void strike(final FaultTargets targets) {
+        inForce = cut.make(this, targets);
     }
 
     @Override
-    public void tick(final FaultTargets rig, final long lastNs) {
+    public void tick(final FaultTargets targets, final long lastNs) {
         if (flaps && up != (lastNs / FLAP_NS % 2 != 0)) {
             up = !up;
             if (up) {
                 inForce.close();
             } else {
-                inForce = cut.make(this, rig);
+                inForce = cut.make(this, targets);
             }
         }
     }
 
     @Override
-    public void lift(final FaultTargets rig) {
+    public void lift(final FaultTargets targets) {
         inForce.close();
     }
 
     /** Creates a fault between the leader and a follower. The follower counts as the target. */
     private static Fault ofPair(final SplittableRandom random, final Severance severance) {
-        return new NetworkFault(random, false, (fault, rig) -> severance.make(
-            rig.links(), rig.leaderNow().name(), fault.victim(rig.followerNow(random)).name()));
+        return new NetworkFault(random, false, (fault, targets) -> severance.make(
+            targets.links(), targets.leaderNow().name(), fault.victim(targets.followerNow(random)).name()));
     }
 
     private static Fault ofLeader(final SplittableRandom random, final LinkFault what) {
-        return new NetworkFault(random, false, (fault, rig) -> {
-            final SiteProcess leader = fault.victim(rig.leaderNow());
-            return rig.links().impose(what, Link.between(List.of(leader.name()), rig.othersOf(leader)));
+        return new NetworkFault(random, false, (fault, targets) -> {
+            final SiteProcess leader = fault.victim(targets.leaderNow());
+            return targets.links().impose(what, Link.between(List.of(leader.name()), targets.othersOf(leader)));
         });
     }
 
     private static Fault ofSites(final SplittableRandom random, final LinkFault what) {
-        return new NetworkFault(random, false, (fault, rig) -> {
-            final SiteProcess site = fault.at(rig.sites().get(random.nextInt(rig.sites().size())));
-            return rig.links().impose(what, Link.between(List.of(site.name()), rig.othersOf(site)));
+        return new NetworkFault(random, false, (fault, targets) -> {
+            final SiteProcess site = fault.at(targets.sites().get(random.nextInt(targets.sites().size())));
+            return targets.links().impose(what, Link.between(List.of(site.name()), targets.othersOf(site)));
         });
     }
 }

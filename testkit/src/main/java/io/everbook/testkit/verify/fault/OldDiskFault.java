@@ -29,27 +29,27 @@ final class OldDiskFault extends Fault {
     }
 
     @Override
-    public void strike(final FaultTargets rig) {
-        stopFollower(rig);
-        final Path site = rig.workspace().site(victim().name());
+    public void strike(final FaultTargets targets) {
+        stopFollower(targets);
+        final Path site = targets.workspace().site(victim().name());
         copy = site.resolveSibling(victim().name() + ".old");
         SystemCommand.run("cp", "-a", "--sparse=always", site.toString(), copy.toString());
-        rig.start(victim());
+        targets.start(victim());
     }
 
     @Override
-    public void tick(final FaultTargets rig, final long lastNs) {
-        back |= isCaughtUp(rig, victim());
+    public void tick(final FaultTargets targets, final long lastNs) {
+        back |= isCaughtUp(targets, victim());
     }
 
     @Override
-    public void lift(final FaultTargets rig) {
-        rig.kill(victim());
+    public void lift(final FaultTargets targets) {
+        targets.kill(victim());
         victim().kill();
-        final Path site = rig.workspace().site(victim().name());
+        final Path site = targets.workspace().site(victim().name());
         Workspace.remove(site);
         SystemCommand.run("mv", copy.toString(), site.toString());
-        rig.start(victim());
+        targets.start(victim());
     }
 
     @Override

@@ -10,14 +10,14 @@ import java.util.concurrent.CompletableFuture;
  * by the thread that runs the schedule.
  */
 final class OperatorCommand {
-    private final FaultTargets rig;
+    private final FaultTargets targets;
     private final SiteProcess site;
     private final String line;
     private CompletableFuture<JsonObject> attempt;
     private JsonObject report = new JsonObject();
 
-    OperatorCommand(final FaultTargets rig, final SiteProcess site, final String line) {
-        this.rig = rig;
+    OperatorCommand(final FaultTargets targets, final SiteProcess site, final String line) {
+        this.targets = targets;
         this.site = site;
         this.line = line;
     }
@@ -25,7 +25,7 @@ final class OperatorCommand {
     /** Starts an attempt unless one is running, and returns whether the last one succeeded. */
     boolean poll() {
         if (attempt == null && !hasSucceeded()) {
-            attempt = rig.type(site, line);
+            attempt = targets.type(site, line);
         } else if (attempt != null && attempt.isDone()) {
             report = attempt.join();
             attempt = null;

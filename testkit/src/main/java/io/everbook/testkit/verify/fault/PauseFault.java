@@ -38,27 +38,27 @@ final class PauseFault extends Fault {
     }
 
     @Override
-    public void strike(final FaultTargets rig) {
-        victim(leader ? rig.leaderNow() : rig.followerNow(random()));
-        stop(rig, true);
+    public void strike(final FaultTargets targets) {
+        victim(leader ? targets.leaderNow() : targets.followerNow(random()));
+        stop(targets, true);
     }
 
     @Override
-    public void tick(final FaultTargets rig, final long lastNs) {
+    public void tick(final FaultTargets targets, final long lastNs) {
         if (inTurns) {
-            stop(rig, lastNs / TURN_NS % 3 != 2);
+            stop(targets, lastNs / TURN_NS % 3 != 2);
         }
     }
 
     @Override
-    public void lift(final FaultTargets rig) {
-        stop(rig, false);
+    public void lift(final FaultTargets targets) {
+        stop(targets, false);
     }
 
-    private void stop(final FaultTargets rig, final boolean stop) {
+    private void stop(final FaultTargets targets, final boolean stop) {
         if (stop != stopped) {
             stopped = stop;
-            rig.signal(victim(), stop ? "STOP" : "CONT");
+            targets.signal(victim(), stop ? "STOP" : "CONT");
         }
     }
 }

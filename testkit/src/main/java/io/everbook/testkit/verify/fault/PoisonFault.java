@@ -34,34 +34,34 @@ final class PoisonFault extends Fault {
     }
 
     @Override
-    public void strike(final FaultTargets rig) {
-        rig.sites().forEach(rig::mayEnd);
-        sent = rig.clients().sendPoison();
+    public void strike(final FaultTargets targets) {
+        targets.sites().forEach(targets::mayEnd);
+        sent = targets.clients().sendPoison();
     }
 
     @Override
-    public void tick(final FaultTargets rig, final long lastNs) {
+    public void tick(final FaultTargets targets, final long lastNs) {
         if (!sent) {
-            sent = rig.clients().sendPoison();
+            sent = targets.clients().sendPoison();
         }
     }
 
     @Override
-    public void lift(final FaultTargets rig) {
+    public void lift(final FaultTargets targets) {
         final TreeSet<Long> sequences = new TreeSet<>();
-        rig.sites().forEach(site -> sequences.addAll(haltedAt(rig, site)));
+        targets.sites().forEach(site -> sequences.addAll(haltedAt(targets, site)));
         if (sequences.size() != 1) {
             complaints.add("the sites halted at sequences " + sequences + "; expected a single sequence");
         }
-        rig.sites().forEach(SiteProcess::kill);
-        sequences.forEach(sequence -> rig.sites().forEach(site -> SiteRepair.quarantine(
-            SiteConfig.load(rig.workspace().configuration(site.name())), sequence, "it broke an invariant")));
-        rig.sites().forEach(rig::start);
+        targets.sites().forEach(SiteProcess::kill);
+        sequences.forEach(sequence -> targets.sites().forEach(site -> SiteRepair.quarantine(
+            SiteConfig.load(targets.workspace().configuration(site.name())), sequence, "it broke an invariant")));
+        targets.sites().forEach(targets::start);
     }
 
     @Override
-    public boolean isOver(final FaultTargets rig) {
-        return rig.sites().stream().allMatch(site -> isCaughtUp(rig, site));
+    public boolean isOver(final FaultTargets targets) {
+        return targets.sites().stream().allMatch(site -> isCaughtUp(targets, site));
     }
 
     @Override
@@ -70,12 +70,12 @@ final class PoisonFault extends Fault {
     }
 
     /** Reads the sequence from the site's failure log, as an operator would. */
-    private List<Long> haltedAt(final FaultTargets rig, final SiteProcess site) {
+    private List<Long> haltedAt(final FaultTargets targets, final SiteProcess site) {
         if (site.isAlive()) {
             complaints.add(site.name() + " is still running after a command that its engine could not process");
         }
         final List<Long> sequences = new ArrayList<>();
-        try (Stream<Path> failures = Files.list(rig.workspace().site(site.name()).resolve("failures"))) {
+        try (Stream<Path> failures = Files.list(targets.workspace().site(site.name()).resolve("failures"))) {
             for (final Path failure : (Iterable<Path>) failures::iterator) {
                 final Matcher matcher = SEQUENCE.matcher(Files.readString(failure));
                 if (matcher.find()) {

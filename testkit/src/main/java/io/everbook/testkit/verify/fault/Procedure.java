@@ -39,12 +39,12 @@ abstract class Procedure extends Fault {
     }
 
     @Override
-    public final void lift(final FaultTargets rig) {
+    public final void lift(final FaultTargets targets) {
         // The steps undo their own damage.
     }
 
     @Override
-    public final boolean isOver(final FaultTargets rig) {
+    public final boolean isOver(final FaultTargets targets) {
         while (!steps.isEmpty() && steps.peek().isDone().getAsBoolean()) {
             steps.remove();
             stepStartNs = System.nanoTime();
@@ -91,29 +91,30 @@ abstract class Procedure extends Fault {
     }
 
     /** Waits until the sites hold a record that no site had reported when the step began. */
-    final void awaitCaughtUp(final FaultTargets rig, final List<SiteProcess> sites) {
-        then(() -> barrier = rig.sites().stream().mapToLong(site -> site.state().sequence()).max().orElseThrow());
+    final void awaitCaughtUp(final FaultTargets targets, final List<SiteProcess> sites) {
+        then(() -> barrier = targets.sites().stream().mapToLong(site -> site.state().sequence()).max().orElseThrow());
         await(names(sites) + " to catch up",
-            () -> sites.stream().allMatch(site -> isCaughtUp(rig, site) && site.state().sequence() > barrier));
+            () -> sites.stream().allMatch(site -> isCaughtUp(targets, site) && site.state().sequence() > barrier));
     }
 
     /** Moves the exchange to new members, of which the target is not a member yet. */
-    final void move(final FaultTargets rig, final SiteProcess target, final List<SiteProcess> members) {
-        then(rig.roles()::beginHandOver);
-        repeat(moveCommand(rig, target, members), () -> vote(members));
-        awaitHandOver(rig, members);
+    final void move(final FaultTargets targets, final SiteProcess target, final List<SiteProcess> members) {
+        then(targets.roles()::beginMigration);
+        repeat(moveCommand(targets, target, members), () -> vote(members));
+        awaitMigration(targets, members);
     }
 
-    final void awaitHandOver(final FaultTargets rig, final List<SiteProcess> members) {
-        await(names(members) + " to vote", () -> vote(members) && rig.leader().filter(members::contains).isPresent());
-        awaitCaughtUp(rig, members);
-        then(() -> rig.roles().handedOver(members));
+    final void awaitMigration(final FaultTargets targets, final List<SiteProcess> members) {
+        await(names(members) + " to vote",
+            () -> vote(members) && targets.leader().filter(members::contains).isPresent());
+        awaitCaughtUp(targets, members);
+        then(() -> targets.roles().onMigrated(members));
         pause(GRACE_MS, GRACE_MS);
     }
 
     static OperatorCommand moveCommand(
-        final FaultTargets rig, final SiteProcess target, final List<SiteProcess> members) {
-        return new OperatorCommand(rig, target, "promote --planned --reason=verify --members=" + names(members));
+        final FaultTargets targets, final SiteProcess target, final List<SiteProcess> members) {
+        return new OperatorCommand(targets, target, "promote --planned --reason=verify --members=" + names(members));
     }
 
     static boolean vote(final List<SiteProcess> sites) {

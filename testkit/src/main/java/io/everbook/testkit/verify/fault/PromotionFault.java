@@ -30,30 +30,30 @@ final class PromotionFault extends Procedure {
     }
 
     @Override
-    public void strike(final FaultTargets rig) {
-        final SiteProcess standby = rig.roles().standby();
-        final List<SiteProcess> old = rig.roles().members();
-        final SiteProcess leader = at(rig.leaderNow());
-        final List<SiteProcess> lost = random().nextInt(3) == 0 ? old : List.of(leader, rig.followerNow(random()));
-        await("the clients to be logged on", rig.clients()::prepareForLoss);
+    public void strike(final FaultTargets targets) {
+        final SiteProcess standby = targets.roles().standby();
+        final List<SiteProcess> old = targets.roles().members();
+        final SiteProcess leader = at(targets.leaderNow());
+        final List<SiteProcess> lost = random().nextInt(3) == 0 ? old : List.of(leader, targets.followerNow(random()));
+        await("the clients to be logged on", targets.clients()::prepareForLoss);
         pause(200, 200);
-        awaitCaughtUp(rig, rig.sites());
-        loseQuorum(rig, lost);
-        promote(rig, standby);
-        bringBack(rig, lost, standby);
-        final List<SiteProcess> members = rig.roles().allBut(anyOf(rig.sites()));
-        move(rig, members.stream().filter(old::contains).findFirst().orElseThrow(), members);
-        awaitCaughtUp(rig, rig.sites());
+        awaitCaughtUp(targets, targets.sites());
+        loseQuorum(targets, lost);
+        promote(targets, standby);
+        bringBack(targets, lost, standby);
+        final List<SiteProcess> members = targets.roles().allBut(anyOf(targets.sites()));
+        move(targets, members.stream().filter(old::contains).findFirst().orElseThrow(), members);
+        awaitCaughtUp(targets, targets.sites());
     }
 
-    private void loseQuorum(final FaultTargets rig, final List<SiteProcess> lost) {
-        final List<SiteProcess> survivors = rig.sites().stream().filter(site -> !lost.contains(site)).toList();
+    private void loseQuorum(final FaultTargets targets, final List<SiteProcess> lost) {
+        final List<SiteProcess> survivors = targets.sites().stream().filter(site -> !lost.contains(site)).toList();
         final List<SiteProcess> cutOff = random().nextInt(4) == 0 ? List.of() : survivors;
-        then(() -> cut = rig.links().partition(
+        then(() -> cut = targets.links().partition(
             lost.stream().map(SiteProcess::name).toList(), cutOff.stream().map(SiteProcess::name).toList()));
         pause(100, 600);
         then(() -> {
-            rig.clients().amid(BURST, () -> lost.forEach(rig::kill));
+            targets.clients().amid(BURST, () -> lost.forEach(targets::kill));
             lost.forEach(SiteProcess::kill);
             killedNs = System.nanoTime();
             cut.close();
@@ -62,48 +62,48 @@ final class PromotionFault extends Procedure {
         then(() -> survivingSequence = survivors.stream().mapToLong(site -> site.state().sequence()).max().orElse(0));
     }
 
-    private void promote(final FaultTargets rig, final SiteProcess standby) {
-        final OperatorCommand promote = new OperatorCommand(rig, standby, "promote --reason=verify");
+    private void promote(final FaultTargets targets, final SiteProcess standby) {
+        final OperatorCommand promote = new OperatorCommand(targets, standby, "promote --reason=verify");
         repeat(promote, () -> false);
         then(() -> {
-            rig.roles().promoted(standby, promote.report());
+            targets.roles().promoted(standby, promote.report());
             final long kept = promote.report().get("lastSequence").getAsLong();
             require(kept >= survivingSequence,
                 "the promotion kept sequence " + kept + ", but a surviving site held " + survivingSequence);
         });
-        await("the promoted site to serve every session", () -> rig.clients().crossedNs().getMin() > killedNs);
-        then(() -> rig.clients().administer(new Reopen().step(InstrumentState.CONTINUOUS, 0)));
-        then(rig.clients()::resumeAfterLoss);
+        await("the promoted site to serve every session", () -> targets.clients().crossedNs().getMin() > killedNs);
+        then(() -> targets.clients().administer(new Reopen().step(InstrumentState.CONTINUOUS, 0)));
+        then(targets.clients()::resumeAfterLoss);
     }
 
     /** A site that still has its disk starts on it first, and must discover the promotion by itself. */
-    private void bringBack(final FaultTargets rig, final List<SiteProcess> lost, final SiteProcess promoted) {
+    private void bringBack(final FaultTargets targets, final List<SiteProcess> lost, final SiteProcess promoted) {
         for (final SiteProcess site : lost) {
-            then(random().nextInt(3) == 0 ? () -> rig.wipe(site) : () -> rig.start(site));
+            then(random().nextInt(3) == 0 ? () -> targets.wipe(site) : () -> targets.start(site));
         }
-        final List<SiteProcess> old = rig.roles().members();
+        final List<SiteProcess> old = targets.roles().members();
         await("the old members to follow as standbys", () -> {
-            old.forEach(site -> seedIfNeeded(rig, site, promoted));
-            return old.stream().allMatch(site -> hasRole(site, "STANDBY") && isCaughtUp(rig, site));
+            old.forEach(site -> seedIfNeeded(targets, site, promoted));
+            return old.stream().allMatch(site -> hasRole(site, "STANDBY") && isCaughtUp(targets, site));
         });
         then(() -> old.forEach(site -> {
-            rig.mustRun(site);
-            removeEvidence(rig, site);
+            targets.mustRun(site);
+            removeEvidence(targets, site);
         }));
     }
 
-    private void seedIfNeeded(final FaultTargets rig, final SiteProcess site, final SiteProcess promoted) {
+    private void seedIfNeeded(final FaultTargets targets, final SiteProcess site, final SiteProcess promoted) {
         require(!site.state().isLeader(), site.name() + " leads although " + promoted.name() + " was promoted");
         if (!site.isAlive() || hasRole(site, "SUPERSEDED")) {
-            rig.mayEnd(site);
+            targets.mayEnd(site);
             site.kill();
             site.startFrom(promoted.name());
         }
     }
 
     /** Each promotion leaves a whole journal as evidence, which would fill the disk in a long run. */
-    private static void removeEvidence(final FaultTargets rig, final SiteProcess site) {
-        final Path directory = rig.workspace().site(site.name());
+    private static void removeEvidence(final FaultTargets targets, final SiteProcess site) {
+        final Path directory = targets.workspace().site(site.name());
         try (DirectoryStream<Path> evidence = Files.newDirectoryStream(directory, "evidence-*")) {
             evidence.forEach(Workspace::remove);
         } catch (final IOException e) {

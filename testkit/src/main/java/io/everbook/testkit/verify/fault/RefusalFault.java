@@ -16,7 +16,7 @@ abstract class RefusalFault extends Fault {
     }
 
     /** Damages the files of the stopped site. */
-    abstract void spoil(FaultTargets rig);
+    abstract void spoil(FaultTargets targets);
 
     final void complain(final String what) {
         complaints.add(victim().name() + what);
@@ -28,11 +28,11 @@ abstract class RefusalFault extends Fault {
     }
 
     @Override
-    public final void strike(final FaultTargets rig) {
-        stopFollower(rig);
-        spoil(rig);
-        rig.start(victim());
-        rig.mayEnd(victim());
+    public final void strike(final FaultTargets targets) {
+        stopFollower(targets);
+        spoil(targets);
+        targets.start(victim());
+        targets.mayEnd(victim());
     }
 
     @Override

@@ -19,34 +19,37 @@ final class ReplacementFault extends Procedure {
     }
 
     @Override
-    public void strike(final FaultTargets rig) {
-        final SiteProcess standby = rig.roles().standby();
-        final SiteProcess leaving = at(anyOf(rig.roles().members()));
-        final List<SiteProcess> members = rig.roles().allBut(leaving);
+    public void strike(final FaultTargets targets) {
+        final SiteProcess standby = targets.roles().standby();
+        final SiteProcess leaving = at(anyOf(targets.roles().members()));
+        final List<SiteProcess> members = targets.roles().allBut(leaving);
         final OperatorCommand replace =
-            new OperatorCommand(rig, standby, "replace --site=" + leaving.name() + " --with=" + standby.name());
-        awaitCaughtUp(rig, rig.sites());
+            new OperatorCommand(targets, standby, "replace --site=" + leaving.name() + " --with=" + standby.name());
+        awaitCaughtUp(targets, targets.sites());
         if (random().nextBoolean()) {
-            then(() -> rig.kill(leaving));
+            then(() -> targets.kill(leaving));
         }
-        then(rig.roles()::beginHandOver);
+        then(targets.roles()::beginMigration);
         repeat(replace, () -> replace.report().toString().contains("there is no site " + leaving.name()));
-        awaitHandOver(rig, members);
-        then(() -> startAsNew(rig, leaving, members));
-        repeat(new OperatorCommand(rig, standby, "replace --standby --with=" + address(rig, leaving)), () -> false);
-        awaitCaughtUp(rig, rig.sites());
+        awaitMigration(targets, members);
+        then(() -> startAsNew(targets, leaving, members));
+        repeat(new OperatorCommand(targets, standby, "replace --standby --with=" + address(targets, leaving)),
+            () -> false);
+        awaitCaughtUp(targets, targets.sites());
     }
 
-    private static void startAsNew(final FaultTargets rig, final SiteProcess site, final List<SiteProcess> members) {
-        rig.wipe(site);
-        Workspace.remove(RestoredDiskFault.backupOf(rig, site));
-        rig.edit(site, file -> file.putAll(Map.of("site.role", "STANDBY", "cluster.standbys", address(rig, site),
-            "cluster.members", members.stream().map(each -> address(rig, each)).collect(Collectors.joining(";")))));
-        rig.start(site);
+    private static void startAsNew(
+        final FaultTargets targets, final SiteProcess site, final List<SiteProcess> members) {
+        targets.wipe(site);
+        Workspace.remove(RestoredDiskFault.backupOf(targets, site));
+        targets.edit(site, file -> file.putAll(Map.of(
+            "site.role", "STANDBY", "cluster.standbys", address(targets, site),
+            "cluster.members", members.stream().map(each -> address(targets, each)).collect(Collectors.joining(";")))));
+        targets.start(site);
     }
 
-    private static String address(final FaultTargets rig, final SiteProcess site) {
+    private static String address(final FaultTargets targets, final SiteProcess site) {
         return site.name() + "=" + site.member() + "@"
-            + SiteConfig.load(rig.workspace().configuration(site.name())).self().ingress();
+            + SiteConfig.load(targets.workspace().configuration(site.name())).self().ingress();
     }
 }

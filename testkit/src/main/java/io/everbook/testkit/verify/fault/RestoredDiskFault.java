@@ -19,34 +19,35 @@ final class RestoredDiskFault extends Procedure {
     }
 
     /** Returns the directory of a site's cold copy, which is not on the site's own disk. */
-    static Path backupOf(final FaultTargets rig, final SiteProcess site) {
-        return Path.of(rig.workspace().home(site.name()) + ".backup");
+    static Path backupOf(final FaultTargets targets, final SiteProcess site) {
+        return Path.of(targets.workspace().home(site.name()) + ".backup");
     }
 
     @Override
-    public void strike(final FaultTargets rig) {
-        final List<SiteProcess> members = rig.roles().members();
+    public void strike(final FaultTargets targets) {
+        final List<SiteProcess> members = targets.roles().members();
         final SiteProcess site =
-            at(members.stream().filter(each -> Files.exists(backupOf(rig, each))).findFirst().orElse(anyOf(members)));
-        final Path directory = rig.workspace().site(site.name());
-        final Path backup = backupOf(rig, site);
+            at(members.stream().filter(each -> Files.exists(backupOf(targets, each))).findFirst()
+                .orElse(anyOf(members)));
+        final Path directory = targets.workspace().site(site.name());
+        final Path backup = backupOf(targets, site);
         if (random().nextInt(4) == 0 || Files.notExists(backup)) {
-            restartAfterCopy(rig, site, directory, backup);
+            restartAfterCopy(targets, site, directory, backup);
             pause(1_000, 3_000);
         }
-        restartAfterCopy(rig, site, backup, directory);
+        restartAfterCopy(targets, site, backup, directory);
     }
 
-    private void restartAfterCopy(final FaultTargets rig, final SiteProcess site, final Path from, final Path to) {
+    private void restartAfterCopy(final FaultTargets targets, final SiteProcess site, final Path from, final Path to) {
         then(() -> {
-            rig.kill(site);
+            targets.kill(site);
             site.kill();
             Workspace.remove(to);
             SystemCommand.run("cp", "-a", "--sparse=always", from.toString(), to.toString());
-            rig.disk(site).flush();
-            rig.start(site);
+            targets.disk(site).flush();
+            targets.start(site);
         });
         await(site.name() + " to vote", () -> vote(List.of(site)));
-        awaitCaughtUp(rig, List.of(site));
+        awaitCaughtUp(targets, List.of(site));
     }
 }

@@ -31,8 +31,8 @@ final class RottenJournalFault extends RefusalFault {
     }
 
     @Override
-    void spoil(final FaultTargets rig) {
-        try (JournalReader reader = JournalReader.open(rig.workspace().journal(victim().name()))) {
+    void spoil(final FaultTargets targets) {
+        try (JournalReader reader = JournalReader.open(targets.workspace().journal(victim().name()))) {
             final RecordView record = new RecordView();
             reader.seek(reader.lastSequence());
             reader.next(record);
@@ -45,14 +45,14 @@ final class RottenJournalFault extends RefusalFault {
     }
 
     @Override
-    public void lift(final FaultTargets rig) {
+    public void lift(final FaultTargets targets) {
         if (victim().isAlive()) {
             complain(" is running although its last journal record is corrupt");
         }
-        rig.kill(victim());
+        targets.kill(victim());
         victim().kill();
         turn();
-        rig.start(victim());
+        targets.start(victim());
     }
 
     private void turn() {

@@ -16,7 +16,7 @@ public final class SiteRoles {
     private final List<JsonObject> promotions = new ArrayList<>();
     private final List<SiteProcess> sites;
     private List<SiteProcess> members;
-    private boolean isHandingOver;
+    private boolean isMigrating;
 
     SiteRoles(final List<SiteProcess> sites) {
         this.sites = sites;
@@ -30,7 +30,7 @@ public final class SiteRoles {
 
     /** {@return whether a planned move or a replacement is in progress, which any one site can delay} */
     public boolean isHandingOver() {
-        return isHandingOver;
+        return isMigrating;
     }
 
     /** {@return the reports of the unplanned promotions so far} */
@@ -46,13 +46,13 @@ public final class SiteRoles {
         return sites.stream().filter(site -> site != excluded).toList();
     }
 
-    void beginHandOver() {
-        isHandingOver = true;
+    void beginMigration() {
+        isMigrating = true;
     }
 
-    void handedOver(final List<SiteProcess> newMembers) {
+    void onMigrated(final List<SiteProcess> newMembers) {
         members = newMembers;
-        isHandingOver = false;
+        isMigrating = false;
     }
 
     void promoted(final SiteProcess site, final JsonObject report) {

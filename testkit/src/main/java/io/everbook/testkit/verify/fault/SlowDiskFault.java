@@ -22,20 +22,20 @@ final class SlowDiskFault extends Fault {
     }
 
     @Override
-    public void strike(final FaultTargets rig) {
-        victim(random().nextBoolean() ? rig.leaderNow() : rig.followerNow(random()));
+    public void strike(final FaultTargets targets) {
+        victim(random().nextBoolean() ? targets.leaderNow() : targets.followerNow(random()));
     }
 
     @Override
-    public void tick(final FaultTargets rig, final long lastNs) {
+    public void tick(final FaultTargets targets, final long lastNs) {
         if (lastNs >= nextNs) {
-            rig.disk(victim()).stall(stallMs);
+            targets.disk(victim()).stall(stallMs);
             nextNs = lastNs + 2 * TimeUnit.MILLISECONDS.toNanos(stallMs);
         }
     }
 
     @Override
-    public void lift(final FaultTargets rig) {
-        rig.askStates();
+    public void lift(final FaultTargets targets) {
+        targets.askStates();
     }
 }

@@ -25,23 +25,23 @@ final class StaleRestartFault extends Fault {
     }
 
     @Override
-    public void strike(final FaultTargets rig) {
-        victim(rig.leaderNow());
-        inForce = rig.links().partition(List.of(victim().name()), rig.othersOf(victim()));
-        rig.kill(victim());
+    public void strike(final FaultTargets targets) {
+        victim(targets.leaderNow());
+        inForce = targets.links().partition(List.of(victim().name()), targets.othersOf(victim()));
+        targets.kill(victim());
     }
 
     @Override
-    public void tick(final FaultTargets rig, final long lastNs) {
+    public void tick(final FaultTargets targets, final long lastNs) {
         if (!started && lastNs > RESTART_NS) {
             started = true;
-            rig.start(victim());
+            targets.start(victim());
         }
         led |= started && victim().state().isLeader();
     }
 
     @Override
-    public void lift(final FaultTargets rig) {
+    public void lift(final FaultTargets targets) {
         inForce.close();
     }
 

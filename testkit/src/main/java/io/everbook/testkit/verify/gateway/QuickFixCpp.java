@@ -91,7 +91,7 @@ final class QuickFixCpp implements FixEngine {
 
     @Override
     public void send(final SessionID session, final String type, final String fields) {
-        process.say(session + " " + type + " " + fields);
+        process.writeLine(session + " " + type + " " + fields);
     }
 
     @Override

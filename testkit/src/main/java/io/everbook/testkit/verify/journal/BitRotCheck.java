@@ -44,18 +44,18 @@ final class BitRotCheck {
     }
 
     void run(final int times) {
-        final WriterRestarts lives = new WriterRestarts(seed, exchange, log, tally);
+        final WriterRestarts restarts = new WriterRestarts(seed, exchange, log, tally);
         final ChildSettings settings = ChildSettings.endless(exchange, seed, Durability.PROCESS);
         try (Progress progress = Progress.of("bit flips before a snapshot", times)) {
             for (int i = 0; i < times; i++) {
-                lives.live(ChildCommand.of(settings.later(startNs).afterReboot(2 * i + 1)),
+                restarts.live(ChildCommand.of(settings.later(startNs).afterReboot(2 * i + 1)),
                     "after " + i + " bits were flipped and restored", WANTED, this::killBehindSnapshot);
                 rot(settings.later(startNs).afterReboot(2 * i + 2).forCommands(0));
                 progress.at(i + 1);
             }
         }
-        tally.check(CrashTally.KEPT, lives.lost() == 0, lives.lost() + " acknowledged commands were lost through bit"
-            + " flips");
+        tally.check(CrashTally.KEPT, restarts.lost() == 0,
+            restarts.lost() + " acknowledged commands were lost through bit flips");
     }
 
     /** The snapshot is written in the background while trading continues. */

@@ -52,7 +52,7 @@ final class ChildFlow extends EventTap {
     @Override
     protected void onSeen(final int owner, final SeenEvent event) {
         if (event.terminal()) {
-            lines.say("ACK " + owner + ' ' + event.commandNumber() + ' ' + event.sequence());
+            lines.writeLine("ACK " + owner + ' ' + event.commandNumber() + ' ' + event.sequence());
         }
     }
 

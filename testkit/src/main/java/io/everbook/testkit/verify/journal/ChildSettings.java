@@ -50,11 +50,6 @@ record ChildSettings(
             directory, seed, durability, point, passes, id, clockStartNs, speed, floor, commands, nuisance);
     }
 
-    ChildSettings beside(final Disturbance other) {
-        return new ChildSettings(
-            directory, seed, durability, point, passes, bootId, clockStartNs, speed, floor, commands, other);
-    }
-
     ChildSettings forCommands(final long count) {
         return new ChildSettings(
             directory, seed, durability, point, passes, bootId, clockStartNs, speed, floor, count, nuisance);

@@ -122,11 +122,11 @@ public final class CrashVerification {
             new PowerCutCheck(seed, ChildCommand::of, workspace.shm(), workspace.home("disks"), tally)
                 .run(cuts, durability, name);
         faults.merge("POWER_CUT", cuts, Integer::sum);
-        tell(durability.name(), figures);
+        report(durability.name(), figures);
         return figures;
     }
 
-    private void tell(final String name, final Map<String, Object> figures) {
+    private void report(final String name, final Map<String, Object> figures) {
         report.line("power cuts %d, %s: acknowledged %,d, lost %,d, torn pages %,d%s", figures.get("cuts"), name,
             figures.get("acknowledged"), figures.get("lost"), figures.get("tornPages"),
             figures.get("refused") == null ? "" : "; the exchange then failed to open: " + figures.get("refused"));
@@ -138,7 +138,7 @@ public final class CrashVerification {
             seed, ChildCommand::unforced, workspace.shm(), workspace.home("disks"), new CrashTally())
             .run(cuts, Durability.DISK, "unforced");
         faults.merge("POWER_CUT", cuts, Integer::sum);
-        tell("with fsync disabled", figures);
+        report("with fsync disabled", figures);
         return figures;
     }
 

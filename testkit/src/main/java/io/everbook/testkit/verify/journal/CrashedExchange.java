@@ -78,17 +78,17 @@ public final class CrashedExchange implements StopPoints {
             define(exchange);
             trade(exchange);
         } catch (final EverbookException e) {
-            lines.say("STOPPED " + e.getMessage());
+            lines.writeLine("STOPPED " + e.getMessage());
             return;
         }
-        lines.say("DONE");
+        lines.writeLine("DONE");
     }
 
     private EmbeddedExchange open(final Function<EmbeddedConfig, EmbeddedExchange> opener) {
         try (Stalls watched = Stalls.watch()) {
             stalls = watched;
             final EmbeddedExchange exchange = opener.apply(config());
-            lines.say("OPEN " + exchange.sequence() + ' ' + exchange.fullHash() + ' ' + sinceStartMs() + ' '
+            lines.writeLine("OPEN " + exchange.sequence() + ' ' + exchange.fullHash() + ' ' + sinceStartMs() + ' '
                 + journalMs + ' ' + stalledMs);
             return exchange;
         }
@@ -148,7 +148,7 @@ public final class CrashedExchange implements StopPoints {
         }
         for (long taken = 0; taken < settings.commands(); taken++) {
             if (flows[(int) (taken % flows.length)].submit() == TradingSession.NO_SPACE) {
-                lines.say("REFUSED");
+                lines.writeLine("REFUSED");
                 cancelUntilStopped(exchange);
             }
             if (taken % SNAPSHOT_INTERVAL == SNAPSHOT_INTERVAL - 1) {
@@ -165,7 +165,7 @@ public final class CrashedExchange implements StopPoints {
             final long number = canceller.submit(new MassCancel().targetSession(CrashMarket.session(place)));
             canceller.poll();
             if (number > 0 && !said) {
-                lines.say("CANCELS");
+                lines.writeLine("CANCELS");
                 said = true;
             }
             LockSupport.parkNanos(GROUP_DELAY_NS);
@@ -179,7 +179,7 @@ public final class CrashedExchange implements StopPoints {
             stalledMs = stalls.totalMs();
         }
         if (point == settings.point() && --left < 0) {
-            lines.say("AT " + point + ' ' + sequence);
+            lines.writeLine("AT " + point + ' ' + sequence);
             while (true) {
                 LockSupport.park(this);
             }

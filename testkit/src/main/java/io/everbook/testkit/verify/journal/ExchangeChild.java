@@ -19,12 +19,12 @@ final class ExchangeChild implements AutoCloseable {
     private static final long LIFE_S = 120;
 
     private final Process process;
-    private final BufferedReader said;
+    private final BufferedReader output;
     private volatile boolean tooOld;
 
     private ExchangeChild(final Process process) {
         this.process = process;
-        said = process.inputReader(StandardCharsets.UTF_8);
+        output = process.inputReader(StandardCharsets.UTF_8);
         CompletableFuture.delayedExecutor(LIFE_S, TimeUnit.SECONDS).execute(this::end);
     }
 
@@ -51,7 +51,7 @@ final class ExchangeChild implements AutoCloseable {
     /** {@return the next output line, or null once the process has exited and all output has been read} */
     String line() {
         try {
-            return said.readLine();
+            return output.readLine();
         } catch (final IOException e) {
             return null;
         }

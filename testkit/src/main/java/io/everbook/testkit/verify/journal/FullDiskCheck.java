@@ -38,41 +38,41 @@ final class FullDiskCheck {
     Map<String, Object> run() {
         try (LoopDisk disk = LoopDisk.create(images, directory.resolve("full"), MEBIBYTES)) {
             final Path exchange = disk.directory().resolve("exchange");
-            final WriterRestarts lives = new WriterRestarts(seed, exchange, directory.resolve("full.err"), tally);
+            final WriterRestarts restarts = new WriterRestarts(seed, exchange, directory.resolve("full.err"), tally);
             final ChildSettings settings =
                 ChildSettings.endless(exchange, seed, Durability.PROCESS).atClockSpeed(1);
-            fillInSteps(disk, lives, settings);
-            fillAtOnce(disk, lives, ChildSettings.endless(exchange, seed, Durability.DISK).atClockSpeed(1));
-            lives.live(ChildCommand.of(settings.forCommands(0)), "after space was freed");
-            tally.check(CrashTally.SPACE, lives.isDone(), "the exchange did not resume after space was freed: "
-                + lives.lastWords());
-            tally.check(CrashTally.KEPT, lives.lost() == 0, lives.lost() + " acknowledged commands are lost");
-            figures.put("acknowledged", lives.acknowledgedCount());
-            figures.put("lost", lives.lost());
+            fillInSteps(disk, restarts, settings);
+            fillAtOnce(disk, restarts, ChildSettings.endless(exchange, seed, Durability.DISK).atClockSpeed(1));
+            restarts.live(ChildCommand.of(settings.forCommands(0)), "after space was freed");
+            tally.check(CrashTally.SPACE, restarts.isDone(), "the exchange did not resume after space was freed: "
+                + restarts.lastWords());
+            tally.check(CrashTally.KEPT, restarts.lost() == 0, restarts.lost() + " acknowledged commands are lost");
+            figures.put("acknowledged", restarts.acknowledgedCount());
+            figures.put("lost", restarts.lost());
             return figures;
         }
     }
 
-    private void fillInSteps(final LoopDisk disk, final WriterRestarts lives, final ChildSettings settings) {
-        final boolean[] heard = new boolean[2];
+    private void fillInSteps(final LoopDisk disk, final WriterRestarts restarts, final ChildSettings settings) {
+        final boolean[] received = new boolean[2];
         final long[] left = {WANTED};
-        lives.live(ChildCommand.of(settings), "on a disk with free space", (child, line) -> {
+        restarts.live(ChildCommand.of(settings), "on a disk with free space", (child, line) -> {
             if (line.startsWith("ACK") && --left[0] == 0) {
                 fill(disk, child, LEFT_FOR_CANCELS);
             }
-            heard[0] |= line.startsWith("REFUSED");
+            received[0] |= line.startsWith("REFUSED");
             if (line.startsWith("CANCELS")) {
-                heard[1] = true;
+                received[1] = true;
                 fill(disk, child, LEFT_FOR_NOTHING);
             }
         });
-        figures.put("newOrdersRefused", heard[0]);
-        figures.put("cancelsTaken", heard[1]);
-        figures.put("stopped", lives.stopped());
-        tally.check(CrashTally.SPACE, heard[0], "new orders were not refused while space was short");
-        tally.check(CrashTally.SPACE, heard[1], "cancels were not accepted while space was short");
-        tally.check(CrashTally.SPACE, lives.stopped() != null && lives.stopped().contains("Free disk space"),
-            "the exchange did not stop with a message that names the remedy: " + lives.lastWords());
+        figures.put("newOrdersRefused", received[0]);
+        figures.put("cancelsTaken", received[1]);
+        figures.put("stopped", restarts.stopped());
+        tally.check(CrashTally.SPACE, received[0], "new orders were not refused while space was short");
+        tally.check(CrashTally.SPACE, received[1], "cancels were not accepted while space was short");
+        tally.check(CrashTally.SPACE, restarts.stopped() != null && restarts.stopped().contains("Free disk space"),
+            "the exchange did not stop with a message that names the remedy: " + restarts.lastWords());
         disk.free();
     }
 
@@ -83,11 +83,11 @@ final class FullDiskCheck {
         child.thaw();
     }
 
-    private void fillAtOnce(final LoopDisk disk, final WriterRestarts lives, final ChildSettings settings) {
-        lives.live(ChildCommand.of(settings), "after it had stopped", WANTED, child -> fill(disk, child, 0));
-        figures.put("stoppedAtOnce", lives.stopped());
-        tally.check(CrashTally.SPACE, lives.stopped() != null,
-            "the exchange did not stop on a full disk: " + lives.lastWords());
+    private void fillAtOnce(final LoopDisk disk, final WriterRestarts restarts, final ChildSettings settings) {
+        restarts.live(ChildCommand.of(settings), "after it had stopped", WANTED, child -> fill(disk, child, 0));
+        figures.put("stoppedAtOnce", restarts.stopped());
+        tally.check(CrashTally.SPACE, restarts.stopped() != null,
+            "the exchange did not stop on a full disk: " + restarts.lastWords());
         disk.free();
     }
 }

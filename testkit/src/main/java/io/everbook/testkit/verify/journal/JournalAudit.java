@@ -77,12 +77,13 @@ final class JournalAudit {
     }
 
     private void tick(final RecordView record, final String when) {
-        final Long told = acknowledged.sequence(header.session(), header.commandNumber());
-        if (told == null) {
+        final Long acknowledgedSequence = acknowledged.sequence(header.session(), header.commandNumber());
+        if (acknowledgedSequence == null) {
             unacknowledged++;
         } else {
-            tally.check(CrashTally.KEPT, told == record.sequence(), when + ": a command acknowledged at sequence "
-                + told + " is at sequence " + record.sequence());
+            tally.check(CrashTally.KEPT, acknowledgedSequence == record.sequence(),
+                when + ": a command acknowledged at sequence " + acknowledgedSequence
+                    + " is at sequence " + record.sequence());
         }
     }
 

@@ -27,7 +27,7 @@ final class KillCheck {
     private final long seed;
     private final CrashTally tally;
     private final Path directory;
-    private final WriterRestarts lives;
+    private final WriterRestarts restarts;
     private final SplittableRandom random;
     private final Map<String, Integer> byPoint = new LinkedHashMap<>();
     private final Map<String, Integer> nuisances = new LinkedHashMap<>();
@@ -38,7 +38,7 @@ final class KillCheck {
         this.seed = seed;
         this.tally = tally;
         this.directory = directory.resolve("exchange");
-        lives = new WriterRestarts(seed, this.directory, directory.resolve("killed.err"), tally);
+        restarts = new WriterRestarts(seed, this.directory, directory.resolve("killed.err"), tally);
         random = new SplittableRandom(seed);
         stray = new StrayFile(this.directory.resolve("journal"));
     }
@@ -51,10 +51,10 @@ final class KillCheck {
                 progress.at(i + 1);
             }
         }
-        lives.live(ChildCommand.of(settings.later(startNs).forCommands(0)), "after the last kill");
-        tally.check(CrashTally.STATE, lives.isDone(), "the exchange did not open after the last kill: "
-            + lives.lastWords());
-        tally.check(CrashTally.KEPT, lives.lost() == 0, lives.lost() + " acknowledged commands were lost through"
+        restarts.live(ChildCommand.of(settings.later(startNs).forCommands(0)), "after the last kill");
+        tally.check(CrashTally.STATE, restarts.isDone(), "the exchange did not open after the last kill: "
+            + restarts.lastWords());
+        tally.check(CrashTally.KEPT, restarts.lost() == 0, restarts.lost() + " acknowledged commands were lost through"
             + " kills");
         checkLock();
         return figures(kills);
@@ -69,10 +69,10 @@ final class KillCheck {
             settings.bootId(), settings.clockStartNs(), settings.speed(), settings.floor(), settings.commands(),
             nuisance(number));
         byPoint.merge(point == null ? RANDOM : point.name(), 1, Integer::sum);
-        final boolean killed = lives.live(ChildCommand.ofSamePid(armed.later(startNs)),
+        final boolean killed = restarts.live(ChildCommand.ofSamePid(armed.later(startNs)),
             "after " + number + " kills", point == null ? 1 + random.nextInt(WANTED) : AT_MOST, ExchangeChild::kill);
         tally.check(CrashTally.STATE, killed,
-            "after " + number + " kills the exchange exited unexpectedly: " + lives.lastWords());
+            "after " + number + " kills the exchange exited unexpectedly: " + restarts.lastWords());
     }
 
     private Disturbance nuisance(final int number) {
@@ -97,14 +97,14 @@ final class KillCheck {
      */
     private void checkLock() {
         final long usual = percentiles(WriterRestarts.Opening::journalMs).get("p50");
-        lives.openings().forEach(opening -> tally.check(CrashTally.LOCK,
+        restarts.openings().forEach(opening -> tally.check(CrashTally.LOCK,
             opening.journalMs() - 2 * opening.stalledMs() <= usual + LOCK_MS, "a journal took " + opening.journalMs()
                 + " ms to open, including " + opening.stalledMs() + " ms of machine stalls; the typical time is "
                 + usual + " ms"));
     }
 
     private Map<String, Long> percentiles(final ToLongFunction<WriterRestarts.Opening> figure) {
-        final List<Long> sorted = lives.openings().stream().map(figure::applyAsLong).sorted().toList();
+        final List<Long> sorted = restarts.openings().stream().map(figure::applyAsLong).sorted().toList();
         final Map<String, Long> percentiles = new LinkedHashMap<>();
         percentiles.put("p50", percentile(sorted, 50));
         percentiles.put("p99", percentile(sorted, 99));
@@ -120,14 +120,14 @@ final class KillCheck {
         final Map<String, Object> figures = new LinkedHashMap<>();
         figures.put("kills", kills);
         figures.put("byPoint", byPoint);
-        figures.put("openings", lives.openings().size());
+        figures.put("openings", restarts.openings().size());
         figures.put("openMs", percentiles(WriterRestarts.Opening::tookMs));
         figures.put("journalMs", percentiles(WriterRestarts.Opening::journalMs));
         figures.put("stalledMs", percentiles(WriterRestarts.Opening::stalledMs));
-        figures.put("acknowledged", lives.acknowledgedCount());
-        figures.put("lost", lives.lost());
-        figures.put("unacknowledged", lives.unacknowledged());
-        figures.put("lastSequence", lives.lastSequence());
+        figures.put("acknowledged", restarts.acknowledgedCount());
+        figures.put("lost", restarts.lost());
+        figures.put("unacknowledged", restarts.unacknowledged());
+        figures.put("lastSequence", restarts.lastSequence());
         return figures;
     }
 }

@@ -13,7 +13,7 @@ import java.nio.charset.StandardCharsets;
 final class Lines {
     private final FileOutputStream out = new FileOutputStream(FileDescriptor.out);
 
-    void say(final String line) {
+    void writeLine(final String line) {
         try {
             out.write((line.replace('\n', ' ') + '\n').getBytes(StandardCharsets.UTF_8));
         } catch (final IOException e) {

@@ -56,23 +56,23 @@ final class PowerCutCheck {
         try (LoopDisk disk = LoopDisk.create(images, directory.resolve(name), MEBIBYTES);
             Progress progress = Progress.of("power cuts, " + name, cuts)) {
             final Path exchange = disk.directory().resolve("exchange");
-            final WriterRestarts lives = new WriterRestarts(seed, exchange, directory.resolve(name + ".err"), tally);
+            final WriterRestarts restarts = new WriterRestarts(seed, exchange, directory.resolve(name + ".err"), tally);
             final ChildSettings settings = ChildSettings.endless(exchange, seed, durability);
             int done = 0;
             while (done < cuts && refusal == null) {
                 final String when = name + ", after " + done + " cuts";
-                if (isCut(disk, lives, settings.later(startNs).afterReboot(done + 1), plan(done), when)) {
+                if (isCut(disk, restarts, settings.later(startNs).afterReboot(done + 1), plan(done), when)) {
                     restore(disk, done % 2 == 0);
                 }
                 progress.at(++done);
             }
-            lives.live(command.apply(settings.later(startNs).afterReboot(done + 1).forCommands(0)),
+            restarts.live(command.apply(settings.later(startNs).afterReboot(done + 1).forCommands(0)),
                 name + ", after the last cut");
-            refusal = refusal == null && !lives.isDone() ? lives.lastWords() : refusal;
+            refusal = refusal == null && !restarts.isDone() ? restarts.lastWords() : refusal;
             if (refusal != null) {
                 keep(exchange, directory.resolve(name + "-refused"));
             }
-            return figures(done, lives);
+            return figures(done, restarts);
         }
     }
 
@@ -90,17 +90,17 @@ final class PowerCutCheck {
     }
 
     private boolean isCut(
-        final LoopDisk disk, final WriterRestarts lives, final ChildSettings settings, final Plan plan,
+        final LoopDisk disk, final WriterRestarts restarts, final ChildSettings settings, final Plan plan,
         final String when) {
         final ChildSettings armed =
             plan.point() == null ? settings : settings.stoppingAt(plan.point(), plan.passes());
         final WriterRestarts.Ear flush = WriterRestarts.after(random.nextInt(WANTED / 2), disk::flush);
-        final boolean isCut = lives.live(command.apply(armed), when, flush, plan.wanted(), child -> {
+        final boolean isCut = restarts.live(command.apply(armed), when, flush, plan.wanted(), child -> {
             child.freeze();
             disk.cutPower();
             child.kill();
         });
-        refusal = isCut ? null : "the exchange exited unexpectedly: " + lives.lastWords();
+        refusal = isCut ? null : "the exchange exited unexpectedly: " + restarts.lastWords();
         return isCut;
     }
 
@@ -117,13 +117,13 @@ final class PowerCutCheck {
         }
     }
 
-    private Map<String, Object> figures(final int cuts, final WriterRestarts lives) {
+    private Map<String, Object> figures(final int cuts, final WriterRestarts restarts) {
         final Map<String, Object> figures = new LinkedHashMap<>();
         figures.put("cuts", cuts);
-        figures.put("acknowledged", lives.acknowledgedCount());
-        figures.put("lost", lives.lost());
+        figures.put("acknowledged", restarts.acknowledgedCount());
+        figures.put("lost", restarts.lost());
         figures.put("tornPages", torn);
-        figures.put("lastSequence", lives.lastSequence());
+        figures.put("lastSequence", restarts.lastSequence());
         figures.put("refused", refusal);
         return figures;
     }

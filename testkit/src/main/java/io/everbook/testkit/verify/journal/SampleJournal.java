@@ -16,12 +16,12 @@ final class SampleJournal {
 
     static Path make(final long seed, final Path directory, final CrashTally tally) {
         final Path exchange = directory.resolve("sample");
-        final WriterRestarts lives = new WriterRestarts(seed, exchange, directory.resolve("sample.err"), tally);
+        final WriterRestarts restarts = new WriterRestarts(seed, exchange, directory.resolve("sample.err"), tally);
         final ChildSettings settings = ChildSettings.endless(exchange, seed, Durability.PROCESS)
             .atClockSpeed(1).forCommands(COMMANDS);
-        lives.live(ChildCommand.of(settings), "at the first start");
-        if (!lives.isDone()) {
-            throw new EverbookException("cannot create the sample journal: " + lives.lastWords());
+        restarts.live(ChildCommand.of(settings), "at the first start");
+        if (!restarts.isDone()) {
+            throw new EverbookException("cannot create the sample journal: " + restarts.lastWords());
         }
         return exchange.resolve("journal");
     }

@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 final class WriterRestarts {
     private static final String SPACE = " ";
     private static final String ACK = "ACK";
-    private static final Ear NOBODY = (child, line) -> {
+    private static final Ear NO_LISTENER = (child, line) -> {
     };
 
     private final long seed;
@@ -47,7 +47,7 @@ final class WriterRestarts {
     /** Receives the output lines of a child that this class does not handle. */
     @FunctionalInterface
     interface Ear {
-        void hear(ExchangeChild child, String line);
+        void onLine(ExchangeChild child, String line);
     }
 
     /** Returns a listener that runs an action once, after a given number of acknowledgements. */
@@ -75,7 +75,7 @@ final class WriterRestarts {
         final long[] left = {wanted};
         live(command, when, (child, line) -> {
             if (left[0] > 0) {
-                beside.hear(child, line);
+                beside.onLine(child, line);
             }
             left[0] -= line.startsWith(ACK) ? 1 : 0;
             if (left[0] == 0 || left[0] > 0 && line.startsWith("AT")) {
@@ -89,12 +89,12 @@ final class WriterRestarts {
     /** Runs a child in the same way, without an additional listener. */
     boolean live(
         final List<String> command, final String when, final long wanted, final Consumer<ExchangeChild> strike) {
-        return live(command, when, NOBODY, wanted, strike);
+        return live(command, when, NO_LISTENER, wanted, strike);
     }
 
     /** Runs a child until it exits. */
     void live(final List<String> command, final String when) {
-        live(command, when, NOBODY);
+        live(command, when, NO_LISTENER);
     }
 
     /** Runs a child until it exits. */
@@ -105,7 +105,7 @@ final class WriterRestarts {
         try (ExchangeChild child = ExchangeChild.start(command, log.file())) {
             for (String line = child.line(); line != null; line = child.line()) {
                 heed(line, when);
-                ear.hear(child, line);
+                ear.onLine(child, line);
             }
             stopped = child.isTooOld() ? "the process was killed after a timeout" : stopped;
         }

@@ -108,7 +108,7 @@ final class Deployment implements AutoCloseable {
     }
 
     void killWallet(final KillPoint point) {
-        wallet.say(point.name());
+        wallet.writeLine(point.name());
         await("the wallet service to reach " + point, () -> isWalletStopped);
         wallet.kill();
     }

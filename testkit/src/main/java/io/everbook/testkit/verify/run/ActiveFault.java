@@ -15,15 +15,15 @@ public final class ActiveFault {
     public static final long RIPE_NS = TimeUnit.SECONDS.toNanos(20);
     private static final long DUMP_MS = 500;
     private static final long RECOVERY_MS = 90_000;
-    private final RunContext stage;
+    private final RunContext context;
     private final FaultKind kind;
     private final Fault fault;
     private final FaultRecord record;
     private final long struckNs;
     private boolean lifted;
 
-    ActiveFault(final RunContext stage, final FaultKind kind, final Fault fault, final FaultRecord record) {
-        this.stage = stage;
+    ActiveFault(final RunContext context, final FaultKind kind, final Fault fault, final FaultRecord record) {
+        this.context = context;
         this.kind = kind;
         this.fault = fault;
         this.record = record;
@@ -56,7 +56,7 @@ public final class ActiveFault {
      * @return this.
      */
     public ActiveFault last(final long ms) {
-        stage.steady(ms);
+        context.steady(ms);
         return this;
     }
 
@@ -67,7 +67,7 @@ public final class ActiveFault {
      */
     boolean tick() {
         if (!lifted) {
-            fault.tick(stage.rig(), System.nanoTime() - struckNs);
+            fault.tick(context.targets(), System.nanoTime() - struckNs);
         }
         return !lifted;
     }
@@ -88,9 +88,9 @@ public final class ActiveFault {
      */
     public ActiveFault lift() {
         if (!lifted) {
-            stage.watch(fault::isRipe, TimeUnit.NANOSECONDS.toMillis(RIPE_NS));
+            context.watch(fault::isRipe, TimeUnit.NANOSECONDS.toMillis(RIPE_NS));
             lifted = true;
-            fault.end(stage.rig());
+            fault.end(context.targets());
             record.lifted(System.nanoTime());
         }
         return this;
@@ -99,14 +99,14 @@ public final class ActiveFault {
     /** Waits until the target has recovered. */
     public void recover() {
         lift();
-        if (!stage.watch(() -> fault.isOver(stage.rig()), RECOVERY_MS)) {
-            stage.rig().sites().forEach(SiteProcess::printThreads);
-            stage.steady(DUMP_MS);
+        if (!context.watch(() -> fault.isOver(context.targets()), RECOVERY_MS)) {
+            context.targets().sites().forEach(SiteProcess::printThreads);
+            context.steady(DUMP_MS);
             throw new EverbookException(
                 kind.label() + " on " + fault.target() + ": no recovery within " + RECOVERY_MS + " ms");
         }
         over();
-        fault.complaints().forEach(what -> stage.complain(kind.label() + ": " + what));
+        fault.complaints().forEach(what -> context.complain(kind.label() + ": " + what));
     }
 
     /** Closes the fault's record, although the fault stays active. */

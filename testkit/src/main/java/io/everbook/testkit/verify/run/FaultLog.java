@@ -61,7 +61,7 @@ public final class FaultLog {
         return logLengths.get().get(site);
     }
 
-    void tell(final String line) {
+    void print(final String line) {
         live.accept(line);
     }
 

@@ -18,7 +18,7 @@ final class Majority {
     private final List<TimeSpan> ended = new ArrayList<>();
     private boolean lasts;
     private long sinceNs;
-    private long lookedNs;
+    private long sampledNs;
 
     /**
      * Records one sample.
@@ -27,15 +27,15 @@ final class Majority {
      * @param healthy the number of healthy sites.
      * @param sites the total number of sites.
      */
-    void look(final long nowNs, final long healthy, final int sites) {
+    void sample(final long nowNs, final long healthy, final int sites) {
         final boolean majority = healthy * 2 > sites;
         if (lasts && !majority) {
-            ended.add(new TimeSpan(sinceNs, lookedNs));
+            ended.add(new TimeSpan(sinceNs, sampledNs));
         } else if (!lasts && majority) {
             sinceNs = nowNs;
         }
         lasts = majority;
-        lookedNs = nowNs;
+        sampledNs = nowNs;
     }
 
     /**
@@ -44,7 +44,7 @@ final class Majority {
      * @param time the period.
      */
     Stream<TimeSpan> during(final TimeSpan time) {
-        final Stream<TimeSpan> last = lasts ? Stream.of(new TimeSpan(sinceNs, lookedNs)) : Stream.empty();
+        final Stream<TimeSpan> last = lasts ? Stream.of(new TimeSpan(sinceNs, sampledNs)) : Stream.empty();
         return Stream.concat(ended.stream(), last).filter(span -> time.sharedNs(span) > 0)
             .map(span -> new TimeSpan(Math.max(span.fromNs(), time.fromNs()), Math.min(span.toNs(), time.toNs())));
     }

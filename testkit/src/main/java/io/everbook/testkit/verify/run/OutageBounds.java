@@ -18,7 +18,7 @@ final class OutageBounds {
      * @param nowNs the current time.
      * @param ms the longest failover time that any site reports.
      */
-    void look(final long nowNs, final long ms) {
+    void sample(final long nowNs, final long ms) {
         if (promises.isEmpty() || promises.get(promises.size() - 1).ms() != ms) {
             promises.add(new Promise(nowNs, ms));
         }

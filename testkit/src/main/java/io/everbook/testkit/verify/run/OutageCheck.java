@@ -19,7 +19,7 @@ final class OutageCheck {
     private static final long SHORTEST_LIMIT_MS = 1_500;
     private static final Outage NONE = new Outage(0, SHORTEST_LIMIT_MS);
     private final Map<String, Long> longestMs = new TreeMap<>();
-    private final List<TimeSpan> silences;
+    private final List<TimeSpan> outages;
     private final Majority majority;
     private final OutageBounds promised;
     private final ToLongFunction<TimeSpan> runningNs;
@@ -27,17 +27,17 @@ final class OutageCheck {
     /**
      * Creates the check.
      *
-     * @param silences the outages across all clients.
+     * @param outages the outages across all clients.
      * @param majority the periods with a healthy majority.
      * @param promised the failover times that the sites reported.
      * @param runningNs returns how long the machine was not stalled within a period.
      */
     OutageCheck(
-        final List<TimeSpan> silences,
+        final List<TimeSpan> outages,
         final Majority majority,
         final OutageBounds promised,
         final ToLongFunction<TimeSpan> runningNs) {
-        this.silences = silences;
+        this.outages = outages;
         this.majority = majority;
         this.promised = promised;
         this.runningNs = runningNs;
@@ -51,12 +51,12 @@ final class OutageCheck {
      */
     void check(final List<FaultRecord> faults, final Tally tally) {
         faults.stream().filter(fault -> majority.during(fault.time()).findAny().isPresent()).forEach(fault -> {
-            final List<Outage> during = silences.stream()
+            final List<Outage> during = outages.stream()
                 .filter(silence -> silence.sharedNs(fault.time()) > 0).map(this::measure).toList();
             longestMs.merge(fault.kind().label(), during.stream().mapToLong(Outage::ms).max().orElse(0), Math::max);
             check(during, fault.kind().label() + " on " + fault.target(), tally);
         });
-        check(silences.stream().filter(silence ->
+        check(outages.stream().filter(silence ->
             faults.stream().allMatch(fault -> silence.sharedNs(fault.time()) == 0)).map(this::measure).toList(),
             "no fault", tally);
     }
@@ -68,7 +68,7 @@ final class OutageCheck {
 
     /** Returns the longest counted outage, with or without a fault, in milliseconds. */
     long longestMs() {
-        return silences.stream().map(this::measure).mapToLong(Outage::ms).max().orElse(0);
+        return outages.stream().map(this::measure).mapToLong(Outage::ms).max().orElse(0);
     }
 
     private void check(final List<Outage> these, final String when, final Tally tally) {

@@ -21,8 +21,8 @@ final class PositionWatch {
         this.tally = tally;
     }
 
-    void look(final List<SiteProcess> sites) {
-        sites.stream().filter(site -> site.isAlive() && site.state().ready()).forEach(this::look);
+    void check(final List<SiteProcess> sites) {
+        sites.stream().filter(site -> site.isAlive() && site.state().ready()).forEach(this::check);
     }
 
     /** Forgets the positions that a promotion has abandoned. */
@@ -30,7 +30,7 @@ final class PositionWatch {
         highest.replaceAll((site, sequence) -> Math.min(sequence, lastSequence));
     }
 
-    private void look(final SiteProcess site) {
+    private void check(final SiteProcess site) {
         final long sequence = site.state().sequence();
         final String process = site.name() + " " + site.pid();
         final long before = ofProcess.getOrDefault(process, 0L);
@@ -49,8 +49,8 @@ final class PositionWatch {
      * @param lastSequence the last sequence in its journal.
      */
     void end(final String site, final long lastSequence) {
-        final long told = highest.getOrDefault(site, 0L);
-        tally.check(Invariant.I5, lastSequence >= told,
-            () -> site + " reported sequence " + told + ", but its journal ends at " + lastSequence);
+        final long reported = highest.getOrDefault(site, 0L);
+        tally.check(Invariant.I5, lastSequence >= reported,
+            () -> site + " reported sequence " + reported + ", but its journal ends at " + lastSequence);
     }
 }

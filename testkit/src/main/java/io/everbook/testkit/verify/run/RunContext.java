@@ -34,11 +34,11 @@ public final class RunContext {
     private static final long ASK_NS = TimeUnit.MILLISECONDS.toNanos(40);
     private final Map<String, Object> figures = new LinkedHashMap<>();
     private final SplittableRandom random;
-    private final FaultTargets rig;
+    private final FaultTargets targets;
     private final Clients clients;
     private final Tally tally;
     private final FaultLog faults;
-    private final HostStalls standstills;
+    private final HostStalls hostStalls;
     private final PositionWatch positions;
     private final Majority majority = new Majority();
     private final OutageBounds promised = new OutageBounds();
@@ -52,31 +52,31 @@ public final class RunContext {
      * Creates the context.
      *
      * @param seed the seed for random choices.
-     * @param rig the targets of faults.
+     * @param targets the targets of faults.
      * @param clients the running clients.
      * @param tally counts checks and violations.
      * @param faults records the injected faults.
-     * @param standstills the stalls of the test machine.
+     * @param hostStalls the stalls of the test machine.
      */
     public RunContext(
         final long seed,
-        final FaultTargets rig,
+        final FaultTargets targets,
         final Clients clients,
         final Tally tally,
         final FaultLog faults,
-        final HostStalls standstills) {
+        final HostStalls hostStalls) {
         this.random = new SplittableRandom(seed);
-        this.rig = rig;
+        this.targets = targets;
         this.clients = clients;
         this.tally = tally;
         this.faults = faults;
-        this.standstills = standstills;
+        this.hostStalls = hostStalls;
         this.positions = new PositionWatch(tally);
     }
 
     /** {@return the targets of faults} */
-    public FaultTargets rig() {
-        return rig;
+    public FaultTargets targets() {
+        return targets;
     }
 
     /** {@return the clients} */
@@ -90,13 +90,13 @@ public final class RunContext {
     }
 
     /**
-     * Injects a fault with commands in flight. Its periodic action runs on every call of {@link #look()}.
+     * Injects a fault with commands in flight. Its periodic action runs on every call of {@link #poll()}.
      *
      * @param kind the kind of the fault.
      * @return the active fault.
      */
     public ActiveFault strike(final FaultKind kind) {
-        if (!watch(() -> rig.leader().isPresent(), BOUND_MS)) {
+        if (!watch(() -> targets.leader().isPresent(), BOUND_MS)) {
             throw new EverbookException("cannot inject a fault: no leader within " + BOUND_MS + " ms");
         }
         final ActiveFault struck = strike(kind, kind.make(random.split()), BURST);
@@ -115,7 +115,7 @@ public final class RunContext {
     public ActiveFault strike(final FaultKind kind, final Fault fault, final int burst) {
         final LogWindow window = faults.openWindow();
         final int inFlight =
-            fault.isSudden() ? clients.amid(burst, () -> fault.strike(rig)) : strikeSlowly(fault, burst);
+            fault.isSudden() ? clients.amid(burst, () -> fault.strike(targets)) : strikeSlowly(fault, burst);
         return new ActiveFault(this, kind, fault, faults.struck(kind, fault, inFlight, window));
     }
 
@@ -128,7 +128,7 @@ public final class RunContext {
      */
     public boolean watch(final BooleanSupplier until, final long timeoutMs) {
         return Waiting.holds(() -> {
-            look();
+            poll();
             return until.getAsBoolean();
         }, timeoutMs);
     }
@@ -147,27 +147,27 @@ public final class RunContext {
      *
      * @throws EverbookException if a site or the client thread ended unexpectedly.
      */
-    public void look() {
+    public void poll() {
         final long nowNs = System.nanoTime();
         if (nowNs - askedNs > ASK_NS) {
             askedNs = nowNs;
-            rig.askStates();
-            positions.look(rig.sites());
+            targets.askStates();
+            positions.check(targets.sites());
         }
-        final SiteRoles roles = rig.roles();
+        final SiteRoles roles = targets.roles();
         if (promotionsSeen < roles.promotions().size()) {
             positions.abandonAbove(roles.promotions().get(promotionsSeen++).get("lastSequence").getAsLong());
         }
         final boolean isExempt =
-            isPassingOn || roles.isHandingOver() && !rig.sites().stream().allMatch(this::isHealthy);
+            isPassingOn || roles.isHandingOver() && !targets.sites().stream().allMatch(this::isHealthy);
         final List<SiteProcess> members = roles.members();
-        majority.look(nowNs, isExempt ? 0 : members.stream().filter(this::isHealthy).count(), members.size());
-        promised.look(nowNs, rig.sites().stream().mapToLong(SiteProcess::promisedGapMs).max().orElse(0));
+        majority.sample(nowNs, isExempt ? 0 : members.stream().filter(this::isHealthy).count(), members.size());
+        promised.sample(nowNs, targets.sites().stream().mapToLong(SiteProcess::promisedGapMs).max().orElse(0));
         inForce.removeIf(struck -> !struck.tick());
         if (clients.failure() != null) {
             throw new EverbookException("the clients failed: " + clients.failure(), clients.failure());
         }
-        final List<String> dead = rig.deadUnasked();
+        final List<String> dead = targets.deadUnasked();
         if (!dead.isEmpty()) {
             throw new EverbookException("sites exited unexpectedly: " + dead);
         }
@@ -179,19 +179,19 @@ public final class RunContext {
      * @param into counts the checks.
      * @return the longest counted outage in milliseconds, by kind of fault.
      */
-    public Map<String, Long> checkSilences(final Tally into) {
-        final OutageCheck check = silenceCheck();
+    public Map<String, Long> checkOutages(final Tally into) {
+        final OutageCheck check = outageCheck();
         check.check(faults.records(), into);
         return check.longestMsByKind();
     }
 
     /** {@return the longest outage in milliseconds with a healthy majority, excluding machine stalls} */
     public long longestOutageMs() {
-        return silenceCheck().longestMs();
+        return outageCheck().longestMs();
     }
 
-    private OutageCheck silenceCheck() {
-        return new OutageCheck(clients.silences(), majority, promised, standstills::runningNs);
+    private OutageCheck outageCheck() {
+        return new OutageCheck(clients.outages(), majority, promised, hostStalls::runningNs);
     }
 
     /**
@@ -212,7 +212,7 @@ public final class RunContext {
      * @param what the preceding event, for the failure message.
      */
     public void requireOtherLeader(final String old, final String what) {
-        require(watch(() -> rig.leader().filter(site -> !site.name().equals(old)).isPresent(), BOUND_MS),
+        require(watch(() -> targets.leader().filter(site -> !site.name().equals(old)).isPresent(), BOUND_MS),
             old + " still leads " + BOUND_MS + " ms after " + what);
     }
 
@@ -229,7 +229,7 @@ public final class RunContext {
     /** Declares that the script changes generations from now on, and checks the outages itself. */
     public void passOn() {
         isPassingOn = true;
-        look();
+        poll();
     }
 
     /**
@@ -293,7 +293,7 @@ public final class RunContext {
      */
     public void warn(final String what, final String reason) {
         figures.put(what, reason);
-        faults.tell(what + ": " + reason);
+        faults.print(what + ": " + reason);
     }
 
     /** {@return the recorded measurements by name} */
@@ -327,7 +327,7 @@ public final class RunContext {
 
     /** {@return the sites that must be healthy, which are all that were not excused} */
     public List<SiteProcess> well() {
-        return rig.sites().stream().filter(site -> !excused.contains(site.name())).toList();
+        return targets.sites().stream().filter(site -> !excused.contains(site.name())).toList();
     }
 
     /**
@@ -356,7 +356,7 @@ public final class RunContext {
 
     private int strikeSlowly(final Fault fault, final int burst) {
         final int inFlight = clients.amid(burst, () -> { });
-        fault.strike(rig);
+        fault.strike(targets);
         return inFlight;
     }
 }

@@ -8,7 +8,7 @@ public interface RunScript {
     /**
      * Runs the script.
      *
-     * @param stage the running test.
+     * @param context the running test.
      */
-    void play(RunContext stage);
+    void play(RunContext context);
 }

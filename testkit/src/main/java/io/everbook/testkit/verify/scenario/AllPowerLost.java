@@ -26,15 +26,15 @@ final class AllPowerLost implements RunScript {
     private static final long AWAY_MS = 1_000;
 
     @Override
-    public void play(final RunContext stage) {
-        stage.steady(2_000);
-        stage.rig().snapshot();
+    public void play(final RunContext context) {
+        context.steady(2_000);
+        context.targets().snapshot();
         for (int cut = 1; cut <= CUTS; cut++) {
-            final ActiveFault struck = stage.strike(FaultKind.ALL_POWER_CUT);
+            final ActiveFault struck = context.strike(FaultKind.ALL_POWER_CUT);
             struck.last(AWAY_MS).recover();
-            stage.requireAnswers("power was restored to all sites");
-            stage.measured("in flight at cut " + cut, struck.record().inFlight());
-            stage.steady(2_000);
+            context.requireAnswers("power was restored to all sites");
+            context.measured("in flight at cut " + cut, struck.record().inFlight());
+            context.steady(2_000);
         }
     }
 }

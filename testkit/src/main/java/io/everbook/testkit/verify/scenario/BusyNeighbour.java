@@ -27,15 +27,15 @@ final class BusyNeighbour implements RunScript {
     private static final int MAX_ELECTIONS = 3;
 
     @Override
-    public void play(final RunContext stage) {
-        stage.rig().snapshot();
-        final Rates rates = new Rates(stage);
-        final long epoch = stage.rig().epoch();
-        final ActiveFault struck = stage.strike(FaultKind.BUSY_NEIGHBOUR);
+    public void play(final RunContext context) {
+        context.targets().snapshot();
+        final Rates rates = new Rates(context);
+        final long epoch = context.targets().epoch();
+        final ActiveFault struck = context.strike(FaultKind.BUSY_NEIGHBOUR);
         rates.during(() -> struck.last(LASTS_MS));
         struck.recover();
-        final long epochs = stage.rig().epoch() - epoch;
-        stage.measured("epochs begun", epochs);
-        stage.requireTiming(epochs <= MAX_ELECTIONS, epochs + " elections while the leader had a busy neighbour");
+        final long epochs = context.targets().epoch() - epoch;
+        context.measured("epochs begun", epochs);
+        context.requireTiming(epochs <= MAX_ELECTIONS, epochs + " elections while the leader had a busy neighbour");
     }
 }

@@ -27,18 +27,18 @@ final class ClientNetworkLost implements RunScript {
     private static final int TIMES = 3;
 
     @Override
-    public void play(final RunContext stage) {
-        stage.rig().snapshot();
-        final Rates rates = new Rates(stage);
-        final long epoch = stage.rig().epoch();
+    public void play(final RunContext context) {
+        context.targets().snapshot();
+        final Rates rates = new Rates(context);
+        final long epoch = context.targets().epoch();
         for (int i = 0; i < TIMES; i++) {
-            final ActiveFault struck = stage.strike(FaultKind.CLIENTS_CUT_FROM_LEADER);
+            final ActiveFault struck = context.strike(FaultKind.CLIENTS_CUT_FROM_LEADER);
             rates.during(() -> struck.last(LASTS_MS));
             struck.recover();
         }
-        final long epochs = stage.rig().epoch() - epoch;
-        stage.measured("epochs begun", epochs);
-        stage.require(epochs == TIMES, epochs + " elections while clients were cut off from the leader; expected "
+        final long epochs = context.targets().epoch() - epoch;
+        context.measured("epochs begun", epochs);
+        context.require(epochs == TIMES, epochs + " elections while clients were cut off from the leader; expected "
             + TIMES);
     }
 }

@@ -20,14 +20,14 @@ import io.everbook.testkit.verify.run.RunScript;
  */
 final class ClockSteps implements RunScript {
     @Override
-    public void play(final RunContext stage) {
-        stage.steady(1_500);
-        stage.rig().snapshot();
+    public void play(final RunContext context) {
+        context.steady(1_500);
+        context.targets().snapshot();
         for (int step = 0; step < 6; step++) {
-            stage.strike(FaultKind.CLOCK_STEP).last().recover();
-            stage.steady(500);
+            context.strike(FaultKind.CLOCK_STEP).last().recover();
+            context.steady(500);
         }
-        stage.strike(FaultKind.CLOCK_SKEW).last().recover();
-        stage.steady(3_000);
+        context.strike(FaultKind.CLOCK_SKEW).last().recover();
+        context.steady(3_000);
     }
 }

@@ -39,25 +39,26 @@ final class Continents {
     final List<SiteProcess> members;
     final List<SiteProcess> standbys;
     final Operator operator;
-    private final RunContext stage;
-    private final FaultTargets rig;
+    private final RunContext context;
+    private final FaultTargets targets;
 
     /** Applies the delay and loss, and warms up the sites. */
-    Continents(final RunContext stage) {
-        this.stage = stage;
-        rig = stage.rig();
-        operator = new Operator(stage);
-        members = rig.sites().stream().filter(site -> !SiteGroup.isStandby(site.name())).toList();
-        standbys = rig.sites().stream().filter(site -> SiteGroup.isStandby(site.name())).toList();
-        rig.links().impose(LinkFault.delayed(Duration.ofMillis(DELAY_MS), Duration.ZERO).and(LinkFault.lossy(LOSS_PPM)),
+    Continents(final RunContext context) {
+        this.context = context;
+        targets = context.targets();
+        operator = new Operator(context);
+        members = targets.sites().stream().filter(site -> !SiteGroup.isStandby(site.name())).toList();
+        standbys = targets.sites().stream().filter(site -> SiteGroup.isStandby(site.name())).toList();
+        targets.links().impose(
+            LinkFault.delayed(Duration.ofMillis(DELAY_MS), Duration.ZERO).and(LinkFault.lossy(LOSS_PPM)),
             Link.between(names(standbys), Stream.concat(names(members).stream(), Stream.of(ClientHost.NAME)).toList()));
-        rig.links().bypassSoundLinks();
-        stage.clients().flow(false);
-        stage.steady(1_000);
-        warmUp(BURSTS_A_SITE * rig.sites().size());
-        stage.clients().flow(true);
-        stage.steady(2_000);
-        stage.measured("answers a second at first", rate(2));
+        targets.links().bypassSoundLinks();
+        context.clients().flow(false);
+        context.steady(1_000);
+        warmUp(BURSTS_A_SITE * targets.sites().size());
+        context.clients().flow(true);
+        context.steady(2_000);
+        context.measured("answers a second at first", rate(2));
     }
 
     /** Waits for the JIT compilation that follows a role change, and returns the responses per second. */
@@ -68,28 +69,28 @@ final class Continents {
 
     /** Warms up with growing bursts, which leave the CPUs to the JIT compilers in between. */
     private void warmUp(final int bursts) {
-        for (int burst = 1; burst <= bursts && stage.clients().rate() >= HEAVY; burst++) {
+        for (int burst = 1; burst <= bursts && context.clients().rate() >= HEAVY; burst++) {
             final long flowMs = 20 + 600L * burst * burst / bursts / bursts;
-            stage.clients().flow(true);
-            stage.steady(flowMs);
+            context.clients().flow(true);
+            context.steady(flowMs);
             drain();
-            stage.steady(1_000 - flowMs);
+            context.steady(1_000 - flowMs);
         }
     }
 
     private void drain() {
-        stage.clients().flow(false);
-        stage.watch(() -> stage.clients().open() == 0, Operator.PATIENCE_MS);
+        context.clients().flow(false);
+        context.watch(() -> context.clients().open() == 0, Operator.PATIENCE_MS);
     }
 
     /** Measures responses per second, excluding any backlog from before the call. */
     long rate(final int seconds) {
         drain();
-        stage.clients().flow(true);
+        context.clients().flow(true);
         final long startNs = System.nanoTime();
-        final long before = stage.clients().answered();
-        stage.steady(TimeUnit.SECONDS.toMillis(seconds));
-        return Math.round((stage.clients().answered() - before) * 1e9 / (System.nanoTime() - startNs));
+        final long before = context.clients().answered();
+        context.steady(TimeUnit.SECONDS.toMillis(seconds));
+        return Math.round((context.clients().answered() - before) * 1e9 / (System.nanoTime() - startNs));
     }
 
     static List<String> names(final List<SiteProcess> sites) {
@@ -97,36 +98,37 @@ final class Continents {
     }
 
     ActiveLinkFault cut(final List<SiteProcess> some, final List<SiteProcess> others) {
-        return rig.links().partition(names(some), names(others));
+        return targets.links().partition(names(some), names(others));
     }
 
     /** Waits until the new generation has responded to every session, and returns the time since the request. */
     long answeredMs(final JsonObject report) {
         final long receivedNs = System.nanoTime()
             - Duration.between(Instant.parse(report.get("received").getAsString()), Instant.now()).toNanos();
-        stage.requireLive(stage.watch(() -> stage.clients().crossedNs().getMin() > receivedNs, RunContext.BOUND_MS),
+        context.requireLive(
+            context.watch(() -> context.clients().crossedNs().getMin() > receivedNs, RunContext.BOUND_MS),
             () -> "some sessions received no response from generation " + report.get("generation"));
-        return TimeUnit.NANOSECONDS.toMillis(stage.clients().crossedNs().getMax() - receivedNs);
+        return TimeUnit.NANOSECONDS.toMillis(context.clients().crossedNs().getMax() - receivedNs);
     }
 
     /** Checks the losses reported to clients against the promotion report, and returns the number of lost commands. */
     long lostAsReported(final JsonObject report) {
-        final List<Loss> losses = stage.clients().losses().stream()
+        final List<Loss> losses = context.clients().losses().stream()
             .filter(loss -> loss.lastSequence() == report.get("lastSequence").getAsLong()).toList();
         for (final Loss loss : losses) {
-            stage.check(Invariant.I1, PromotionLosses.explains(report, loss),
+            context.check(Invariant.I1, PromotionLosses.explains(report, loss),
                 () -> loss + " does not match the promotion report: " + report);
         }
         return losses.stream().mapToLong(Loss::commands).sum();
     }
 
     void reopenAtOnce() {
-        stage.clients().administer(new Reopen().step(InstrumentState.CONTINUOUS, 0));
+        context.clients().administer(new Reopen().step(InstrumentState.CONTINUOUS, 0));
     }
 
     /** Starts those that are down or superseded with {@code --seed-from}, and waits until all sites have caught up. */
     void bringBack(final SiteProcess peer) {
-        for (final SiteProcess site : rig.sites()) {
+        for (final SiteProcess site : targets.sites()) {
             if (!site.isAlive() || isSuperseded(site)) {
                 site.kill();
                 site.startFrom(peer.name());
@@ -136,17 +138,17 @@ final class Continents {
     }
 
     void awaitCaughtUp() {
-        await(() -> rig.sites().stream().allMatch(site -> site.state().caughtUp()), "some sites did not catch up");
+        await(() -> targets.sites().stream().allMatch(site -> site.state().caughtUp()), "some sites did not catch up");
     }
 
     /** Waits for sites to start, and pauses the flow if it leaves them too little CPU time. */
     void await(final BooleanSupplier condition, final String otherwise) {
-        if (!stage.watch(condition, RunContext.BOUND_MS)) {
-            stage.measured("the flow paused for sites to catch up", true);
-            stage.clients().flow(false);
-            stage.require(stage.watch(condition, 2 * Operator.PATIENCE_MS + stage.clients().sent() / FED_A_MS),
+        if (!context.watch(condition, RunContext.BOUND_MS)) {
+            context.measured("the flow paused for sites to catch up", true);
+            context.clients().flow(false);
+            context.require(context.watch(condition, 2 * Operator.PATIENCE_MS + context.clients().sent() / FED_A_MS),
                 otherwise);
-            stage.clients().flow(true);
+            context.clients().flow(true);
         }
     }
 

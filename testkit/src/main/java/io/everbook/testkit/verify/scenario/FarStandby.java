@@ -45,76 +45,76 @@ final class FarStandby implements RunScript {
     private static final int LEAST_FLOOD = 3 * FLOOD;
 
     private final Map<String, Long> rates = new LinkedHashMap<>();
-    private RunContext stage;
-    private FaultTargets rig;
+    private RunContext context;
+    private FaultTargets targets;
     private Continents world;
     private SiteProcess standby;
 
     @Override
     public void play(final RunContext on) {
-        stage = on;
-        rig = stage.rig();
-        world = new Continents(stage);
+        context = on;
+        targets = context.targets();
+        world = new Continents(context);
         standby = world.standbys.get(0);
         // This also warms up the measuring code.
-        lagOver(stage.clients().rate() >= Continents.HEAVY ? 30 : 5);
+        lagOver(context.clients().rate() >= Continents.HEAVY ? 30 : 5);
         measure("following");
         measureLag();
         harm();
-        rates.forEach((when, rate) -> stage.requireTiming(rate >= 0.98 * rates.get("without"),
+        rates.forEach((when, rate) -> context.requireTiming(rate >= 0.98 * rates.get("without"),
             "the members sent only " + rate + " responses/s in standby phase '" + when + "'"));
         loseTheSource();
     }
 
     private void measureLag() {
         final Histogram sharingUs = lagOver(PHASE_S).behindMemberUs;
-        stage.measured("lag ms on shared processors, p50 and p99", List.of(ms(sharingUs, 50), ms(sharingUs, 99)));
-        stage.measured("the standby goes first", rig.goFirst(standby));
+        context.measured("lag ms on shared processors, p50 and p99", List.of(ms(sharingUs, 50), ms(sharingUs, 99)));
+        context.measured("the standby goes first", targets.goFirst(standby));
         final JournalLag lag = lagOver(3 * PHASE_S);
-        stage.measured("from the leader's stamp ms, p50", ms(lag.behindStampUs, 50));
+        context.measured("from the leader's stamp ms, p50", ms(lag.behindStampUs, 50));
         world.operator.atMost("lag ms, p50", ms(lag.behindMemberUs, 50), Continents.DELAY_MS + 3);
         world.operator.atMost("lag ms, p99", ms(lag.behindMemberUs, 99), Continents.DELAY_MS + 50);
     }
 
     private void harm() {
-        rig.giveWay(standby);
-        rig.signal(standby, "STOP");
+        targets.giveWay(standby);
+        targets.signal(standby, "STOP");
         measure("stalled");
-        rig.signal(standby, "CONT");
-        final ActiveLinkFault loss = rig.links().impose(
+        targets.signal(standby, "CONT");
+        final ActiveLinkFault loss = targets.links().impose(
             LinkFault.lossy(330_000), Link.between(List.of(standby.name()), Continents.names(world.members)));
         measure("behind a lossy link");
         loss.close();
         flood();
-        rig.kill(standby);
+        targets.kill(standby);
         measure("without");
-        Workspace.remove(rig.workspace().site(standby.name()));
-        rig.start(standby);
+        Workspace.remove(targets.workspace().site(standby.name()));
+        targets.start(standby);
         measure("catching up");
         world.awaitCaughtUp();
     }
 
     /** The sender runs at idle priority, so the flood counts only if enough datagrams have arrived. */
     private void flood() {
-        stage.clients().flow(false);
+        context.clients().flow(false);
         final long before = arrived();
-        final Process stranger = rig.flood(standby, 10 * PHASE_S, FLOOD);
+        final Process attacker = targets.flood(standby, 10 * PHASE_S, FLOOD);
         try {
-            stage.require(stage.watch(() -> arrived() - before > 10 * FLOOD, Operator.PATIENCE_MS), "the flood did not"
-                + " reach the standby");
+            context.require(context.watch(() -> arrived() - before > 10 * FLOOD, Operator.PATIENCE_MS),
+                "the flood did not reach the standby");
             final long begun = arrived();
             measure("flooded");
             final long perSecond = (arrived() - begun) / PHASE_S;
-            stage.measured("datagrams a second of the flood", perSecond);
-            stage.requireTiming(perSecond >= LEAST_FLOOD,
+            context.measured("datagrams a second of the flood", perSecond);
+            context.requireTiming(perSecond >= LEAST_FLOOD,
                 "the flood reached " + perSecond + " datagrams/s; expected at least " + LEAST_FLOOD);
         } finally {
-            stranger.destroyForcibly();
+            attacker.destroyForcibly();
         }
     }
 
     private long arrived() {
-        return rig.links().counts().get(new Link(ClientHost.NAME, standby.name())).forwarded();
+        return targets.links().counts().get(new Link(ClientHost.NAME, standby.name())).forwarded();
     }
 
     private void loseTheSource() {
@@ -123,18 +123,18 @@ final class FarStandby implements RunScript {
         final SiteProcess source = world.members.get(Continents.names(world.members).indexOf(name));
         final SiteProcess other = world.members.get((source.member() + 1) % world.members.size());
         world.operator.atMost("longest lag ms when its source is killed", lag(other, () -> {
-            rig.kill(source);
-            stage.steady(3_000);
+            targets.kill(source);
+            context.steady(3_000);
         }).behindMemberUs.getMaxValue() / 1e3, 1_000);
-        rig.start(source);
+        targets.start(source);
         world.awaitCaughtUp();
     }
 
     private void measure(final String when) {
-        stage.clients().takeRoundTrips();
+        context.clients().takeRoundTrips();
         rates.put(when, world.rate(PHASE_S));
-        stage.measured(when, rates.get(when) + "/s, median round trip "
-            + stage.clients().takeRoundTrips().getValueAtPercentile(50) / 1_000 + " µs");
+        context.measured(when, rates.get(when) + "/s, median round trip "
+            + context.clients().takeRoundTrips().getValueAtPercentile(50) / 1_000 + " µs");
     }
 
     private static double ms(final Histogram us, final int percentile) {
@@ -142,11 +142,11 @@ final class FarStandby implements RunScript {
     }
 
     private JournalLag lagOver(final int seconds) {
-        return lag(rig.leader().orElseThrow(), () -> stage.steady(TimeUnit.SECONDS.toMillis(seconds)));
+        return lag(targets.leader().orElseThrow(), () -> context.steady(TimeUnit.SECONDS.toMillis(seconds)));
     }
 
     private JournalLag lag(final SiteProcess member, final Runnable meanwhile) {
         return new JournalLag()
-            .during(rig.workspace().journal(member.name()), rig.workspace().journal(standby.name()), meanwhile);
+            .during(targets.workspace().journal(member.name()), targets.workspace().journal(standby.name()), meanwhile);
     }
 }

@@ -24,16 +24,16 @@ final class FloodBySession implements RunScript {
     private static final long MAX_SILENCE_NS = 1_000_000_000;
 
     @Override
-    public void play(final RunContext stage) {
-        stage.steady(1_000);
-        stage.rig().snapshot();
+    public void play(final RunContext context) {
+        context.steady(1_000);
+        context.targets().snapshot();
         for (int flood = 0; flood < 6; flood++) {
-            final ActiveFault struck = stage.strike(FaultKind.FLOOD);
+            final ActiveFault struck = context.strike(FaultKind.FLOOD);
             struck.last().recover();
-            struck.record().measure(stage.clients().answerTimes());
-            stage.requireTiming(struck.record().gapNs() < MAX_SILENCE_NS,
+            struck.record().measure(context.clients().answerTimes());
+            context.requireTiming(struck.record().gapNs() < MAX_SILENCE_NS,
                 "no client received a response for " + struck.record().gapNs() / 1_000_000 + " ms during a flood");
-            stage.steady(500);
+            context.steady(500);
         }
     }
 }

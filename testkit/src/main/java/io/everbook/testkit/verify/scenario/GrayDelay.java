@@ -24,7 +24,7 @@ import io.everbook.testkit.verify.run.RunScript;
  */
 final class GrayDelay implements RunScript {
     @Override
-    public void play(final RunContext stage) {
-        GrayLeader.play(stage, FaultKind.LEADER_LATE);
+    public void play(final RunContext context) {
+        GrayLeader.play(context, FaultKind.LEADER_LATE);
     }
 }

@@ -14,15 +14,15 @@ final class GrayLeader {
     private GrayLeader() {
     }
 
-    static void play(final RunContext stage, final FaultKind kind) {
-        stage.rig().snapshot();
-        final Rates rates = new Rates(stage);
-        final ActiveFault struck = stage.strike(kind);
+    static void play(final RunContext context, final FaultKind kind) {
+        context.targets().snapshot();
+        final Rates rates = new Rates(context);
+        final ActiveFault struck = context.strike(kind);
         final double share = rates.during(() -> struck.last(LASTS_MS));
-        final String leader = stage.rig().leader().map(site -> site.name()).orElse("none");
+        final String leader = context.targets().leader().map(site -> site.name()).orElse("none");
         struck.recover();
-        stage.require(share > 0, "no response while the leader was slow");
-        stage.measured("leadership moved", !leader.equals(struck.target()));
-        stage.steady(SECOND_MS);
+        context.require(share > 0, "no response while the leader was slow");
+        context.measured("leadership moved", !leader.equals(struck.target()));
+        context.steady(SECOND_MS);
     }
 }

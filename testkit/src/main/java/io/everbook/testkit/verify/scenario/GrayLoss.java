@@ -24,7 +24,7 @@ import io.everbook.testkit.verify.run.RunScript;
  */
 final class GrayLoss implements RunScript {
     @Override
-    public void play(final RunContext stage) {
-        GrayLeader.play(stage, FaultKind.LEADER_LOSSY);
+    public void play(final RunContext context) {
+        GrayLeader.play(context, FaultKind.LEADER_LOSSY);
     }
 }

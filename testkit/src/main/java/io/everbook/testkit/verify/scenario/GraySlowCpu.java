@@ -24,7 +24,7 @@ import io.everbook.testkit.verify.run.RunScript;
  */
 final class GraySlowCpu implements RunScript {
     @Override
-    public void play(final RunContext stage) {
-        GrayLeader.play(stage, FaultKind.SLOW_PROCESSOR);
+    public void play(final RunContext context) {
+        GrayLeader.play(context, FaultKind.SLOW_PROCESSOR);
     }
 }

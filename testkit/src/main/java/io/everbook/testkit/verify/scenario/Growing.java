@@ -41,26 +41,26 @@ final class Growing implements RunScript {
     private static final String SECRET = "cluster.secret";
     private static final String ALSO = "cluster.secretAlso";
 
-    private RunContext stage;
+    private RunContext context;
     private Operator operator;
     private List<SiteProcess> first;
 
     @Override
     public void play(final RunContext on) {
-        stage = on;
-        operator = new Operator(stage);
-        first = stage.rig().sites().stream().filter(site -> !SiteGroup.isSpare(site.name())).toList();
-        stage.rig().links().bypassSoundLinks();
-        stage.passOn();
+        context = on;
+        operator = new Operator(context);
+        first = context.targets().sites().stream().filter(site -> !SiteGroup.isSpare(site.name())).toList();
+        context.targets().links().bypassSoundLinks();
+        context.passOn();
         operator.quietly("limits double", ROLLING_MS, this::doubleTheLimits);
         roll();
-        changeSites(stage.rig().sites().stream().filter(site -> SiteGroup.isSpare(site.name())).toList());
-        stage.check(Invariant.I1, stage.clients().losses().isEmpty(), () -> "lost: " + stage.clients().losses());
+        changeSites(context.targets().sites().stream().filter(site -> SiteGroup.isSpare(site.name())).toList());
+        context.check(Invariant.I1, context.clients().losses().isEmpty(), () -> "lost: " + context.clients().losses());
     }
 
     private void doubleTheLimits() {
         final EngineConfig began = config(first.get(0)).engine();
-        stage.clients().administer(new RaiseLimits().maxOrders(2 * began.maxOrders())
+        context.clients().administer(new RaiseLimits().maxOrders(2 * began.maxOrders())
             .maxParticipants(2 * began.maxParticipants()).maxSessions(2 * began.maxSessions())
             .maxConnections(2 * began.maxConnections()).maxInstruments(2 * began.maxInstruments())
             .maxAccounts(2 * began.maxAccounts()));
@@ -77,7 +77,7 @@ final class Growing implements RunScript {
 
     /** The spare machines get each new file too, as copies. */
     private void roll(final String what, final Consumer<Properties> change) {
-        stage.rig().sites().forEach(site -> operator.edit(site, change));
+        context.targets().sites().forEach(site -> operator.edit(site, change));
         operator.quietly(what, ROLLING_MS, () -> first.forEach(site -> {
             operator.check(site);
             operator.restart(site, first);
@@ -91,41 +91,41 @@ final class Growing implements RunScript {
         operator.quietly("five to three", MEMBERS_MS, () -> replace(List.of(spare.get(0), spare.get(1)), List.of()));
         final JsonObject status = operator.await(operator.type(spare.get(2), "status"));
         final int orders = 2 * config(first.get(0)).engine().maxOrders();
-        stage.require(status.get("ready").getAsBoolean() && status.getAsJsonArray("sites").asList().stream()
+        context.require(status.get("ready").getAsBoolean() && status.getAsJsonArray("sites").asList().stream()
             .map(site -> site.getAsJsonObject().getAsJsonObject("figures").get("limitOrders").getAsInt()).toList()
             .equals(List.of(orders, orders, orders)), "expected three ready sites with doubled limits, but the status"
                 + " is " + status);
     }
 
     private void replace(final List<SiteProcess> leaving, final List<SiteProcess> coming) {
-        coming.forEach(stage.rig()::start);
+        coming.forEach(context.targets()::start);
         operator.done(operator.type(first.get(2), Stream.concat(Stream.concat(Stream.of("replace"),
             leaving.stream().map(site -> "--site=" + site.name())),
             coming.stream().map(site -> "--with=" + site.name() + "@" + config(site).self().ingress()))
             .collect(Collectors.joining(" "))));
         for (final SiteProcess site : leaving) {
-            stage.require(
-                stage.watch(() -> Continents.isSuperseded(site), RunContext.BOUND_MS), site.name() + " did not become"
+            context.require(
+                context.watch(() -> Continents.isSuperseded(site), RunContext.BOUND_MS), site.name() + " did not become"
                     + " superseded");
             operator.stop(site);
-            stage.excuse(site.name());
+            context.excuse(site.name());
         }
     }
 
     private void move(final SiteProcess site) {
         final String before = config(site).self().render();
-        final String endpoint = stage.rig().address(site.name()) + ":" + OTHER_PORT;
+        final String endpoint = context.targets().address(site.name()) + ":" + OTHER_PORT;
         final CompletableFuture<JsonObject> command =
             operator.type(first.get(2), "replace --site=" + site.name() + " --with=" + site.name() + "@" + endpoint);
-        stage.watch(() -> site.state().role().equals("STANDBY") || command.isDone(), Operator.PATIENCE_MS);
+        context.watch(() -> site.state().role().equals("STANDBY") || command.isDone(), Operator.PATIENCE_MS);
         operator.stop(site);
         operator.edit(site, file -> file.put("cluster.members",
             file.getProperty("cluster.members").replace(before, site.name() + "=" + site.member() + "@" + endpoint)));
-        stage.rig().start(site);
+        context.targets().start(site);
         operator.done(command);
     }
 
     private SiteConfig config(final SiteProcess site) {
-        return SiteConfig.load(stage.rig().workspace().configuration(site.name()));
+        return SiteConfig.load(context.targets().workspace().configuration(site.name()));
     }
 }

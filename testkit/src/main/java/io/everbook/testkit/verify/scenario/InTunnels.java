@@ -32,35 +32,35 @@ final class InTunnels implements RunScript {
     private static final int KEYS = 3;
 
     @Override
-    public void play(final RunContext stage) {
-        stage.rig().snapshot();
-        flood(stage);
-        measure(stage, "without tunnels");
-        stage.rig().raiseTunnels();
-        measure(stage, "in tunnels");
-        final long epoch = stage.rig().epoch();
-        stage.strike(FaultKind.TUNNEL_CUT).last(CUT_MS).recover();
+    public void play(final RunContext context) {
+        context.targets().snapshot();
+        flood(context);
+        measure(context, "without tunnels");
+        context.targets().raiseTunnels();
+        measure(context, "in tunnels");
+        final long epoch = context.targets().epoch();
+        context.strike(FaultKind.TUNNEL_CUT).last(CUT_MS).recover();
         for (int i = 0; i < KEYS; i++) {
-            stage.strike(FaultKind.NEW_TUNNEL_KEY).last().recover();
+            context.strike(FaultKind.NEW_TUNNEL_KEY).last().recover();
         }
-        stage.measured("epochs begun", stage.rig().epoch() - epoch);
+        context.measured("epochs begun", context.targets().epoch() - epoch);
     }
 
-    private static void measure(final RunContext stage, final String where) {
-        stage.steady(CALM_MS / 2);
-        stage.clients().takeRoundTrips();
-        stage.steady(CALM_MS);
-        final Histogram calm = stage.clients().takeRoundTrips();
-        stage.measured("round trip us " + where, "p50 " + us(calm, 50) + ", p99 " + us(calm, 99));
-        stage.measured("most answers a second " + where, flood(stage));
+    private static void measure(final RunContext context, final String where) {
+        context.steady(CALM_MS / 2);
+        context.clients().takeRoundTrips();
+        context.steady(CALM_MS);
+        final Histogram calm = context.clients().takeRoundTrips();
+        context.measured("round trip us " + where, "p50 " + us(calm, 50) + ", p99 " + us(calm, 99));
+        context.measured("most answers a second " + where, flood(context));
     }
 
-    private static long flood(final RunContext stage) {
-        final long before = stage.clients().answered();
+    private static long flood(final RunContext context) {
+        final long before = context.clients().answered();
         final long startNs = System.nanoTime();
-        stage.clients().floodByAll(TimeUnit.MILLISECONDS.toNanos(FLOOD_MS));
-        stage.steady(FLOOD_MS);
-        return (stage.clients().answered() - before) * TimeUnit.SECONDS.toNanos(1) / (System.nanoTime() - startNs);
+        context.clients().floodByAll(TimeUnit.MILLISECONDS.toNanos(FLOOD_MS));
+        context.steady(FLOOD_MS);
+        return (context.clients().answered() - before) * TimeUnit.SECONDS.toNanos(1) / (System.nanoTime() - startNs);
     }
 
     private static long us(final Histogram times, final double percentile) {

@@ -16,7 +16,7 @@ import java.util.concurrent.locks.LockSupport;
  * timestamp. The second value includes the time to commit. All hosts share this machine's clock.
  */
 final class JournalLag {
-    private static final long LOOK_NS = TimeUnit.MICROSECONDS.toNanos(200);
+    private static final long POLL_INTERVAL_NS = TimeUnit.MICROSECONDS.toNanos(200);
 
     final Histogram behindMemberUs = new Histogram(3);
     final Histogram behindStampUs = new Histogram(3);
@@ -54,7 +54,7 @@ final class JournalLag {
                     behindStampUs.recordValue(sinceUs(record.timeNs()));
                 }
             }
-            LockSupport.parkNanos(LOOK_NS);
+            LockSupport.parkNanos(POLL_INTERVAL_NS);
         }
         committedNs.forEachLong(timeNs -> behindMemberUs.recordValue(sinceUs(timeNs)));
     }

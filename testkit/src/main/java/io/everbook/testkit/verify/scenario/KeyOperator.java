@@ -12,10 +12,10 @@ import io.everbook.testkit.verify.run.RunContext;
 final class KeyOperator {
     private static final int PARTICIPANT = 11;
 
-    private final RunContext stage;
+    private final RunContext context;
 
-    KeyOperator(final RunContext stage) {
-        this.stage = stage;
+    KeyOperator(final RunContext context) {
+        this.context = context;
     }
 
     /** Adds or changes a key, and gives its credentials. */
@@ -30,7 +30,7 @@ final class KeyOperator {
     }
 
     private void send(final Command<?> command) {
-        stage.clients().administer(command);
-        stage.look();
+        context.clients().administer(command);
+        context.poll();
     }
 }

@@ -29,34 +29,34 @@ final class KeysChanged implements RunScript {
     private static final long BETWEEN_MS = 10;
 
     @Override
-    public void play(final RunContext stage) {
-        final KeyOperator desk = new KeyOperator(stage);
-        final long epoch = stage.rig().epoch();
-        stage.clients().takeRoundTrips();
-        final Rates rates = new Rates(stage);
-        slowest(stage, "before");
+    public void play(final RunContext context) {
+        final KeyOperator keyOperator = new KeyOperator(context);
+        final long epoch = context.targets().epoch();
+        context.clients().takeRoundTrips();
+        final Rates rates = new Rates(context);
+        slowest(context, "before");
         rates.during(() -> {
-            each(stage, name -> desk.define(name, 0));
-            each(stage, name -> desk.define(name, 0));
-            each(stage, desk::revoke);
+            each(context, name -> keyOperator.define(name, 0));
+            each(context, name -> keyOperator.define(name, 0));
+            each(context, keyOperator::revoke);
         });
-        slowest(stage, "meanwhile");
-        stage.require(stage.rig().epoch() == epoch, "an election took place while keys were changed");
-        desk.define("kept", 0);
-        stage.rig().snapshot();
-        stage.watch(() -> stage.rig().snapshotsTaken() > 0, RunContext.BOUND_MS);
-        stage.strike(FaultKind.KILL_LEADER).last().recover();
+        slowest(context, "meanwhile");
+        context.require(context.targets().epoch() == epoch, "an election took place while keys were changed");
+        keyOperator.define("kept", 0);
+        context.targets().snapshot();
+        context.watch(() -> context.targets().snapshotsTaken() > 0, RunContext.BOUND_MS);
+        context.strike(FaultKind.KILL_LEADER).last().recover();
     }
 
-    private static void each(final RunContext stage, final Consumer<String> deed) {
+    private static void each(final RunContext context, final Consumer<String> deed) {
         for (int i = 0; i < KEYS; i++) {
             deed.accept("desk-" + i);
-            stage.steady(BETWEEN_MS);
+            context.steady(BETWEEN_MS);
         }
     }
 
-    private static void slowest(final RunContext stage, final String when) {
-        stage.measured("slowest round trip ms " + when,
-            TimeUnit.NANOSECONDS.toMillis(stage.clients().takeRoundTrips().getMaxValue()));
+    private static void slowest(final RunContext context, final String when) {
+        context.measured("slowest round trip ms " + when,
+            TimeUnit.NANOSECONDS.toMillis(context.clients().takeRoundTrips().getMaxValue()));
     }
 }

@@ -29,23 +29,23 @@ final class LostRoute implements RunScript {
     private static final int MAX_LINES = 20;
 
     @Override
-    public void play(final RunContext stage) {
-        stage.rig().snapshot();
-        final Rates rates = new Rates(stage);
-        final SiteProcess leader = stage.rig().leader().orElseThrow();
-        final long epoch = stage.rig().epoch();
-        final int lines = stage.logLength(leader);
-        final ActiveFault struck = stage.strike(FaultKind.LOST_ROUTE);
+    public void play(final RunContext context) {
+        context.targets().snapshot();
+        final Rates rates = new Rates(context);
+        final SiteProcess leader = context.targets().leader().orElseThrow();
+        final long epoch = context.targets().epoch();
+        final int lines = context.logLength(leader);
+        final ActiveFault struck = context.strike(FaultKind.LOST_ROUTE);
         final double share = rates.during(() -> struck.last(LASTS_MS));
-        final long epochs = stage.rig().epoch() - epoch;
-        final int written = stage.logLength(leader) - lines;
+        final long epochs = context.targets().epoch() - epoch;
+        final int written = context.logLength(leader) - lines;
         struck.recover();
-        stage.measured("epochs begun", epochs);
-        stage.measured("lines in the leader's log", written);
-        stage.requireTiming(share >= LEAST_RATE, "the rate fell to " + share + " of its previous value while one route"
-            + " was missing");
-        stage.require(epochs == 0, epochs + " elections while one route was missing; expected none");
-        stage.require(written < MAX_LINES, written + " lines in the leader's log while one route was missing; expected"
-            + " fewer than " + MAX_LINES);
+        context.measured("epochs begun", epochs);
+        context.measured("lines in the leader's log", written);
+        context.requireTiming(share >= LEAST_RATE,
+            "the rate fell to " + share + " of its previous value while one route was missing");
+        context.require(epochs == 0, epochs + " elections while one route was missing; expected none");
+        context.require(written < MAX_LINES,
+            written + " lines in the leader's log while one route was missing; expected fewer than " + MAX_LINES);
     }
 }

@@ -23,26 +23,26 @@ import java.util.List;
  */
 final class MoveAndBack implements RunScript {
     @Override
-    public void play(final RunContext stage) {
-        final Continents world = new Continents(stage);
-        stage.passOn();
-        move(stage, world, "away", world.standbys.subList(0, 1));
-        stage.measured("answers a second away", world.settle());
-        move(stage, world, "growing to three", world.standbys);
-        stage.measured("answers a second of three there", world.settle());
-        move(stage, world, "back", world.members);
-        stage.check(Invariant.I1, stage.clients().losses().isEmpty(), () -> "lost: " + stage.clients().losses());
+    public void play(final RunContext context) {
+        final Continents world = new Continents(context);
+        context.passOn();
+        move(context, world, "away", world.standbys.subList(0, 1));
+        context.measured("answers a second away", world.settle());
+        move(context, world, "growing to three", world.standbys);
+        context.measured("answers a second of three there", world.settle());
+        move(context, world, "back", world.members);
+        context.check(Invariant.I1, context.clients().losses().isEmpty(), () -> "lost: " + context.clients().losses());
     }
 
     private static void move(
-        final RunContext stage, final Continents world, final String how, final List<SiteProcess> to) {
+        final RunContext context, final Continents world, final String how, final List<SiteProcess> to) {
         final Operator operator = world.operator;
         operator.quietly(how, 2_000, () -> {
             world.answeredMs(operator.done(operator.type(
                 to.get(0), "promote --planned --reason=move --members=" + String.join(",", Continents.names(to)))));
-            stage.steady(2_000);
+            context.steady(2_000);
         });
-        stage.require(stage.rig().leader().filter(to::contains).isPresent(),
+        context.require(context.targets().leader().filter(to::contains).isPresent(),
             "none of " + Continents.names(to) + " leads");
     }
 }

@@ -30,38 +30,39 @@ final class NarrowPath implements RunScript {
     private static final String FIX = "set site.logMtu=1376";
 
     @Override
-    public void play(final RunContext stage) {
-        stage.rig().snapshot();
-        stage.rig().links().sends().dropAbove(PATH);
-        burst(stage);
-        restartLeader(stage, Mtu.MIN);
-        restartLeader(stage, Mtu.MAX);
-        final SiteProcess site = restartLeader(stage, Mtu.MAX);
+    public void play(final RunContext context) {
+        context.targets().snapshot();
+        context.targets().links().sends().dropAbove(PATH);
+        burst(context);
+        restartLeader(context, Mtu.MIN);
+        restartLeader(context, Mtu.MAX);
+        final SiteProcess site = restartLeader(context, Mtu.MAX);
 
-        final CompletableFuture<JsonObject> doctor = stage.rig().type(site, "doctor");
-        stage.watch(doctor::isDone, 2 * RunContext.BOUND_MS);
+        final CompletableFuture<JsonObject> doctor = context.targets().type(site, "doctor");
+        context.watch(doctor::isDone, 2 * RunContext.BOUND_MS);
         final String findings = String.valueOf(doctor.getNow(null));
-        stage.require(findings.contains(FIX) && !findings.contains("does not respond"),
+        context.require(findings.contains(FIX) && !findings.contains("does not respond"),
             "doctor reported " + findings + "; expected '" + FIX + "' and a response from every site");
-        stage.require(SiteLogs.lines(site.name(), stage.rig().workspace().logs()).toString().contains(FIX),
+        context.require(SiteLogs.lines(site.name(), context.targets().workspace().logs()).toString().contains(FIX),
             site.name() + " did not log '" + FIX + "'");
     }
 
     /** The files of all sites change, because the fault chooses which site restarts. */
-    private static SiteProcess restartLeader(final RunContext stage, final int mtu) {
-        stage.rig().sites().forEach(site -> stage.rig().edit(site, settings -> {
+    private static SiteProcess restartLeader(final RunContext context, final int mtu) {
+        context.targets().sites().forEach(site -> context.targets().edit(site, settings -> {
             settings.setProperty("site.logMtu", Integer.toString(mtu));
             settings.setProperty("site.clientMtu", Integer.toString(Math.min(mtu, Mtu.DEFAULT)));
         }));
-        final ActiveFault kill = stage.strike(FaultKind.KILL_LEADER);
+        final ActiveFault kill = context.strike(FaultKind.KILL_LEADER);
         kill.last().recover();
-        burst(stage);
-        return stage.rig().sites().stream().filter(site -> site.name().equals(kill.target())).findAny().orElseThrow();
+        burst(context);
+        return context.targets().sites().stream().filter(site -> site.name().equals(kill.target())).findAny()
+            .orElseThrow();
     }
 
-    private static void burst(final RunContext stage) {
-        stage.clients().floodByAll(TimeUnit.MILLISECONDS.toNanos(BURST_MS));
-        stage.steady(BURST_MS);
-        stage.resolve(RunContext.BOUND_MS);
+    private static void burst(final RunContext context) {
+        context.clients().floodByAll(TimeUnit.MILLISECONDS.toNanos(BURST_MS));
+        context.steady(BURST_MS);
+        context.resolve(RunContext.BOUND_MS);
     }
 }

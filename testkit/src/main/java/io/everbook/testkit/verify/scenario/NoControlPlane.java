@@ -24,17 +24,17 @@ import io.everbook.testkit.verify.run.RunScript;
  */
 final class NoControlPlane implements RunScript {
     @Override
-    public void play(final RunContext stage) {
-        stage.require(stage.rig().sites().stream().allMatch(site -> isAlone(site.pid())),
+    public void play(final RunContext context) {
+        context.require(context.targets().sites().stream().allMatch(site -> isAlone(site.pid())),
             "a site has a route out of the test network");
-        stage.steady(1_000);
-        stage.rig().snapshot();
+        context.steady(1_000);
+        context.targets().snapshot();
         for (final FaultKind kind : new FaultKind[]{
             FaultKind.KILL_LEADER, FaultKind.KILL_FOLLOWER, FaultKind.CLIENT_DISCONNECT}) {
-            final ActiveFault struck = stage.strike(kind);
-            stage.requireAnswers(kind.label());
+            final ActiveFault struck = context.strike(kind);
+            context.requireAnswers(kind.label());
             struck.last().recover();
-            stage.steady(1_000);
+            context.steady(1_000);
         }
     }
 

@@ -21,10 +21,10 @@ import io.everbook.testkit.verify.run.RunScript;
  */
 final class OldDisk implements RunScript {
     @Override
-    public void play(final RunContext stage) {
-        stage.steady(1_500);
-        stage.rig().snapshot();
-        stage.strike(FaultKind.OLD_DISK).last().recover();
-        stage.steady(1_000);
+    public void play(final RunContext context) {
+        context.steady(1_500);
+        context.targets().snapshot();
+        context.strike(FaultKind.OLD_DISK).last().recover();
+        context.steady(1_000);
     }
 }

@@ -20,21 +20,21 @@ import java.util.function.Consumer;
 final class Operator {
     static final long PATIENCE_MS = 45_000;
 
-    private final RunContext stage;
-    private final FaultTargets rig;
+    private final RunContext context;
+    private final FaultTargets targets;
 
-    Operator(final RunContext stage) {
-        this.stage = stage;
-        rig = stage.rig();
+    Operator(final RunContext context) {
+        this.context = context;
+        targets = context.targets();
     }
 
     /** Runs a launcher command with the site's configuration file. */
     CompletableFuture<JsonObject> type(final SiteProcess at, final String line) {
-        return rig.type(at, line);
+        return targets.type(at, line);
     }
 
     JsonObject await(final CompletableFuture<JsonObject> command) {
-        stage.watch(command::isDone, PATIENCE_MS);
+        context.watch(command::isDone, PATIENCE_MS);
         return command.join();
     }
 
@@ -46,9 +46,9 @@ final class Operator {
     /** Switches the leadership to a site unless it already leads. */
     void lead(final SiteProcess site) {
         if (!leads(site)) {
-            final JsonObject told = await(type(site, "switchover --to " + site.name()));
-            stage.require(
-                stage.watch(() -> leads(site), RunContext.BOUND_MS), site.name() + " did not take over: " + told);
+            final JsonObject result = await(type(site, "switchover --to " + site.name()));
+            context.require(
+                context.watch(() -> leads(site), RunContext.BOUND_MS), site.name() + " did not take over: " + result);
         }
     }
 
@@ -58,17 +58,17 @@ final class Operator {
             lead(members.get((members.indexOf(site) + members.size() - 1) % members.size()));
         }
         stop(site);
-        rig.start(site);
-        if (!stage.watch(() -> site.state().caughtUp(), PATIENCE_MS)) {
+        targets.start(site);
+        if (!context.watch(() -> site.state().caughtUp(), PATIENCE_MS)) {
             throw new EverbookException(site.name() + " did not catch up after its restart");
         }
     }
 
     void stop(final SiteProcess site) {
-        rig.mayEnd(site);
-        rig.signal(site, "TERM");
-        stage.require(
-            stage.watch(() -> !site.isAlive(), RunContext.BOUND_MS), site.name() + " did not shut down on request");
+        targets.mayEnd(site);
+        targets.signal(site, "TERM");
+        context.require(
+            context.watch(() -> !site.isAlive(), RunContext.BOUND_MS), site.name() + " did not shut down on request");
     }
 
     /** Aborts the scenario if {@code config check} reports the site's configuration as unsafe. */
@@ -77,33 +77,33 @@ final class Operator {
     }
 
     void edit(final SiteProcess site, final Consumer<Properties> change) {
-        rig.edit(site, change);
+        targets.edit(site, change);
     }
 
     /** Records a measurement and checks it against a limit. */
     void atMost(final String what, final double value, final double limit) {
-        stage.measured(what, value);
-        stage.requireTiming(value <= limit, what + ": " + value + " exceeds the limit of " + limit);
+        context.measured(what, value);
+        context.requireTiming(value <= limit, what + ": " + value + " exceeds the limit of " + limit);
     }
 
     /** Runs an action, waits one more second, and checks the longest outage in that period against a limit. */
     void quietly(final String what, final long limitMs, final Runnable deed) {
         final long startNs = System.nanoTime();
         deed.run();
-        stage.resolve(RunContext.BOUND_MS);
-        stage.steady(1_000);
-        atMost("silence ms, " + what, TimeUnit.NANOSECONDS.toMillis(stage.clients().silences().stream()
+        context.resolve(RunContext.BOUND_MS);
+        context.steady(1_000);
+        atMost("silence ms, " + what, TimeUnit.NANOSECONDS.toMillis(context.clients().outages().stream()
             .filter(silence -> silence.toNs() > startNs).mapToLong(TimeSpan::lengthNs).max().orElse(0)), limitMs);
     }
 
     boolean leads(final SiteProcess site) {
-        return rig.leader().filter(site::equals).isPresent();
+        return targets.leader().filter(site::equals).isPresent();
     }
 
-    private static JsonObject require(final JsonObject told, final String flag) {
-        if (!told.has(flag) || !told.get(flag).getAsBoolean()) {
-            throw new EverbookException("an operator command failed: " + told);
+    private static JsonObject require(final JsonObject result, final String flag) {
+        if (!result.has(flag) || !result.get(flag).getAsBoolean()) {
+            throw new EverbookException("an operator command failed: " + result);
         }
-        return told;
+        return result;
     }
 }

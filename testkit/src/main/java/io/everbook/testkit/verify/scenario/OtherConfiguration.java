@@ -22,12 +22,12 @@ import io.everbook.testkit.verify.run.RunScript;
  */
 final class OtherConfiguration implements RunScript {
     @Override
-    public void play(final RunContext stage) {
-        stage.steady(1_500);
-        stage.rig().snapshot();
+    public void play(final RunContext context) {
+        context.steady(1_500);
+        context.targets().snapshot();
         for (int time = 0; time < 2; time++) {
-            stage.strike(FaultKind.OTHER_CONFIGURATION).last().recover();
-            stage.steady(1_000);
+            context.strike(FaultKind.OTHER_CONFIGURATION).last().recover();
+            context.steady(1_000);
         }
     }
 }

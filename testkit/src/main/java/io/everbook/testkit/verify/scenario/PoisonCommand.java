@@ -29,15 +29,15 @@ import io.everbook.testkit.verify.run.RunScript;
  */
 final class PoisonCommand implements RunScript {
     @Override
-    public void play(final RunContext stage) {
-        stage.steady(1_500);
-        stage.rig().snapshot();
-        stage.steady(500);
-        final ActiveFault struck = stage.strike(FaultKind.POISON);
+    public void play(final RunContext context) {
+        context.steady(1_500);
+        context.targets().snapshot();
+        context.steady(500);
+        final ActiveFault struck = context.strike(FaultKind.POISON);
         struck.last().recover();
-        stage.requireAnswers("the quarantine");
-        struck.record().measure(stage.clients().answerTimes());
-        stage.measured("ms without an answer", struck.record().gapNs() / 1_000_000);
-        stage.steady(1_500);
+        context.requireAnswers("the quarantine");
+        struck.record().measure(context.clients().answerTimes());
+        context.measured("ms without an answer", struck.record().gapNs() / 1_000_000);
+        context.steady(1_500);
     }
 }

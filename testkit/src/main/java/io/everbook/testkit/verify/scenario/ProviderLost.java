@@ -31,17 +31,17 @@ final class ProviderLost implements RunScript {
     private static final long AWAY_MS = 3_000;
 
     @Override
-    public void play(final RunContext stage) {
-        stage.steady(2_000);
-        stage.rig().snapshot();
+    public void play(final RunContext context) {
+        context.steady(2_000);
+        context.targets().snapshot();
         for (final FaultKind kind : new FaultKind[]{
             FaultKind.KILL_LEADER, FaultKind.KILL_BEFORE_EGRESS, FaultKind.KILL_AFTER_APPEND, FaultKind.POWER_CUT,
             FaultKind.POWER_CUT}) {
-            final ActiveFault struck = stage.strike(kind);
-            stage.requireAnswers("the loss of " + struck.target());
+            final ActiveFault struck = context.strike(kind);
+            context.requireAnswers("the loss of " + struck.target());
             struck.last(AWAY_MS).recover();
-            stage.measured(kind.label() + " in flight", struck.record().inFlight());
-            stage.steady(1_000);
+            context.measured(kind.label() + " in flight", struck.record().inFlight());
+            context.steady(1_000);
         }
     }
 }

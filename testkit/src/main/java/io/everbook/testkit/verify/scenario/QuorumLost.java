@@ -34,38 +34,38 @@ final class QuorumLost implements RunScript {
     private static final long OPERATOR_MS = 3_000;
 
     @Override
-    public void play(final RunContext stage) {
-        final Continents world = new Continents(stage);
-        final SiteProcess heir = world.standbys.get(0);
-        final JsonObject early = world.operator.await(world.operator.type(heir, "promote --reason=rash"));
-        stage.check(Invariant.I6, String.valueOf(early.get("refused")).contains(" leads"),
+    public void play(final RunContext context) {
+        final Continents world = new Continents(context);
+        final SiteProcess designated = world.standbys.get(0);
+        final JsonObject early = world.operator.await(world.operator.type(designated, "promote --reason=rash"));
+        context.check(Invariant.I6, String.valueOf(early.get("refused")).contains(" leads"),
             () -> "promotion was not refused because of the running leader: " + early);
 
-        stage.passOn();
-        burn(stage, world);
-        stage.steady(OPERATOR_MS);
-        final JsonObject report = world.operator.done(world.operator.type(heir, "promote --reason=fire"));
+        context.passOn();
+        burn(context, world);
+        context.steady(OPERATOR_MS);
+        final JsonObject report = world.operator.done(world.operator.type(designated, "promote --reason=fire"));
         world.operator.atMost("leader after ms", report.get("leaderMs").getAsLong(), 1_000);
         world.operator.atMost("all sessions answered after ms", world.answeredMs(report), 2_000);
-        stage.measured("acknowledged, lost and told", world.lostAsReported(report));
+        context.measured("acknowledged, lost and told", world.lostAsReported(report));
 
         world.reopenAtOnce();
-        world.bringBack(heir);
+        world.bringBack(designated);
     }
 
-    private static void burn(final RunContext stage, final Continents world) {
-        final FaultTargets rig = stage.rig();
+    private static void burn(final RunContext context, final Continents world) {
+        final FaultTargets targets = context.targets();
         final List<SiteProcess> lost = world.members.stream()
             .sorted(Comparator.comparing(site -> !site.state().isLeader())).limit(2).toList();
-        final boolean isCut = stage.random().nextBoolean();
+        final boolean isCut = context.random().nextBoolean();
         final ActiveLinkFault cable =
-            world.cut(lost, rig.sites().stream().filter(site -> isCut && !lost.contains(site)).toList());
-        stage.steady(CUT_MS);
-        stage.measured("cable cut", isCut);
-        stage.measured("in flight", stage.clients().amid(8, () -> lost.forEach(rig::kill)));
+            world.cut(lost, targets.sites().stream().filter(site -> isCut && !lost.contains(site)).toList());
+        context.steady(CUT_MS);
+        context.measured("cable cut", isCut);
+        context.measured("in flight", context.clients().amid(8, () -> lost.forEach(targets::kill)));
         for (final SiteProcess site : lost) {
             site.kill();
-            Workspace.remove(rig.workspace().site(site.name()));
+            Workspace.remove(targets.workspace().site(site.name()));
         }
         cable.close();
     }

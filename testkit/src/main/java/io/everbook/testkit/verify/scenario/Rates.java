@@ -7,17 +7,17 @@ import io.everbook.testkit.verify.run.RunContext;
  */
 final class Rates {
     private static final long BEFORE_MS = 3_000;
-    private final RunContext stage;
+    private final RunContext context;
     private final double before;
 
     /**
      * Measures the rate before the fault.
      *
-     * @param stage the running test.
+     * @param context the running test.
      */
-    Rates(final RunContext stage) {
-        this.stage = stage;
-        this.before = measure("before", () -> stage.steady(BEFORE_MS));
+    Rates(final RunContext context) {
+        this.context = context;
+        this.before = measure("before", () -> context.steady(BEFORE_MS));
     }
 
     /**
@@ -32,10 +32,10 @@ final class Rates {
 
     private double measure(final String when, final Runnable time) {
         final long startNs = System.nanoTime();
-        final long start = stage.clients().answered();
+        final long start = context.clients().answered();
         time.run();
-        final double rate = (stage.clients().answered() - start) * 1e9 / (System.nanoTime() - startNs);
-        stage.measured("answers a second " + when, Math.round(rate));
+        final double rate = (context.clients().answered() - start) * 1e9 / (System.nanoTime() - startNs);
+        context.measured("answers a second " + when, Math.round(rate));
         return rate;
     }
 }

@@ -33,26 +33,26 @@ final class RollingUpgrade implements RunScript {
     private static final long SILENCE_MS = 400;
     private static final long REPORTS_MS = 3_000;
 
-    private RunContext stage;
+    private RunContext context;
     private Operator operator;
     private List<SiteProcess> sites;
 
     @Override
     public void play(final RunContext on) {
-        stage = on;
-        operator = new Operator(stage);
-        sites = stage.rig().sites().stream().sorted(Comparator.comparing(operator::leads)).toList();
-        stage.rig().links().bypassSoundLinks();
-        stage.passOn();
-        try (ClientProcess guest = stage.clients().guest(ReleasedBuild.clientJava())) {
+        context = on;
+        operator = new Operator(context);
+        sites = context.targets().sites().stream().sorted(Comparator.comparing(operator::leads)).toList();
+        context.targets().links().bypassSoundLinks();
+        context.passOn();
+        try (ClientProcess guest = context.clients().guest(ReleasedBuild.clientJava())) {
             roll("forth", true, true);
             roll("back", false, true);
             roll("forth for good", true, false);
             operator.quietly("the rules switched", SILENCE_MS, this::raiseLogicVersion);
             final ClientProcess.Result result = guest.end();
-            stage.measured("orders of a released client", result.accepted());
-            stage.check(Invariant.I1, result.isSound(), () -> "the released client: " + result);
-            stage.require(ReleasedBuild.is(result.library()), "expected the released client library, but the client"
+            context.measured("orders of a released client", result.accepted());
+            context.check(Invariant.I1, result.isSound(), () -> "the released client: " + result);
+            context.require(ReleasedBuild.is(result.library()), "expected the released client library, but the client"
                 + " process used " + result.library());
         }
     }
@@ -72,17 +72,17 @@ final class RollingUpgrade implements RunScript {
 
     /** Waits until the sites have reported their builds. A version that is already in force is acknowledged. */
     private void raiseLogicVersion() {
-        stage.steady(REPORTS_MS);
+        context.steady(REPORTS_MS);
         for (int version = 2; version <= MatchingEngine.LOGIC_VERSION; version++) {
-            stage.clients().administer(new ChangeLogicVersion().logicVersion(version));
-            stage.look();
+            context.clients().administer(new ChangeLogicVersion().logicVersion(version));
+            context.poll();
         }
     }
 
     private void leadInTurn() {
         for (final SiteProcess site : sites) {
             operator.lead(site);
-            stage.steady(1_000);
+            context.steady(1_000);
         }
     }
 }

@@ -24,29 +24,29 @@ import io.everbook.testkit.verify.run.RunScript;
  */
 final class SecondProviderLost implements RunScript {
     @Override
-    public void play(final RunContext stage) {
-        stage.steady(1_500);
-        stage.rig().snapshot();
-        after(stage);
-        stage.steady(1_500);
-        before(stage);
-        stage.steady(1_500);
+    public void play(final RunContext context) {
+        context.steady(1_500);
+        context.targets().snapshot();
+        after(context);
+        context.steady(1_500);
+        before(context);
+        context.steady(1_500);
     }
 
-    private static void after(final RunContext stage) {
+    private static void after(final RunContext context) {
         for (int loss = 0; loss < 2; loss++) {
-            final ActiveFault struck = stage.strike(FaultKind.KILL_LEADER);
-            stage.requireAnswers("the loss of " + struck.target());
+            final ActiveFault struck = context.strike(FaultKind.KILL_LEADER);
+            context.requireAnswers("the loss of " + struck.target());
             struck.last(1_000).recover();
         }
     }
 
-    private static void before(final RunContext stage) {
-        final ActiveFault first = stage.strike(FaultKind.KILL_LEADER);
-        stage.requireAnswers("the loss of " + first.target());
+    private static void before(final RunContext context) {
+        final ActiveFault first = context.strike(FaultKind.KILL_LEADER);
+        context.requireAnswers("the loss of " + first.target());
         first.lift();
-        final ActiveFault second = stage.strike(FaultKind.KILL_LEADER);
-        stage.require(!second.target().equals(first.target()), "the same site was lost twice");
+        final ActiveFault second = context.strike(FaultKind.KILL_LEADER);
+        context.require(!second.target().equals(first.target()), "the same site was lost twice");
         second.last(2_000).recover();
         first.recover();
     }

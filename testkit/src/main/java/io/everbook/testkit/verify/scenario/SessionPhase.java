@@ -23,14 +23,14 @@ import io.everbook.testkit.verify.run.RunScript;
  */
 final class SessionPhase implements RunScript {
     @Override
-    public void play(final RunContext stage) {
-        stage.steady(1_000);
-        stage.rig().snapshot();
+    public void play(final RunContext context) {
+        context.steady(1_000);
+        context.targets().snapshot();
         for (int loss = 0; loss < 8; loss++) {
-            final ActiveFault struck = stage.strike(FaultKind.KILL_LEADER);
-            stage.requireAnswers("the loss of " + struck.target());
+            final ActiveFault struck = context.strike(FaultKind.KILL_LEADER);
+            context.requireAnswers("the loss of " + struck.target());
             struck.last(300).recover();
-            stage.steady(stage.random().nextLong(700));
+            context.steady(context.random().nextLong(700));
         }
     }
 }

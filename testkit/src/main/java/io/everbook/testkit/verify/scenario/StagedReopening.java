@@ -60,39 +60,39 @@ final class StagedReopening implements RunScript, EventListener {
     private final Map<Integer, Long> sinceNs = new HashMap<>();
     private final Map<String, Long> seen = new TreeMap<>();
     private final RecordView record = new RecordView();
-    private RunContext stage;
+    private RunContext context;
 
     @Override
     public void play(final RunContext on) {
-        stage = on;
-        final Continents world = new Continents(stage);
-        stage.clients().administer(new SteerReopening().steering(Steering.OUTAGE));
-        stage.require(
+        context = on;
+        final Continents world = new Continents(context);
+        context.clients().administer(new SteerReopening().steering(Steering.OUTAGE));
+        context.require(
             String.valueOf(world.operator.await(world.operator.type(world.members.get(0), "status")).get("reopening"))
             .contains("OUTAGE"), "status does not show the outage");
-        stage.clients().administer(new Reopen().step(STEPS.get(1), STEP_NS, Market.participants(), 0)
+        context.clients().administer(new Reopen().step(STEPS.get(1), STEP_NS, Market.participants(), 0)
             .step(STEPS.get(2), STEP_NS).step(STEPS.get(3), STEP_NS, 0, 10_000).step(STEPS.get(4), 0));
-        stage.steady(TimeUnit.NANOSECONDS.toMillis(STEP_NS) * 3 / 2);
+        context.steady(TimeUnit.NANOSECONDS.toMillis(STEP_NS) * 3 / 2);
         final ActiveFault kill =
-            stage.strike(FaultKind.KILL_LEADER).last(TimeUnit.NANOSECONDS.toMillis(2 * STEP_NS)).lift();
+            context.strike(FaultKind.KILL_LEADER).last(TimeUnit.NANOSECONDS.toMillis(2 * STEP_NS)).lift();
         world.awaitCaughtUp();
         kill.recover();
-        judge(stage.rig().workspace().journal(world.standbys.get(0).name()));
+        checkJournal(context.targets().workspace().journal(world.standbys.get(0).name()));
     }
 
-    private void judge(final Path journal) {
+    private void checkJournal(final Path journal) {
         final EventDispatcher events = new EventDispatcher();
         try (JournalReader reader = JournalReader.open(journal)) {
             for (final long last = reader.lastSequence(); reader.nextSequence() <= last && reader.next(record);) {
                 events.dispatchAll(record.buffer(), record.eventsOffset(), record.eventsLength(), this);
             }
         }
-        stage.check(Invariant.I22, !taken.isEmpty() && taken.values().stream().allMatch(STEPS::equals),
+        context.check(Invariant.I22, !taken.isEmpty() && taken.values().stream().allMatch(STEPS::equals),
             () -> "the instruments went through " + taken);
-        stage.require(seen.keySet().containsAll(List.of("CANCEL_ONLY turned away", "POST_ONLY accepted",
+        context.require(seen.keySet().containsAll(List.of("CANCEL_ONLY turned away", "POST_ONLY accepted",
             "OPENING_AUCTION accepted", "OPENING_AUCTION indicated", "CONTINUOUS traded")),
             "the order flow did not exercise every stage; it covered only " + seen);
-        seen.forEach(stage::measured);
+        seen.forEach(context::measured);
     }
 
     @Override
@@ -145,7 +145,7 @@ final class StagedReopening implements RunScript, EventListener {
         if (taken.containsKey(instrument)) {
             final InstrumentState state = taken.get(instrument).get(taken.get(instrument).size() - 1);
             seen.merge(state + " " + what, 1L, Long::sum);
-            stage.check(Invariant.I22, rule.test(state),
+            context.check(Invariant.I22, rule.test(state),
                 () -> "sequence " + record.sequence() + ": instrument " + instrument + " in " + state + " " + what);
         }
     }

@@ -23,15 +23,15 @@ import io.everbook.testkit.verify.run.RunScript;
  */
 final class StaleSite implements RunScript {
     @Override
-    public void play(final RunContext stage) {
-        stage.steady(1_500);
-        stage.rig().snapshot();
+    public void play(final RunContext context) {
+        context.steady(1_500);
+        context.targets().snapshot();
         for (int time = 0; time < 2; time++) {
-            final ActiveFault struck = stage.strike(FaultKind.STALE_RESTART);
-            stage.requireOtherLeader(struck.target(), "it was cut off and killed");
-            stage.requireAnswers("the loss of " + struck.target());
+            final ActiveFault struck = context.strike(FaultKind.STALE_RESTART);
+            context.requireOtherLeader(struck.target(), "it was cut off and killed");
+            context.requireAnswers("the loss of " + struck.target());
             struck.last().recover();
-            stage.steady(1_000);
+            context.steady(1_000);
         }
     }
 }

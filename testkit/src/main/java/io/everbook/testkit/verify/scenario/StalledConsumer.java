@@ -24,17 +24,17 @@ final class StalledConsumer implements RunScript {
     private static final long MAX_SILENCE_NS = 1_000_000_000;
 
     @Override
-    public void play(final RunContext stage) {
-        stage.steady(1_000);
-        stage.rig().snapshot();
+    public void play(final RunContext context) {
+        context.steady(1_000);
+        context.targets().snapshot();
         for (int session = 0; session < 4; session++) {
-            final ActiveFault struck = stage.strike(FaultKind.SLOW_READER);
+            final ActiveFault struck = context.strike(FaultKind.SLOW_READER);
             struck.last(4_000).recover();
-            struck.record().measure(stage.clients().answerTimes());
-            stage.requireTiming(struck.record().gapNs() < MAX_SILENCE_NS,
+            struck.record().measure(context.clients().answerTimes());
+            context.requireTiming(struck.record().gapNs() < MAX_SILENCE_NS,
                 "no client received a response for " + struck.record().gapNs() / 1_000_000 + " ms while one session"
                 + " was not reading");
-            stage.steady(1_000);
+            context.steady(1_000);
         }
     }
 }

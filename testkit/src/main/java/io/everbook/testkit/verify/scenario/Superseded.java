@@ -44,21 +44,21 @@ final class Superseded implements RunScript {
     private static final long UNHEARD_MS = 400;
     private static final long WATCH_MS = 12_000;
 
-    private RunContext stage;
-    private FaultTargets rig;
+    private RunContext context;
+    private FaultTargets targets;
     private Continents world;
 
     @Override
     public void play(final RunContext on) {
-        stage = on;
-        rig = stage.rig();
-        world = new Continents(stage);
+        context = on;
+        targets = context.targets();
+        world = new Continents(context);
         final SiteProcess first = world.standbys.get(0);
         final SiteProcess second = world.standbys.get(1);
-        stage.passOn();
+        context.passOn();
         final ActiveLinkFault ocean = world.cut(world.members, world.standbys);
-        stage.steady(UNHEARD_MS);
-        world.members.forEach(rig::kill);
+        context.steady(UNHEARD_MS);
+        world.members.forEach(targets::kill);
 
         final JsonObject report = promoteBoth(first, second);
         returnOfTheOld(ocean);
@@ -68,34 +68,34 @@ final class Superseded implements RunScript {
     }
 
     private JsonObject promoteBoth(final SiteProcess heir, final SiteProcess rival) {
-        stage.steady(1_000);
+        context.steady(1_000);
         final ActiveLinkFault split = world.cut(List.of(heir), List.of(rival));
         final CompletableFuture<JsonObject> other = world.operator.type(rival, "promote --reason=split");
         final JsonObject report =
             world.operator.done(world.operator.type(heir, "promote --reason=split --keep-trading"));
-        stage.check(Invariant.I6,
+        context.check(Invariant.I6,
             String.valueOf(world.operator.await(other).get("refused")).contains("holds the promotion right"),
             () -> "the standby without the promotion right did not refuse for that reason: " + other.join());
         world.answeredMs(report);
-        stage.measured("acknowledged, lost and told", world.lostAsReported(report));
+        context.measured("acknowledged, lost and told", world.lostAsReported(report));
         split.close();
         return report;
     }
 
     private void returnOfTheOld(final ActiveLinkFault ocean) {
-        try (ExchangeClient client = stage.clients().oldClient()) {
-            world.members.forEach(rig::start);
-            stage.watch(noneLeads(client, () -> false), WATCH_MS);
-            stage.require(world.operator.await(world.operator.type(world.members.get(0), "status --timeout=1000"))
+        try (ExchangeClient client = context.clients().oldClient()) {
+            world.members.forEach(targets::start);
+            context.watch(noneLeads(client, () -> false), WATCH_MS);
+            context.require(world.operator.await(world.operator.type(world.members.get(0), "status --timeout=1000"))
                 .toString()
                 .contains("OUTAGE"), "the members do not report that they are waiting for the standbys");
             ocean.close();
             world.await(noneLeads(client, () -> world.members.stream().allMatch(Continents::isSuperseded)),
                 "the old members do not report that they are superseded");
             final ActiveLinkFault again = world.cut(world.members, world.standbys);
-            world.members.forEach(rig::kill);
+            world.members.forEach(targets::kill);
             for (final SiteProcess member : world.members) {
-                rig.start(member);
+                targets.start(member);
                 world.await(noneLeads(client, () -> Continents.isSuperseded(member)),
                     member.name() + " no longer reports that it is superseded");
             }
@@ -109,7 +109,7 @@ final class Superseded implements RunScript {
             client.poll();
             final boolean isOne = client.state() != ClientState.LOGGED_ON
                 && world.members.stream().noneMatch(site -> site.isAlive() && site.state().isLeader());
-            stage.check(Invariant.I6, isOne, () -> "an old member leads although the standby was promoted");
+            context.check(Invariant.I6, isOne, () -> "an old member leads although the standby was promoted");
             if (!isOne) {
                 throw new EverbookException("split brain: two generations are serving clients");
             }
@@ -118,32 +118,32 @@ final class Superseded implements RunScript {
     }
 
     private void requireEvidence(final SiteProcess site, final SiteProcess promoted, final JsonObject report) {
-        final Path kept = rig.workspace().site(site.name()).resolve("evidence-" + report.get("generation"));
+        final Path kept = targets.workspace().site(site.name()).resolve("evidence-" + report.get("generation"));
         try (JournalReader old = JournalReader.open(kept.resolve("journal"));
-            JournalReader now = JournalReader.open(rig.workspace().journal(promoted.name()))) {
-            stage.require(JournalChains.firstDifference(old, now) == report.get("lastSequence").getAsLong() + 1,
+            JournalReader now = JournalReader.open(targets.workspace().journal(promoted.name()))) {
+            context.require(JournalChains.firstDifference(old, now) == report.get("lastSequence").getAsLong() + 1,
                 kept + " does not diverge from the current journal at the sequence in the promotion report");
         }
     }
 
     /** Delays the designated standby's traffic by two seconds until it has received the promotion request. */
     private void promoteThePoorer(final SiteProcess leader, final SiteProcess heir) {
-        final ActiveLinkFault slow = rig.links().impose(LinkFault.delayed(Duration.ofSeconds(2), Duration.ZERO),
+        final ActiveLinkFault slow = targets.links().impose(LinkFault.delayed(Duration.ofSeconds(2), Duration.ZERO),
             world.members.stream().map(site -> new Link(heir.name(), site.name())).toList());
-        stage.steady(5_000);
+        context.steady(5_000);
         final ActiveLinkFault cable = world.cut(List.of(leader), List.of(heir));
-        stage.steady(UNHEARD_MS);
-        rig.kill(leader);
+        context.steady(UNHEARD_MS);
+        targets.kill(leader);
         final CompletableFuture<JsonObject> command =
             world.operator.type(heir, "promote --reason=again --keep-trading");
-        stage.steady(UNHEARD_MS);
+        context.steady(UNHEARD_MS);
         final long most = world.members.stream().mapToLong(site -> site.state().sequence()).max().orElseThrow();
-        stage.measured("records that the second heir lacked", most - heir.state().sequence());
-        stage.watch(command::isDone, 3_000);
+        context.measured("records that the second heir lacked", most - heir.state().sequence());
+        context.watch(command::isDone, 3_000);
         slow.close();
         cable.close();
         final JsonObject report = world.operator.done(command);
-        stage.check(Invariant.I1, report.get("lastSequence").getAsLong() >= most,
+        context.check(Invariant.I1, report.get("lastSequence").getAsLong() >= most,
             () -> "promoted at sequence " + report.get("lastSequence") + ", though another standby held " + most);
         world.answeredMs(report);
         world.lostAsReported(report);

@@ -47,56 +47,58 @@ final class UnauthenticatedTraffic implements RunScript {
     private volatile boolean hasBegun;
 
     @Override
-    public void play(final RunContext stage) {
-        stage.rig().snapshot();
-        final List<String> arguments = makeKeys(stage);
-        stage.rig().raiseTunnels();
-        stage.rig().raiseFirewalls();
-        stage.steady(EXPIRES_MS);
-        final Rates rates = new Rates(stage);
-        try (ChildProcess stranger = stage.rig().startStranger(arguments, this::onLine)) {
-            stage.watch(() -> hasBegun || !stranger.isAlive(), PATIENCE_MS);
-            rates.during(() -> stage.steady(BEFORE_KILL_MS));
-            final ActiveFault kill = stage.strike(FaultKind.KILL_LEADER).last();
-            stage.require(stranger.isAlive(), "the unauthenticated sender exited before the failover");
+    public void play(final RunContext context) {
+        context.targets().snapshot();
+        final List<String> arguments = makeKeys(context);
+        context.targets().raiseTunnels();
+        context.targets().raiseFirewalls();
+        context.steady(EXPIRES_MS);
+        final Rates rates = new Rates(context);
+        try (ChildProcess stranger = context.targets().startAttacker(arguments, this::onLine)) {
+            context.watch(() -> hasBegun || !stranger.isAlive(), PATIENCE_MS);
+            rates.during(() -> context.steady(BEFORE_KILL_MS));
+            final ActiveFault kill = context.strike(FaultKind.KILL_LEADER).last();
+            context.require(stranger.isAlive(), "the unauthenticated sender exited before the failover");
             kill.recover();
-            stage.watch(() -> !stranger.isAlive(), PATIENCE_MS);
-            stage.watch(() -> counts.containsKey("secrets heard"), RunContext.BOUND_MS);
+            context.watch(() -> !stranger.isAlive(), PATIENCE_MS);
+            context.watch(() -> counts.containsKey("secrets heard"), RunContext.BOUND_MS);
         }
-        judge(stage);
-        stage.clients().flow(false);
-        stage.rig().sites().forEach(site -> requireMarketData(stage, site));
+        check(context);
+        context.clients().flow(false);
+        context.targets().sites().forEach(site -> requireMarketData(context, site));
     }
 
-    private static void requireMarketData(final RunContext stage, final SiteProcess site) {
-        final FaultTargets rig = stage.rig();
-        final CompletableFuture<JsonObject> told = rig.everbook(ClientHost.NAME, List.of("market-data", "--seconds=4",
-            "--config=" + rig.workspace().configuration(site.name()), "--address=" + rig.address(ClientHost.NAME)));
-        stage.watch(told::isDone, PATIENCE_MS);
-        stage.require(String.valueOf(told.join().get("inStep")).equals("true"),
-            "the market data feed of " + site.name() + " is unusable after the flood: " + told.join().get("state"));
+    private static void requireMarketData(final RunContext context, final SiteProcess site) {
+        final FaultTargets targets = context.targets();
+        final CompletableFuture<JsonObject> result = targets.everbook(ClientHost.NAME, List.of(
+            "market-data", "--seconds=4", "--config=" + targets.workspace().configuration(site.name()),
+            "--address=" + targets.address(ClientHost.NAME)));
+        context.watch(result::isDone, PATIENCE_MS);
+        context.require(String.valueOf(result.join().get("inStep")).equals("true"),
+            "the market data feed of " + site.name() + " is unusable after the flood: " + result.join().get("state"));
     }
 
-    private static List<String> makeKeys(final RunContext stage) {
-        final KeyOperator desk = new KeyOperator(stage);
-        final String revoked = desk.define("revoked", 0);
-        desk.revoke("revoked");
-        return List.of(Long.toString(stage.random().nextLong()), revoked,
-            desk.define("expired", TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis() + EXPIRES_MS)),
-            desk.define("good", 0));
+    private static List<String> makeKeys(final RunContext context) {
+        final KeyOperator keyOperator = new KeyOperator(context);
+        final String revoked = keyOperator.define("revoked", 0);
+        keyOperator.revoke("revoked");
+        return List.of(Long.toString(context.random().nextLong()), revoked,
+            keyOperator.define("expired", TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis() + EXPIRES_MS)),
+            keyOperator.define("good", 0));
     }
 
-    private void judge(final RunContext stage) {
-        counts.forEach(stage::measured);
-        stage.require(counts.containsKey("good logons let in"), "the valid logon that was to be captured was not"
+    private void check(final RunContext context) {
+        counts.forEach(context::measured);
+        context.require(counts.containsKey("good logons let in"), "the valid logon that was to be captured was not"
             + " accepted");
-        stage.require(counts.getOrDefault("secrets heard", 0L) == 0, "a logon message contains the secret");
+        context.require(counts.getOrDefault("secrets heard", 0L) == 0, "a logon message contains the secret");
         for (final String kind : List.of("revoked", "expired", "replayed")) {
-            stage.require(!counts.containsKey(kind + " logons let in"), kind + " logons were accepted");
-            stage.require(counts.containsKey(kind + " logons refused"), "no " + kind + " logon was refused");
+            context.require(!counts.containsKey(kind + " logons let in"), kind + " logons were accepted");
+            context.require(counts.containsKey(kind + " logons refused"), "no " + kind + " logon was refused");
         }
-        stage.require(
-            stage.rig().epoch() < UnauthenticatedSender.TERM, "the sites took the term of a forged request for votes");
+        context.require(
+            context.targets().epoch() < UnauthenticatedSender.TERM,
+            "the sites took the term of a forged request for votes");
     }
 
     private void onLine(final String line) {

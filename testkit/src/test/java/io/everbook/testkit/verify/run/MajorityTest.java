@@ -23,6 +23,6 @@ class MajorityTest {
     }
 
     private void look(final long nowNs, final int healthy) {
-        majority.look(nowNs, healthy, 3);
+        majority.sample(nowNs, healthy, 3);
     }
 }

@@ -10,10 +10,10 @@ class OutageBoundsTest {
 
     @Test
     void shouldTellTheLongestThatWasInForce() {
-        promised.look(0, 350);
-        promised.look(10, 1_355);
-        promised.look(15, 1_355);
-        promised.look(20, 700);
+        promised.sample(0, 350);
+        promised.sample(10, 1_355);
+        promised.sample(15, 1_355);
+        promised.sample(20, 700);
 
         assertThat(promised.longestMs(new TimeSpan(1, 9))).isEqualTo(350);
         assertThat(promised.longestMs(new TimeSpan(5, 12))).isEqualTo(1_355);

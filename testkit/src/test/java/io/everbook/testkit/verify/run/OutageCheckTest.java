@@ -62,8 +62,8 @@ class OutageCheckTest {
         final long fromNs = startNs + 1_000 * MS;
         final TimeSpan silence = new TimeSpan(fromNs, fromNs + silenceMs * MS);
         final OutageBounds promised = new OutageBounds();
-        promised.look(startNs, promisedMs);
-        promised.look(silence.toNs(), 0);
+        promised.sample(startNs, promisedMs);
+        promised.sample(silence.toNs(), 0);
         final OutageCheck check = new OutageCheck(
             List.of(silence), majority, promised, part -> part.lengthNs() - standstillMs * MS);
         check.check(List.of(
@@ -72,8 +72,8 @@ class OutageCheckTest {
     }
 
     private void majorityUntil(final long ms) {
-        majority.look(startNs, 3, 3);
-        majority.look(startNs + ms * MS, 2, 3);
-        majority.look(startNs + ms * MS + 1, 1, 3);
+        majority.sample(startNs, 3, 3);
+        majority.sample(startNs + ms * MS, 2, 3);
+        majority.sample(startNs + ms * MS + 1, 1, 3);
     }
 }
