@@ -92,6 +92,7 @@
     <jmh.version>1.37</jmh.version>
     <checkstyle.version>12.3.1</checkstyle.version>
     <pitest.version>1.30.2</pitest.version>
+    <pitest-junit5.version>1.2.3</pitest-junit5.version>
 
     <!-- The JDK packages that Agrona and Chronicle access at run time. The test flags and the jar's manifest are
          generated from these lists. Tests compare the start-up check and the manual with them. -->
@@ -375,9 +376,33 @@
           <groupId>org.pitest</groupId>
           <artifactId>pitest-maven</artifactId>
           <version>${pitest.version}</version>
+          <dependencies>
+            <dependency>
+              <groupId>org.pitest</groupId>
+              <artifactId>pitest-junit5-plugin</artifactId>
+              <version>${pitest-junit5.version}</version>
+            </dependency>
+          </dependencies>
+          <!-- `.ci/nightly mutation` runs the executions `engine` (matching-engine) and `failover` (testkit). -->
           <configuration>
-            <!-- Mutation testing is enabled and configured in the engine's pom. -->
             <skip>true</skip>
+            <jvmArgs>
+              <value>-XX:+UseSerialGC</value>
+              <value>-XX:TieredStopAtLevel=1</value>
+              <value>-Deverbook.root=${maven.multiModuleProjectDirectory}</value>
+              <!-- PIT starts JUnit for each test, and each start would leave a thread of SystemTagGuard behind. -->
+              <value>-Djunit.jupiter.extensions.autodetection.enabled=false</value>
+              <!-- Each start would also warn that several modules have a junit-platform.properties. -->
+              <value>-Djava.util.logging.config.file=/dev/null</value>
+              <value>-Deverbook.commands=400</value>
+              <value>-Deverbook.unshrunk=true</value>
+              <value>--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED</value>
+            </jvmArgs>
+            <!-- Without a group of its own, PIT takes Surefire's tag expression, which it cannot parse. -->
+            <excludedGroups>system</excludedGroups>
+            <threads>2</threads>
+            <outputFormats>XML</outputFormats>
+            <timestampedReports>false</timestampedReports>
           </configuration>
         </plugin>
         <plugin>

@@ -16,7 +16,6 @@
     <unpublished>false</unpublished>
     <relocation.phase>install</relocation.phase>
     <argLine>${jvm.engine.tests}</argLine>
-    <pitest-junit5.version>1.2.3</pitest-junit5.version>
   </properties>
 
   <dependencies>
@@ -137,62 +136,48 @@
           <runOrder>reversealphabetical</runOrder>
         </configuration>
       </plugin>
-      <!-- mvn -Pfull -pl matching-engine -am test-compile org.pitest:pitest-maven:mutationCoverage -DoutputFormats=XML
-           mvn -pl matching-engine -am test -Dtest=SurvivorsTest -Dsurefire.failIfNoSpecifiedTests=false
-             -Deverbook.mutants=$PWD/matching-engine/target/pit-reports/mutations.xml -->
       <plugin>
         <groupId>org.pitest</groupId>
         <artifactId>pitest-maven</artifactId>
-        <dependencies>
-          <dependency>
-            <groupId>org.pitest</groupId>
-            <artifactId>pitest-junit5-plugin</artifactId>
-            <version>${pitest-junit5.version}</version>
-          </dependency>
-        </dependencies>
-        <configuration>
-          <skip>false</skip>
-          <targetClasses>
-            <param>io.everbook.engine.book.*</param>
-            <param>io.everbook.engine.match.*</param>
-            <param>io.everbook.engine.risk.*</param>
-            <param>io.everbook.engine.phase.Auctions</param>
-            <param>io.everbook.engine.trade.StateTransitions</param>
-            <param>io.everbook.engine.trade.ReduceOnlyOrders</param>
-            <param>io.everbook.engine.trade.ClientIds</param>
-            <param>io.everbook.engine.order.Peg*</param>
-            <param>io.everbook.engine.order.OrderReplace</param>
-            <param>io.everbook.engine.admin.AssetUnits*</param>
-            <param>io.everbook.engine.session.ClientIdWindow</param>
-          </targetClasses>
-          <targetTests>
-            <param>io.everbook.engine.*Test</param>
-          </targetTests>
-          <excludedTestClasses>
-            <param>io.everbook.engine.rules.reference.*</param>
-            <param>io.everbook.engine.rules.RuleTest</param>
-            <param>io.everbook.engine.rules.InjectedBugsTest</param>
-            <param>io.everbook.engine.reference.ReplicaTest</param>
-            <param>io.everbook.engine.reference.ShrinkerTest</param>
-            <param>io.everbook.engine.reference.LedgerTest</param>
-            <param>io.everbook.engine.fuzz.*</param>
-            <param>io.everbook.engine.EngineArchitectureTest</param>
-            <param>io.everbook.engine.RightsTest</param>
-            <param>io.everbook.engine.*AllocationTest</param>
-            <param>io.everbook.engine.MalformedCommandTest</param>
-            <param>io.everbook.engine.ChangedBytesTest</param>
-            <param>io.everbook.engine.SnapshotDamageTest</param>
-          </excludedTestClasses>
-          <jvmArgs>
-            <value>-XX:+UseSerialGC</value>
-            <value>-XX:TieredStopAtLevel=1</value>
-            <value>-Deverbook.commands=400</value>
-            <value>-Deverbook.unshrunk=true</value>
-            <value>--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED</value>
-          </jvmArgs>
-          <threads>2</threads>
-          <timestampedReports>false</timestampedReports>
-        </configuration>
+        <executions>
+          <execution>
+            <id>engine</id>
+            <configuration>
+              <skip>false</skip>
+              <targetClasses>
+                <param>io.everbook.engine.book.*</param>
+                <param>io.everbook.engine.match.*</param>
+                <param>io.everbook.engine.risk.*</param>
+                <param>io.everbook.engine.phase.Auctions</param>
+                <param>io.everbook.engine.trade.StateTransitions</param>
+                <param>io.everbook.engine.trade.ReduceOnlyOrders</param>
+                <param>io.everbook.engine.trade.ClientIds</param>
+                <param>io.everbook.engine.order.Peg*</param>
+                <param>io.everbook.engine.order.OrderReplace</param>
+                <param>io.everbook.engine.admin.AssetUnits*</param>
+                <param>io.everbook.engine.session.ClientIdWindow</param>
+              </targetClasses>
+              <targetTests>
+                <param>io.everbook.engine.*Test</param>
+              </targetTests>
+              <excludedTestClasses>
+                <param>io.everbook.engine.rules.reference.*</param>
+                <param>io.everbook.engine.rules.RuleTest</param>
+                <param>io.everbook.engine.rules.InjectedBugsTest</param>
+                <param>io.everbook.engine.reference.ReplicaTest</param>
+                <param>io.everbook.engine.reference.ShrinkerTest</param>
+                <param>io.everbook.engine.reference.LedgerTest</param>
+                <param>io.everbook.engine.fuzz.*</param>
+                <param>io.everbook.engine.EngineArchitectureTest</param>
+                <param>io.everbook.engine.RightsTest</param>
+                <param>io.everbook.engine.*AllocationTest</param>
+                <param>io.everbook.engine.MalformedCommandTest</param>
+                <param>io.everbook.engine.ChangedBytesTest</param>
+                <param>io.everbook.engine.SnapshotDamageTest</param>
+              </excludedTestClasses>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>

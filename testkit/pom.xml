@@ -315,6 +315,47 @@
           </execution>
         </executions>
       </plugin>
+      <!-- Mutates the code that a failover relies on. It runs here, because the simulator is among its tests. -->
+      <plugin>
+        <groupId>org.pitest</groupId>
+        <artifactId>pitest-maven</artifactId>
+        <executions>
+          <execution>
+            <id>failover</id>
+            <configuration>
+              <skip>false</skip>
+              <crossModule>true</crossModule>
+              <targetClasses>
+                <param>io.everbook.site.protocol.*</param>
+                <param>io.everbook.engine.custody.SafeMark</param>
+                <param>io.everbook.api.wallet.WalletDriver*</param>
+                <param>io.everbook.api.wallet.DepositIntake</param>
+                <param>io.everbook.api.wallet.OpenWithdrawals*</param>
+                <param>io.everbook.api.wallet.Outbox*</param>
+                <param>io.everbook.api.wallet.LogWriter</param>
+                <param>io.everbook.api.wallet.Retry</param>
+                <param>io.everbook.api.wallet.EntryCommands</param>
+              </targetClasses>
+              <additionalClasspathElements>
+                <element>${project.basedir}/../matching-engine/target/test-classes</element>
+                <element>${project.basedir}/../replication/site/target/test-classes</element>
+              </additionalClasspathElements>
+              <targetTests>
+                <param>io.everbook.site.protocol.*Test</param>
+                <param>io.everbook.engine.Wallet*Test</param>
+                <param>io.everbook.engine.*SafeMark*Test</param>
+                <param>io.everbook.testkit.verify.simulation.*Test</param>
+              </targetTests>
+              <!-- These tests expect a violation, so a mutant that hides it would count as killed. -->
+              <excludedTestClasses>
+                <param>io.everbook.testkit.verify.simulation.InjectedBug*</param>
+              </excludedTestClasses>
+              <!-- A timeout counts as a kill, so a busy machine must not cause one. -->
+              <timeoutConstant>20000</timeoutConstant>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
     </plugins>
   </build>
 </project>

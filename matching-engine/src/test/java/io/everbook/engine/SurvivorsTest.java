@@ -7,31 +7,30 @@ import org.w3c.dom.NodeList;
 
 import javax.xml.parsers.DocumentBuilderFactory;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Every mutant that survived PIT is explained in {@code surviving-mutants.txt}. Runs on a report: {@code
- * -Deverbook.mutants=FILE}, the {@code mutations.xml} that PIT wrote.
+ * Every mutant that survived PIT in a module is explained in that module's {@code surviving-mutants.txt}. The property
+ * {@code everbook.mutated} names the module's directory.
  */
-@EnabledIfSystemProperty(named = "everbook.mutants", matches = ".+")
+@EnabledIfSystemProperty(named = "everbook.mutated", matches = ".+")
 class SurvivorsTest {
-    private static final String EXPLANATIONS = "/surviving-mutants.txt";
     private static final Set<String> SURVIVED = Set.of("SURVIVED", "NO_COVERAGE");
+
+    private final Path module = Path.of(System.getProperty("everbook.mutated"));
 
     @Test
     void shouldAllBeExplained() throws Exception {
         final List<String> explained = explained();
         final List<String> unexplained = new ArrayList<>();
         final NodeList mutants = DocumentBuilderFactory.newInstance().newDocumentBuilder()
-            .parse(Path.of(System.getProperty("everbook.mutants")).toFile()).getElementsByTagName("mutation");
+            .parse(module.resolve("target/pit-reports/mutations.xml").toFile()).getElementsByTagName("mutation");
         int killed = 0;
         for (int i = 0; i < mutants.getLength(); i++) {
             final Element mutant = (Element) mutants.item(i);
@@ -47,12 +46,10 @@ class SurvivorsTest {
     }
 
     /** Class, method and mutator, or only what comes first of them. */
-    private static List<String> explained() throws IOException {
-        try (InputStream file = SurvivorsTest.class.getResourceAsStream(EXPLANATIONS)) {
-            return new String(file.readAllBytes(), StandardCharsets.UTF_8).lines()
-                .filter(line -> line.contains(": ") && !line.startsWith("#"))
-                .map(line -> line.substring(0, line.indexOf(": "))).collect(Collectors.toList());
-        }
+    private List<String> explained() throws IOException {
+        return Files.readAllLines(module.resolve("src/test/resources/surviving-mutants.txt")).stream()
+            .filter(line -> line.contains(": ") && !line.startsWith("#"))
+            .map(line -> line.substring(0, line.indexOf(": "))).toList();
     }
 
     private static String name(final Element mutant) {

@@ -1,6 +1,8 @@
 package io.everbook.site.protocol;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.util.List;
 import java.util.function.Consumer;
@@ -70,6 +72,12 @@ class BeaconTest {
     @Test
     void shouldTakeAnOlderBuildForIntactAndNeverForPartOfARecovery() {
         assertThat(Beacon.Recovery.ofOlderBuild(false)).isEqualTo(peer().beacon().recovery());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"-1, UNKNOWN", "0, STARTING", "5, SUPERSEDED", "6, UNKNOWN"})
+    void shouldNameTheRolesThatItKnows(final int role, final String name) {
+        assertThat(Beacon.roleName(role)).isEqualTo(name);
     }
 
     /** Returns the round trip and the delay, in milliseconds. */
