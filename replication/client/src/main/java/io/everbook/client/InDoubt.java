@@ -7,7 +7,8 @@ package io.everbook.client;
 public enum InDoubt {
     /**
      * The client replays the missed events, including each command's terminal response, from a site's journal. It does
-     * not resend the command. This mode assumes that no other process has used the session in the meantime.
+     * not resend the command. It notices that another process has used the session in the meantime only if that process
+     * went beyond the commands in flight.
      */
     ASK_BY_REPLAY,
     /**

@@ -189,6 +189,21 @@ final class PendingCommands {
         cursor++;
     }
 
+    /** Returns the highest number that has been sent on any connection. */
+    long lastSent() {
+        return unsent - 1;
+    }
+
+    /** Returns whether a stored command without a response has a number up to the given one. */
+    boolean holdsAnyUpTo(final long number) {
+        for (long each = first; each < next && each <= number; each++) {
+            if (holds(each)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** Returns whether a command has been sent before, on any connection. */
     boolean wasSent(final long number) {
         return number < unsent;

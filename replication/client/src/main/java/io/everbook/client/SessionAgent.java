@@ -244,6 +244,7 @@ final class SessionAgent implements ClusterLink.Listener, EgressAdapter.Handler 
     }
 
     private void logOn(final String reason) {
+        logon.expectAllSent();
         logonTimer.start(nowNs);
         liveness.start(nowNs);
         state(ClientState.LOGGING_ON, nowNs, reason);
@@ -360,8 +361,23 @@ final class SessionAgent implements ClusterLink.Listener, EgressAdapter.Handler 
         } else if (ClientState.LOGGING_ON == state) {
             onResponse(event);
         } else if (isGenerationKnown) {
-            events.reached(event.lastEventNumber(), event.lastEventSequence());
+            // Within a term, a repeated logon precedes every command that was sent after it.
+            if (event.epoch() != logon.answer().epoch()) {
+                logon.expectAllSent();
+            }
+            if (continuesAfter(event.lastCommandNumber())) {
+                events.reached(event.lastEventNumber(), event.lastEventSequence());
+            }
         }
+    }
+
+    private boolean continuesAfter(final long lastDecided) {
+        final boolean continues = logon.continuesAfter(lastDecided);
+        if (!continues) {
+            end(ClientState.FENCED, "another process has used the session up to command " + lastDecided
+                + ": query the outcomes of the commands in flight, and compare their digests");
+        }
+        return continues;
     }
 
     private void onResponse(final LogonAcceptedDecoder event) {
@@ -375,6 +391,9 @@ final class SessionAgent implements ClusterLink.Listener, EgressAdapter.Handler 
     }
 
     private void onLoggedOn(final LogonAcceptedDecoder event, final boolean isNewGeneration) {
+        if (!continuesAfter(event.lastCommandNumber())) {
+            return;
+        }
         if (isNewGeneration) {
             refusedSequence = 0;
             gapFiller.forget();
@@ -394,6 +413,9 @@ final class SessionAgent implements ClusterLink.Listener, EgressAdapter.Handler 
     @Override
     public void onTestResponse(final TestResponseDecoder event) {
         if (!isListening() || !isGenerationKnown) {
+            return;
+        }
+        if (event.lastCommandNumber() > pending.lastSent() && !continuesAfter(event.lastCommandNumber())) {
             return;
         }
         events.reached(event.lastEventNumber(), event.lastEventSequence());

@@ -20,6 +20,8 @@ final class SessionLogon {
     private long resumeFromEvent;
     private Loss restated;
     private long restatedAt;
+    /** The highest command number that the exchange may report as decided without another process having used it. */
+    private long expected;
 
     SessionLogon(
         final ClientConfig config,
@@ -164,6 +166,26 @@ final class SessionLogon {
         if (!events.isStarted() || newOnly && answer.lastEventNumber() < events.next() - 1) {
             events.start(newOnly ? answer.lastEventNumber() + 1 : resumeFromEvent);
         }
+    }
+
+    /** Notes that the next response may report every command sent so far as decided. */
+    void expectAllSent() {
+        expected = Math.max(expected, pending.lastSent());
+    }
+
+    /**
+     * Skips the numbers that another process has used. Returns false if commands in flight have such numbers, because
+     * the responses to the other process would then pass for theirs.
+     */
+    boolean continuesAfter(final long lastDecided) {
+        if (lastDecided > expected) {
+            if (pending.holdsAnyUpTo(lastDecided)) {
+                return false;
+            }
+            expected = lastDecided;
+            pending.reached(lastDecided);
+        }
+        return true;
     }
 
     /** Marks the missed events, and the commands to be sent again. */

@@ -13,6 +13,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Each command is decided once, whatever is lost on the way there.
@@ -158,35 +161,64 @@ class CommandRecoveryTest {
     }
 
     @Test
-    void shouldPassOverNumbersThatAnotherProcessUsedInBetween() {
+    void shouldSkipNumbersThatAnotherProcessUsedWhileNothingWasInFlight() {
         final ScriptedClient c = loggedOn().submit(3).run(1);
-        c.submit(2);
         c.link.lose("cut");
         c.tick(1);
-        final ScriptedClient other = new ScriptedClient(c.exchange).logOn().submit(10).run(1);
-        other.close();
+        new ScriptedClient(c.exchange).logOn().submit(10).run(1).close();
         c.run(50);
 
-        assertThat(c.client.nextCommandNumber()).isEqualTo(14);
         assertThat(c.submit()).isEqualTo(14);
         c.run(20);
         assertThat(c.listener.events).isEqualTo(numbers(1, 14));
         assertThat(c.client.unanswered()).isZero();
     }
 
-    @Test
-    void shouldAskForItsOwnCommandsAloneWhereAnotherProcessWentOn() {
+    @ParameterizedTest
+    @EnumSource
+    void shouldNotTakeTheResponsesOfAnotherProcessForThoseToItsCommandsInFlight(final InDoubt inDoubt) {
         final ScriptedClient c = new ScriptedClient(new ScriptedExchange(),
-            config().inDoubt(InDoubt.ASK_BY_RESEND), RecoveryPolicy.FULL, new RecordingListener()).logOn();
+            config().inDoubt(inDoubt), RecoveryPolicy.FULL, new RecordingListener()).logOn();
         c.submit(3).run(1).submit(2);
         c.link.lose("cut");
         c.tick(1);
-        final ScriptedClient other = new ScriptedClient(c.exchange).logOn();
-        other.submit(10).run(1).submit(10).run(1).close();
+        new ScriptedClient(c.exchange).logOn().submit(3).run(1).close();
         c.run(50);
 
-        assertThat(c.listener.alreadyDecided).containsExactly(4L, 5L);
-        assertThat(c.exchange.repeats).isEqualTo(2);
+        assertThat(c.client.state()).isEqualTo(ClientState.FENCED);
+        assertThat(c.listener.answered).isEqualTo(numbers(1, 3));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldNoticeAnotherProcessBetweenALogonAndItsRetry(final boolean losesSecondResponse) {
+        final ScriptedClient c = usurpedBetweenTwoLogons().submit(2);
+        c.link.egressOpen = !losesSecondResponse;
+        c.link.sequenceAll();
+        c.link.egressOpen = true;
+        c.run(3_000);
+
+        assertThat(c.client.state()).isEqualTo(ClientState.FENCED);
+        assertThat(c.listener.answered).isEmpty();
+    }
+
+    @Test
+    void shouldContinueAfterTheNumbersThatAnotherProcessUsedBetweenALogonAndItsRetry() {
+        final ScriptedClient c = usurpedBetweenTwoLogons().run(50);
+
+        assertThat(c.submit()).isEqualTo(4);
+        assertThat(c.run(50).client.unanswered()).isZero();
+    }
+
+    /** Returns a client that has the response to its first logon, and whose second logon is still in flight. */
+    private static ScriptedClient usurpedBetweenTwoLogons() {
+        final ScriptedClient c = new ScriptedClient().poll(3);
+        while (c.link.ingress.size() < 2) {
+            c.tick(1);
+        }
+        c.link.sequence(1);
+        new ScriptedClient(c.exchange).logOn().submit(3).run(1).close();
+        return c.poll(1);
     }
 
     @Test
