@@ -26,6 +26,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Three sites that keep little of their journals, over three hours of their clocks.
  */
 @Tag(Suite.SYSTEM)
+@Tag(Suite.SLOW)
 class DeletedRecordsTest {
     private static final List<Integer> ALL = List.of(0, 1, 2);
     private static final int LOST = 2;

@@ -52,6 +52,7 @@ import static org.assertj.core.api.Assertions.tuple;
  * An operator's way through standbys.md, on three members and two standbys, with an ordinary client.
  */
 @Tag(Suite.SYSTEM)
+@Tag(Suite.SLOW)
 class StandbyCommandsTest {
     private static final int DELTA = 3;
     private static final int EPSILON = 4;

@@ -46,6 +46,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * An operator's way through participants.md, on three sites that never stop together, with ordinary clients.
  */
 @Tag(Suite.SYSTEM)
+@Tag(Suite.SLOW)
 class ParticipantsCommandTest {
     private static final int FIRM = 7;
     private static final int TRADER = 70;

@@ -29,6 +29,7 @@ import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 @Tag(Suite.SYSTEM)
+@Tag(Suite.SLOW)
 class ServedBecomesSitesTest extends GatewayFixture {
     @Test
     void shouldGoOnWithItsOrdersKeysAndFixNumbers() throws IOException {
