@@ -87,9 +87,7 @@ public final class Tunnels {
 
     private void makeDevice(final int host) {
         if (!SystemCommand.succeeds(inside(host, "ip", "link", "add", device(host), "type", "wireguard"))) {
-            // The hosts' control groups would starve an ordinary process, which cuts the network when they are busy.
-            final List<String> tunnel = VirtualNetwork.urgent(List.of("wireguard-go", device(host)));
-            SystemCommand.run(inside(host, tunnel.toArray(String[]::new)));
+            SystemCommand.run(inside(host, "wireguard-go", device(host)));
         }
         set(host, makeKey(host), "listen-port", Integer.toString(PORT), "private-key", "/dev/stdin");
         SystemCommand.run(inside(host, "ip", "link", "set", device(host), "group", Namespaces.TUNNELS, "mtu", "1420",

@@ -137,7 +137,7 @@ public final class VirtualNetwork implements Hosts, AutoCloseable {
     }
 
     /** Raises a process's priority as far as permitted, because the device drops packets that are not read in time. */
-    static List<String> urgent(final List<String> command) {
+    private static List<String> urgent(final List<String> command) {
         final List<String> line = new ArrayList<>(
             SystemCommand.succeeds(FIFO.toArray(String[]::new)) ? FIFO : LEAST_NICE);
         line.set(line.size() - 1, command.get(0));
