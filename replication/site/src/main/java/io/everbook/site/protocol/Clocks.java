@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
  * Keeps the log's clock at the median of the sites' clocks, so that no single clock moves the log's time (design rule
  * 5). The log's clock jumps to the median while the site does not vote, and is slewed towards it otherwise.
  *
- * <p>An even number of clocks has two in the middle. Both count as correct. The log follows the one that other
+ * <p>An even number of clocks has two medians. Both count as correct. The log follows the one that other
  * sites have confirmed, or else the earlier one, because the log's time can never be taken back.
  */
 public final class Clocks {
