@@ -20,7 +20,7 @@ public final class Clocks {
 
     private final SiteView view;
     private final Ports.Clock clock;
-    private Beacon.Clock own = Beacon.Clock.UNKNOWN;
+    private Beacon.Clock own;
     private boolean isLogConfirmed;
 
     /** A clock's offset from this site's monotonic clock. It is a range, so that a delay never looks like an error. */
@@ -33,6 +33,7 @@ public final class Clocks {
     Clocks(final SiteView view) {
         this.view = view;
         clock = view.ports.clock();
+        own = new Beacon.Clock(clock.wallOffsetNs(), false);
     }
 
     /** Says what is wrong with a clock that is so far ahead, or returns an empty string. */

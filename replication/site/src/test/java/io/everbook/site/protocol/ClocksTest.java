@@ -94,6 +94,12 @@ class ClocksTest {
         assertThat(site.step().beacon().clock()).isEqualTo(new Beacon.Clock(wallNs + 100 * MS, false));
     }
 
+    /** The first beacon can complete a majority, after which the receiver's log clock no longer jumps. */
+    @Test
+    void shouldAnnounceItsClockInItsFirstBeacon() {
+        assertThat(site.start().beacon().clock()).isEqualTo(new Beacon.Clock(wallNs, false));
+    }
+
     @Test
     void shouldDescribeOnlyAClockBeyondTheLimit() {
         assertThat(Clocks.describe(-50 * MS)).isEmpty();
