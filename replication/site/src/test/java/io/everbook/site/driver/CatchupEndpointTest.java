@@ -70,6 +70,28 @@ class CatchupEndpointTest {
         askOnceItIsOver(CatchupEndpoint.NEAR + NEAR, 2 * MESSAGE, (log, catchup) -> catchup.revoke());
     }
 
+    /** The sender starts after the gap, so it can never fill it. Without a backoff there is a NAK every millisecond. */
+    @Test
+    void shouldRepeatAnUnansweredNakLessAndLessOften() {
+        try (MediaDriver driver = MediaDriver.launch(context()); Aeron aeron = connect(driver);
+            Subscription log = aeron.addSubscription("aeron:udp?control-mode=manual|rejoin=false", STREAM)) {
+            log.addDestination("aeron:udp?endpoint=" + CATCHUP);
+            log.addDestination("aeron:udp?endpoint=" + LIVE);
+            final ExclusivePublication catchup = publish(aeron, CATCHUP, 0);
+            Deadline.await(30, () -> "the image", () -> log.imageCount() == 1);
+            bring(catchup, log.imageAtIndex(0));
+            log.removeDestination("aeron:udp?endpoint=" + CATCHUP);
+            final long startNs = System.nanoTime();
+            final ExclusivePublication live = publish(aeron, LIVE, NEAR);
+            Deadline.await(30, () -> "a place in the log", () -> live.offer(new UnsafeBuffer(new byte[MESSAGE])) > 0);
+
+            Deadline.await(30, () -> "twelve NAKs", () -> naksReceived(driver) >= 12);
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(300));
+            final long naks = naksReceived(driver);
+            assertThat(naks).isLessThan(16 + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs) / 30);
+        }
+    }
+
     /** The log goes on behind a hole, for which nobody is asked before the catch-up is over. */
     private static void askOnceItIsOver(
         final long liveFrom, final long highest, final BiConsumer<Subscription, ExclusivePublication> over) {
