@@ -36,7 +36,7 @@
   generates docs/reference/messages.md from both.
 -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe" package="io.everbook.protocol" id="17730" version="2"
-                   semanticVersion="1.2" description="Everbook" byteOrder="littleEndian">
+                   semanticVersion="1.3" description="Everbook" byteOrder="littleEndian">
   <types>
     <composite name="messageHeader" description="The header of every message.">
       <type name="blockLength" primitiveType="uint16"/>
@@ -288,6 +288,8 @@
       <validValue name="LIQUIDATION" description="The account is being liquidated. Since logic version 7.">28</validValue>
       <validValue name="POSITION_LIMIT" description="The trade would exceed a limit on positions or open interest. Since logic version 7.">29</validValue>
       <validValue name="EXTENSION" description="The instrument's extension cancelled the order, or has failed. Since logic version 7.">30</validValue>
+      <validValue name="OUTSIDE_BAND" description="The order kept an auction's price outside the entry band (AUC-5). Since logic version 8.">31</validValue>
+      <validValue name="POSITION_CLOSED" description="The position to which the order was tied has ended (TPS-4). Since logic version 8.">32</validValue>
     </enum>
     <enum name="CloseReason" encodingType="uint8" description="Why a connection closed, as the consensus module reports it.">
       <validValue name="UNKNOWN">0</validValue>
@@ -375,6 +377,8 @@
       <validValue name="UNKNOWN_EXTENSION" description="No active extension has that id and command type (EXT-2). Since logic version 7.">97</validValue>
       <validValue name="EXTENSION_FAILED" description="The extension has failed and has not been activated again (EXT-4). Since logic version 7.">98</validValue>
       <validValue name="WITHDRAWALS_SUSPENDED" description="An extension currently lets no money in this asset leave (EXT-9). Since logic version 7.">99</validValue>
+      <validValue name="TOO_MANY_ICEBERG_PARTS" description="The iceberg has more parts than its instrument allows (ICE-3). Since logic version 8.">100</validValue>
+      <validValue name="TOO_MANY_PARKED_ORDERS" description="The account has as many parked orders as the instrument allows (STP-5). Since logic version 8.">101</validValue>
     </enum>
     <composite name="feedHeader" description="The first field of a market data message about an instrument.">
       <type name="instrumentSequence" primitiveType="int64" description="The message's number for this instrument and channel, from 1. In a snapshot, every message has the last number that the snapshot includes."/>

@@ -1,5 +1,6 @@
 package io.everbook.api.extension;
 
+import io.everbook.api.internal.Feature;
 import io.everbook.protocol.Audience;
 import io.everbook.protocol.EndReason;
 import io.everbook.protocol.Reason;
@@ -32,6 +33,16 @@ public interface ExtensionHost {
 
     /** {@return the sequence of the current record} */
     long sequence();
+
+    /**
+     * Returns the logic version in force. An extension can select its own rules by it, so that raising the version
+     * changes them on every site at the same sequence.
+     *
+     * @return 7 or more.
+     */
+    default int logicVersion() {
+        return Feature.EXTENSIONS.since();
+    }
 
     /**
      * Opens a table, which is empty at first. The result may be kept in a field.
@@ -172,6 +183,31 @@ public interface ExtensionHost {
      */
     Reason enterOrder(
         int account, int instrument, Side side, long price, long quantity, TimeInForce timeInForce, int tag);
+
+    /**
+     * Requests a limit order that the account cannot prevent, such as a liquidation. It belongs to the operator session
+     * and pays no fees. The kill switch, throttles, the entry band, size limits and {@link Extension#checkOrder} do not
+     * apply to it.
+     *
+     * @param account the account id.
+     * @param instrument one of the extension's instruments, in CONTINUOUS or LIMIT_ONLY.
+     * @param side the side.
+     * @param price the limit, on a tick and within the price range.
+     * @param quantity the quantity, in whole lots.
+     * @param timeInForce IOC or GTC.
+     * @param tag a number above 0 that {@link TradeView#tag} and the client order id carry.
+     * @return NONE, or why the request was not made, such as BUSY, WRONG_STATE or TOO_MANY.
+     */
+    default Reason forceOrder(
+        final int account,
+        final int instrument,
+        final Side side,
+        final long price,
+        final long quantity,
+        final TimeInForce timeInForce,
+        final int tag) {
+        return enterOrder(account, instrument, side, price, quantity, timeInForce, tag);
+    }
 
     /**
      * Requests a trade outside the book, in any trading state. It is reported as two orders of the operator session

@@ -74,10 +74,23 @@ public enum Feature {
     /** The ids that a gateway derives are unique across generations. */
     UNIQUE_IDS(7),
     /** The engine has every command that a venue file needs. */
-    VENUE_FILES(7);
+    VENUE_FILES(7),
+
+    /** A cancel is accepted while other work is paused. */
+    PENDING_CANCELS(8),
+    /** An instrument limits the parts of an iceberg and an account's parked orders. */
+    ORDER_COUNT_LIMITS(8),
+    /** An auction that the engine starts or extends ends within a bound, and a stop cascade has no default limit. */
+    BOUNDED_AUCTIONS(8),
+    /** An extension checks each trade of an auction. */
+    CHECKED_AUCTIONS(8),
+    /** An order that an extension enters is treated like the account's own. */
+    ORDINARY_EXTENSION_ORDERS(8),
+    /** A take-profit or stop-loss can be tied to a position. */
+    POSITION_ORDERS(8);
 
     /** The newest logic version that this build supports. */
-    public static final int NEWEST_VERSION = 7;
+    public static final int NEWEST_VERSION = 8;
 
     private final int since;
 

@@ -124,6 +124,11 @@ public final class Host implements ExtensionHost {
     }
 
     @Override
+    public int logicVersion() {
+        return state.logicVersion();
+    }
+
+    @Override
     public Table table(final long id, final int columns) {
         return stored.tables().open(id, columns);
     }

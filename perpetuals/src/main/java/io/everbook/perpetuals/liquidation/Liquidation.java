@@ -195,7 +195,7 @@ final class Liquidation {
         final long quantity = market.quantity(slices ? exact.ceil(lots, market.get(Setting.SLICE), MILLION) : lots);
         state.set(Name.UNFILLED, quantity);
         return store.host()
-            .enterOrder(unit.account(), market.id(), side, limit, quantity, TimeInForce.IOC, Ids.LIQUIDATION);
+            .forceOrder(unit.account(), market.id(), side, limit, quantity, TimeInForce.IOC, Ids.LIQUIDATION);
     }
 
     private Phase phase() {
