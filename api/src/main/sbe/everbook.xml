@@ -1043,13 +1043,13 @@
     <field name="asset" id="2" type="id32" description="The asset id, above 0."/>
     <field name="decimals" id="3" type="count32" description="The decimals of the unit in which balances are counted, from 0 to 30; 8 for satoshi."/>
   </sbe:message>
-  <sbe:message name="SetOrderLimits" id="66" semanticType="MARKET_OPS" sinceVersion="2" description="Replaces the options for an instrument's order size limits and fees (SIZ-2 to SIZ-5, FEE-2).">
-    <?everbook logicVersion=7?>
+  <sbe:message name="SetOrderLimits" id="66" semanticType="MARKET_OPS" sinceVersion="2" description="Replaces the options for an instrument's order size limits and fees (SIZ-2 to SIZ-5, FEE-2). Since logic version 8, it can also change the limits on iceberg parts and parked orders (ICE-3, STP-5).">
+    <?everbook logicVersion=7 name.pad2=maxIcebergParts name.pad3=maxParkedOrders?>
     <field name="header" id="1" type="commandHeader"/>
     <field name="options" id="2" type="OrderLimitOptions"/>
     <field name="pad1" id="3" type="pad8"/>
-    <field name="pad2" id="4" type="pad16"/>
-    <field name="pad3" id="5" type="pad32"/>
+    <field name="pad2" id="4" type="pad16" description="The most parts of an iceberg, up to 1,000. 0 keeps the limit, and 65,535 means 1,000."/>
+    <field name="pad3" id="5" type="pad32" description="The most parked orders of an account. 0 keeps the limit, and 2,147,483,647 means no limit."/>
   </sbe:message>
   <sbe:message name="SetBustWindow" id="67" semanticType="SYSTEM" sinceVersion="2" description="Sets how many of the partition's latest trades can be busted (BST-2).">
     <?everbook logicVersion=7?>

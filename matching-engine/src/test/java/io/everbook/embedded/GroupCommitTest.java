@@ -2,10 +2,13 @@ package io.everbook.embedded;
 
 import io.everbook.api.Durability;
 import io.everbook.api.EventListener;
+import io.everbook.api.ExchangeListener;
 import io.everbook.api.NewOrder;
 import io.everbook.api.NewSpecialOrder;
+import io.everbook.api.SetOrderLimits;
 import io.everbook.api.TradingSession;
 import io.everbook.engine.EngineConfig;
+import io.everbook.engine.Genesis;
 import io.everbook.journal.JournalCycle;
 import io.everbook.protocol.LogonAcceptedDecoder;
 import io.everbook.protocol.OrderAcceptedDecoder;
@@ -87,6 +90,8 @@ class GroupCommitTest {
     void shouldEndAGroupThatHoldsManyMegabytes() {
         try (EmbeddedExchange exchange = open(1_000)) {
             final TradingSession session = exchange.logon(11, listener);
+            exchange.logon(Genesis.OPERATOR_SESSION, new ExchangeListener() { })
+                .submit(new SetOrderLimits().instrument(1).maxIcebergParts(1_000));
             for (int i = 0; i < 30 && told.isEmpty(); i++) {
                 session.submit(new NewSpecialOrder().instrument(1).clientOrderId(1, ++number)
                     .side(Side.SELL).quantity(1_000).iceberg(1).limit(100));

@@ -15,6 +15,7 @@ import io.everbook.api.Reopen;
 import io.everbook.api.RiskOrder;
 import io.everbook.api.RiskPolicy;
 import io.everbook.api.SetClientIdWindow;
+import io.everbook.api.SetOrderLimits;
 import io.everbook.api.SteerReopening;
 import io.everbook.engine.risk.SpotRisk;
 import io.everbook.engine.rules.Rule;
@@ -61,6 +62,7 @@ class BoundedWorkTest {
         ledger = new LedgerRig(config.maxInstruments(2 * MANY).logicVersion(MatchingEngine.LOGIC_VERSION).conclude())
             .deposit(5, QUOTE, FUNDS).deposit(6, BASE, FUNDS);
         rig = ledger.rig;
+        rig.send(OPERATOR, new SetOrderLimits().instrument(7).maxIcebergParts(1_000).maxParkedOrders(MANY));
         rig.instrument(8);
         rig.send(OPERATOR, new ChangeInstrumentRules().instrument(8).assets(BASE, QUOTE));
     }

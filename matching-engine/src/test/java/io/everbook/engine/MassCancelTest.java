@@ -3,6 +3,7 @@ package io.everbook.engine;
 import io.everbook.api.NewOrderList;
 import io.everbook.api.NewSpecialOrder;
 import io.everbook.api.OrderLeg;
+import io.everbook.api.SetOrderLimits;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -88,6 +89,7 @@ class MassCancelTest {
     /** Gives session 101 some orders in a frozen instrument, and a newer one in another instrument. */
     private void freezeWithOrders(final int count) {
         start(MatchingEngine.LOGIC_VERSION);
+        rig.send(OPERATOR, new SetOrderLimits().instrument(7).maxIcebergParts(1_000));
         rig.instrument(8);
         for (int i = 1; i <= count; i++) {
             rig.send(101, limit(i, BUY, 5, 10));

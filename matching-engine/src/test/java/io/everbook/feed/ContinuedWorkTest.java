@@ -2,6 +2,7 @@ package io.everbook.feed;
 
 import io.everbook.api.NewOrder;
 import io.everbook.api.NewSpecialOrder;
+import io.everbook.api.SetOrderLimits;
 import io.everbook.journal.JournalReader;
 import io.everbook.protocol.FeedChannel;
 import io.everbook.protocol.Side;
@@ -34,6 +35,7 @@ class ContinuedWorkTest {
                 publisher.heartbeat();
                 receiver.poll(nowNs);
             }
+            market.operator().submit(new SetOrderLimits().instrument(1).maxIcebergParts(1_000));
             for (int id = 1; id <= ICEBERGS; id++) {
                 market.trader().submit(new NewSpecialOrder().instrument(1).clientOrderId(0, id).side(Side.SELL)
                     .quantity(1_000).iceberg(1).limit(100));

@@ -1,5 +1,6 @@
 package io.everbook.engine.admin;
 
+import io.everbook.engine.book.CountLimits;
 import io.everbook.engine.book.Instrument;
 import io.everbook.engine.command.IncomingCommand;
 import io.everbook.engine.event.DefinitionPublisher;
@@ -60,8 +61,9 @@ public final class Definitions {
             instrument.minQuantity(), instrument.maxQuantity());
         final Reason reason = instrumentFault(command.instrument(), filters);
         if (reason == Reason.NONE) {
-            publisher.instrumentDefined(
-                command, state.instruments().add(command.instrument(), filters, instrument.state()));
+            final Instrument added = state.instruments().add(command.instrument(), filters, instrument.state());
+            state.orderLimits().counts(added, CountLimits.initial(state.logicVersion()));
+            publisher.instrumentDefined(command, added);
         }
         return reason;
     }

@@ -15,9 +15,11 @@ public final class Book {
     private final OrderQueue marketBuys;
     private final OrderQueue marketSells;
     private final OrderQueue parked;
+    private final ParkedCounts parkedCounts;
 
-    Book(final long tickSize, final OrderSlab orders, final LevelSlab levels) {
+    Book(final long tickSize, final OrderSlab orders, final LevelSlab levels, final ParkedCounts parkedCounts) {
         this.orders = orders;
+        this.parkedCounts = parkedCounts;
         sides = new BookSide[] {
             new BookSide(Side.BUY, tickSize, orders, levels), new BookSide(Side.SELL, tickSize, orders, levels)};
         marketBuys = new OrderQueue(orders, levels);
@@ -115,6 +117,7 @@ public final class Book {
     public void park(final int order) {
         orders.set(order, OrderSlab.PARKED);
         parked.append(order);
+        parkedCounts.add(order, 1);
     }
 
     /**
@@ -124,6 +127,7 @@ public final class Book {
      */
     public void unpark(final int order) {
         parked.remove(order);
+        parkedCounts.add(order, -1);
         orders.clear(order, OrderSlab.PARKED);
     }
 

@@ -12,6 +12,7 @@ public final class Instruments {
     private final IdIndex index = new IdIndex();
     private final Orders orders;
     private final LevelSlab levels;
+    private final ParkedCounts parkedCounts;
     private int bound;
     private Instrument[] instruments = new Instrument[16];
     private int count;
@@ -26,6 +27,12 @@ public final class Instruments {
         this.bound = bound;
         this.orders = orders;
         this.levels = new LevelSlab(orders.slab());
+        this.parkedCounts = new ParkedCounts(orders.slab());
+    }
+
+    /** {@return the numbers of parked orders in all books} */
+    public ParkedCounts parkedCounts() {
+        return parkedCounts;
     }
 
     /**
@@ -110,7 +117,7 @@ public final class Instruments {
             instruments = Arrays.copyOf(instruments, count * 2);
         }
         final Instrument instrument = new Instrument(
-            count, id, filters, state, new Book(filters.tickSize(), orders.slab(), levels),
+            count, id, filters, state, new Book(filters.tickSize(), orders.slab(), levels, parkedCounts),
             new Stops(orders.slab(), orders.specials()), new PeggedOrders(orders.specials()));
         instruments[count] = instrument;
         index.put(id, count);

@@ -1,9 +1,11 @@
 package io.everbook.engine.book;
 
 import io.everbook.engine.state.IntTable;
+import io.everbook.engine.state.ObjectTable;
 
 /**
- * The order limit options of all instruments, as bits of the schema's {@code OrderLimitOptions}.
+ * What SetOrderLimits sets, for all instruments: the options, as bits of the schema's {@code OrderLimitOptions}, and
+ * the count limits.
  */
 public final class OrderLimits {
     /** The minimums also apply to orders without a limit price (SIZ-2). */
@@ -21,6 +23,7 @@ public final class OrderLimits {
         MINIMUMS_ON_MARKET | MIN_NOTIONAL_ON_AMEND | CLOSE_BELOW_MINIMUMS | FEE_WITHIN_AMOUNT | FEE_IN_RECEIVED_ASSET;
 
     private final IntTable options = new IntTable();
+    private final ObjectTable<CountLimits> counts = new ObjectTable<>();
 
     /** Creates the table with every option off. */
     public OrderLimits() {
@@ -53,5 +56,24 @@ public final class OrderLimits {
      */
     public void set(final Instrument instrument, final int bits) {
         options.set(instrument.slot(), bits);
+    }
+
+    /**
+     * {@return the count limits of an instrument}
+     *
+     * @param instrument the instrument.
+     */
+    public CountLimits counts(final Instrument instrument) {
+        return counts.get(instrument.slot());
+    }
+
+    /**
+     * Sets the count limits of an instrument, which must first be done when the instrument is added.
+     *
+     * @param instrument the instrument.
+     * @param limits     valid limits.
+     */
+    public void counts(final Instrument instrument, final CountLimits limits) {
+        counts.set(instrument.slot(), limits);
     }
 }

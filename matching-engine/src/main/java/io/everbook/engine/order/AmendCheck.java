@@ -29,6 +29,7 @@ final class AmendCheck {
     private final Matcher matcher;
     private final PreTradeRiskCheck riskCheck;
     private final SizeCheck sizes;
+    private final CountCheck counts;
 
     AmendCheck(final EngineState state, final Matcher matcher, final PreTradeRiskCheck riskCheck) {
         this.state = state;
@@ -38,6 +39,7 @@ final class AmendCheck {
         this.matcher = matcher;
         this.riskCheck = riskCheck;
         this.sizes = new SizeCheck(state, riskCheck.amounts());
+        this.counts = new CountCheck(state);
     }
 
     Reason fault(final Session session, final Instrument instrument, final int order, final Amendment to) {
@@ -81,7 +83,7 @@ final class AmendCheck {
     private Reason fieldsFault(final int order, final Amendment to) {
         final boolean valid = to.quantity >= 1
             && (!to.displayGiven || to.displayQuantity >= 1)
-            && SpecialFields.isDisplayValid(to.quantity, to.displayQuantity)
+            && !counts.isPeakInvalid(to.quantity, to.displayQuantity)
             && (to.timeInForce != GTD || to.expireTimeNs >= state.timeNs());
         if (!valid) {
             return Reason.INVALID_FIELD;
@@ -144,6 +146,9 @@ final class AmendCheck {
         }
         if (reason == Reason.NONE && to.quantityChanges && isSpecial(order) && lists.partner(order) != OrderSlab.NONE) {
             reason = sizes.partnerFault(instrument, lists.partner(order), to.quantity);
+        }
+        if (reason == Reason.NONE) {
+            reason = counts.amendFault(instrument, order, to);
         }
         return reason == Reason.NONE && repriced ? EntryCheck.bandFault(instrument, to.price) : reason;
     }

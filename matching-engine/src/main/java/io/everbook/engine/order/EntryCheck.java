@@ -35,6 +35,7 @@ public final class EntryCheck {
     private final Matcher matcher;
     private final PreTradeRiskCheck riskCheck;
     private final SizeCheck sizes;
+    private final CountCheck counts;
     private final ReduceOnlyOrders reductions;
     private final ClientIds clientIds;
     private final PegPrices pegs;
@@ -54,6 +55,7 @@ public final class EntryCheck {
         this.matcher = matcher;
         this.riskCheck = riskCheck;
         this.sizes = new SizeCheck(state, riskCheck.amounts());
+        this.counts = new CountCheck(state);
         this.reductions = reductions;
         this.clientIds = clientIds;
         this.pegs = new PegPrices(orders);
@@ -195,7 +197,8 @@ public final class EntryCheck {
     }
 
     private Reason specialFault(final Instrument instrument, final OrderTerms terms) {
-        Reason reason = SpecialFields.fault(terms, state.timeNs(), state.has(Feature.VENUE_RULES));
+        Reason reason = counts.isPeakInvalid(terms.quantity, terms.displayQuantity)
+            ? Reason.INVALID_FIELD : SpecialFields.fault(terms, state.timeNs(), state.has(Feature.VENUE_RULES));
         if (reason == Reason.NONE && terms.trigger() != 0
             && (!terms.isStop() || terms.trigger() == SpecialTerms.TRIGGERS || instrument.ownership() == null)) {
             reason = Reason.INVALID_COMBINATION;
@@ -260,9 +263,10 @@ public final class EntryCheck {
         if (reason == Reason.NONE) {
             reason = sizes.entryFault(session, instrument, terms);
         }
-        return reason == Reason.NONE && instrument.rules().maxOpenOrders() > 0
-            ? openOrdersFault(session, instrument, terms)
-            : reason;
+        if (reason == Reason.NONE && instrument.rules().maxOpenOrders() > 0) {
+            reason = openOrdersFault(session, instrument, terms);
+        }
+        return reason == Reason.NONE && terms.isSpecial() ? counts.entryFault(session, instrument, terms) : reason;
     }
 
     /** Counts the account's orders in all sessions, or the session's orders that have no account. */

@@ -12,7 +12,6 @@ import io.everbook.protocol.TimeInForce;
 final class SpecialFields {
     private static final long NONE = OrderTerms.NONE;
     private static final int MAX_TRAILING = 9_999;
-    private static final int MAX_PEAKS = 1_000;
     private static final int GTD = TimeInForce.GTD.value();
     private static final int FOK = TimeInForce.FOK.value();
     private static final int IOC = TimeInForce.IOC.value();
@@ -40,18 +39,11 @@ final class SpecialFields {
             && (!terms.hasLimit() || terms.price != NONE)
             && (!terms.isStop() || terms.isTrailing() || terms.stopPrice != NONE)
             && (!terms.isTrailing() || terms.trailing >= 1 && terms.trailing <= MAX_TRAILING)
-            && isDisplayValid(terms.quantity, terms.displayQuantity)
+            && (terms.displayQuantity == NONE || terms.displayQuantity >= 0)
             && terms.minQuantity >= 0 && (byAmount || terms.minQuantity <= terms.quantity)
             && (terms.protection == NONE || terms.protection >= 0)
             && (terms.type != OrderTerms.PEGGED || terms.pegPrice != FieldCheck.NO_ENUM)
             && (terms.timeInForce != GTD || terms.expireTimeNs >= timeNs);
-    }
-
-    /** An order may have at most 1,000 peaks, which bounds the work that it causes for a taker. */
-    static boolean isDisplayValid(final long quantity, final long displayQuantity) {
-        return displayQuantity == NONE
-            || displayQuantity == 0
-            || displayQuantity > 0 && (quantity < 1 || (quantity - 1) / displayQuantity < MAX_PEAKS);
     }
 
     private static boolean pricesFit(final OrderTerms terms) {

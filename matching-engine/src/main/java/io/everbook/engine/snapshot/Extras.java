@@ -3,6 +3,7 @@ package io.everbook.engine.snapshot;
 import io.everbook.api.ParticipantKey;
 import io.everbook.api.internal.Feature;
 import io.everbook.engine.book.Book;
+import io.everbook.engine.book.CountLimits;
 import io.everbook.engine.book.Instrument;
 import io.everbook.engine.book.InstrumentTerms;
 import io.everbook.engine.book.OrderLimits;
@@ -47,6 +48,7 @@ final class Extras {
     private static final int REVOKED_KEYS = 19;
     private static final int EXTENSIONS = 20;
     private static final int EXTENSION_POSITIONS = 21;
+    private static final int COUNT_LIMITS = 25;
     private static final int DISK_SHORTAGE = 30;
     private static final int KEY_RECOVERY = 31;
     private static final int ANY_FLAG = -1;
@@ -121,6 +123,11 @@ final class Extras {
         }
         if (state.orderLimits().of(instrument) != 0) {
             begin(ORDER_LIMITS, instrument.slot(), out).accept(state.orderLimits().of(instrument));
+        }
+        final CountLimits counts = state.orderLimits().counts(instrument);
+        if (!counts.equals(CountLimits.initial(state.logicVersion()))) {
+            begin(COUNT_LIMITS, instrument.slot(), out).accept(counts.icebergParts());
+            out.accept(counts.parkedOrders());
         }
         if (state.reopening(instrument) != null) {
             state.reopening(instrument).write(begin(REOPENING, instrument.slot(), out));
@@ -220,6 +227,7 @@ final class Extras {
                 case ASSET -> state.ledger().assets().read(in);
                 case ORDER_LIMITS ->
                     state.orderLimits().set(instrument(in), Words.within("order limits", in, 1, OrderLimits.ALL));
+                case COUNT_LIMITS -> state.orderLimits().counts(instrument(in), CountLimits.read(in));
                 case DIRECTORY -> state.directory().read(in);
                 case OVERDUE_KEY -> readOverdueKey((int) in.getAsLong());
                 case CLIENT_IDS -> readClientIds(in);

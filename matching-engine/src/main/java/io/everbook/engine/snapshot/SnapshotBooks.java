@@ -2,6 +2,7 @@ package io.everbook.engine.snapshot;
 
 import io.everbook.api.internal.Feature;
 import io.everbook.engine.book.Breaker;
+import io.everbook.engine.book.CountLimits;
 import io.everbook.engine.book.Instrument;
 import io.everbook.engine.book.InstrumentRules;
 import io.everbook.engine.book.OrderId;
@@ -94,6 +95,7 @@ final class SnapshotBooks {
         cursor.check(filters.isValid(), "its filters are out of range");
         cursor.check(FieldCheck.isState(instrument.stateRaw()), "its state is unknown");
         final Instrument added = state.instruments().add(instrument.instrument(), filters, instrument.state());
+        state.orderLimits().counts(added, CountLimits.initial(state.logicVersion()));
         restore(added);
         final int bids = instrument.bids();
         final int asks = instrument.asks();

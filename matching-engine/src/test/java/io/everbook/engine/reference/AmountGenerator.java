@@ -73,7 +73,9 @@ final class AmountGenerator {
             case 4, 5 -> correction(sender, orders.isHuge() ? UNBOUNDED : instrument, until);
             case 6, 7, 8, 9, 10 -> closing(sender, until);
             default -> CommandBytes.of(CommandBytes.SET_ORDER_LIMITS, sender.id, instrument, until)
-                .putU8(48, chance.percent(50) ? 15 + 16 * chance.below(2) : chance.below(36));
+                .putU8(48, chance.percent(50) ? 15 + 16 * chance.below(2) : chance.below(36))
+                .putU16(50, chance.oneOf(0, 0, 0, 2, 3, 5, 100, 1_000, 0xFFFF, 0xFFFF, 0xFFFF, 1_001))
+                .putI32(52, chance.oneOf(0, 0, 0, 1, 2, 3, 200, 200, Integer.MAX_VALUE, Integer.MAX_VALUE, -1));
         };
     }
 

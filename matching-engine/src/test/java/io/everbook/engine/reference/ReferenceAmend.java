@@ -100,8 +100,7 @@ final class ReferenceAmend {
     boolean isInvalidField(final long timeNs) {
         return next.quantity < 1
             || showsNothing
-            || next.timeInForce == TimeInForce.GTD && next.expireTimeNs < timeNs
-            || ReferenceChecks.hasTooManyTips(next);
+            || next.timeInForce == TimeInForce.GTD && next.expireTimeNs < timeNs;
     }
 
     boolean isInvalidCombination() {

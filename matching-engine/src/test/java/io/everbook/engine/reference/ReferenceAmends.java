@@ -100,10 +100,12 @@ final class ReferenceAmends {
                 Reason.WRONG_STATE),
             () -> when(state.refusesOrders && amend.isMoreThanADecrease(), Reason.NO_SPACE),
             () -> when(taken, Reason.DUPLICATE_CLIENT_ORDER_ID),
-            () -> when(amend.isInvalidField(state.timeNs), Reason.INVALID_FIELD),
+            () -> when(amend.isInvalidField(state.timeNs) || ReferenceCounts.isPeakInvalid(state, next),
+                Reason.INVALID_FIELD),
             () -> when(amend.isInvalidCombination(), Reason.INVALID_COMBINATION),
             () -> filterReason(amend),
             () -> parts.sizes.ofAmend(amend),
+            () -> ReferenceCounts.ofAmend(state, order, next),
             () -> when(next.price != order.price && !next.isMarket()
                 && ReferenceBands.refuses(next.instrument, next.price), Reason.PRICE_OUTSIDE_BAND),
             () -> parts.money.amendReason(amend),

@@ -6,7 +6,6 @@ import io.everbook.protocol.PegPrice;
 import io.everbook.protocol.Reason;
 import io.everbook.protocol.TimeInForce;
 
-import java.math.BigInteger;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -19,8 +18,6 @@ import static io.everbook.engine.reference.ReferenceOrder.SLIDE;
  * What a new order has to pass, in order (SEQ-2).
  */
 final class ReferenceChecks {
-    private static final int MOST_TIPS = 1_000;
-
     private final ReferenceState state;
     private final ReferenceMoney money;
     private final ReferenceSizes sizes;
@@ -58,7 +55,7 @@ final class ReferenceChecks {
 
     Reason eachReason(final List<ReferenceOrder> orders) {
         for (int i = 0; i < orders.size(); i++) {
-            final Reason reason = entryReason(orders.get(i), i);
+            final Reason reason = entryReason(orders, i);
             if (reason != Reason.NONE) {
                 return reason;
             }
@@ -67,14 +64,16 @@ final class ReferenceChecks {
     }
 
     /** Judges one order, whose price is fixed here where it is pegged or slides. */
-    private Reason entryReason(final ReferenceOrder order, final int before) {
+    private Reason entryReason(final List<ReferenceOrder> orders, final int before) {
+        final ReferenceOrder order = orders.get(before);
         return first(
             () -> when(isRefusedByState(order), Reason.WRONG_STATE),
             () -> when(state.refusesOrders, Reason.NO_SPACE),
             () -> accountReason(order.session, order.account),
             () -> when(order.clientId.isNone(), Reason.MISSING_CLIENT_ORDER_ID),
             () -> when(isNameTaken(order), Reason.DUPLICATE_CLIENT_ORDER_ID),
-            () -> when(hasInvalidField(order, state.timeNs), Reason.INVALID_FIELD),
+            () -> when(hasInvalidField(order, state.timeNs) || ReferenceCounts.isPeakInvalid(state, order),
+                Reason.INVALID_FIELD),
             () -> when(hasInvalidCombination(order), Reason.INVALID_COMBINATION),
             () -> when(!state.hasVenueRules() && (order.type == OrderType.PEGGED && order.price != NULL
                 || order.has(REST_AT_PROTECTION) && order.type != OrderType.MARKET), Reason.INVALID_COMBINATION),
@@ -84,6 +83,7 @@ final class ReferenceChecks {
             () -> ReferenceFilters.ofNew(order),
             () -> sizes.ofNew(order),
             () -> when(before + openOrders(order) >= maxOpenOrders(order), Reason.TOO_MANY_OPEN_ORDERS),
+            () -> ReferenceCounts.ofNew(orders.subList(0, before + 1)),
             () -> when(!order.isMarket() && ReferenceBands.refuses(order.instrument, order.price),
                 Reason.PRICE_OUTSIDE_BAND),
             () -> when(before == 0 && !order.quote && ReferenceAccounts.isThrottled(order.session, state.timeNs),
@@ -147,13 +147,7 @@ final class ReferenceChecks {
             || o.minQuantity < 0 || !byAmount && o.minQuantity > o.quantity
             || o.protection != NULL && o.protection < 0
             || o.type == OrderType.PEGGED && o.pegPrice == PegPrice.NULL_VAL
-            || o.timeInForce == TimeInForce.GTD && o.expireTimeNs < timeNs
-            || hasTooManyTips(o);
-    }
-
-    static boolean hasTooManyTips(final ReferenceOrder o) {
-        return o.displayQuantity > 0 && Sums.big(o.displayQuantity).multiply(BigInteger.valueOf(MOST_TIPS))
-            .compareTo(Sums.big(o.quantity)) < 0;
+            || o.timeInForce == TimeInForce.GTD && o.expireTimeNs < timeNs;
     }
 
     static boolean hasInvalidCombination(final ReferenceOrder o) {

@@ -36,6 +36,8 @@ final class ReferenceInstrument {
     /** The best bid and offer that its pegs went by last; null: they are yet to. */
     List<Long> followed;
     int limitOptions;
+    int mostParts = ReferenceCounts.MOST_PARTS;
+    int mostParked = Integer.MAX_VALUE;
     /** For the generator, which corrects it. */
     long lastUnsettledTrade;
     long tickSize;

@@ -42,6 +42,7 @@ final class ReferenceInstruments {
             return Outcome.rejected(Reason.TOO_MANY);
         }
         state.instruments.put(instrument.id, instrument);
+        ReferenceCounts.begin(state, instrument);
         parts.assets.everListed.add(instrument);
         tell(instrument);
         return Outcome.accepted(0);

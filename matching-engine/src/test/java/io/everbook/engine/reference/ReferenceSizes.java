@@ -27,8 +27,12 @@ final class ReferenceSizes {
 
     Outcome set(final CommandBytes c) {
         final ReferenceState state = parts.state;
-        final Reason reason = first(() -> state.instrumentReason(c), () -> when(c.u8(48) > 31, Reason.INVALID_FIELD));
-        return state.carryOut(c, reason, () -> state.instruments.get(c.instrument()).limitOptions = c.u8(48));
+        final Reason reason = first(() -> state.instrumentReason(c),
+            () -> when(c.u8(48) > 31 || ReferenceCounts.isInvalid(state, c), Reason.INVALID_FIELD));
+        return state.carryOut(c, reason, () -> {
+            state.instruments.get(c.instrument()).limitOptions = c.u8(48);
+            ReferenceCounts.set(state, state.instruments.get(c.instrument()), c);
+        });
     }
 
     private static boolean has(final ReferenceOrder order, final int option) {

@@ -10,6 +10,7 @@ import io.everbook.api.DefineSession;
 import io.everbook.api.EventListener;
 import io.everbook.api.NewOrder;
 import io.everbook.api.NewSpecialOrder;
+import io.everbook.api.SetOrderLimits;
 import io.everbook.api.TradingSession;
 import io.everbook.embedded.EmbeddedConfig;
 import io.everbook.embedded.EmbeddedExchange;
@@ -98,6 +99,7 @@ final class PublishRig implements AutoCloseable {
             .clock(() -> System.nanoTime() - started + passedNs).conclude()));
         final TradingSession operator = exchange.logon(Genesis.OPERATOR_SESSION, NOBODY);
         operator.submit(new DefineInstrument().instrument(INSTRUMENT).tickSize(1).lotSize(1));
+        operator.submit(new SetOrderLimits().instrument(INSTRUMENT).maxIcebergParts(1_000));
         for (int i = 0; i < SESSIONS.length; i++) {
             operator.submit(new DefineParticipant().participant(FIRMS[i]));
             operator.submit(new DefineSession().newSession(SESSIONS[i]).participant(FIRMS[i]));

@@ -4,6 +4,7 @@ import io.everbook.api.Command;
 import io.everbook.api.ExchangeListener;
 import io.everbook.api.NewOrder;
 import io.everbook.api.NewSpecialOrder;
+import io.everbook.api.SetOrderLimits;
 import io.everbook.api.TradingSession;
 import io.everbook.embedded.EmbeddedConfig;
 import io.everbook.embedded.EmbeddedExchange;
@@ -72,6 +73,7 @@ class LargeOrdersTest extends GatewayFixture {
             final TradingSession operator = exchange.logon(SandboxMarket.OPERATOR, new ExchangeListener() { });
             Stream.of(SandboxMarket.market(), SandboxMarket.trader(ANN)).flatMap(List::stream)
                 .forEach(operator::submit);
+            operator.submit(mostParts());
             final TradingSession ann = exchange.logon(ANN, new ExchangeListener() { });
             IntStream.range(0, ICEBERGS).forEach(i -> ann.submit(iceberg(i)));
             ann.submit(
@@ -91,7 +93,12 @@ class LargeOrdersTest extends GatewayFixture {
             .quantity(1_000 * SandboxMarket.LOT).iceberg(SandboxMarket.LOT);
     }
 
+    private static Command<?> mostParts() {
+        return new SetOrderLimits().instrument(1).maxIcebergParts(1_000);
+    }
+
     private void icebergs() {
+        served.administer(mostParts());
         served.exchange().call(exchange -> {
             final TradingSession ann = exchange.logon(ANN, new ExchangeListener() { });
             IntStream.range(0, ICEBERGS).mapToObj(LargeOrdersTest::iceberg).forEach(ann::submit);

@@ -5,6 +5,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.everbook.api.ChangeInstrumentRules;
 import io.everbook.api.ChangeInstrumentState;
+import io.everbook.api.SetOrderLimits;
 import io.everbook.gateway.sandbox.JsonClient;
 import io.everbook.protocol.InstrumentState;
 import org.junit.jupiter.api.Test;
@@ -52,6 +53,7 @@ class JsonMarketDataTest extends JsonRig {
         served.administer(new ChangeInstrumentState().instrument(2).state(InstrumentState.HALTED));
         served.administer(new ChangeInstrumentRules().instrument(1).assets(1, 3).staticPrice(10_000).bands(500, 100)
             .maxOpenOrders(7));
+        served.administer(new SetOrderLimits().instrument(1).maxIcebergParts(SetOrderLimits.NO_LIMIT));
 
         assertThat(order(ANN, "side=BUY&type=LIMIT&price=105.01&quantity=1")).contains("PERCENT_PRICE");
         assertThat(order(ANN, BID + "&icebergQty=0.002")).startsWith("200");

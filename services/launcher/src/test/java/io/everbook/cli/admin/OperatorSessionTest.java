@@ -6,6 +6,7 @@ import io.everbook.api.DefineSession;
 import io.everbook.api.Explain;
 import io.everbook.api.NewOrder;
 import io.everbook.api.NewSpecialOrder;
+import io.everbook.api.SetOrderLimits;
 import io.everbook.client.ClientConfig;
 import io.everbook.protocol.InstrumentState;
 import io.everbook.protocol.Reason;
@@ -29,6 +30,7 @@ class OperatorSessionTest {
             sites.awaitReady(0);
             try (OperatorSession operator = open(members, 1)) {
                 operator.send(new DefineInstrument().instrument(1).tickSize(1).lotSize(1));
+                operator.send(new SetOrderLimits().instrument(1).maxIcebergParts(1_000));
                 operator.send(new DefineSession().newSession(2).participant(1));
                 try (OperatorSession trader = open(members, 2)) {
                     for (int i = 1; i <= ICEBERGS; i++) {

@@ -8,6 +8,7 @@ import io.everbook.api.EventListener;
 import io.everbook.api.NewOrder;
 import io.everbook.api.NewSpecialOrder;
 import io.everbook.api.SetDeadMansSwitch;
+import io.everbook.api.SetOrderLimits;
 import io.everbook.journal.JournalReader;
 import io.everbook.journal.RecordView;
 import io.everbook.protocol.MatchingPausedDecoder;
@@ -128,7 +129,8 @@ class EngineTimeAheadOnSiteTest {
             operator.awaitSignals(1);
             operator.send(new DefineInstrument().instrument(INSTRUMENT).tickSize(1).lotSize(1).priceRange(1, 1_000)
                 .quantityRange(1, TRADES), 1, 4);
-            operator.awaitNumbered(1);
+            operator.send(new SetOrderLimits().instrument(INSTRUMENT).maxIcebergParts(TRADES / ICEBERGS), 1, 5);
+            operator.awaitNumbered(2);
         }
     }
 

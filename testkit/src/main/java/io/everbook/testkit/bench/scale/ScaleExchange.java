@@ -14,6 +14,7 @@ import io.everbook.api.ExchangeListener;
 import io.everbook.api.NewOrder;
 import io.everbook.api.NewSpecialOrder;
 import io.everbook.api.SetFees;
+import io.everbook.api.SetOrderLimits;
 import io.everbook.api.TradingSession;
 import io.everbook.embedded.EmbeddedConfig;
 import io.everbook.embedded.EmbeddedExchange;
@@ -116,6 +117,8 @@ final class ScaleExchange implements AutoCloseable {
     void list(final int instrument) {
         operate(new DefineInstrument().instrument(instrument).tickSize(1).lotSize(1));
         operate(rules(instrument));
+        operate(new SetOrderLimits().instrument(instrument).maxIcebergParts(SetOrderLimits.NO_LIMIT)
+            .maxParkedOrders(SetOrderLimits.NO_LIMIT));
     }
 
     ChangeInstrumentRules rules(final int instrument) {

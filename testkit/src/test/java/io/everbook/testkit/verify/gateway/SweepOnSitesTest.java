@@ -8,6 +8,7 @@ import io.everbook.api.NewOrder;
 import io.everbook.api.NewSpecialOrder;
 import io.everbook.api.RaiseLimits;
 import io.everbook.api.Remark;
+import io.everbook.api.SetOrderLimits;
 import io.everbook.client.ExchangeClient;
 import io.everbook.gateway.sandbox.FixClient;
 import io.everbook.gateway.sandbox.JsonClient;
@@ -73,6 +74,7 @@ class SweepOnSitesTest {
         providers.start(3, 0);
         operator = new Trader(SandboxMarket.OPERATOR, "operator");
         operator.decide(new RaiseLimits().maxOrders(1 << 20));
+        operator.decide(new SetOrderLimits().instrument(BUSY_INSTRUMENT).maxIcebergParts(1_000));
         maker = logOn(MAKER);
         for (int i = 0; i < ICEBERGS; i++) {
             maker.send(new NewSpecialOrder().instrument(BUSY_INSTRUMENT).clientOrderId(1, ++ids).side(Side.SELL)
