@@ -158,9 +158,11 @@ final class PerpetualSection implements InstrumentSection {
                 "equity", unit.equity(), "maintenanceMargin", unit.maintenanceMargin());
         }
         final MarketStatus market = view.market(instrument);
+        final FundStatus fund = view.fund(instrument);
         return Map.ofEntries(entry("index", market.index()), entry("mark", market.mark()),
             entry("runningRate", market.runningRate()), entry("openInterest", market.openInterest()),
             entry("positions", (long) market.positions()), entry("fund", market.fund()),
+            entry("fundPaid", fund.paid()), entry("fundLimit", fund.limit()),
             entry("negativeEquity", market.negativeEquity()), entry("settlementPrice", market.settlementPrice()),
             entry("priced", flag(market.priced())), entry("paused", flag(market.paused())),
             entry("settled", flag(market.settled())), entry("suspended", flag(market.withdrawalsSuspended())));

@@ -129,6 +129,16 @@ public record PerpetualSettings(
         }
     }
 
+    /**
+     * Compares the settings with the lowest maintenance rate. The engine accepts unsafe settings, but a venue file
+     * cannot list a new instrument with them.
+     *
+     * @return one sentence for each unsafe combination, with the remedy, in the notation of a venue file.
+     */
+    public List<String> unsafeCombinations() {
+        return SafeSettings.findUnsafe(this);
+    }
+
     long[] encode() {
         return encode(
             tiers, maxPosition, maxOpenInterest, quorum, maxAgeMs, markMode.ordinal(), basisTimeMs, maxBasis,

@@ -30,6 +30,16 @@ public interface PerpetualsView {
     MarketStatus market(int instrument);
 
     /**
+     * Reads what the insurance fund has paid for a perpetual, and what it can still pay.
+     *
+     * @param instrument the instrument id.
+     * @return the amounts, or null if the instrument is not a perpetual or this view does not have them.
+     */
+    default FundStatus fund(final int instrument) {
+        return null;
+    }
+
+    /**
      * Reads an account's position and margin settings.
      *
      * @param account the account id.

@@ -1,6 +1,7 @@
 package io.everbook.perpetuals;
 
 import io.everbook.perpetuals.liquidation.FinalSettlement;
+import io.everbook.perpetuals.liquidation.InsuranceFund;
 import io.everbook.perpetuals.liquidation.Sweeps;
 import io.everbook.perpetuals.margin.FundingPayments;
 import io.everbook.perpetuals.margin.Margins;
@@ -29,6 +30,7 @@ final class StoreView implements PerpetualsView {
     private final Sweeps sweeps;
     private final FundingRates rates;
     private final FundingPayments funding;
+    private final InsuranceFund fund;
     private final Unit unit;
 
     StoreView(final Store store, final Sweeps sweeps) {
@@ -38,6 +40,7 @@ final class StoreView implements PerpetualsView {
         holdings = store.holdings();
         rates = new FundingRates(store);
         funding = new FundingPayments(store);
+        fund = new InsuranceFund(store);
         unit = new Unit(store);
     }
 
@@ -75,6 +78,12 @@ final class StoreView implements PerpetualsView {
             market.get(Field.POOL), market.get(Field.FUNDING_INDEX, new Int128()).toBigInteger(), market.isActive(),
             store.assets().deficit(asset), store.assets().isSuspended(asset), isPending(market), market.positions(),
             market.get(Field.SETTLEMENT_PRICE), market.is(Field.SETTLED));
+    }
+
+    @Override
+    public FundStatus fund(final int instrument) {
+        final Market market = markets.find(instrument);
+        return market == null ? null : new FundStatus(fund.paid(market), fund.limit(market), fund.capacity(market));
     }
 
     @Override

@@ -14,14 +14,15 @@ import io.everbook.perpetuals.wire.Setting;
 import static io.everbook.perpetuals.math.Exact.MILLION;
 
 /** Computes and makes the payments between wallets and the insurance fund (LIQ-4, LIQ-5). */
-final class InsuranceFund {
+public final class InsuranceFund {
     private static final long HOUR_MS = 3_600_000;
 
     private final Exact exact = new Exact();
     private final Margins margins = new Margins();
     private final Store store;
 
-    InsuranceFund(final Store store) {
+    /** Creates the rules over a store. */
+    public InsuranceFund(final Store store) {
         this.store = store;
     }
 
@@ -40,9 +41,14 @@ final class InsuranceFund {
         return Math.min(surplus, exact.ceil(market.value(trade.price(), lots), market.get(Setting.PENALTY), MILLION));
     }
 
+    /** Returns the most that the fund pays for an instrument in a clock hour. */
+    public long limit(final Market market) {
+        return market.get(Setting.FUND_LIMIT);
+    }
+
     /** Returns the most that the fund can pay for an instrument now. */
-    long capacity(final Market market) {
-        final long allowance = market.get(Setting.FUND_LIMIT) - paidThisHour(market);
+    public long capacity(final Market market) {
+        final long allowance = limit(market) - paid(market);
         return Math.max(0, Math.min(allowance, store.host().available(Ids.FUND, market.asset())));
     }
 
@@ -56,7 +62,7 @@ final class InsuranceFund {
         final int account = unit.account();
         final long paid = store.wallets().credit(Ids.FUND, account, market, unit.first(), -toFund, Purpose.INSURANCE);
         if (paid > 0) {
-            market.set(Field.FUND_PAID, paidThisHour(market) + paid);
+            market.set(Field.FUND_PAID, paid(market) + paid);
             market.set(Field.FUND_HOUR, store.nowMs() / HOUR_MS);
         }
         if (paid != 0) {
@@ -64,7 +70,8 @@ final class InsuranceFund {
         }
     }
 
-    private long paidThisHour(final Market market) {
+    /** Returns what the fund has paid for an instrument in this clock hour. */
+    public long paid(final Market market) {
         return market.get(Field.FUND_HOUR) == store.nowMs() / HOUR_MS ? market.get(Field.FUND_PAID) : 0;
     }
 }
