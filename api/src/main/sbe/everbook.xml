@@ -225,6 +225,7 @@
       <validValue name="OCO" description="One cancels the other: the first leg to trade or be triggered cancels the other leg.">1</validValue>
       <validValue name="OTO" description="One triggers the other: the second leg is activated when the first has filled.">2</validValue>
       <validValue name="OTOCO" description="The second and third legs are activated as an OCO pair when the first has filled.">3</validValue>
+      <validValue name="BRACKET" description="The other legs are a take-profit and a stop-loss for the filled quantity of the first (TPS-5). Since logic version 8.">4</validValue>
     </enum>
     <enum name="DisconnectPolicy" encodingType="uint8" description="What happens to a session's orders when its connection closes (COD-1).">
       <validValue name="KEEP" description="The orders stay live.">0</validValue>
@@ -613,11 +614,11 @@
     <field name="pad3" id="7" type="pad32" sinceVersion="2"/>
   </sbe:message>
   <sbe:message name="NewSpecialOrder" id="14" semanticType="TRADER" sinceVersion="2" description="Enters an order with terms that NewOrder lacks, such as a stop price, a peg, a display quantity or an expiry.">
-    <?everbook logicVersion=1?>
+    <?everbook logicVersion=1 name.pad1=tie?>
     <field name="header" id="1" type="commandHeader"/>
     <field name="clientOrderId" id="2" type="clientOrderId"/>
     <field name="price" id="3" type="optionalPrice" description="The limit price; null for a type without one. Since logic version 4, it is also the optional limit of a pegged order."/>
-    <field name="quantity" id="4" type="optionalQuantity" description="The quantity; null if quoteAmount is given."/>
+    <field name="quantity" id="4" type="optionalQuantity" description="The quantity; null if quoteAmount is given, or if the order is for the whole position."/>
     <field name="quoteAmount" id="5" type="optionalQuantity" description="The most that a market order spends or receives, in units of the quote asset; otherwise null (MKT-3)."/>
     <field name="stopPrice" id="6" type="optionalPrice" description="The trigger price of a stop or take-profit order. For a trailing stop it is the activation price, and null starts tracking immediately."/>
     <field name="displayQuantity" id="7" type="optionalQuantity" description="The peak size of an iceberg (ICE-1). 0 hides the order (HID-1), and null displays all of it."/>
@@ -633,18 +634,18 @@
     <field name="execInst" id="17" type="ExecInst"/>
     <field name="selfTradePrevention" id="18" type="SelfTradePrevention" presence="optional" description="The order's mode; null for the session's mode."/>
     <field name="pegPrice" id="19" type="PegPrice" presence="optional" description="The peg of a pegged order; otherwise null."/>
-    <field name="pad1" id="20" type="pad16"/>
+    <field name="pad1" id="20" type="pad16" description="The tie to the account's position: 0 for none, 1 for a quantity, 2 for the whole position (TPS-1, TPS-2). Since logic version 8. The field was padding in an earlier release and keeps that name."/>
   </sbe:message>
-  <sbe:message name="NewOrderList" id="15" semanticType="TRADER" sinceVersion="2" description="Enters two or three linked orders in one instrument (OCO-1, OTO-1).">
+  <sbe:message name="NewOrderList" id="15" semanticType="TRADER" sinceVersion="2" description="Enters two or three linked orders in one instrument (OCO-1, OTO-1, TPS-5).">
     <?everbook logicVersion=1?>
     <field name="header" id="1" type="commandHeader"/>
     <field name="contingency" id="2" type="Contingency"/>
     <field name="pad1" id="3" type="pad8"/>
     <field name="pad2" id="4" type="pad16"/>
     <field name="account" id="5" type="id32" description="The account; 0 for the session's default."/>
-    <field name="leg1" id="6" type="orderLeg" description="OCO: a limit order. OTO, OTOCO: the working order."/>
-    <field name="leg2" id="7" type="orderLeg" description="OCO: the stop. OTO: the pending order. OTOCO: the pending limit order."/>
-    <field name="leg3" id="8" type="orderLeg" description="OTOCO: the pending stop; else all zero."/>
+    <field name="leg1" id="6" type="orderLeg" description="OCO: a limit order. OTO, OTOCO, BRACKET: the working order."/>
+    <field name="leg2" id="7" type="orderLeg" description="OCO: the stop. OTO: the pending order. OTOCO: the pending limit order. BRACKET: the take-profit, or the only exit."/>
+    <field name="leg3" id="8" type="orderLeg" description="OTOCO: the pending stop. BRACKET with two exits: the stop-loss. Otherwise all zero."/>
   </sbe:message>
   <sbe:message name="AmendSpecialOrder" id="16" semanticType="TRADER" sinceVersion="2" description="Amends an order, including its stop price, type, display quantity, time in force or expiry (AMD-1).">
     <?everbook logicVersion=1?>
@@ -937,7 +938,7 @@
     <field name="pad1" id="3" type="pad32"/>
   </sbe:message>
   <sbe:message name="CancelReplace" id="55" semanticType="TRADER" sinceVersion="2" description="Cancels an order and enters a new one with the fields of a NewSpecialOrder (REP-1).">
-    <?everbook logicVersion=4?>
+    <?everbook logicVersion=4 name.pad1=tie?>
     <field name="header" id="1" type="commandHeader"/>
     <field name="clientOrderId" id="2" type="clientOrderId"/>
     <field name="price" id="3" type="optionalPrice"/>
@@ -957,7 +958,7 @@
     <field name="execInst" id="17" type="ExecInst"/>
     <field name="selfTradePrevention" id="18" type="SelfTradePrevention" presence="optional"/>
     <field name="pegPrice" id="19" type="PegPrice" presence="optional"/>
-    <field name="pad1" id="20" type="pad16"/>
+    <field name="pad1" id="20" type="pad16" description="The tie to the account's position, as in NewSpecialOrder."/>
     <field name="origOrderId" id="21" type="id64" description="The id of the order to cancel; 0 to identify it by origClientOrderId."/>
     <field name="origClientOrderId" id="22" type="clientOrderId"/>
     <field name="mode" id="23" type="CancelReplaceMode"/>
@@ -1388,7 +1389,7 @@
     <field name="reason" id="9" type="EndReason"/>
     <field name="pad1" id="10" type="pad16"/>
   </sbe:message>
-  <sbe:message name="OrderAmended" id="115" description="Reports that the owner or the engine changed an order, and whether it kept its priority.">
+  <sbe:message name="OrderAmended" id="115" description="Reports that the owner or the engine changed an order, and whether it kept its priority. With the command number 0, no price and lost priority, the order has been parked again (TPS-6).">
     <field name="header" id="1" type="eventHeader"/>
     <field name="commandNumber" id="2" type="count64"/>
     <field name="orderId" id="3" type="id64"/>
@@ -1487,6 +1488,7 @@
   </sbe:message>
 
   <sbe:message name="OrderInstructions" id="130" sinceVersion="2" description="Reports the additional terms of a special order. It follows OrderAccepted or OrderAmended.">
+    <?everbook name.pad1=tie?>
     <field name="header" id="1" type="eventHeader"/>
     <field name="orderId" id="2" type="id64"/>
     <field name="stopPrice" id="3" type="optionalPrice"/>
@@ -1499,7 +1501,7 @@
     <field name="trailing" id="10" type="count32"/>
     <field name="contingency" id="11" type="Contingency" presence="optional"/>
     <field name="selfTradePrevention" id="12" type="SelfTradePrevention" presence="optional"/>
-    <field name="pad1" id="13" type="pad16"/>
+    <field name="pad1" id="13" type="pad16" description="The tie to the account's position, as in NewSpecialOrder. The exits of a bracket have 1."/>
   </sbe:message>
   <sbe:message name="MassQuoteAccepted" id="132" sinceVersion="2" description="Confirms a MassQuote. It follows the events of the quotes.">
     <field name="header" id="1" type="eventHeader"/>
