@@ -23,6 +23,7 @@ import io.everbook.engine.order.OrderEntry;
 import io.everbook.engine.order.OrderFinder;
 import io.everbook.engine.order.OrderReplace;
 import io.everbook.engine.order.Pegs;
+import io.everbook.engine.order.PendingCancels;
 import io.everbook.engine.order.PreTradeRiskCheck;
 import io.everbook.engine.order.QuoteEntry;
 import io.everbook.engine.order.RequestedOrders;
@@ -94,7 +95,7 @@ abstract class TradingAssembly {
         extensions = new ExtensionCalls(state, frame);
         extensionClearing = new ExtensionClearing(state, extensions);
         clientIds = new ClientIds(state, specialEvents, accessEvents);
-        closer = new OrderCloser(state, command, orderEvents, reserves, clientIds);
+        closer = new OrderCloser(state, command, orderEvents, specialEvents, reserves, clientIds);
         clearing = new Clearing(state, reserves, orderEvents, ledgerEvents, extensionClearing);
         protection = new QuoteProtection(state, closer, quoteEvents);
         tradeHandler = new TradeHandler(state, clearing, specialEvents, closer, protection);
@@ -119,14 +120,15 @@ abstract class TradingAssembly {
         orderEntry = new OrderEntry(state, check, amounts, run, activations, reserves, orderEvents, specialEvents);
         listEntry = new ListEntry(
             state, check, orderEntry, closer.lists(), activations, reserves, orderEvents, specialEvents);
+        final PendingCancels pendingCancels = new PendingCancels(state, closer, bulkCancels);
         quoteEntry = new QuoteEntry(
-            state, check, orderEntry, protection, riskCheck, closer, activations, orderEvents, quoteEvents);
+            state, check, orderEntry, riskCheck, closer, pendingCancels, activations, orderEvents, quoteEvents);
         final OrderFinder finder = new OrderFinder(state);
-        orderCancel = new OrderCancel(finder, closer);
+        orderCancel = new OrderCancel(state, finder, closer, pendingCancels, accessEvents);
         orderAmend = new OrderAmend(state, finder, riskCheck, closer, run, tradeHandler, activations, orderEvents,
             specialEvents);
         orderReplace = new OrderReplace(state, finder, check, orderEntry, closer, specialEvents);
         requestedOrders = new RequestedOrders(state, orderEntry, riskCheck, activations, clearing, closer, orderEvents);
-        massCancelling = new MassCancelling(state, closer, definitionEvents);
+        massCancelling = new MassCancelling(state, closer, pendingCancels, definitionEvents);
     }
 }

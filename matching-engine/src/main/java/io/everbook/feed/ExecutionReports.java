@@ -186,6 +186,10 @@ final class ExecutionReports extends OrderTracker {
 
     /** Returns the session whose command closed an order, or 0 if a timer or another trader's command did. */
     private int initiator(final EndReason reason, final int owner) {
+        if (reason == EndReason.REQUESTED) {
+            // A pending cancel takes effect in a later record.
+            return owner;
+        }
         final int endedBy = switch (reason) {
             case MASS_CANCEL -> MassCancelDecoder.TEMPLATE_ID;
             case KILL_SWITCH -> ChangeAccountDecoder.TEMPLATE_ID;

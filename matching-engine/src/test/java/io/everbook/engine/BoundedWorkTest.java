@@ -7,7 +7,6 @@ import io.everbook.api.ChangePolicy;
 import io.everbook.api.ChangeSession;
 import io.everbook.api.Command;
 import io.everbook.api.Epoch;
-import io.everbook.api.MassCancel;
 import io.everbook.api.MassQuote;
 import io.everbook.api.NewSpecialOrder;
 import io.everbook.api.Remark;
@@ -88,8 +87,8 @@ class BoundedWorkTest {
         icebergs(10);
         assertThat(rig.send(BUYER, limit(1, BUY, 100, 100_000))).endsWith("1 PAUSED 7");
 
-        for (final Command<?> command : List.of(limit(99, SELL, 95, 10), cancel(1), EngineRig.amend(1).quantity(9_000),
-            new MassCancel().instrument(7), new MassQuote().quoteId(5).quote(7, 0, 0, 0, 0))) {
+        for (final Command<?> command : List.of(limit(99, SELL, 95, 10), EngineRig.amend(1).quantity(9_000),
+            new MassQuote().quoteId(5).quote(7, 0, 0, 200, 10))) {
             assertBusy(rig.send(SELLER, command));
         }
         assertBusy(rig.state(InstrumentState.HALTED));
@@ -136,7 +135,7 @@ class BoundedWorkTest {
         icebergs(11);
         rig.send(BUYER, market(1, BUY, 100_000).timeInForce(TimeInForce.FOK));
 
-        assertBusy(rig.send(BUYER, cancel(1)));
+        assertThat(rig.send(BUYER, cancel(1))).singleElement().asString().contains("DONE");
         rig.send(OPERATOR, new ChangeAccount().account(5).enabled(false));
         rig.send(OPERATOR, new ChangeAccount().account(6).enabled(false));
         final List<String> rest = finish(rig.generation(0, Epoch.generationAfter(1, 1), true));

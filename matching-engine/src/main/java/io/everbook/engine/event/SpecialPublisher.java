@@ -113,6 +113,17 @@ public final class SpecialPublisher {
         frame.event(cancelFailed.header(), command.session());
     }
 
+    /** CancelFailed, for an order that has closed while its cancel was pending. */
+    public void cancelFailed(final int order) {
+        final int offset = frame.claimZeroed(CancelFailedEncoder.BLOCK_LENGTH);
+        cancelFailed.wrapAndApplyHeader(frame.buffer(), offset, messageHeader)
+            .orderId(state.orderId(order))
+            .instrument(state.instrumentOf(order).id())
+            .reason(Reason.UNKNOWN_ORDER);
+        cancelFailed.clientOrderId().high(slab.clientIdHigh(order)).low(slab.clientIdLow(order));
+        frame.event(cancelFailed.header(), state.ownerOf(order));
+    }
+
     /** Publishes OrderDisplayed, with the order's displayed quantity and display id. */
     public void displayed(final int order, final long displayId) {
         final int offset = frame.claim(OrderDisplayedEncoder.BLOCK_LENGTH);

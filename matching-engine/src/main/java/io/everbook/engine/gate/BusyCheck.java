@@ -41,8 +41,12 @@ public final class BusyCheck {
         return switch (command.templateId()) {
             case AdjustBalanceDecoder.TEMPLATE_ID, RequestWithdrawalDecoder.TEMPLATE_ID,
                 CommitWithdrawalDecoder.TEMPLATE_ID, TransferDecoder.TEMPLATE_ID -> work.isBehind();
-            case MassCancelDecoder.TEMPLATE_ID, ExtensionCommandDecoder.TEMPLATE_ID,
-                ExtensionAdminCommandDecoder.TEMPLATE_ID -> work.isBehind() || isBlocked(command.instrument());
+            case MassCancelDecoder.TEMPLATE_ID ->
+                !state.has(Feature.PENDING_CANCELS) && (work.isBehind() || isBlocked(command.instrument()));
+            case ExtensionCommandDecoder.TEMPLATE_ID, ExtensionAdminCommandDecoder.TEMPLATE_ID ->
+                work.isBehind() || isBlocked(command.instrument());
+            // Each entry is checked by itself, whatever instrument the header names.
+            case MassQuoteDecoder.TEMPLATE_ID -> !state.has(Feature.PENDING_CANCELS) && isBlocked(command.instrument());
             default -> !command.namesClientId() && isBlocked(command.instrument());
         };
     }

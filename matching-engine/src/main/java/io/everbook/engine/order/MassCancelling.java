@@ -17,7 +17,8 @@ import io.everbook.protocol.Side;
 /**
  * Handles mass cancels (MAS-1) of a session's orders, optionally filtered by instrument, account and side. One command
  * cancels at most 10,000 orders, oldest first, and reports how many remain (SEQ-5). From logic version 7 on, legs that
- * close with a cancelled order count towards that limit, and orders of frozen instruments remain (WRK-2).
+ * close with a cancelled order count towards that limit, and orders that must wait for paused work count as
+ * remaining (WRK-2).
  */
 public final class MassCancelling {
     static final int MOST = 10_000;
@@ -26,13 +27,19 @@ public final class MassCancelling {
 
     private final EngineState state;
     private final OrderCloser closer;
+    private final PendingCancels pending;
     private final DefinitionPublisher totals;
     private final MassCancelDecoder decoder = new MassCancelDecoder();
 
     /** Creates the handler. */
-    public MassCancelling(final EngineState state, final OrderCloser closer, final DefinitionPublisher totals) {
+    public MassCancelling(
+        final EngineState state,
+        final OrderCloser closer,
+        final PendingCancels pending,
+        final DefinitionPublisher totals) {
         this.state = state;
         this.closer = closer;
+        this.pending = pending;
         this.totals = totals;
     }
 
@@ -63,7 +70,7 @@ public final class MassCancelling {
         int cancelled = 0;
         int frozen = 0;
         for (int order = selection.next(); order != OrderSlab.NONE; order = selection.next()) {
-            if (state.work().isFrozen(order)) {
+            if (pending.defers(order, EndReason.MASS_CANCEL)) {
                 frozen++;
             } else {
                 cancelled++;

@@ -1,5 +1,6 @@
 package io.everbook.engine.order;
 
+import io.everbook.api.internal.Feature;
 import io.everbook.engine.book.OrderSlab;
 import io.everbook.engine.command.IncomingCommand;
 import io.everbook.engine.partition.EngineState;
@@ -50,10 +51,10 @@ public final class OrderFinder {
         return state.work().blocks(state.instrumentOf(order)) && !mayPass(command, order) ? Reason.BUSY : Reason.NONE;
     }
 
-    /** A cancel passes pending work, unless it could end an order on which that work depends (WRK-2). */
+    /** A cancel passes pending work (WRK-2). Before logic version 8, it did only if the work could not need it. */
     private boolean mayPass(final IncomingCommand command, final int order) {
         final boolean isInList = state.slab().isAnyOf(order, OrderSlab.SPECIAL) && lists.isInList(order);
-        return command.templateId() == CancelOrderDecoder.TEMPLATE_ID && !state.work().isFrozen(order)
-            && !(isInList && state.work().isBehind());
+        return command.templateId() == CancelOrderDecoder.TEMPLATE_ID && (state.has(Feature.PENDING_CANCELS)
+            || !state.work().isFrozen(order) && !(isInList && state.work().isBehind()));
     }
 }

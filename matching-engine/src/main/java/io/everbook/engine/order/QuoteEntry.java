@@ -1,6 +1,8 @@
 package io.everbook.engine.order;
 
+import io.everbook.api.internal.Feature;
 import io.everbook.engine.book.Instrument;
+import io.everbook.engine.book.OrderSlab;
 import io.everbook.engine.book.Orders;
 import io.everbook.engine.command.IncomingCommand;
 import io.everbook.engine.command.InstrumentStates;
@@ -11,7 +13,6 @@ import io.everbook.engine.partition.EngineState;
 import io.everbook.engine.risk.Quote;
 import io.everbook.engine.session.Session;
 import io.everbook.engine.trade.OrderCloser;
-import io.everbook.engine.trade.QuoteProtection;
 import io.everbook.protocol.EndReason;
 import io.everbook.protocol.MassQuoteDecoder;
 import io.everbook.protocol.QuoteDecoder;
@@ -30,9 +31,9 @@ public final class QuoteEntry {
     private final EngineState state;
     private final EntryCheck check;
     private final OrderEntry entry;
-    private final QuoteProtection protection;
     private final PreTradeRiskCheck riskCheck;
     private final OrderCloser closer;
+    private final PendingCancels pending;
     private final Activations activations;
     private final EventPublisher orderEvents;
     private final QuotePublisher publisher;
@@ -47,18 +48,18 @@ public final class QuoteEntry {
         final EngineState state,
         final EntryCheck check,
         final OrderEntry entry,
-        final QuoteProtection protection,
         final PreTradeRiskCheck riskCheck,
         final OrderCloser closer,
+        final PendingCancels pending,
         final Activations activations,
         final EventPublisher orderEvents,
         final QuotePublisher publisher) {
         this.state = state;
         this.check = check;
         this.entry = entry;
-        this.protection = protection;
         this.riskCheck = riskCheck;
         this.closer = closer;
+        this.pending = pending;
         this.activations = activations;
         this.orderEvents = orderEvents;
         this.publisher = publisher;
@@ -113,12 +114,13 @@ public final class QuoteEntry {
         return orders == 0 || check.hasRoomFor(orders) ? Reason.NONE : Reason.TOO_MANY;
     }
 
-    /** Neither the trading state nor market-maker protection prevents the cancellation of a quote. */
+    /** Neither pending work, the trading state nor market-maker protection prevents the cancellation of a quote. */
     private Reason stateFault(final Session session, final Instrument instrument) {
-        if (state.work().blocks(instrument)) {
+        final boolean cancels = !takeBid() && !takeOffer();
+        if (state.work().blocks(instrument) && !(cancels && state.has(Feature.PENDING_CANCELS))) {
             return Reason.BUSY;
         }
-        if (!takeBid() && !takeOffer()) {
+        if (cancels) {
             return Reason.NONE;
         }
         if (!InstrumentStates.takes(instrument.state(), terms)) {
@@ -189,7 +191,8 @@ public final class QuoteEntry {
     private boolean replace(final IncomingCommand command, final Instrument instrument) {
         final Quote present = state.quotes().of(command.session().slot(), instrument.slot());
         final boolean triggeredBefore = present.isTriggered();
-        protection.cancel(present, EndReason.REPLACED);
+        cancel(present.bid());
+        cancel(present.offer());
         if (takeBid()) {
             final int order = create(command, instrument);
             present.bid(state.orderId(order));
@@ -201,6 +204,14 @@ public final class QuoteEntry {
             run(instrument, order);
         }
         return triggeredBefore || !present.isTriggered();
+    }
+
+    private void cancel(final long orderId) {
+        final int order = state.findOrder(orderId);
+        if (order != OrderSlab.NONE && !state.slab().isAnyOf(order, OrderSlab.WITHDRAWN)
+            && !pending.defers(order, EndReason.REPLACED)) {
+            closer.cancel(order, EndReason.REPLACED);
+        }
     }
 
     private int create(final IncomingCommand command, final Instrument instrument) {

@@ -53,10 +53,8 @@ public final class BulkCancellations {
         this.reserves = reserves;
         scheduler.on(Step.SWEEP_BOOK, this::sweepBook);
         scheduler.on(Step.SWEEP_DEFERRED, (instrument, frame) -> sweepDeferred());
-        scheduler.on(Step.SWEEP_SESSION, (none, job) -> sweepOwner(job,
-            job.is(IS_STARTED) ? orders.nextOfSession(job.getInt(ORDER)) : orders.firstOfSession(job.getInt(OWNER))));
-        scheduler.on(Step.SWEEP_ACCOUNT, (none, job) -> sweepOwner(job,
-            job.is(IS_STARTED) ? orders.nextOfAccount(job.getInt(ORDER)) : orders.firstOfAccount(job.getInt(OWNER))));
+        scheduler.on(Step.SWEEP_SESSION, (none, job) -> sweepOwner(job));
+        scheduler.on(Step.SWEEP_ACCOUNT, (none, job) -> sweepOwner(job));
         scheduler.on(Step.NOTIFY, (instrument, frame) -> {
             work.task().pop();
             notifyOwners();
@@ -168,8 +166,29 @@ public final class BulkCancellations {
         scheduler.runJobs();
     }
 
-    /** The job keeps the order that it visited last, because no command can end that one. */
-    private void sweepOwner(final Frame job, final int order) {
+    /** Advances an unfinished sweep until its position is neither an order nor a leg of its list, which then end. */
+    public void stepPast(final int order) {
+        while (isAtOrder(work.job()) && closer.lists().endsWith(work.job().getInt(ORDER), order)) {
+            sweepOwner(work.job());
+        }
+    }
+
+    private static boolean isAtOrder(final Frame job) {
+        return job != null && (job.step() == Step.SWEEP_SESSION || job.step() == Step.SWEEP_ACCOUNT)
+            && job.is(IS_STARTED);
+    }
+
+    private int nextOrder(final Frame job) {
+        final int last = job.getInt(ORDER);
+        if (job.step() == Step.SWEEP_SESSION) {
+            return job.is(IS_STARTED) ? orders.nextOfSession(last) : orders.firstOfSession(job.getInt(OWNER));
+        }
+        return job.is(IS_STARTED) ? orders.nextOfAccount(last) : orders.firstOfAccount(job.getInt(OWNER));
+    }
+
+    /** The job keeps the order that it visited last as its position. */
+    private void sweepOwner(final Frame job) {
+        final int order = nextOrder(job);
         if (order == NONE) {
             work.endJob();
         } else {
@@ -214,8 +233,15 @@ public final class BulkCancellations {
         final int order = state.findOrder(work.nextDeferred());
         final EndReason reason = EndReason.get((short) work.takeDeferred());
         budget.spend(1);
-        if (order != NONE) {
+        if (order != NONE && isOfCancel(reason)) {
+            closer.cancel(order, reason);
+        } else if (order != NONE) {
             add(order, reason);
         }
+    }
+
+    /** A command waits for such an order's event, which therefore does not queue behind a bulk cancellation. */
+    private static boolean isOfCancel(final EndReason reason) {
+        return reason == EndReason.REQUESTED || reason == EndReason.MASS_CANCEL || reason == EndReason.REPLACED;
     }
 }

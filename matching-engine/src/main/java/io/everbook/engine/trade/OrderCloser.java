@@ -6,6 +6,7 @@ import io.everbook.engine.book.Orders;
 import io.everbook.engine.book.SpecialTerms;
 import io.everbook.engine.command.IncomingCommand;
 import io.everbook.engine.event.EventPublisher;
+import io.everbook.engine.event.SpecialPublisher;
 import io.everbook.engine.partition.EngineState;
 import io.everbook.engine.work.PendingWork;
 import io.everbook.protocol.EndReason;
@@ -20,6 +21,7 @@ public final class OrderCloser {
     private final OrderSlab slab;
     private final IncomingCommand command;
     private final EventPublisher publisher;
+    private final SpecialPublisher specialEvents;
     private final OrderLists lists;
     private final PendingWork work;
     private final Reserves reserves;
@@ -30,6 +32,7 @@ public final class OrderCloser {
         final EngineState state,
         final IncomingCommand command,
         final EventPublisher publisher,
+        final SpecialPublisher specialEvents,
         final Reserves reserves,
         final ClientIds clientIds) {
         this.state = state;
@@ -37,6 +40,7 @@ public final class OrderCloser {
         this.slab = orders.slab();
         this.command = command;
         this.publisher = publisher;
+        this.specialEvents = specialEvents;
         this.lists = new OrderLists(orders);
         this.work = state.work();
         this.reserves = reserves;
@@ -79,6 +83,9 @@ public final class OrderCloser {
     }
 
     private void vacate(final int order) {
+        if (work.hasDeferred() && work.isCancelPending(state.orderId(order))) {
+            specialEvents.cancelFailed(order);
+        }
         if (slab.isAnyOf(order, OrderSlab.SPECIAL)) {
             vacateSpecial(order);
         }

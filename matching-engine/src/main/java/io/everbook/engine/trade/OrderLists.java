@@ -59,6 +59,15 @@ public final class OrderLists {
         return OrderSlab.NONE;
     }
 
+    /** Whether an order may end when another does, because it is that order or in the same ring. */
+    boolean endsWith(final int order, final int ending) {
+        int leg = orders.isAnyOf(ending, OrderSlab.SPECIAL) ? after(ending) : OrderSlab.NONE;
+        while (leg != OrderSlab.NONE && leg != ending && leg != order) {
+            leg = after(leg);
+        }
+        return order == ending || leg == order;
+    }
+
     /** Sets the next leg; the last one's is the first. */
     public void link(final int order, final int next) {
         specials.set(order, SpecialTerms.NEXT_OF_LIST, next);

@@ -30,9 +30,8 @@ public final class OrderRun {
     private static final int BUY = Side.BUY.value();
     private static final int IOC = TimeInForce.IOC.value();
     private static final int FOK = TimeInForce.FOK.value();
-    /** The variables of an interrupted run, after those that {@link Task} names. */
+    /** The variables of an interrupted run, other than those that {@link Task} names. */
     private static final int OWN_KEY = 2;
-    private static final int LIMIT_KEY = 3;
     private static final int SELF_TRADE_MODE = 4;
     private static final int REACHED = 5;
     private static final int IS_SHARED = 6;
@@ -135,7 +134,7 @@ public final class OrderRun {
     private void interrupt(final Instrument instrument, final int order, final long ownKey, final long limitKey) {
         state.work().task().push(Step.MATCH)
             .set(Task.TAKER, state.orderId(order)).set(Task.MUST_FILL_TO, guard.mustFillTo())
-            .set(OWN_KEY, ownKey).set(LIMIT_KEY, limitKey).set(SELF_TRADE_MODE, guard.takerMode())
+            .set(OWN_KEY, ownKey).set(Task.LIMIT_KEY, limitKey).set(SELF_TRADE_MODE, guard.takerMode())
             .set(REACHED, matcher.reached()).set(IS_SHARED, matcher.isShared());
         costs.hold(instrument, order, limitKey, guard.takerMode());
         instrument.book().park(order);
@@ -147,7 +146,7 @@ public final class OrderRun {
         if (order == OrderSlab.NONE || slab.isAnyOf(order, OrderSlab.WITHDRAWN)) {
             return;
         }
-        final long limitKey = frame.get(LIMIT_KEY);
+        final long limitKey = frame.get(Task.LIMIT_KEY);
         instrument.book().unpark(order);
         faults.matching(instrument.id());
         guard.begin(frame.get(Task.MUST_FILL_TO), frame.getInt(SELF_TRADE_MODE));

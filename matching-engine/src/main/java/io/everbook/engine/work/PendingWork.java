@@ -9,6 +9,7 @@ import io.everbook.engine.state.Invariant;
 import io.everbook.engine.state.LongIndex;
 import io.everbook.engine.state.LongTable;
 import io.everbook.engine.state.Words;
+import io.everbook.protocol.EndReason;
 
 import java.util.ArrayDeque;
 import java.util.Arrays;
@@ -20,6 +21,7 @@ import java.util.function.LongSupplier;
  * market yet. Allocates only when more tasks or jobs are pending at once than ever before.
  */
 public final class PendingWork {
+    private static final int REQUESTED = EndReason.REQUESTED.value();
     private static final long NOT_RESUMED = Long.MIN_VALUE;
     /** Only a fallback for a missing TimeAdvanced. If it were near the time of one record, commands would queue up. */
     private static final long RESUME_INTERVAL_NS = 1_000_000_000;
@@ -179,7 +181,8 @@ public final class PendingWork {
     }
 
     /**
-     * Defers the deactivation of a frozen order to the end of its instrument's task. The first reason given applies.
+     * Defers the deactivation of a frozen order to the end of its instrument's task. The first reason given applies,
+     * unless the owner cancels the order, because that cancel awaits its result.
      *
      * @param instrument the instrument.
      * @param orderId the order's id.
@@ -190,7 +193,23 @@ public final class PendingWork {
             deferred.put(orderId, reason);
             taskOf(instrument).deferred().add(orderId);
             taskOf(instrument).append(Step.SWEEP_DEFERRED);
+        } else if (reason == REQUESTED) {
+            deferred.put(orderId, reason);
         }
+    }
+
+    /** {@return whether any order is deferred} */
+    public boolean hasDeferred() {
+        return deferred.size() != 0;
+    }
+
+    /**
+     * {@return whether a CancelOrder has been accepted for an order, and has not taken effect yet}
+     *
+     * @param orderId the order's id.
+     */
+    public boolean isCancelPending(final long orderId) {
+        return deferred.find(orderId) == REQUESTED;
     }
 
     private boolean isDeferred(final long orderId) {

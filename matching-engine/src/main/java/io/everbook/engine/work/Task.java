@@ -15,6 +15,8 @@ public final class Task {
     public static final int TAKER = 0;
     /** The variable of a {@link Step#MATCH} that holds the open quantity down to which the taker must fill. */
     public static final int MUST_FILL_TO = 1;
+    /** The variable of a {@link Step#MATCH} that holds how far the taker may trade, as a key of the opposite side. */
+    public static final int LIMIT_KEY = 3;
 
     /** A change of state pushes at most seven steps, and four more can be appended. */
     private static final int MAX_DEPTH = 12;
@@ -84,6 +86,29 @@ public final class Task {
             }
         }
         return false;
+    }
+
+    /**
+     * {@return kinds of steps as a bit set}
+     *
+     * @param steps the kinds.
+     */
+    public static long setOf(final Step... steps) {
+        return Arrays.stream(steps).mapToLong(step -> 1L << step.ordinal()).sum();
+    }
+
+    /**
+     * {@return whether all steps that are running or still to come are of certain kinds}
+     *
+     * @param steps the kinds, from {@link #setOf}.
+     */
+    public boolean hasOnly(final long steps) {
+        for (int i = 0; i < depth; i++) {
+            if ((steps & 1L << frames[i].step().ordinal()) == 0) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** {@return the id of the taker whose run is interrupted, or 0} */

@@ -18,15 +18,17 @@ import java.util.Set;
 final class InterleavingChecks {
     private static final Set<InstrumentState> MATCHING =
         EnumSet.of(InstrumentState.CONTINUOUS, InstrumentState.LIMIT_ONLY, InstrumentState.POST_ONLY);
+    private static final Set<String> CANCELS = Set.of("REQUESTED", "MASS_CANCEL", "REPLACED");
 
     private final MatchingEngine engine;
     private final boolean isHostile;
     private final Tally tally;
-    /** The book of each frozen instrument as it was paused. */
+    /** The book of each frozen instrument as it was paused, or as the last cancel left it. */
     private final Map<Integer, List<Long>> frozen = new HashMap<>();
     private final Map<Long, Event> accepted = new HashMap<>();
     private final Set<Integer> disabled = new HashSet<>();
     private final CustodyInvariants custody;
+    private final CancelChecks cancels;
     private boolean wasDue;
 
     InterleavingChecks(final MatchingEngine engine, final boolean isHostile, final Tally tally) {
@@ -34,9 +36,12 @@ final class InterleavingChecks {
         this.isHostile = isHostile;
         this.tally = tally;
         this.custody = new CustodyInvariants(tally);
+        this.cancels = new CancelChecks(engine, tally);
     }
 
-    void record(final List<Event> events) {
+    /** The command is null in a record without a client's command. */
+    void record(final CommandBytes command, final List<Event> events) {
+        cancels.record(command, events);
         events.forEach(this::see);
         if (!isHostile) {
             custody.record(engine, events);
@@ -47,6 +52,16 @@ final class InterleavingChecks {
             checkAtRest();
         }
         wasDue = isDue;
+    }
+
+    /** A session's orders in frozen instruments. */
+    List<VenueView.LiveOrder> frozenOrders(final int session) {
+        final List<VenueView.LiveOrder> orders = new ArrayList<>();
+        if (!frozen.isEmpty()) {
+            engine.venue().forEachOrder(orders::add);
+            orders.removeIf(order -> order.session() != session || !frozen.containsKey(order.instrument()));
+        }
+        return orders;
     }
 
     private void see(final Event event) {
@@ -67,6 +82,10 @@ final class InterleavingChecks {
     }
 
     private void ended(final Event order, final Event end) {
+        if (CANCELS.contains(end.text("reason")) && frozen.containsKey(end.integer("instrument"))) {
+            tally.count("frozen", "cancel");
+            frozen.put(end.integer("instrument"), levels(end.integer("instrument")));
+        }
         if (order.text("timeInForce").equals("FOK") && !isHostile) {
             tally.require("WRK-2 fill or kill", end.number("executedQuantity") == 0, end::toString);
         }
@@ -82,6 +101,7 @@ final class InterleavingChecks {
 
     private void checkAtRest() {
         tally.require("WRK-1 work ends", frozen.isEmpty(), frozen::toString);
+        cancels.checkAtRest();
         engine.venue().forEachOrder(order -> tally.require("WRK-2 kill switch",
             !disabled.contains(accepted.get(order.orderId()).integer("account")), order::toString));
         for (final VenueView.Listing listing : engine.venue().instruments()) {

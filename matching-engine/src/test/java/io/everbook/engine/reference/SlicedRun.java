@@ -1,10 +1,14 @@
 package io.everbook.engine.reference;
 
+import io.everbook.api.CancelOrder;
 import io.everbook.api.Command;
+import io.everbook.api.MassCancel;
+import io.everbook.api.MassQuote;
 import io.everbook.api.Reopen;
 import io.everbook.api.SteerReopening;
 import io.everbook.engine.EngineConfig;
 import io.everbook.engine.MatchingEngine;
+import io.everbook.engine.VenueView.LiveOrder;
 import io.everbook.engine.state.Budget;
 import io.everbook.protocol.InstrumentState;
 import io.everbook.protocol.Steering;
@@ -31,7 +35,8 @@ final class SlicedRun {
     /** What a long run must meet often. */
     static final List<String> EXPECTED = List.of("check WRK-1 same events", "check WRK-1 same state",
         "check WRK-1 restored state", "check WRK-2 frozen book", "paused taker", "paused other",
-        "check WRK-2 BUSY foreseen", "check WRK-2 fill or kill", "check WRK-2 kill switch");
+        "check WRK-2 BUSY foreseen", "check WRK-2 fill or kill", "check WRK-2 kill switch", "frozen cancel",
+        "check WRK-2 pending cancel", "pending OrderCancelled");
 
     private static final long SHRINKS_NS = TimeUnit.SECONDS.toNanos(60);
     private static final int BUDGETS = 6;
@@ -116,7 +121,7 @@ final class SlicedRun {
         if (drained.engine().sequence() > before + 1 || actual.size() != expected.size()) {
             compare(expected, actual, false);
         }
-        interleave(step, new CommandBytes(command));
+        interleave(step, withCancels(new CommandBytes(command), step.id));
     }
 
     private void interleave(final Step step, final CommandBytes command) {
@@ -126,9 +131,9 @@ final class SlicedRun {
         if (events.stream().anyMatch(event -> event.is("CommandRejected") && event.text("reason").equals("BUSY"))) {
             tally.require("WRK-2 BUSY foreseen", isForeseen, events::toString);
         }
-        checks.record(events);
+        checks.record(command, events);
         for (int i = step.id % (MAX_RECORDS_BETWEEN_COMMANDS + 1); i > 0 && interleaved.isDue(step.timeNs); i--) {
-            checks.record(interleaved.advance(step.timeNs));
+            checks.record(null, interleaved.advance(step.timeNs));
         }
     }
 
@@ -153,7 +158,26 @@ final class SlicedRun {
             ? new SteerReopening().steering(Steering.values()[random.nextInt(Steering.values().length - 1)])
             : new Reopen().step(InstrumentState.OPENING_AUCTION, 1L << random.nextInt(Short.SIZE))
                 .step(InstrumentState.CONTINUOUS, 0);
-        other.instrument(random.nextBoolean() ? 0 : c.instrument());
+        return inPlaceOf(c, other.instrument(random.nextBoolean() ? 0 : c.instrument()));
+    }
+
+    /** The generator does not know what is frozen, so most orders of a session that is affected become cancels. */
+    private CommandBytes withCancels(final CommandBytes c, final int id) {
+        final List<LiveOrder> own = c.length() < CommandBytes.HEADER_END || c.template() < CommandBytes.NEW_ORDER
+            || c.template() > CommandBytes.MASS_QUOTE ? List.of() : checks.frozenOrders(c.session());
+        final SplittableRandom random = new SplittableRandom(id);
+        if (own.isEmpty() || random.nextInt(5) == 0) {
+            return c;
+        }
+        final LiveOrder order = own.get(random.nextInt(own.size()));
+        return new CommandBytes(inPlaceOf(c, switch (random.nextInt(6)) {
+            case 0 -> new MassCancel().instrument(random.nextBoolean() ? 0 : order.instrument());
+            case 1 -> new MassQuote().quoteId(1).quote(order.instrument(), 0, 0, 0, 0);
+            default -> new CancelOrder().instrument(order.instrument()).orderId(order.orderId());
+        }));
+    }
+
+    private static byte[] inPlaceOf(final CommandBytes c, final Command<?> other) {
         final byte[] bytes = new byte[Command.MAX_ENCODED_LENGTH];
         final int length = other.encode(new UnsafeBuffer(bytes), 0, c.partition(), c.session(), c.number(), 0);
         return Arrays.copyOf(bytes, length);
