@@ -2665,7 +2665,7 @@ components:
       enum: [NONE, EXPIRE_TAKER, EXPIRE_MAKER, EXPIRE_BOTH, DECREMENT]
     SymbolStatus:
       type: string
-      enum: [TRADING, HALT, BREAK]
+      enum: [TRADING, HALT, BREAK, PRE_TRADING, AUCTION_MATCH]
     OrderStatus:
       type: string
       enum: [PENDING_NEW, NEW, PARTIALLY_FILLED, FILLED, CANCELED, EXPIRED, EXPIRED_IN_MATCH]
@@ -2735,6 +2735,7 @@ components:
         minTrailingBelowDelta: {type: integer}
         maxTrailingBelowDelta: {type: integer}
         maxNumOrders: {type: integer}
+        maxNumAlgoOrders: {type: integer}
     Symbol:
       type: object
       required: [symbol, state, baseAsset, quoteAsset, status, baseAssetPrecision, quotePrecision,

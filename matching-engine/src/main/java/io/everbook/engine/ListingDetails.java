@@ -10,10 +10,13 @@ import io.everbook.api.internal.Internal;
  * @param entryBand      the entry band in basis points.
  * @param executionBand  the execution band in basis points.
  * @param maxOpenOrders  the limit on an account's live orders.
+ * @param icebergParts   the limit on the parts of an iceberg (ICE-3).
+ * @param parkedOrders   the limit on an account's parked orders (STP-5).
  * @param lastTradeId    the id of the last trade, which is also the number of trades.
  * @hidden
  */
 @Internal
 public record ListingDetails(
-    long lastPrice, long referencePrice, int entryBand, int executionBand, int maxOpenOrders, long lastTradeId) {
+    long lastPrice, long referencePrice, int entryBand, int executionBand, int maxOpenOrders, int icebergParts,
+    int parkedOrders, long lastTradeId) {
 }

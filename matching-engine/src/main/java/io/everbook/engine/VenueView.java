@@ -7,6 +7,7 @@ import io.everbook.api.ParticipantKey;
 import io.everbook.api.StopTrigger;
 import io.everbook.api.TradingCalendar;
 import io.everbook.api.internal.Internal;
+import io.everbook.engine.book.CountLimits;
 import io.everbook.engine.book.Instrument;
 import io.everbook.engine.book.OrderId;
 import io.everbook.engine.book.OrderLimits;
@@ -209,9 +210,13 @@ public final class VenueView {
     @Internal
     public ListingDetails listingDetails(final int id) {
         final Instrument found = state.instruments().find(id);
-        return found == null ? null : new ListingDetails(found.lastPrice(), found.reference(),
-            found.rules().entryBand(), found.rules().executionBand(), found.rules().maxOpenOrders(),
-            found.lastTradeId());
+        if (found == null) {
+            return null;
+        }
+        final CountLimits counts = state.orderLimits().counts(found);
+        return new ListingDetails(found.lastPrice(), found.reference(), found.rules().entryBand(),
+            found.rules().executionBand(), found.rules().maxOpenOrders(), counts.icebergParts(),
+            counts.parkedOrders() == CountLimits.NONE.parkedOrders() ? 0 : counts.parkedOrders(), found.lastTradeId());
     }
 
     /**

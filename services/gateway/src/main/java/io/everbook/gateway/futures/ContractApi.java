@@ -72,6 +72,8 @@ final class ContractApi {
             case "ICEBERG_PARTS", "TRAILING_DELTA" -> null;
             case "NOTIONAL" -> Json.object("filterType", "MIN_NOTIONAL", "notional", spot.get("minNotional"));
             case "MAX_NUM_ORDERS" -> Json.object("filterType", "MAX_NUM_ORDERS", "limit", spot.get("maxNumOrders"));
+            case "MAX_NUM_ALGO_ORDERS" ->
+                Json.object("filterType", "MAX_NUM_ALGO_ORDERS", "limit", spot.get("maxNumAlgoOrders"));
             default -> spot;
         };
     }

@@ -15,6 +15,7 @@ enum FuturesError {
     POSITION_LIMIT(-2027),
     LEVERAGE_TOO_LOW(-2028),
     INVALID_LEVERAGE(-4028),
+    TOO_MANY_STOPS(-4045),
     SAME_MARGIN_TYPE(-4046),
     HAS_ORDERS(-4047),
     HAS_POSITION(-4048),
@@ -42,6 +43,7 @@ enum FuturesError {
             case POST_ONLY_WOULD_TRADE -> WOULD_TAKE.from(spot, message);
             case POSITION_LIMIT ->
                 POSITION_LIMIT.from(spot, "Exceeded the maximum allowable position at current leverage.");
+            case TOO_MANY_PARKED_ORDERS -> TOO_MANY_STOPS.from(spot, "Reach max stop order limit.");
             case WOULD_NOT_REDUCE -> spot.as(ApiError.ORDER_REJECTED.code(), "ReduceOnly Order is rejected.");
             case NO_REFERENCE -> spot.as(ApiError.ORDER_REJECTED.code(), "The symbol has no current mark price.");
             case UNKNOWN_ORDER -> spot.as(ApiError.NO_SUCH_ORDER.code(), "Order does not exist.");

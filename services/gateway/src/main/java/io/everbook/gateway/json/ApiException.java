@@ -43,6 +43,8 @@ public final class ApiException extends RuntimeException {
             case NOTIONAL_BELOW_MINIMUM, NOTIONAL_OVERFLOW -> filter("NOTIONAL");
             case PRICE_OUTSIDE_BAND -> filter("PERCENT_PRICE");
             case TOO_MANY_OPEN_ORDERS -> filter("MAX_NUM_ORDERS");
+            case TOO_MANY_ICEBERG_PARTS -> filter("ICEBERG_PARTS");
+            case TOO_MANY_PARKED_ORDERS -> filter("MAX_NUM_ALGO_ORDERS");
             case DUPLICATE_CLIENT_ORDER_ID -> otherwise.of("Duplicate order sent.");
             case INSUFFICIENT_BALANCE -> otherwise.of("Account has insufficient balance for requested action.");
             case POST_ONLY_WOULD_TRADE -> otherwise.of("Order would immediately match and take.");

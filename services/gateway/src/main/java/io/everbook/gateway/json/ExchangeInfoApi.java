@@ -18,8 +18,7 @@ import java.util.stream.Stream;
  * Handles the requests for the definitions and trading rules of symbols. It is used only by the gateway's thread.
  */
 final class ExchangeInfoApi {
-    /** The engine's limits on displayQuantity and trailing. */
-    private static final int ICEBERG_PARTS_MAX = 1_000;
+    /** The engine's limit on trailing. */
     private static final int TRAILING_MAX = 9_999;
 
     private final SymbolCache withPermissions = new SymbolCache();
@@ -28,7 +27,9 @@ final class ExchangeInfoApi {
     private final JsonArray limits;
 
     /** All that a symbol's description depends on. */
-    private record Rules(VenueView.Listing listing, boolean hasMinimumsOnMarket, int entryBand, int maxOpenOrders) {
+    private record Rules(
+        VenueView.Listing listing, boolean hasMinimumsOnMarket, int entryBand, int maxOpenOrders, int icebergParts,
+        int parkedOrders) {
     }
 
     ExchangeInfoApi(final ExchangeView exchange, final JsonArray limits) {
@@ -52,7 +53,7 @@ final class ExchangeInfoApi {
     private static Rules rules(final VenueView view, final int instrument) {
         final ListingDetails details = view.listingDetails(instrument);
         return new Rules(view.instrument(instrument), view.hasMinimumsOnMarket(instrument), details.entryBand(),
-            details.maxOpenOrders());
+            details.maxOpenOrders(), details.icebergParts(), details.parkedOrders());
     }
 
     private static JsonObject describe(final Symbol symbol, final Rules rules, final boolean showsPermissions) {
@@ -88,7 +89,7 @@ final class ExchangeInfoApi {
                 "applyMinToMarket", rules.hasMinimumsOnMarket(), "maxNotional", symbol.quoteUnits().of(Long.MAX_VALUE),
                 "applyMaxToMarket", false, "avgPriceMins", 0),
             lots("MARKET_LOT_SIZE", symbol.quantity(), listing),
-            Json.object("filterType", "ICEBERG_PARTS", "limit", ICEBERG_PARTS_MAX),
+            Json.object("filterType", "ICEBERG_PARTS", "limit", rules.icebergParts()),
             Json.object("filterType", "TRAILING_DELTA", "minTrailingAboveDelta", 1,
                 "maxTrailingAboveDelta", TRAILING_MAX, "minTrailingBelowDelta", 1,
                 "maxTrailingBelowDelta", TRAILING_MAX));
@@ -98,6 +99,9 @@ final class ExchangeInfoApi {
         }
         if (rules.maxOpenOrders() != 0) {
             filters.add(Json.object("filterType", "MAX_NUM_ORDERS", "maxNumOrders", rules.maxOpenOrders()));
+        }
+        if (rules.parkedOrders() != 0) {
+            filters.add(Json.object("filterType", "MAX_NUM_ALGO_ORDERS", "maxNumAlgoOrders", rules.parkedOrders()));
         }
         return filters;
     }

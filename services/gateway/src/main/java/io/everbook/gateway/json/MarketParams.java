@@ -84,7 +84,7 @@ final class MarketParams {
 
     private static Predicate<Symbol> statusFilter(final Params params, final ExchangeView exchange) {
         final boolean isGiven = params.has("symbolStatus");
-        final String status = params.word("symbolStatus", "TRADING", "HALT", "BREAK");
+        final String status = params.word("symbolStatus", "TRADING", "HALT", "BREAK", "PRE_TRADING", "AUCTION_MATCH");
         return symbol -> !isGiven || status(exchange.view().instrument(symbol.id()).state()).equals(status);
     }
 
@@ -93,11 +93,14 @@ final class MarketParams {
         return symbol.isNamed() && !exchange.isPerpetual(symbol.id());
     }
 
+    /** Returns Binance's word for a state, which is TRADING only if an order can trade at once. */
     static String status(final InstrumentState state) {
         return switch (state) {
             case HALTED, CANCEL_ONLY -> "HALT";
-            case CLOSED -> "BREAK";
-            default -> "TRADING";
+            case CONTINUOUS, LIMIT_ONLY -> "TRADING";
+            case PRE_OPEN, POST_ONLY -> "PRE_TRADING";
+            case OPENING_AUCTION, CLOSING_AUCTION -> "AUCTION_MATCH";
+            default -> "BREAK";
         };
     }
 }

@@ -1,8 +1,10 @@
 package io.everbook.gateway.futures;
 
+import io.everbook.api.ChangeInstrumentState;
 import io.everbook.api.Epoch;
 import io.everbook.api.KeyRight;
 import io.everbook.api.NewOrder;
+import io.everbook.api.SetOrderLimits;
 import io.everbook.embedded.EmbeddedExchange;
 import io.everbook.embedded.Submitter;
 import io.everbook.gateway.sandbox.FuturesFixture;
@@ -10,6 +12,7 @@ import io.everbook.gateway.sandbox.JournalCuts;
 import io.everbook.gateway.sandbox.JsonClient;
 import io.everbook.gateway.sandbox.SandboxMarket;
 import io.everbook.gateway.sandbox.Signer;
+import io.everbook.protocol.InstrumentState;
 import io.everbook.protocol.Reason;
 import io.everbook.protocol.Side;
 import io.everbook.site.access.NewKey;
@@ -194,6 +197,18 @@ class FuturesApiTest extends FuturesFixture {
         assertThat(values("price", voided)).containsExactly("100.00", "91.00");
         assertThat(values("clientOrderId", call(BOB, "GET", "/fapi/v1/voidedReports", ""))).hasSize(2)
             .doesNotContainAnyElementsOf(values("clientOrderId", voided));
+    }
+
+    @Test
+    void shouldPublishTheLimitOfStopsAndAnAuction() {
+        assertThat(get("/fapi/v1/exchangeInfo")).contains("'status':'TRADING'", "'MAX_NUM_ALGO_ORDERS','limit':200}");
+        served.administer(new SetOrderLimits().instrument(INSTRUMENT).maxParkedOrders(1));
+        served.administer(new ChangeInstrumentState().instrument(INSTRUMENT).state(InstrumentState.OPENING_AUCTION));
+
+        accepted(ANN, STOP);
+        refused(STOP, "-4045,'msg':'Reach max stop order limit.'");
+        assertThat(get("/fapi/v1/exchangeInfo"))
+            .contains("'status':'AUCTION_MATCH'", "'MAX_NUM_ALGO_ORDERS','limit':1}");
     }
 
     @Test

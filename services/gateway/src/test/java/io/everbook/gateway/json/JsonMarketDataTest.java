@@ -10,6 +10,7 @@ import io.everbook.gateway.sandbox.JsonClient;
 import io.everbook.protocol.InstrumentState;
 import org.junit.jupiter.api.Test;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -47,21 +48,40 @@ class JsonMarketDataTest extends JsonRig {
     }
 
     @Test
+    void shouldShowTradingOnlyWhileOrdersCanTrade() {
+        for (final String step : List.of("POST_ONLY PRE_TRADING", "LIMIT_ONLY TRADING", "CLOSED BREAK",
+            "PRE_OPEN PRE_TRADING", "OPENING_AUCTION AUCTION_MATCH", "CONTINUOUS TRADING")) {
+            final String[] words = step.split(" ");
+            served.administer(new ChangeInstrumentState().instrument(1).state(InstrumentState.valueOf(words[0])));
+            // The response comes after the gateway has read the change.
+            order(ANN, "side=BUY&type=LIMIT&timeInForce=IOC&price=1&quantity=1");
+
+            assertThat(get("exchangeInfo?symbolStatus=" + words[1]))
+                .contains("'symbol':'BTCUSDT','status':'" + words[1] + "'");
+        }
+    }
+
+    @Test
     void shouldDescribeTheRulesThatTheEngineEnforces() {
-        assertThat(get("exchangeInfo")).contains("'permissionSets':[['SPOT']]", "'limit':1000", "Delta':9999")
+        assertThat(get("exchangeInfo")).contains("'permissionSets':[['SPOT']]", "'ICEBERG_PARTS','limit':100}",
+                "'MAX_NUM_ALGO_ORDERS','maxNumAlgoOrders':200}", "Delta':9999")
             .doesNotContain("PERCENT_PRICE", "MAX_NUM_ORDERS");
         served.administer(new ChangeInstrumentState().instrument(2).state(InstrumentState.HALTED));
         served.administer(new ChangeInstrumentRules().instrument(1).assets(1, 3).staticPrice(10_000).bands(500, 100)
             .maxOpenOrders(7));
-        served.administer(new SetOrderLimits().instrument(1).maxIcebergParts(SetOrderLimits.NO_LIMIT));
+        served.administer(new SetOrderLimits().instrument(1).maxIcebergParts(1_000).maxParkedOrders(1));
 
         assertThat(order(ANN, "side=BUY&type=LIMIT&price=105.01&quantity=1")).contains("PERCENT_PRICE");
         assertThat(order(ANN, BID + "&icebergQty=0.002")).startsWith("200");
-        assertThat(order(ANN, BID + "&icebergQty=0.00199")).startsWith("400");
+        assertThat(order(ANN, BID + "&icebergQty=0.00199")).contains("-1013", "Filter failure: ICEBERG_PARTS");
         assertThat(order(ANN, "side=SELL&type=STOP_LOSS&quantity=1&trailingDelta=9999")).startsWith("200");
-        assertThat(order(ANN, "side=SELL&type=STOP_LOSS&quantity=1&trailingDelta=10000")).startsWith("400");
+        assertThat(order(ANN, "side=SELL&type=STOP_LOSS&quantity=1&trailingDelta=10000")).startsWith("400")
+            .doesNotContain("ALGO");
+        assertThat(order(ANN, "side=SELL&type=STOP_LOSS&quantity=1&stopPrice=90"))
+            .contains("-1013", "Filter failure: MAX_NUM_ALGO_ORDERS");
         assertThat(get("exchangeInfo?symbolStatus=TRADING")).doesNotContain("ETHUSDT")
-            .contains("'multiplierUp':'1.0500','multiplierDown':'0.9500'", "'maxNumOrders':7");
+            .contains("'multiplierUp':'1.0500','multiplierDown':'0.9500'", "'maxNumOrders':7", "'limit':1000}",
+                "'maxNumAlgoOrders':1}");
         assertThat(get("exchangeInfo?showPermissionSets=false")).contains("'permissionSets':[]");
         assertThat(get("exchangeInfo?permissions=MARGIN")).contains("'symbols':[]");
         assertThat(get("executionRules")).contains("'bidLimitMultUp':'1.0100','askLimitMultDown':'0.9900'");
