@@ -11,6 +11,7 @@ import io.everbook.api.DefineInstrument;
 import io.everbook.api.RemoveInstrument;
 import io.everbook.api.Reopen;
 import io.everbook.api.SetFees;
+import io.everbook.api.SetOrderLimits;
 import io.everbook.api.SteerReopening;
 import io.everbook.perpetuals.MarkMode;
 import io.everbook.perpetuals.PerpetualCommands;
@@ -52,6 +53,7 @@ final class OperatorFlow {
             .quantityRange(contract.lotSize(), market.quantity(1L << 55)));
         driver.exchange.accept(OPERATOR,
             new ChangeInstrumentTerms().instrument(id).base(0, 1, 1).quote(6, k, contract.lotSize()));
+        driver.exchange.accept(OPERATOR, new SetOrderLimits().instrument(id).maxIcebergParts(1_000));
         market.bands = new Bands(0, 0, 0, 0, 0, 0);
         driver.exchange.accept(OPERATOR, rules(market, market.bands));
         model.markets.add(market);

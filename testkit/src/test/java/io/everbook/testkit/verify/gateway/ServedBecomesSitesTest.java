@@ -2,6 +2,7 @@ package io.everbook.testkit.verify.gateway;
 
 import io.everbook.api.DefineKey;
 import io.everbook.api.KeyRight;
+import io.everbook.api.SetOrderLimits;
 import io.everbook.client.ClientConfig;
 import io.everbook.embedded.EmbeddedExchange;
 import io.everbook.gateway.Gateway;
@@ -36,6 +37,7 @@ class ServedBecomesSitesTest extends GatewayFixture {
         final NewKey key = NewKey.pair();
         served.administer(new DefineKey().participant(1).name("gateways").proof(key.known())
             .rights(KeyRight.TRADER, KeyRight.GATEWAY, KeyRight.JOURNAL));
+        served.administer(new SetOrderLimits().instrument(1).maxIcebergParts(1_000));
         expect(trader(ANN).send("D", FixClient.order("entered at the embedded exchange", 2, "100")), "34=2|150=0");
         served.exchange().call(EmbeddedExchange::snapshot).join().join();
         served.close();
