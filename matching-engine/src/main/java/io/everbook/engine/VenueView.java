@@ -376,6 +376,15 @@ public final class VenueView {
         return state.access().dismissals();
     }
 
+    /**
+     * {@return the number of listed instruments that limit neither iceberg parts nor parked orders}
+     * @hidden
+     */
+    @Internal
+    public int unlimitedInstruments() {
+        return state.orderLimits().unlimited();
+    }
+
     private static Asset asset(final int id, final Ratio ratio, final Instrument of) {
         return new Asset(id, ratio.decimals(), of.terms().hasScale() ? ratio.multiplier() : 0, ratio.divisor());
     }

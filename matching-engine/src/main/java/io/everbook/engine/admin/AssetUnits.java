@@ -75,6 +75,7 @@ final class AssetUnits {
         keepDecimals(instrument.rules().quoteAsset());
         count(instrument, -1);
         countRemoved(instrument);
+        state.orderLimits().beforeRemoval(instrument);
         instrument.remove();
     }
 

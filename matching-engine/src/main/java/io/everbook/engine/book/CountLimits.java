@@ -28,7 +28,7 @@ public record CountLimits(int icebergParts, int parkedOrders) {
     }
 
     /**
-     * {@return the limits in two words of a snapshot or a definition page}
+     * {@return the limits in two words of a snapshot}
      *
      * @param in supplies the words.
      */

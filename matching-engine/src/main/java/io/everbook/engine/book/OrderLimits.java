@@ -24,6 +24,7 @@ public final class OrderLimits {
 
     private final IntTable options = new IntTable();
     private final ObjectTable<CountLimits> counts = new ObjectTable<>();
+    private int unlimited;
 
     /** Creates the table with every option off. */
     public OrderLimits() {
@@ -74,6 +75,27 @@ public final class OrderLimits {
      * @param limits     valid limits.
      */
     public void counts(final Instrument instrument, final CountLimits limits) {
+        unlimited -= isUnlimited(instrument) ? 1 : 0;
         counts.set(instrument.slot(), limits);
+        unlimited += isUnlimited(instrument) ? 1 : 0;
+    }
+
+    /**
+     * Takes an instrument out of {@link #unlimited()}.
+     *
+     * @param instrument an instrument that is about to be removed.
+     */
+    public void beforeRemoval(final Instrument instrument) {
+        unlimited -= isUnlimited(instrument) ? 1 : 0;
+    }
+
+    /** {@return the number of listed instruments that have neither count limit} */
+    public int unlimited() {
+        return unlimited;
+    }
+
+    private boolean isUnlimited(final Instrument instrument) {
+        return !instrument.isRemoved() && instrument.slot() < counts.size()
+            && counts(instrument).equals(CountLimits.NONE);
     }
 }

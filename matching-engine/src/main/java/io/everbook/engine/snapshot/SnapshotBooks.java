@@ -108,6 +108,7 @@ final class SnapshotBooks {
         readOrders(added, marketOrders, OrderSlab.RESTING | OrderSlab.MARKET, 0);
         readOrders(added, parked, OrderSlab.PARKED, 0);
         if (removed) {
+            state.orderLimits().beforeRemoval(added);
             added.remove();
         }
     }

@@ -138,6 +138,13 @@ public record PeerStatus(
      */
     @Internal
     public static final String ENGINE_TIME_MS = "engineTimeMs";
+    /**
+     * Metric: the listed instruments that limit neither iceberg parts nor parked orders.
+     *
+     * @hidden
+     */
+    @Internal
+    public static final String UNLIMITED_INSTRUMENTS = "unlimitedInstruments";
 
     /**
      * Creates a status without metrics, as sites of the first release send it.

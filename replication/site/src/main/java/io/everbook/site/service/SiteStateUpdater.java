@@ -2,6 +2,7 @@ package io.everbook.site.service;
 
 import io.everbook.engine.EngineLimits;
 import io.everbook.engine.OutageView;
+import io.everbook.engine.VenueView;
 import io.everbook.protocol.DiskReportDecoder;
 import io.everbook.protocol.GenerationStartedDecoder;
 import io.everbook.site.PeerStatus;
@@ -26,9 +27,11 @@ public final class SiteStateUpdater {
     private final SiteState state;
     private final GenerationState generationState;
     private final OutageView view;
+    private final VenueView venue;
     private final MoneyMetrics money;
     private final ExtensionMetrics extensions;
     private final AtomicLong engineTimeNs = new AtomicLong();
+    private final AtomicLong unlimitedInstruments = new AtomicLong();
     private long reopeningChanges = -1;
     private EngineLimits limits;
 
@@ -38,10 +41,12 @@ public final class SiteStateUpdater {
         this.state = state;
         generationState = state.standing();
         view = records.engine().outage();
+        venue = records.engine().venue();
         money = new MoneyMetrics(records.engine().money(), state.figures());
         extensions = new ExtensionMetrics(records.engine(), state.figures());
         engineTimeNs.set(records.engine().timeNs());
         state.figures().add(PeerStatus.ENGINE_TIME_MS, () -> TimeUnit.NANOSECONDS.toMillis(engineTimeNs.get()));
+        state.figures().add(PeerStatus.UNLIMITED_INSTRUMENTS, unlimitedInstruments::get);
         generationState.onEngine(records.engine(), records.chain());
         state.disk().onEngine(view);
     }
@@ -67,6 +72,7 @@ public final class SiteStateUpdater {
         }
         money.publish();
         engineTimeNs.setRelease(records.engine().timeNs());
+        unlimitedInstruments.setRelease(venue.unlimitedInstruments());
         state.update(records.sequence(), records.chain(), records.engine().epoch());
         if (reopeningChanges != view.reopeningChanges()) {
             reopeningChanges = view.reopeningChanges();

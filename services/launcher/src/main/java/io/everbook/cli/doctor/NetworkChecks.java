@@ -70,6 +70,8 @@ final class NetworkChecks {
                 logic -> findings.add("logic", !logic.isOutdated(), logic.finding(), LogicVersions.FIX));
             running.values().stream().filter(PeerStatus::leads).map(EngineTime::new)
                 .forEach(time -> findings.add("engine-time", !time.isAhead(), time.finding(), EngineTime.FIX));
+            running.values().stream().filter(PeerStatus::leads)
+                .forEach(leader -> OrderLimitCheck.run(leader, findings));
         } catch (final IOException ex) {
             findings.wrong("address", "cannot bind to " + config.host() + ": " + ex.getMessage(),
                 "bring up the tunnel or interface with that address, or correct site.member or cluster.members");
