@@ -56,7 +56,8 @@ public final class DoctorCommand implements Callable<Integer> {
     static Findings examine(final Path file, final Machine machine, final long waitNs) {
         final SiteConfig site = SiteConfig.load(file);
         final Findings findings = new Findings();
-        final boolean isRunning = new NetworkChecks(site, machine, findings).run(waitNs);
+        final NetworkChecks network = new NetworkChecks(site, machine, findings);
+        final boolean isRunning = network.run(waitNs);
         final HostChecks host = new HostChecks(machine, findings);
         host.run(file, isRunning);
         host.compiler(site.readers().inProcess().contains(ReaderKind.OUTCOMES));
@@ -64,6 +65,7 @@ public final class DoctorCommand implements Callable<Integer> {
         try {
             site.engine().requirePolicies();
             findings.add("policies", true, "all configured policies are installed", null);
+            new PerpetualChecks(site, findings).run(network.statuses());
         } catch (final MissingPolicyException ex) {
             findings.wrong("policies", ex.getMessage(), "install the plug-in, or correct the name");
         }

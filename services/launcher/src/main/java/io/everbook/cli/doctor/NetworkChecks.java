@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -77,6 +78,11 @@ final class NetworkChecks {
                 "bring up the tunnel or interface with that address, or correct site.member or cluster.members");
         }
         return running.containsKey(config.member());
+    }
+
+    /** Returns the statuses of the sites that responded to {@link #run}. */
+    Collection<PeerStatus> statuses() {
+        return running.values();
     }
 
     /** Polls the running sites. The response with the least delay gives the best estimate of a clock offset. */
