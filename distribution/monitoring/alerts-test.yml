@@ -311,6 +311,43 @@ tests:
           - {labels: '{alertname="EverbookExtensionFailed"}', value: 1}
           - {labels: '{alertname="EverbookInstrumentUnpriced"}', value: 1}
 
+  - name: the fund pays once, an hour begins, and it pays less than in the hour before
+    interval: 1m
+    input_series:
+      - {series: 'everbook_leader_present', values: '1x70'}
+      - {series: 'everbook_perpetual_fund_paid_total{instrument="BTC-PERP",asset="USDT"}', values: '0x9 500x29 0x19 20x9'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 12m
+        exp_samples: [{labels: '{alertname="EverbookFundLosses"}', value: 1}]
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 30m
+        exp_samples: []
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 42m
+        exp_samples: []
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 62m
+        exp_samples: [{labels: '{alertname="EverbookFundLosses"}', value: 1}]
+
+  - name: a brief deficit and pause, and then a lasting deficit in an asset with two perpetuals
+    interval: 1m
+    input_series:
+      - {series: 'everbook_leader_present', values: '1x40'}
+      - {series: 'everbook_perpetual_negative_equity{instrument="BTC-PERP",asset="USDT"}', values: '0x9 7 0x9 7x19'}
+      - {series: 'everbook_perpetual_negative_equity{instrument="ETH-PERP",asset="USDT"}', values: '0x9 7 0x9 7x19'}
+      - {series: 'everbook_perpetual_withdrawals_suspended{instrument="BTC-PERP",asset="USDT"}', values: '0x8 1 1 0x9 1x19'}
+      - {series: 'everbook_perpetual_withdrawals_suspended{instrument="ETH-PERP",asset="USDT"}', values: '0x8 1 1 0x9 1x19'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 10m
+        exp_samples: []
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 30m
+        exp_samples:
+          - {labels: '{alertname="EverbookNegativeEquity"}', value: 1}
+          - {labels: '{alertname="EverbookWithdrawalsSuspended"}', value: 1}
+
   - name: no console
     interval: 1m
     input_series:

@@ -239,6 +239,42 @@ groups:
             Check that enough price feeds are running, and that their sources and clocks are current.
           runbook: docs/operate/monitor.md#extensions-and-perpetuals
 
+      - alert: EverbookFundLosses
+        expr: max by (instrument, asset) (increase(everbook_perpetual_fund_paid_total[10m])) > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            The insurance fund in {{ $labels.asset }} has paid for losses in {{ $labels.instrument }}.
+          action: >-
+            Compare the payments with the limit and the balance in 'everbook perpetual show', and check the index.
+          runbook: docs/operate/troubleshooting.md#the-insurance-fund-pays-for-losses
+
+      - alert: EverbookNegativeEquity
+        expr: max by (asset) (everbook_perpetual_negative_equity) > 0
+        for: 30s
+        labels:
+          severity: critical
+        annotations:
+          summary: >-
+            Accounts have a negative equity of {{ $value }} {{ $labels.asset }} that no liquidation has covered.
+          action: >-
+            Run 'everbook perpetual show', and check that the perpetuals are priced and trading and that the fund can pay.
+          runbook: docs/operate/troubleshooting.md#equity-is-negative-or-withdrawals-are-suspended
+
+      # The pause after an outage suspends withdrawals for at least the grace, which is one minute by default.
+      - alert: EverbookWithdrawalsSuspended
+        expr: max by (asset) (everbook_perpetual_withdrawals_suspended) > 0
+        for: 2m
+        labels:
+          severity: critical
+        annotations:
+          summary: >-
+            Withdrawals of {{ $labels.asset }} are suspended, because a loss in a perpetual may be uncovered.
+          action: >-
+            Run 'everbook perpetual show', and look for negative equity, a pause or a final settlement.
+          runbook: docs/operate/troubleshooting.md#equity-is-negative-or-withdrawals-are-suspended
+
       - alert: EverbookUnwatched
         expr: absent(everbook_leader_present)
         for: 1m

@@ -3,6 +3,7 @@ package io.everbook.console;
 import io.everbook.console.PerpetualsReplica.Market;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
@@ -30,6 +31,9 @@ final class PerpetualMetrics {
         decimal("last_funding_rate", "Funding rate of the last interval.", Market::lastRate);
         decimal("open_interest", "Sum of all long positions.", Market::openInterest);
         decimal("insurance_fund", "Balance of the asset's insurance fund.", Market::fund);
+        decimal("fund_paid_total", "Losses that the fund has paid. It restarts each clock hour.", Market::fundPaid);
+        decimal("fund_limit", "Most that the fund pays in a clock hour.",
+            market -> Objects.requireNonNullElse(market.fundLimit(), "Infinity"));
         decimal("negative_equity", "Sum of the known deficits in the asset.", Market::negativeEquity);
     }
 

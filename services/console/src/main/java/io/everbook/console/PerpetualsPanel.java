@@ -1,6 +1,8 @@
 package io.everbook.console;
 
+import java.math.BigDecimal;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** What the console knows of perpetuals after one record. The problem is empty unless the replay has failed. */
@@ -18,12 +20,23 @@ record PerpetualsPanel(
             return Stream.of(new HealthWarnings.Concern("The console cannot read perpetuals: " + problem,
                 "Give it the site's plug-ins and enough memory for an engine, or start it with --perpetuals OFF."));
         }
-        return Stream.concat(
-            markets.stream().filter(market -> !market.priced() && !market.settling()).map(market ->
-                new HealthWarnings.Concern(market.instrument() + " has no index price.", "Check the price feeds.")),
-            markets.stream().filter(PerpetualsReplica.Market::withdrawalsSuspended).map(market ->
-                new HealthWarnings.Concern("Withdrawals of " + market.asset() + " are suspended.",
-                    "This is normal until the pause after an outage has ended. Check the negative equity and the"
-                        + " insurance fund.")).distinct());
+        return markets.stream().<HealthWarnings.Concern>mapMulti(PerpetualsPanel::addConcerns).distinct();
+    }
+
+    private static void addConcerns(final PerpetualsReplica.Market market, final Consumer<HealthWarnings.Concern> to) {
+        if (!market.priced() && !market.settling()) {
+            to.accept(new HealthWarnings.Concern(
+                market.instrument() + " has no index price.", "Check the price feeds."));
+        }
+        if (new BigDecimal(market.negativeEquity()).signum() > 0) {
+            to.accept(new HealthWarnings.Concern(
+                "Accounts have a negative equity of " + market.negativeEquity() + " " + market.asset() + ".",
+                "Check that their perpetuals are priced and trading, and that the insurance fund can pay."));
+        }
+        if (market.withdrawalsSuspended()) {
+            to.accept(new HealthWarnings.Concern("Withdrawals of " + market.asset() + " are suspended.",
+                "This is normal until the pause after an outage has ended. Check the negative equity and the"
+                    + " insurance fund."));
+        }
     }
 }

@@ -10,15 +10,18 @@ import io.everbook.engine.MatchingEngine;
 import io.everbook.engine.VenueView;
 import io.everbook.journal.JournalReader;
 import io.everbook.journal.RecordView;
+import io.everbook.perpetuals.FundStatus;
 import io.everbook.perpetuals.MarginMode;
 import io.everbook.perpetuals.MarketStatus;
 import io.everbook.perpetuals.PerpetualEvent;
 import io.everbook.perpetuals.PerpetualEvents;
+import io.everbook.perpetuals.PerpetualSettings;
 import io.everbook.perpetuals.Perpetuals;
 import io.everbook.perpetuals.PerpetualsView;
 import io.everbook.perpetuals.PositionStatus;
 import io.everbook.protocol.Audience;
 import io.everbook.protocol.ExtensionEventDecoder;
+import io.everbook.protocol.InstrumentState;
 import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.protocol.NameKind;
 import io.everbook.protocol.PolicyKind;
@@ -52,10 +55,11 @@ final class PerpetualsReplica implements AutoCloseable {
     private final MatchingEngine engine;
     private final JournalReplay replay;
 
+    /** The fund's payments and their limit are those of this clock hour. The limit is null if there is none. */
     record Market(
-        String instrument, String index, String mark, boolean priced, boolean paused, boolean settling,
-        String runningRate, String lastRate, long nextFundingMs, String openInterest, String asset, String fund,
-        String negativeEquity, boolean withdrawalsSuspended) {
+        String instrument, InstrumentState state, String index, String mark, boolean priced, boolean paused,
+        boolean settling, String runningRate, String lastRate, long nextFundingMs, String openInterest, String asset,
+        String fund, String fundPaid, String fundLimit, String negativeEquity, boolean withdrawalsSuspended) {
     }
 
     record Liquidation(long atMs, String instrument, boolean deleveraging, String price, String quantity) {
@@ -155,11 +159,14 @@ final class PerpetualsReplica implements AutoCloseable {
 
     private Market describe(final MarketStatus market) {
         final Units units = units(market.instrument());
-        return new Market(units.label(), units.price(market.index()), units.price(market.mark()), market.priced(),
+        final FundStatus fund = view().fund(market.instrument());
+        return new Market(units.label(), engine.venue().instrument(market.instrument()).state(),
+            units.price(market.index()), units.price(market.mark()), market.priced(),
             market.paused(), market.settlementPrice() != 0, decimal(market.runningRate(), RATE_DECIMALS),
             decimal(market.lastRate(), RATE_DECIMALS), market.nextFundingMs(), units.quantity(market.openInterest()),
-            label(NameKind.ASSET, market.asset()), units.money(market.fund()), units.money(market.negativeEquity()),
-            market.withdrawalsSuspended());
+            label(NameKind.ASSET, market.asset()), units.money(market.fund()), units.money(fund.paid()),
+            fund.limit() == PerpetualSettings.NO_LIMIT ? null : units.money(fund.limit()),
+            units.money(market.negativeEquity()), market.withdrawalsSuspended());
     }
 
     private Position describe(final PositionStatus position) {

@@ -1,6 +1,7 @@
 package io.everbook.cli.daily;
 
 import io.everbook.perpetuals.MarginMode;
+import io.everbook.perpetuals.PerpetualSettings;
 import io.everbook.perpetuals.Perpetuals;
 import io.everbook.site.query.Row;
 
@@ -17,12 +18,13 @@ record PerpetualTables(Lookup lookup) {
     }
 
     ResultTable markets() {
-        final ResultTable table = new ResultTable(
-            "symbol", "state", "status", ">index", ">mark", ">fundingRate", ">openInterest", ">positions");
+        final ResultTable table = new ResultTable("symbol", "state", "status", ">index", ">mark", ">fundingRate",
+            ">openInterest", ">positions", ">paidThisHour", ">fundLimit");
         forEach(0, (instrument, market) -> table.row(Lookup.label(instrument), instrument.text("state"), status(market),
             price(instrument, market.number("index")), price(instrument, market.number("mark")),
             DecimalText.format(market.number("runningRate"), PERCENT_DECIMALS) + "%",
-            DecimalText.quantity(instrument, market.number("openInterest")), market.integer("positions")));
+            DecimalText.quantity(instrument, market.number("openInterest")), market.integer("positions"),
+            fundAmount(instrument, market.text("fundPaid")), fundAmount(instrument, market.text("fundLimit"))));
         return table;
     }
 
@@ -77,6 +79,12 @@ record PerpetualTables(Lookup lookup) {
 
     private static String price(final Row instrument, final long units) {
         return units == 0 ? null : DecimalText.price(instrument, units);
+    }
+
+    /** Returns null for no limit, and if the leader runs a release before 0.3.0, which does not report the amount. */
+    private static String fundAmount(final Row instrument, final String units) {
+        return units == null || Long.parseLong(units) == PerpetualSettings.NO_LIMIT
+            ? null : money(instrument, Long.parseLong(units));
     }
 
     private static String money(final Row instrument, final long units) {

@@ -42,7 +42,8 @@ public final class AlertDrill {
         Set.of("EverbookLimitNear", "EverbookEngineTimeAhead",
             "EverbookBackupOld", "EverbookWithdrawalsWaiting", "EverbookChannelClosed", "EverbookDiskShort",
             "EverbookOrdersRefused", "EverbookLogicOutdated", "EverbookHistoryLagging",
-        "EverbookExtensionFailed", "EverbookInstrumentUnpriced");
+            "EverbookExtensionFailed", "EverbookInstrumentUnpriced", "EverbookFundLosses", "EverbookNegativeEquity",
+            "EverbookWithdrawalsSuspended");
     private static final long PATIENCE_MS = 45_000;
     private static final long AFTER_MS = 3_000;
     private static final long POLL_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(250);
