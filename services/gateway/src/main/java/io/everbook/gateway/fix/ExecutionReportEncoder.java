@@ -7,6 +7,7 @@ import io.everbook.gateway.state.Execution;
 import io.everbook.gateway.state.Fill;
 import io.everbook.gateway.state.Memo;
 import io.everbook.gateway.state.Order;
+import io.everbook.gateway.state.PendingCancel;
 import io.everbook.gateway.state.SessionOrderCache;
 import io.everbook.gateway.state.Symbol;
 import io.everbook.protocol.AmendOrderDecoder;
@@ -42,6 +43,7 @@ final class ExecutionReportEncoder {
     private static final String NO_ORDER = "NONE";
     private static final String FORGOTTEN =
         "NOT_RETAINED: no live order has this id, and older closed orders are no longer kept";
+    private static final int ALREADY_PENDING = 3;
     private static final int MARKET_OPTION = 8;
     private static final int PARTIAL_DECLINE = 5;
 
@@ -63,8 +65,7 @@ final class ExecutionReportEncoder {
         final char execType = execType(execution);
         final Body body = order(order, request, asked, Long.toString(execution.id()), execType, timeNs);
         if (isChange) {
-            body.add(Tags.ORIG_CL_ORD_ID, Objects.requireNonNullElse(order.terms().attribute(Memo.QUOTE_ID),
-                spelled(execution.before(), request.get(Memo.ORIG_CL_ORD_ID))));
+            body.add(Tags.ORIG_CL_ORD_ID, original(order, execution.before(), request));
         }
         final String origin = order.isRequested() ? order.origin().name() : null;
         if (execution.fill() != null) {
@@ -78,6 +79,11 @@ final class ExecutionReportEncoder {
         }
         return body.add(Tags.TEXT,
             order.ended() != null ? order.ended().name() : origin != null ? origin : warning(request));
+    }
+
+    private static String original(final Order order, final String name, final Memo request) {
+        return Objects.requireNonNullElse(order.terms().attribute(Memo.QUOTE_ID),
+            spelled(name, request.get(Memo.ORIG_CL_ORD_ID)));
     }
 
     private static String warning(final Memo request) {
@@ -129,7 +135,7 @@ final class ExecutionReportEncoder {
         final Body body = OrderReport.addState(routed(request, order).add(Tags.ORDER_ID, order.id())
             .add(Tags.CL_ORD_ID, name == null ? OrderReport.name(order) : name).add(Tags.EXEC_ID, executionId)
             .add(Tags.EXEC_TYPE, execType), order).timeNs(Tags.TRANSACT_TIME, timeNs);
-        return "8IGH".indexOf(execType) >= 0 && isForgotten(order) ? body : OrderReport.addTerms(body, order);
+        return "68IGH".indexOf(execType) >= 0 && isForgotten(order) ? body : OrderReport.addTerms(body, order);
     }
 
     /** Whether the order was pieced together from one event, so that its terms are unknown. */
@@ -152,10 +158,31 @@ final class ExecutionReportEncoder {
             case NewOrderDecoder.TEMPLATE_ID, NewSpecialOrderDecoder.TEMPLATE_ID, NewOrderListDecoder.TEMPLATE_ID,
                 CancelReplaceDecoder.TEMPLATE_ID -> refusal == null ? null : rejectedByEngine(result, refusal, timeNs);
             case CancelOrderDecoder.TEMPLATE_ID, AmendOrderDecoder.TEMPLATE_ID, AmendSpecialOrderDecoder.TEMPLATE_ID ->
-                refusal == null ? null
+                refusal == null ? pendingCancel(result, timeNs)
                     : cancelReject(result, result.template() == CancelOrderDecoder.TEMPLATE_ID, refusal, timeNs);
             default -> null;
         };
+    }
+
+    /** Returns null unless the command is a pending cancel. Only an order's first cancel gets Pending Cancel. */
+    private Report pendingCancel(final CommandResult result, final long timeNs) {
+        final Memo memo = result.memo();
+        final Order order = result.order();
+        return switch (result.pending()) {
+            case NO -> null;
+            case FIRST -> new Report('8', true,
+                order(order, memo, memo.get(Memo.CL_ORD_ID), Long.toString(result.id()), '6', timeNs)
+                    .add(Tags.ORIG_CL_ORD_ID, original(order, order.terms().name(), memo)));
+            case AGAIN -> new Report('9', true, cancelReject(memo, order, OrderReport.name(order), true, timeNs)
+                .add(Tags.CXL_REJ_REASON, ALREADY_PENDING).add(Tags.TEXT, "an earlier cancel is pending"));
+        };
+    }
+
+    /** Rejects the pending cancel of an order that has closed for another reason. */
+    Report failedCancel(final Order order, final long timeNs) {
+        return new Report('9', true,
+            cancelReject(PendingCancel.request(order), order, OrderReport.name(order), true, timeNs)
+                .add(Tags.CXL_REJ_REASON, 0).add(Tags.TEXT, Reason.UNKNOWN_ORDER.name()));
     }
 
     /** A Remark stands for a status request, a request that the gateway refused, or the end of a mass request. */
@@ -205,8 +232,8 @@ final class ExecutionReportEncoder {
         final String asked = memo.get(Memo.CL_ORD_ID);
         final String own = spelled(OrderReport.name(order), asked);
         final String other = order.equals(orderCache.named(0, asked)) && !own.equals(asked) ? asked : null;
-        final boolean isOfCancel =
-            other != null && orderCache.order(other) == null && order.ended() == EndReason.REQUESTED;
+        final boolean isOfCancel = other != null && orderCache.order(other) == null
+            && (order.ended() == EndReason.REQUESTED || OrderReport.status(order) == '6');
         return order(order, memo, isOfCancel ? other : own, "0", 'I', timeNs)
             .add(Tags.ORIG_CL_ORD_ID, isOfCancel ? own : other);
     }
@@ -271,18 +298,22 @@ final class ExecutionReportEncoder {
     }
 
     /** OrigClOrdID is the order's last accepted ClOrdID, whichever the request used. */
-    private Report cancelReject(
-        final CommandResult result, final boolean isCancel, final RequestRefusal refusal, final long timeNs) {
-        final Memo memo = result.memo();
-        final Order order = result.order();
-        final String named = result.name().isEmpty() ? NO_ORDER : result.name();
-        final Body body = routed(memo, order).add(Tags.ORDER_ID, order == null ? NO_ORDER : Long.toString(order.id()))
+    private static Body cancelReject(
+        final Memo memo, final Order order, final String named, final boolean isCancel, final long timeNs) {
+        return routed(memo, order).add(Tags.ORDER_ID, order == null ? NO_ORDER : Long.toString(order.id()))
             .add(Tags.CL_ORD_ID, Objects.requireNonNullElse(memo.get(Memo.CL_ORD_ID), named))
             .add(Tags.ORIG_CL_ORD_ID, order != null ? spelled(OrderReport.name(order), memo.get(Memo.ORIG_CL_ORD_ID))
                 : Objects.requireNonNullElse(memo.get(Memo.ORIG_CL_ORD_ID), named))
             .add(Tags.ORD_STATUS, order == null ? '8' : OrderReport.status(order))
             .add(Tags.ACCOUNT, order == null ? null : OrderReport.account(order.terms().instructions().account()))
             .timeNs(Tags.TRANSACT_TIME, timeNs).add(Tags.CXL_REJ_RESPONSE_TO, isCancel ? '1' : '2');
+    }
+
+    private Report cancelReject(
+        final CommandResult result, final boolean isCancel, final RequestRefusal refusal, final long timeNs) {
+        final Order order = result.order();
+        final Body body =
+            cancelReject(result.memo(), order, result.name().isEmpty() ? NO_ORDER : result.name(), isCancel, timeNs);
         if (refusal.code() != UNKNOWN_ORDER) {
             body.add(Tags.CXL_REJ_REASON, refusal.code() == DUPLICATE ? DUPLICATE : OTHER)
                 .add(Tags.TEXT, refusal.getMessage());

@@ -4,6 +4,7 @@ import io.everbook.gateway.state.Instructions;
 import io.everbook.gateway.state.Memo;
 import io.everbook.gateway.state.Order;
 import io.everbook.gateway.state.OrderTerms;
+import io.everbook.gateway.state.PendingCancel;
 import io.everbook.gateway.state.Symbol;
 import io.everbook.protocol.EndReason;
 import io.everbook.protocol.OrderType;
@@ -29,6 +30,9 @@ final class OrderReport {
         final EndReason ended = order.ended();
         if (ended != null && ended != EndReason.AMENDED_BELOW_EXECUTED) {
             return ended == EndReason.DAY_END || ended == EndReason.GOOD_TILL_DATE ? 'C' : '4';
+        }
+        if (order.isLive() && PendingCancel.isMarked(order)) {
+            return '6';
         }
         if (order.isLive() || order.executed() == 0) {
             return order.netExecuted() == 0 ? '0' : '1';

@@ -21,6 +21,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
@@ -163,12 +164,19 @@ final class OrderRequest implements BooleanSupplier {
             cancels = new ArrayDeque<>(commands.get());
         }
         if (!isCancelling && !cancels.isEmpty()) {
+            // An earlier part must not wait, because the orders of the later parts could trade meanwhile.
+            final Predicate<Order> awaited = cancels.size() > 1 ? null
+                : type == 'Z' ? new QuoteRequest(exchange.symbols(), message).cancelled() : this::isOnSide;
             isCancelling = true;
             final String request = memo.get(Outboxes.NEXT_INCOMING) + ' ' + fields.text(Tags.CL_ORD_ID);
-            queue.submit(cancels.getFirst(), new Memo().add(Memo.PART_OF, request), List.of(),
+            queue.submit(cancels.getFirst(), new Memo().add(Memo.PART_OF, request), List.of(), awaited,
                 decision -> onCancelled(decision.result()));
         }
         return cancels.isEmpty();
+    }
+
+    private boolean isOnSide(final Order order) {
+        return !fields.has(Tags.SIDE) || order.terms().side() == fields.side();
     }
 
     private void onCancelled(final CommandResult result) {

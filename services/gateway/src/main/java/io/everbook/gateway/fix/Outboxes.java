@@ -7,10 +7,12 @@ import io.everbook.gateway.state.Execution;
 import io.everbook.gateway.state.ExtensionReport;
 import io.everbook.gateway.state.LostRecords;
 import io.everbook.gateway.state.Memo;
+import io.everbook.gateway.state.PendingCancel;
 import io.everbook.gateway.state.StatePart;
 import io.everbook.protocol.RemarkDecoder;
 import org.agrona.collections.Int2ObjectHashMap;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -113,18 +115,23 @@ final class Outboxes {
         }
     }
 
-    /** Adds executions and positions in the order of their ids, by which the resend store is searched. */
+    /** Adds all reports in the order of their ids, by which the resend store is searched. */
     private void addReports(final Decision decision, final long timeMs) {
-        final List<ExtensionReport> events = decision.events();
+        final List<Map.Entry<Long, Runnable>> others = new ArrayList<>(0);
+        decision.events().forEach(event -> others.add(Map.entry(event.id(), () -> addPosition(event, timeMs))));
+        decision.failedCancels().forEach(failed -> others.add(Map.entry(failed.id(), () ->
+            add(failed.order().session(), failed.id(), timeMs,
+                reports.failedCancel(failed.order(), decision.timeNs())))));
+        others.sort(Map.Entry.comparingByKey());
         int next = 0;
         for (final Execution execution : decision.executions()) {
-            while (next < events.size() && events.get(next).id() < execution.id()) {
-                addPosition(events.get(next++), timeMs);
+            while (next < others.size() && others.get(next).getKey() < execution.id()) {
+                others.get(next++).getValue().run();
             }
             addExecution(decision, execution, timeMs);
         }
-        while (next < events.size()) {
-            addPosition(events.get(next++), timeMs);
+        while (next < others.size()) {
+            others.get(next++).getValue().run();
         }
     }
 
@@ -146,8 +153,9 @@ final class Outboxes {
     }
 
     private ExecutionReportEncoder.Report report(final Decision decision, final Execution execution) {
-        return new ExecutionReportEncoder.Report('8', true,
-            reports.execution(execution, execution.isAnswer() ? decision.result().memo() : null, decision.timeNs()));
+        final Memo request = execution.isAnswer() ? decision.result().memo()
+            : execution.kind() == Execution.Kind.ENDED ? PendingCancel.completed(execution.order()) : null;
+        return new ExecutionReportEncoder.Report('8', true, reports.execution(execution, request, decision.timeNs()));
     }
 
     /** Only drop copies get positions, so the message is in no trading session's outbox. */

@@ -10,7 +10,10 @@ import quickfix.Message;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 import static io.everbook.gateway.fix.OrderTags.BID_PX;
 import static io.everbook.gateway.fix.OrderTags.BID_SIZE;
@@ -82,6 +85,15 @@ final class QuoteRequest extends RequestFields {
             commands.add(command);
         }
         return commands;
+    }
+
+    /** Selects the quotes that a valid QuoteCancel names, by the low half of their client order ids. */
+    Predicate<Order> cancelled() {
+        final boolean isForAll = "4".equals(text(QUOTE_CANCEL_TYPE));
+        final Set<Integer> named = isForAll ? Set.of()
+            : groups(NO_QUOTE_ENTRIES).stream().map(entry -> entry.symbol().id()).collect(Collectors.toSet());
+        return order -> order.terms().clientId().getLeastSignificantBits() / 2 == order.symbol().id()
+            && (isForAll || named.contains(order.symbol().id()));
     }
 
     /** The version bits of the digest keep the engine's quote id from being 0. */

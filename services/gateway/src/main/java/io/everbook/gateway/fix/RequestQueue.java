@@ -3,6 +3,7 @@ package io.everbook.gateway.fix;
 import io.everbook.api.Command;
 import io.everbook.gateway.state.Decision;
 import io.everbook.gateway.state.Memo;
+import io.everbook.gateway.state.Order;
 import io.everbook.gateway.upstream.RequestCallback;
 import io.everbook.gateway.upstream.RequestCorrelator;
 
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * Keeps a connection's messages in order on their way into the journal. A message that must wait for a decision holds
@@ -71,6 +73,13 @@ final class RequestQueue {
 
     /** Submits a command of the current step. The keys are the names and ids of the order that it concerns. */
     void submit(final Command<?> command, final Memo memo, final List<?> keys, final Consumer<Decision> then) {
+        submit(command, memo, keys, null, then);
+    }
+
+    /** Submits a command whose decision waits for pending cancels of the selected orders. Null selects none. */
+    void submit(
+        final Command<?> command, final Memo memo, final List<?> keys, final Predicate<Order> awaited,
+        final Consumer<Decision> then) {
         undecided++;
         keys.forEach(key -> undecidedKeys.merge(key, 1, Integer::sum));
         correlator.submit(session, command, memo, isWanted, new RequestCallback() {
@@ -80,6 +89,11 @@ final class RequestQueue {
                 keys.forEach(key -> undecidedKeys.compute(key, (same, count) -> count == 1 ? null : count - 1));
                 then.accept(decision);
                 advance();
+            }
+
+            @Override
+            public Predicate<Order> awaitedCancels() {
+                return awaited;
             }
 
             @Override

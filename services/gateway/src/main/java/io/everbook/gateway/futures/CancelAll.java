@@ -14,6 +14,7 @@ import io.everbook.protocol.Reason;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * Cancels a session's open orders of one kind, with one command for each. The engine's mass cancel would also remove
@@ -27,6 +28,8 @@ final class CancelAll implements RequestCallback {
     private final OrderKind kind;
     private final Iterator<Order> orders;
     private int inFlight;
+    /** The cancels that wait for paused work. They delay the response, but not the next batch. */
+    private int pending;
     private boolean mayHaveCancelled;
     private ApiException failure;
 
@@ -47,9 +50,21 @@ final class CancelAll implements RequestCallback {
         }
         inFlight = batch.size();
         if (batch.isEmpty()) {
-            call.reply(FuturesJson.done("The operation of cancel all open order is done."));
+            proceed();
         }
         batch.forEach(cancel -> gateway.correlator().submit(call.session(), cancel, new Memo(), () -> true, this));
+    }
+
+    @Override
+    public Predicate<Order> awaitedCancels() {
+        return order -> true;
+    }
+
+    @Override
+    public void onHeld() {
+        pending++;
+        inFlight--;
+        proceed();
     }
 
     @Override
@@ -60,22 +75,34 @@ final class CancelAll implements RequestCallback {
         } else if (reason != Reason.UNKNOWN_ORDER) {
             failure = ApiException.rejected(ApiError.CANCEL_REJECTED, reason, null);
         }
-        onAnswered();
+        onAnswered(decision.result().isPending());
     }
 
     @Override
     public void onFailed(final String reason, final boolean isInDoubt) {
         mayHaveCancelled |= isInDoubt;
         failure = ApiError.UNAVAILABLE.of("Not submitted: " + reason + ".");
-        onAnswered();
+        // Commands in flight are given up before the pending ones.
+        onAnswered(inFlight == 0);
     }
 
-    private void onAnswered() {
-        if (--inFlight > 0) {
-            return;
-        }
-        if (failure == null) {
+    private void onAnswered(final boolean wasPending) {
+        pending -= wasPending ? 1 : 0;
+        inFlight -= wasPending ? 0 : 1;
+        proceed();
+    }
+
+    private void proceed() {
+        if (inFlight == 0 && failure == null && orders.hasNext()) {
             sendBatch();
+        } else if (inFlight + pending == 0) {
+            respond();
+        }
+    }
+
+    private void respond() {
+        if (failure == null) {
+            call.reply(FuturesJson.done("The operation of cancel all open order is done."));
         } else {
             call.fail(mayHaveCancelled
                 ? ApiError.IN_DOUBT.of("The cancel stopped part-way, and orders may still be open. Send it again.")

@@ -12,6 +12,7 @@ import io.everbook.gateway.state.LostRecords;
 import io.everbook.gateway.state.Memo;
 import io.everbook.gateway.state.Order;
 import io.everbook.gateway.state.OrderTerms;
+import io.everbook.gateway.state.PendingCancel;
 import io.everbook.gateway.state.Symbol;
 import io.everbook.protocol.CancelOrderDecoder;
 import io.everbook.protocol.Liquidity;
@@ -20,6 +21,7 @@ import io.everbook.protocol.Side;
 
 import java.math.BigDecimal;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * Encodes orders, order lists and trades in Binance's JSON formats. Query threads may call the static methods, and
@@ -173,6 +175,10 @@ final class OrderJsonEncoder {
 
     /** The client id of the request that cancelled an order; the order's own if the request had none. */
     private static String cancelName(final Order order, final CommandResult result) {
+        final Memo pending = PendingCancel.completed(order);
+        if (pending != null) {
+            return Objects.requireNonNullElse(pending.get(Memo.CL_ORD_ID), order.terms().name());
+        }
         final String name = result == null || result.session() != order.session() ? null : result.memo()
             .get(result.template() == CancelOrderDecoder.TEMPLATE_ID ? Memo.CL_ORD_ID : OrderRequestParser.CANCEL_NAME);
         return name == null ? order.terms().name() : name;

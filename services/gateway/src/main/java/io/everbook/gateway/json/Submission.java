@@ -4,12 +4,14 @@ import io.everbook.api.Command;
 import io.everbook.api.Remark;
 import io.everbook.gateway.state.Decision;
 import io.everbook.gateway.state.Memo;
+import io.everbook.gateway.state.Order;
 import io.everbook.gateway.upstream.RequestCallback;
 import io.everbook.gateway.upstream.RequestCorrelator;
 
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * The command of a JSON request until it is decided.
@@ -124,6 +126,11 @@ final class Submission implements RequestCallback {
     @Override
     public boolean awaitsMatching() {
         return true;
+    }
+
+    @Override
+    public Predicate<Order> awaitedCancels() {
+        return order -> true;
     }
 
     @Override

@@ -180,7 +180,7 @@ final class TradingApi {
         cancelAll(call, call.params.symbol(exchange).id(), new JsonArray(), BUSY_RETRIES_MAX);
     }
 
-    /** One command cancels at most 10,000 orders, so it is repeated until none remains. */
+    /** One command cancels at most 10,000 orders, so it is repeated until none remains open. */
     private void cancelAll(final ApiRequest call, final int instrument, final JsonArray cancelled, final int retries) {
         final MassCancel command = new MassCancel().instrument(instrument);
         Submission.send(correlator, call, command, new Memo(), none -> { }, decision -> {

@@ -4,21 +4,28 @@ import io.everbook.api.ClientOrderId;
 import io.everbook.api.EventListener;
 import io.everbook.api.JournalRecord;
 import io.everbook.protocol.CancelFailedDecoder;
+import io.everbook.protocol.CancelOrderDecoder;
 import io.everbook.protocol.CancelReplaceDecoder;
+import io.everbook.protocol.CommandAcceptedDecoder;
 import io.everbook.protocol.CommandHeaderDecoder;
 import io.everbook.protocol.CommandRejectedDecoder;
 import io.everbook.protocol.EndReason;
 import io.everbook.protocol.MassCancelDecoder;
 import io.everbook.protocol.MassCancelledDecoder;
 import io.everbook.protocol.MassQuoteAcceptedDecoder;
+import io.everbook.protocol.MatchingResumedDecoder;
 import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.protocol.NewOrderDecoder;
 import io.everbook.protocol.NewOrderListDecoder;
 import io.everbook.protocol.NewSpecialOrderDecoder;
+import io.everbook.protocol.OrderCancelledDecoder;
 import io.everbook.protocol.OrderLegDecoder;
 import io.everbook.protocol.OrderRepeatedDecoder;
 import io.everbook.protocol.Reason;
 import io.everbook.protocol.Side;
+
+import java.util.Objects;
+import java.util.UUID;
 
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
@@ -39,6 +46,8 @@ final class CommandResultReader implements EventListener {
     private Order order;
     private int cancelled;
     private int remaining;
+    private CommandResult.Pending pending;
+    private boolean hasResumed;
 
     CommandResultReader(final ExchangeView exchange) {
         this.exchange = exchange;
@@ -53,6 +62,8 @@ final class CommandResultReader implements EventListener {
         order = null;
         cancelled = 0;
         remaining = 0;
+        pending = CommandResult.Pending.NO;
+        hasResumed = false;
     }
 
     /** Builds the result. The record must have a terminal event, which implies that its command's headers are valid. */
@@ -60,7 +71,7 @@ final class CommandResultReader implements EventListener {
         command.wrap(record.buffer(), record.commandOffset() + BLOCK);
         followRequest(exchange.orderCache(command.session()));
         return new CommandResult(executionId, command.session(), template(), command.sendTimeNs(), memo, eventsBefore,
-            reason, name, command.instrument(), entry(), order, cancelled, remaining, cancelFailure);
+            reason, name, command.instrument(), entry(), order, cancelled, remaining, cancelFailure, pending);
     }
 
     /** Keeps what later FIX requests need to know of this one. */
@@ -104,7 +115,45 @@ final class CommandResultReader implements EventListener {
 
     @Override
     public void onCancelFailed(final CancelFailedDecoder event) {
-        cancelFailure = event.reason();
+        cancelFailure = event.commandNumber() == 0 ? cancelFailure : event.reason();
+    }
+
+    @Override
+    public void onCommandAccepted(final CommandAcceptedDecoder event) {
+        if (event.commandTemplate() == CancelOrderDecoder.TEMPLATE_ID) {
+            onPendingCancel(event.header().session(), new CancelOrderDecoder().wrap(record.buffer(),
+                record.commandOffset() + BLOCK, CancelOrderDecoder.BLOCK_LENGTH, CancelOrderDecoder.SCHEMA_VERSION));
+        }
+    }
+
+    private void onPendingCancel(final int session, final CancelOrderDecoder cancel) {
+        final SessionOrderCache orderCache = exchange.orderCache(session);
+        final UUID clientId = ClientOrderId.uuid(cancel.clientOrderId());
+        order = cancel.orderId() == 0 ? orderCache.order(clientId) : orderCache.order(cancel.orderId());
+        pending = CommandResult.Pending.FIRST;
+        if (order == null) {
+            order = Executions.unknown(cancel.orderId(), session, exchange.symbols().of(cancel.header().instrument()),
+                Objects.requireNonNullElse(memo.get(Memo.ORIG_CL_ORD_ID), memo.nameOf(clientId)), Side.NULL_VAL,
+                OrderTerms.NONE, 0, 0);
+        } else if (PendingCancel.isMarked(order)) {
+            pending = CommandResult.Pending.AGAIN;
+        } else {
+            order = PendingCancel.mark(order, memo);
+            orderCache.correct(order);
+        }
+    }
+
+    @Override
+    public void onMatchingResumed(final MatchingResumedDecoder event) {
+        hasResumed = true;
+    }
+
+    /** MassCancelled does not count the orders that had to wait for paused work. */
+    @Override
+    public void onOrderCancelled(final OrderCancelledDecoder event) {
+        if (hasResumed && event.reason() == EndReason.MASS_CANCEL && event.commandNumber() == 0) {
+            exchange.orderCache(event.header().session()).massCancelledLater();
+        }
     }
 
     @Override

@@ -10,10 +10,15 @@ import java.util.Map;
  * @param result null unless the record decides a session's command.
  * @param events the events of extensions, in order.
  * @param forwarded the executions of requested orders that the account's holder receives too, by ascending id.
+ * @param failedCancels the pending cancels whose orders have closed for another reason, in event order.
  */
 public record Decision(
     long sequence, long timeNs, List<Execution> executions, CommandResult result, List<ExtensionReport> events,
-    Map<Long, Forwarded> forwarded) {
+    Map<Long, Forwarded> forwarded, List<FailedCancel> failedCancels) {
+
+    /** The execution id of a CancelFailed, and the closed order. */
+    public record FailedCancel(long id, Order order) {
+    }
 
     /** The holder of a requested order's account, and one execution as each session of that account sees it. */
     public record Forwarded(int participant, List<Execution> copies) {

@@ -8,6 +8,7 @@ import io.everbook.engine.VenueView;
 import io.everbook.orders.OrderChange;
 import io.everbook.orders.OrderTracker;
 import io.everbook.protocol.AmendSpecialOrderDecoder;
+import io.everbook.protocol.CancelFailedDecoder;
 import io.everbook.protocol.CancelReplaceDecoder;
 import io.everbook.protocol.Contingency;
 import io.everbook.protocol.EndReason;
@@ -44,6 +45,7 @@ final class Executions extends OrderTracker {
     private final ExchangeView exchange;
     private ExtensionReports reports;
     private List<Execution> made;
+    private List<Decision.FailedCancel> failedCancels;
     private JournalRecord record;
     private Memo memo;
     private long listId;
@@ -55,6 +57,7 @@ final class Executions extends OrderTracker {
     void begin(final JournalRecord next, final Memo ofCommand) {
         record = next;
         made = new ArrayList<>();
+        failedCancels = new ArrayList<>(0);
         reports = new ExtensionReports();
         busts.clear();
         memo = ofCommand;
@@ -75,7 +78,8 @@ final class Executions extends OrderTracker {
             }
         }
         return new Decision(record.sequence(), record.timeNs(), made, result, reports.all(),
-            ofOperator.isEmpty() ? Map.of() : new RequestedOrders(exchange, reports, busts).forward(ofOperator));
+            ofOperator.isEmpty() ? Map.of() : new RequestedOrders(exchange, reports, busts).forward(ofOperator),
+            failedCancels);
     }
 
     @Override
@@ -194,6 +198,14 @@ final class Executions extends OrderTracker {
         final Order named = name == null ? order : order.with(
             terms.renamed(name, ClientIds.of(name), memo.attributes(terms.attributes())), 0, order.stage(), 0);
         return named.end(reason, change.header().timeNs());
+    }
+
+    /** Without a command number, it follows the last execution of an order whose cancel was pending. */
+    @Override
+    public void onCancelFailed(final CancelFailedDecoder event) {
+        if (event.commandNumber() == 0) {
+            failedCancels.add(new Decision.FailedCancel(id(event.header()), last(event.orderId()).order()));
+        }
     }
 
     @Override

@@ -203,6 +203,11 @@ public final class SessionOrderCache {
         massCancel = request;
     }
 
+    /** Counts another order for the unfinished FIX mass cancel, if there is one. */
+    void massCancelledLater() {
+        massCancelled += "".equals(massCancel) ? 0 : 1;
+    }
+
     /** Remembers the ClOrdID of a cancel or replace, unless it has become the name of an order. */
     void requested(final String name, final Order order) {
         if (name != null && order != null && order(name) == null) {

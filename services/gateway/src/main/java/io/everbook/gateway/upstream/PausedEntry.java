@@ -15,7 +15,7 @@ import java.util.Map;
  * Collects the executions of a command's new orders while their matching continues over several records, so that one
  * response can give the result. Its memory is bounded: beyond the limit it keeps only each order's latest execution.
  */
-final class PausedEntry {
+final class PausedEntry implements HeldDecision {
     private static final int MAX_EXECUTIONS = 5_000;
 
     private final Map<Long, Execution> latest = new LinkedHashMap<>();
@@ -42,7 +42,8 @@ final class PausedEntry {
         }
     }
 
-    void onDecision(final Decision later) {
+    @Override
+    public void onDecision(final Decision later) {
         for (final Execution each : later.executions()) {
             // The instrument takes another command only when this one's work is done. That command may pause it again.
             isOvertaken |= each.isAnswer() && each.order().symbol().id() == result.instrument()
@@ -53,17 +54,20 @@ final class PausedEntry {
         }
     }
 
-    boolean isFinished(final ExchangeView exchange) {
+    @Override
+    public boolean isFinished(final ExchangeView exchange) {
         return isOvertaken || !exchange.isPaused(result.instrument())
             || latest.values().stream().noneMatch(each -> each.order().isLive());
     }
 
-    void respond() {
+    @Override
+    public void respond() {
         executions.addAll(latest.values().stream().filter(each -> !executions.contains(each)).toList());
-        callback.onDecided(new Decision(sequence, timeNs, executions, result, List.of(), Map.of()));
+        callback.onDecided(new Decision(sequence, timeNs, executions, result, List.of(), Map.of(), List.of()));
     }
 
-    void abandon(final String reason) {
+    @Override
+    public void abandon(final String reason) {
         callback.onFailed(reason, true);
     }
 }

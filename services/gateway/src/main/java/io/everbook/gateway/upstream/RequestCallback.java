@@ -1,6 +1,9 @@
 package io.everbook.gateway.upstream;
 
 import io.everbook.gateway.state.Decision;
+import io.everbook.gateway.state.Order;
+
+import java.util.function.Predicate;
 
 /**
  * The submitter of a command. It receives exactly one outcome, on the gateway's thread.
@@ -32,6 +35,18 @@ public interface RequestCallback {
      */
     default boolean awaitsMatching() {
         return false;
+    }
+
+    /**
+     * Selects the orders of a cancel, a mass cancel or an empty quote for which the decision waits if their cancels are
+     * pending. Null means that the decision does not wait.
+     */
+    default Predicate<Order> awaitedCancels() {
+        return null;
+    }
+
+    /** Called when the command has been decided, but {@link #onDecided} waits for later records. */
+    default void onHeld() {
     }
 
     /** Called when the gateway gives the command up. If it is in doubt, it may still be decided. */

@@ -43,7 +43,7 @@ public final class RequestCorrelator implements ExchangeViewListener {
     };
 
     private final Map<Long, Request> waiting = new LinkedHashMap<>();
-    private final Deque<PausedEntry> paused = new ArrayDeque<>();
+    private final Deque<HeldDecision> held = new ArrayDeque<>();
     private final IntHashSet equipped = new IntHashSet();
     private final BiConsumer<Request, String> back = this::onReturned;
     private final ExchangeView exchange;
@@ -121,15 +121,15 @@ public final class RequestCorrelator implements ExchangeViewListener {
         waiting.clear();
         equipped.clear();
         all.forEach(request -> request.callback().onFailed(reason, true));
-        while (!paused.isEmpty()) {
-            paused.remove().abandon(reason);
+        while (!held.isEmpty()) {
+            held.remove().abandon(reason);
         }
     }
 
     @Override
     public void onDecision(final Decision decision) {
-        for (int left = paused.size(); left > 0; left--) {
-            final PausedEntry entry = paused.remove();
+        for (int left = held.size(); left > 0; left--) {
+            final HeldDecision entry = held.remove();
             entry.onDecision(decision);
             respondOrKeep(entry);
         }
@@ -139,21 +139,30 @@ public final class RequestCorrelator implements ExchangeViewListener {
             waiting.remove(request.ticket());
             link.decided(request);
             decided++;
-            if (request.callback().awaitsMatching() && exchange.isPaused(result.instrument())
-                && decision.executions().stream()
-                    .anyMatch(each -> each.kind() == Execution.Kind.ACCEPTED && !each.order().isRequested())) {
-                respondOrKeep(new PausedEntry(request.callback(), decision));
-            } else {
+            final HeldDecision entry = hold(request.callback(), decision);
+            if (entry == null) {
                 request.callback().onDecided(decision);
+            } else {
+                request.callback().onHeld();
+                respondOrKeep(entry);
             }
         }
     }
 
-    private void respondOrKeep(final PausedEntry entry) {
+    /** Returns null unless the decision waits for later records. */
+    private HeldDecision hold(final RequestCallback callback, final Decision decision) {
+        final HeldDecision cancel = HeldCancel.of(callback, decision, exchange);
+        return cancel == null && callback.awaitsMatching() && exchange.isPaused(decision.result().instrument())
+            && decision.executions().stream()
+                .anyMatch(each -> each.kind() == Execution.Kind.ACCEPTED && !each.order().isRequested())
+            ? new PausedEntry(callback, decision) : cancel;
+    }
+
+    private void respondOrKeep(final HeldDecision entry) {
         if (entry.isFinished(exchange)) {
             entry.respond();
         } else {
-            paused.add(entry);
+            held.add(entry);
         }
     }
 
