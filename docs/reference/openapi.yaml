@@ -9,6 +9,9 @@ info:
     Parameters go in the query string or in a form-encoded body. One that is not listed, or that does not apply to the
     order type, is rejected, unless the operation has `x-ignores-parameters`.
 
+    While a very large order or auction is being matched, a cancel may have to wait for its end. The response then waits
+    too: an order that is reported as CANCELED cannot trade, and one that has filled meanwhile gives -2011.
+
     `x-weight` is the request weight. If it grows with the number of symbols, `x-weight-max` is its maximum.
     `x-websocket-method` names the same operation at /ws-api/v3.
 servers:

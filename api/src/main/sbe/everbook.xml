@@ -1668,7 +1668,7 @@
     <field name="pad2" id="6" type="pad16"/>
     <field name="pad3" id="7" type="pad32"/>
   </sbe:message>
-  <sbe:message name="CommandAccepted" id="154" sinceVersion="2" description="Confirms a command that has no more specific response.">
+  <sbe:message name="CommandAccepted" id="154" sinceVersion="2" description="Confirms a command that has no more specific response, or a CancelOrder that is pending (WRK-2).">
     <?everbook logicVersion=3?>
     <field name="header" id="1" type="eventHeader"/>
     <field name="commandNumber" id="2" type="count64"/>
@@ -1706,7 +1706,7 @@
     <field name="pad1" id="9" type="pad8"/>
     <field name="pad2" id="10" type="pad16"/>
   </sbe:message>
-  <sbe:message name="CancelFailed" id="158" sinceVersion="2" description="Reports that CancelReplace could not cancel the order that it named. The new order's OrderAccepted follows (REP-1).">
+  <sbe:message name="CancelFailed" id="158" sinceVersion="2" description="Reports that CancelReplace could not cancel the order that it named; the new order's OrderAccepted follows (REP-1). With command number 0, an order has closed while its cancel was pending (WRK-2).">
     <?everbook logicVersion=4?>
     <field name="header" id="1" type="eventHeader"/>
     <field name="commandNumber" id="2" type="count64"/>

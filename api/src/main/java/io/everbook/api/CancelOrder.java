@@ -13,6 +13,9 @@ import java.util.UUID;
  *
  * <p>The response is OrderCancelled or CommandRejected. The command requires the TRADER role, and is allowed in every
  * instrument state.
+ *
+ * <p>If paused matching depends on the order, the cancel is pending and the response is CommandAccepted (WRK-2). The
+ * order can then still trade, until OrderCancelled or CancelFailed arrives.
  */
 public final class CancelOrder extends Command<CancelOrder> {
     private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();

@@ -9,7 +9,8 @@ import java.util.UUID;
 
 /**
  * The immutable result of a command at the time it was decided. The quantities refer to the order that the command
- * entered, amended or cancelled, and are in quantity units. Later changes to the order are reported by events.
+ * entered, amended or cancelled, and are in quantity units. Later changes to the order are reported by events. A
+ * pending cancel has not cancelled anything yet, so its outcome names no order.
  *
  * @param commandNumber the command's number within its session.
  * @param sequence the sequence of the command's record.

@@ -342,7 +342,7 @@ public interface EventListener {
 
     /**
      * Called with the terminal response to an accepted command that has no specific response, such as
-     * {@link DefineKey}.
+     * {@link DefineKey}, or to a {@link CancelOrder} that is pending.
      * @param event the event, valid only during the call.
      */
     default void onCommandAccepted(final CommandAcceptedDecoder event) {
@@ -372,7 +372,7 @@ public interface EventListener {
 
     /**
      * Called when the old order of a {@link CancelReplace} could not be cancelled, but the new order is still entered
-     * (REP-1).
+     * (REP-1). With command number 0, an order has closed while its {@link CancelOrder} was pending (WRK-2).
      * @param event the event, valid only during the call.
      */
     default void onCancelFailed(final CancelFailedDecoder event) {

@@ -13,6 +13,8 @@ import org.agrona.MutableDirectBuffer;
  * <p>The owning session receives an OrderCancelled for each order. The response is then MassCancelled, with the numbers
  * of cancelled and remaining orders. The command requires the TRADER role for the sender's own orders, the RISK role
  * for another session of the same participant, and the MARKET_OPS or SYSTEM role for any other session.
+ *
+ * <p>Orders on which paused matching depends count as remaining, and are cancelled when it is done (WRK-2).
  */
 public final class MassCancel extends Command<MassCancel> {
     private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();

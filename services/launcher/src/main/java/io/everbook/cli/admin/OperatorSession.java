@@ -87,16 +87,30 @@ public final class OperatorSession implements AutoCloseable, EventListener, Clie
     public Reason send(final Command<?> command) {
         final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_S);
         while (sendOnce(command) == Reason.BUSY && System.nanoTime() - deadlineNs < 0) {
-            final long retryNs = System.nanoTime() + BUSY_RETRY_NS;
-            await(() -> System.nanoTime() - retryNs > 0, "the command was not executed");
+            pause("the command was not executed");
         }
         return outcome;
     }
 
-    /** Repeats a mass cancel, which is limited to 10,000 orders, for as long as fewer orders remain each time. */
+    private void pause(final String consequence) {
+        final long retryNs = System.nanoTime() + BUSY_RETRY_NS;
+        await(() -> System.nanoTime() - retryNs > 0, consequence);
+    }
+
+    /**
+     * Repeats a mass cancel, which is limited to 10,000 orders, until none remains. If no fewer remain than before, it
+     * waits for a while, because their cancels may be pending.
+     */
     Reason cancelAll(final MassCancel command) {
-        for (int before = Integer.MAX_VALUE; send(command) == Reason.NONE && remaining > 0; before = remaining) {
-            if (remaining >= before) {
+        long progressNs = System.nanoTime();
+        int fewest = Integer.MAX_VALUE;
+        while (send(command) == Reason.NONE && remaining > 0) {
+            if (remaining < fewest) {
+                fewest = remaining;
+                progressNs = System.nanoTime();
+            } else if (System.nanoTime() - progressNs < TimeUnit.SECONDS.toNanos(TIMEOUT_S)) {
+                pause("some orders may remain");
+            } else {
                 throw new EverbookException(cancelled + " orders were cancelled, but " + remaining + " of one session"
                     + " remain; run the command again, or use 'everbook kill-switch'");
             }
@@ -104,7 +118,7 @@ public final class OperatorSession implements AutoCloseable, EventListener, Clie
         return outcome;
     }
 
-    /** The number of orders that all mass cancels have cancelled. */
+    /** The number of orders that all mass cancels have cancelled at once, without pending cancels. */
     long cancelled() {
         return cancelled;
     }

@@ -71,8 +71,8 @@ class EngineTimeAheadOnSiteTest {
             send(trader, order(1).limit(1).quantity(1));
             send(trader, order(2).limit(1).quantity(1));
             send(trader, new SetDeadMansSwitch().timeoutNs(1));
-            send(trader, order(3).side(Side.SELL).limit(100).quantity(TRADES));
-            sites.await(() -> "a cancel, which is BUSY until the paused matching is done", () -> {
+            send(trader, order(3).side(Side.SELL).market().quantity(TRADES));
+            sites.await(() -> "a cancel, which is pending until the paused matching is done", () -> {
                 send(trader, new CancelOrder().instrument(INSTRUMENT).clientOrderId(2, 1));
                 return events().contains("REQUESTED");
             });

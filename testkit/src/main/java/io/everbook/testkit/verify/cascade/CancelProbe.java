@@ -93,7 +93,7 @@ final class CancelProbe implements EventListener {
         findings.put("cancelsSent", sent);
         findings.expect("cancelsUnanswered", open.size(), 0);
         findings.put("cancelsBusy", count(each -> each.reason == Reason.BUSY));
-        findings.expect("cancelsFailed", count(each -> each.reason != Reason.BUSY && each.reason != Reason.NONE), 0L);
+        findings.expect("cancelsFailed", count(each -> each.reason != Reason.NONE), 0L);
         findings.put("ordersRejected", ordersRejected);
         for (final int instrument : List.of(CascadeMarket.PERPETUAL, CascadeMarket.SPOT)) {
             final String name = instrument == CascadeMarket.SPOT ? "spot" : "perpetual";
