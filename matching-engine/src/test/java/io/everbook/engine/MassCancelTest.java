@@ -70,36 +70,37 @@ class MassCancelTest {
             "101 MASS_CANCELLED #2 0 remaining 0");
     }
 
-    @Test
-    void shouldLeaveFrozenOrdersAndCancelTheOthers() {
-        freezeWithOrders(1);
+    @ParameterizedTest
+    @CsvSource({"7", "8"})
+    void shouldLeaveFrozenOrdersAndCancelTheOthers(final int logicVersion) {
+        freezeWithOrders(logicVersion, 1);
 
         assertThat(rig.send(101, massCancel())).hasSize(2).last().asString().endsWith(" 1 remaining 1");
-        assertThat(rig.levels(BUY)).containsExactly("5 x 10 in 1");
+        assertThat(rig.levels(SELL)).endsWith("500 x 10 in 1");
     }
 
     @Test
     void shouldLookAtNoMoreThanTenThousandFrozenOrders() {
-        freezeWithOrders(10_000);
+        freezeWithOrders(MatchingEngine.LOGIC_VERSION, 10_000);
 
         assertThat(rig.send(101, massCancel())).singleElement().asString().endsWith(" 0 remaining 10001");
         assertThat(rig.send(101, massCancel().instrument(8))).last().asString().endsWith(" 1 remaining 0");
     }
 
-    /** Gives session 101 some orders in a frozen instrument, and a newer one in another instrument. */
-    private void freezeWithOrders(final int count) {
-        start(MatchingEngine.LOGIC_VERSION);
+    /** Gives session 101 some orders that a paused market order could reach, and a newer one in another instrument. */
+    private void freezeWithOrders(final int logicVersion, final int count) {
+        start(logicVersion);
         rig.send(OPERATOR, new SetOrderLimits().instrument(7).maxIcebergParts(1_000));
         rig.instrument(8);
         for (int i = 1; i <= count; i++) {
-            rig.send(101, limit(i, BUY, 5, 10));
+            rig.send(101, limit(i, SELL, 500, 10));
         }
         rig.send(101, limit(count + 1, BUY, 5, 10).instrument(8));
         for (int i = 1; i <= 10; i++) {
             rig.send(201, new NewSpecialOrder().instrument(7).clientOrderId(0, i).side(SELL)
                 .quantity(10_000).iceberg(10).limit(100));
         }
-        assertThat(rig.send(102, limit(1, BUY, 100, 100_000))).endsWith("1 PAUSED 7");
+        assertThat(rig.send(102, EngineRig.market(1, BUY, 100_000))).endsWith("1 PAUSED 7");
     }
 
     @ParameterizedTest
