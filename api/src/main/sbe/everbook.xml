@@ -749,7 +749,7 @@
     <field name="staticPrice" id="2" type="optionalPrice" description="The reference price before the first trade; null for none (BND-1)."/>
     <field name="minNotional" id="3" type="quantity" description="The smallest order value; 0 for no minimum."/>
     <field name="breakerBucketNs" id="4" type="count64" description="The length of one bucket of the circuit breaker's window (BRK-1)."/>
-    <field name="callNs" id="5" type="count64" description="The duration of an auction that the engine starts or extends."/>
+    <field name="callNs" id="5" type="count64" description="The duration of an auction that the engine starts or extends; 0 means 30 s (AUC-6)."/>
     <field name="indicativeIntervalNs" id="6" type="count64" description="The interval between an auction's indicative prices; 0 for none (AUC-3)."/>
     <field name="minAllocation" id="7" type="quantity" description="The smallest pro rata share (ALC-2)."/>
     <field name="entryBand" id="8" type="count32" description="The band in basis points; 0 for none (BND-1)."/>
@@ -757,7 +757,7 @@
     <field name="breakerBand" id="10" type="count32" description="The circuit breaker's band in basis points; 0 for no breaker (BRK-1)."/>
     <field name="breakerBuckets" id="11" type="count32" description="The number of buckets in the breaker's window, from 1 to 16 (BRK-1)."/>
     <field name="maxOpenOrders" id="12" type="count32" description="The maximum number of live orders per account; 0 for no limit."/>
-    <field name="maxElections" id="13" type="count32" description="The maximum number of stops that one order may trigger; 0 means 1,000 (STP-2)."/>
+    <field name="maxElections" id="13" type="count32" description="The maximum number of stops that one order may trigger; 0 means no limit (STP-2)."/>
     <field name="baseAsset" id="14" type="id32" description="The asset that is traded (RSK-1)."/>
     <field name="quoteAsset" id="15" type="id32" description="The asset that is paid (RSK-1)."/>
     <field name="allocation" id="16" type="Allocation"/>

@@ -68,7 +68,8 @@ public final class ChangeInstrumentRules extends Command<ChangeInstrumentRules> 
     /**
      * Sets the duration of an auction that the engine itself starts or extends.
      *
-     * @param callNs the duration in nanoseconds of engine time, or 0 to wait until an operator ends the auction.
+     * @param callNs the duration in nanoseconds of engine time, or 0 for 30 s. Before logic version 8, an
+     *               auction then lasts until an operator ends it.
      * @return this.
      */
     public ChangeInstrumentRules callNs(final long callNs) {
@@ -124,7 +125,7 @@ public final class ChangeInstrumentRules extends Command<ChangeInstrumentRules> 
     /**
      * Sets how many stop orders one command may trigger before the instrument enters an auction (STP-2).
      *
-     * @param maxElections the limit, up to 10,000, or 0 for the default of 1,000.
+     * @param maxElections the limit, up to 10,000, or 0 for none. Before logic version 8, 0 means 1,000.
      * @return this.
      */
     public ChangeInstrumentRules maxElections(final int maxElections) {

@@ -31,6 +31,8 @@ import io.everbook.engine.phase.InstrumentSteering;
 import io.everbook.engine.phase.Phases;
 import io.everbook.engine.phase.ReopeningCommands;
 import io.everbook.engine.phase.ReopeningSteps;
+import io.everbook.engine.phase.Uncross;
+import io.everbook.engine.trade.AuctionTrial;
 
 /**
  * Creates and connects the components of an engine, in dependency order.
@@ -81,15 +83,16 @@ final class Assembly extends TradingAssembly {
         ledger = new LedgerCommands(
             state, reductions, ledgerEvents, new BalancePublisher(state, frame), extensions, extensionClearing);
         policies = new PolicyCommands(state, scheduler, transitions, reserves, marketEvents, extensions);
-        siteCommands = new SiteCommands(state, definitionEvents);
+        siteCommands = new SiteCommands(state, definitionEvents, transitions);
         limits = new LimitCommands(state, accessEvents);
 
         // money: deposits, withdrawals and the safe mark.
         money = new MoneyCommands(state, frame, bulkCancels, instruments::isKnownAsset, extensions);
 
         // phase: trading states, auctions and timers.
-        final Auctions auctions = new Auctions(
-            state, scheduler, tradeHandler, closer, activations, bulkCancels, clearing, marketEvents, extensions);
+        final Uncross uncross = new Uncross(state, scheduler, tradeHandler, closer, clearing, extensionClearing);
+        final Auctions auctions = new Auctions(state, scheduler, uncross, closer, activations, bulkCancels,
+            new AuctionTrial(state, extensionClearing, closer), marketEvents, extensions);
         phases = new Phases(state, transitions, auctions, scheduler, bulkCancels, marketEvents, accessEvents);
         final ReopeningSteps steps =
             new ReopeningSteps(state, transitions, auctions, scheduler, bulkCancels, marketEvents, extensions);

@@ -45,7 +45,8 @@ class ReopeningTest {
         .maxConnections(8).maxParticipants(8).maxInstruments(8).maxAccounts(8).conclude();
     private static final long SECOND = 1_000_000_000L;
 
-    private EngineRig rig = new EngineRig(CONFIG).readyToTrade();
+    private EngineConfig config = CONFIG;
+    private EngineRig rig = new EngineRig(config).readyToTrade();
     private InstrumentState state;
     private long orders;
 
@@ -132,6 +133,32 @@ class ReopeningTest {
     }
 
     @Test
+    @Rule({"REO-2", "AUC-5"})
+    void shouldWaitForThePlansBandForThreeAuctionLengths() {
+        useLogicVersion8();
+        cross(100);
+        operator(new ChangeInstrumentRules().instrument(7).callNs(10 * SECOND).indicativeIntervalNs(100 * SECOND));
+        begin(new Reopen().step(OPENING_AUCTION, 2 * SECOND, 0, 500).step(CONTINUOUS, 0));
+        cross(110);
+
+        assertThat(at(5)).isEmpty();
+        assertThat(at(34)).isEmpty();
+        assertThat(at(35)).isEqualTo("101 OUTSIDE_BAND; 7 CONTINUOUS");
+    }
+
+    @Test
+    @Rule({"REO-2", "AUC-5"})
+    void shouldEndTheAuctionOfAPlanThatHasNoAuctionStep() {
+        useLogicVersion8();
+        operator(new ChangeInstrumentState().instrument(7).state(OPENING_AUCTION));
+        cross(200);
+        operator(new ChangeInstrumentRules().instrument(7).staticPrice(100).bands(500, 0));
+
+        assertThat(begin(atOnce())).endsWith("7 OPENING_AUCTION BAND");
+        assertThat(at(100)).endsWith("101 OUTSIDE_BAND; 7 CONTINUOUS");
+    }
+
+    @Test
     @Rule({"REO-2", "COD-1"})
     void shouldLetExpiredOrdersAndThoseOfTheAbsentLeaveFirst() {
         operator(new ChangeSession().targetSession(101).cancelOnDisconnect());
@@ -210,7 +237,7 @@ class ReopeningTest {
             () -> operator(new Reopen().instrument(7).step(POST_ONLY, 0).step(OPENING_AUCTION, 0)
                 .step(CANCEL_ONLY, 0).step(CONTINUOUS, 0)));
         for (int digits = 0; digits < 1 << 10; digits++) {
-            rig = new EngineRig(CONFIG).readyToTrade();
+            rig = new EngineRig(config).readyToTrade();
             told(rig.state(OPENING_AUCTION));
             for (int deed = 0; deed < 5; deed++) {
                 deeds.get(digits >> 2 * deed & 3).run();
@@ -294,7 +321,12 @@ class ReopeningTest {
                 }
             });
         assertThat(record).noneMatch(event -> event.contains("REFUSED"));
-        rig.engine(SnapshotCopy.of(rig.engine(), CONFIG));
+        rig.engine(SnapshotCopy.of(rig.engine(), config));
         return String.join("; ", words);
+    }
+
+    private void useLogicVersion8() {
+        config = CONFIG.beginningWith(8);
+        rig = new EngineRig(config).readyToTrade();
     }
 }

@@ -49,6 +49,10 @@ public interface Extension {
      * Checks a customer's order when it is entered, amended, repriced or triggered. Changes are kept only if the order
      * is accepted and is not parked. The same order may be checked twice.
      *
+     * <p>An amendment is checked in every trading state if it changes the price, in either direction, or increases the
+     * quantity. The view then has the new open quantity and value, and the old ones as
+     * {@link OrderView#replacedQuantity} and {@link OrderView#replacedValue}.
+     *
      * @param order the order.
      * @return NONE to admit it, or a reject reason.
      */
@@ -62,6 +66,17 @@ public interface Extension {
      * <p>The trial of a fill-or-kill order updates tables and balances, but not the book or the sums of
      * {@link Listing}. If the result depends on those, such an order can fill in part.
      *
+     * <p>From logic version 8, each trade of an uncross is also checked, with the kind AUCTION (rule AUC-7):
+     * <ul>
+     * <li>The buyer counts as the taker and the seller as the maker, so a verdict that
+     * {@linkplain Verdict#cancelsMaker cancels the maker} refuses the sell order, and any other the buy order. The
+     * refused order is cancelled, also if it is reduce-only. Both sides can be the same account.
+     * <li>The engine first tries the trades, with {@link #onTrade}, and rolls them back. After a refusal it searches
+     * for the price again, so a pair can be checked several times and at several prices. The instrument is still in
+     * its auction during the trial, and in its next state during the real trades.
+     * <li>A refusal during the real trades changes the price of the following ones. The book always ends uncrossed.
+     * </ul>
+     *
      * @param trade the proposed trade.
      * @return whether they trade, or which of them is cancelled.
      */
@@ -71,8 +86,8 @@ public interface Extension {
 
     /**
      * Settles a trade. The engine has charged the fees to both accounts, and moves no other money. The trade happens
-     * only if this call returns. For a fill-or-kill or minimum quantity, the engine first tries all matches and rolls
-     * them back.
+     * only if this call returns. For a fill-or-kill, a minimum quantity or an uncross, the engine first tries the
+     * trades and rolls them back.
      *
      * @param trade the trade.
      */
@@ -100,7 +115,8 @@ public interface Extension {
     }
 
     /**
-     * Decides whether an auction may end, and whether a reopening may start matching. Read-only.
+     * Decides whether an auction may end, and whether a reopening may start matching. Read-only. The engine asks
+     * again without limit, so the result must not depend on anything that a customer controls.
      *
      * @param instrument the instrument id.
      * @return false to have the engine try again later.
@@ -110,7 +126,7 @@ public interface Extension {
     }
 
     /**
-     * Checks an account before the price of an uncross is computed. Single auction trades are not checked. Read-only.
+     * Checks an account before the price of an uncross is computed. Read-only.
      *
      * @param account the account id.
      * @param instrument the instrument id.

@@ -2,7 +2,10 @@ package io.everbook.api.extension;
 
 import io.everbook.protocol.EndReason;
 
-/** The result of checking a match. If the maker is cancelled, the taker continues with the next order. */
+/**
+ * The result of checking a trade. If the maker is cancelled, the taker continues with the next order. In an auction,
+ * the buyer counts as the taker and the seller as the maker.
+ */
 public enum Verdict {
     /** The orders trade. */
     TRADE(EndReason.NULL_VAL),
@@ -17,7 +20,9 @@ public enum Verdict {
     /** The taker is cancelled with NO_REFERENCE. */
     UNPRICED(EndReason.NO_REFERENCE),
     /** The taker is cancelled with EXTENSION. */
-    REFUSED(EndReason.EXTENSION);
+    REFUSED(EndReason.EXTENSION),
+    /** The maker is cancelled with EXTENSION. */
+    MAKER_REFUSED(EndReason.EXTENSION);
 
     private final EndReason reason;
 
@@ -32,6 +37,6 @@ public enum Verdict {
 
     /** {@return whether the maker is cancelled} */
     public boolean cancelsMaker() {
-        return this == MAKER_UNFUNDED || this == MAKER_OVER_LIMIT;
+        return this == MAKER_UNFUNDED || this == MAKER_OVER_LIMIT || this == MAKER_REFUSED;
     }
 }

@@ -8,6 +8,7 @@ import io.everbook.engine.command.IncomingCommand;
 import io.everbook.engine.event.DefinitionPublisher;
 import io.everbook.engine.partition.EngineState;
 import io.everbook.engine.session.Operator;
+import io.everbook.engine.trade.StateTransitions;
 import io.everbook.protocol.ChangeLogicVersionDecoder;
 import io.everbook.protocol.DiskReportDecoder;
 import io.everbook.protocol.Reason;
@@ -19,12 +20,15 @@ import io.everbook.protocol.SiteReportDecoder;
 public final class SiteCommands {
     private final EngineState state;
     private final DefinitionPublisher publisher;
+    private final StateTransitions transitions;
     private final SiteReportDecoder report = new SiteReportDecoder();
     private final DiskReportDecoder disk = new DiskReportDecoder();
     private final ChangeLogicVersionDecoder change = new ChangeLogicVersionDecoder();
 
     /** Creates the handler. */
-    public SiteCommands(final EngineState state, final DefinitionPublisher publisher) {
+    public SiteCommands(
+        final EngineState state, final DefinitionPublisher publisher, final StateTransitions transitions) {
+        this.transitions = transitions;
         this.state = state;
         this.publisher = publisher;
     }
@@ -75,6 +79,9 @@ public final class SiteCommands {
         }
         requireKnown(version);
         state.logicVersion(version);
+        if (version == Feature.BOUNDED_AUCTIONS.since()) {
+            transitions.boundOldAuctions();
+        }
         publisher.logicVersionChanged(command, version);
         return Reason.NONE;
     }

@@ -34,6 +34,11 @@ public final class Breaker {
         Arrays.fill(highest, 0);
     }
 
+    /** {@return whether it has had no trade since it was cleared} */
+    public boolean isEmpty() {
+        return Arrays.stream(buckets).allMatch(bucket -> bucket == NO_BUCKET);
+    }
+
     /**
      * Adds a trade's price to the window.
      *

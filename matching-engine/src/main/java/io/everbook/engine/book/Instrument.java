@@ -17,6 +17,7 @@ public final class Instrument {
     private final Stops stops;
     private final PeggedOrders pegged;
     private final Breaker breaker = new Breaker();
+    private final AuctionBounds auctionBounds = new AuctionBounds();
     private Filters filters;
     private Grid ticks;
     private Grid lots;
@@ -162,6 +163,20 @@ public final class Instrument {
     /** {@return the window of its circuit breaker} */
     public Breaker breaker() {
         return breaker;
+    }
+
+    /**
+     * {@return whether it has a circuit breaker that may trip at that time}
+     *
+     * @param timeNs engine time.
+     */
+    public boolean hasBreakerAt(final long timeNs) {
+        return rules.breakerBand() > 0 && auctionBounds.mayStart(timeNs);
+    }
+
+    /** {@return what limits its auctions} */
+    public AuctionBounds auctionBounds() {
+        return auctionBounds;
     }
 
     /** {@return whether it was removed; its slot and id stay taken} */

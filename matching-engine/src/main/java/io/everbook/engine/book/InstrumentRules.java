@@ -19,7 +19,7 @@ import java.util.function.Predicate;
  * @param staticPrice the reference price before the first trade, or {@link #NO_PRICE} (BND-1).
  * @param minNotional the minimum notional of a limit order.
  * @param breakerBucketNs the length of one bucket of the circuit breaker's window (BRK-1).
- * @param callNs the duration of an auction that the engine starts.
+ * @param callNs the duration of an auction that the engine starts; 0 selects the default.
  * @param indicativeIntervalNs the interval between an auction's indicative prices (AUC-3).
  * @param minAllocation the pro-rata share below which an order receives nothing (ALC-2).
  * @param entryBand the price band for order entry.
@@ -27,7 +27,7 @@ import java.util.function.Predicate;
  * @param breakerBand the circuit breaker's price band.
  * @param breakerBuckets the number of buckets in the window, from 1 to 16 if there is a breaker.
  * @param maxOpenOrders the limit of open orders per account.
- * @param maxElections the number of stops that one command may trigger (STP-2); 0 means 1,000.
+ * @param maxElections the number of stops that one command may trigger (STP-2); 0 means no limit.
  * @param baseAsset the asset that is traded (RSK-1).
  * @param quoteAsset the asset that is paid.
  * @param allocation how the orders at one price share a trade (ALC-1).
@@ -67,7 +67,7 @@ public record InstrumentRules(
         Row.of("breaker-bucket-length", Type.DURATION, InstrumentRulesStateDecoder.breakerBucketNsEncodingOffset(),
             InstrumentRules::breakerBucketNs, "The length of one bucket; a breaker needs more than 0."),
         Row.of("auction-length", Type.DURATION, InstrumentRulesStateDecoder.callNsEncodingOffset(),
-            InstrumentRules::callNs, "The length of an auction that the engine starts; with 0, an operator ends it."),
+            InstrumentRules::callNs, "The length of an auction that the engine starts; 0 means 30 s (AUC-6)."),
         Row.of("indicative-interval", Type.DURATION, InstrumentRulesStateDecoder.indicativeIntervalNsEncodingOffset(),
             InstrumentRules::indicativeIntervalNs, "The interval of indicative prices; 0 means none (AUC-3)."),
         Row.of("allocation", new Type(Kind.CHOICE, 1, Allocation.FIFO.value(), Allocation.TOP_PRO_RATA.value(),
@@ -79,7 +79,7 @@ public record InstrumentRules(
             InstrumentRules::maxOpenOrders, "The limit of live orders per account; 0 means no limit."),
         Row.of("max-triggered-stops", new Type(Kind.NUMBER, Integer.BYTES, 0, 10_000),
             InstrumentRulesStateDecoder.maxElectionsEncodingOffset(),
-            InstrumentRules::maxElections, "The limit of a stop cascade; 0 means 1,000 (STP-2)."),
+            InstrumentRules::maxElections, "The limit of a stop cascade; 0 means no limit (STP-2)."),
         Row.of("base", Type.NUMBER, InstrumentRulesStateDecoder.baseAssetEncodingOffset(),
             InstrumentRules::baseAsset, "The asset that is traded (RSK-1)."),
         Row.of("quote", Type.NUMBER, InstrumentRulesStateDecoder.quoteAssetEncodingOffset(),
@@ -89,6 +89,7 @@ public record InstrumentRules(
 
     static final int WHOLE = 10_000;
     private static final int DEFAULT_ELECTIONS = 1_000;
+    private static final long DEFAULT_AUCTION_NS = 30_000_000_000L;
 
     /**
      * {@return the rules in a message, not validated}
@@ -132,12 +133,17 @@ public record InstrumentRules(
     }
 
     /**
-     * How many stops a command may trigger.
+     * How many stops a command may trigger. The default applies only before logic version 8.
      *
      * @return the cap.
      */
     public int electionCap() {
         return maxElections == 0 ? DEFAULT_ELECTIONS : maxElections;
+    }
+
+    /** {@return the duration of an auction that the engine starts} */
+    public long auctionLengthNs() {
+        return callNs == 0 ? DEFAULT_AUCTION_NS : callNs;
     }
 
     /**

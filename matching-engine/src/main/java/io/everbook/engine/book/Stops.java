@@ -118,6 +118,15 @@ public final class Stops {
     }
 
     /**
+     * {@return whether a price triggers any fixed stop}
+     *
+     * @param price in price units.
+     */
+    public boolean hasFixedReachedBy(final long price) {
+        return firstReached(rising, falling, price) != OrderSlab.NONE;
+    }
+
+    /**
      * Starts one trailing stop that a price activates.
      *
      * @param price the price of the trade or auction.

@@ -46,6 +46,7 @@ public final class Liquidity {
     private int level;
     private int next;
     private boolean ended;
+    private boolean hasBreaker;
     private long readsLeft;
     private long price;
     private long quantity;
@@ -102,7 +103,8 @@ public final class Liquidity {
         readsLeft = budget.isLimited() ? MAX_READS : Long.MAX_VALUE;
         riskChecked = false;
         upperBound = false;
-        if (hasBreaker()) {
+        hasBreaker = instrument.hasBreakerAt(timeNs);
+        if (hasBreaker) {
             lowest = instrument.breaker().lowest(instrument.rules(), timeNs);
             highest = instrument.breaker().highest(instrument.rules(), timeNs);
         }
@@ -168,7 +170,7 @@ public final class Liquidity {
         price = side.price(level);
         final boolean all = !riskChecked && (own == Own.COUNT || own == Own.DECREMENT);
         quantity = all ? side.quantity(level) : quantityOneByOne(needed);
-        if (hasBreaker() && quantity > 0 && (own != Own.DECREMENT || hasOthers())) {
+        if (hasBreaker && quantity > 0 && (own != Own.DECREMENT || hasOthers())) {
             if (Breaker.isBreach(instrument.rules(), lowest, highest, price)) {
                 return false;
             }
@@ -208,10 +210,6 @@ public final class Liquidity {
             missing -= Math.min(missing, quantity);
         }
         return missing == 0 && !isCutShort();
-    }
-
-    private boolean hasBreaker() {
-        return instrument.rules().breakerBand() > 0;
     }
 
     private boolean hasOthers() {

@@ -141,7 +141,7 @@ public final class Activations {
         if (order == OrderSlab.NONE || slab.isAnyOf(order, OrderSlab.WITHDRAWN)) {
             return;
         }
-        if (frame.get(ACTIVATED) >= instrument.rules().electionCap() && instrument.isMatching()) {
+        if (frame.get(ACTIVATED) >= instrument.rules().electionCap() && mayStartAuction(instrument)) {
             frame.set(IS_CASCADE, true);
             transitions.open(instrument, StateReason.STOP_CASCADE);
         }
@@ -151,6 +151,11 @@ public final class Activations {
             frame.set(ACTIVATED, frame.get(ACTIVATED) + 1);
             activate(instrument, order, price);
         }
+    }
+
+    private boolean mayStartAuction(final Instrument instrument) {
+        return instrument.isMatching() && instrument.auctionBounds().mayStart(state.taskTimeNs())
+            && (instrument.rules().maxElections() > 0 || !state.has(Feature.BOUNDED_AUCTIONS));
     }
 
     private void activate(final Instrument instrument, final int order, final long price) {

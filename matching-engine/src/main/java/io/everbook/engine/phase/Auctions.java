@@ -1,8 +1,6 @@
 package io.everbook.engine.phase;
 
-import io.everbook.api.extension.TradeView;
 import io.everbook.api.internal.Feature;
-import io.everbook.engine.book.Book;
 import io.everbook.engine.book.BookSide;
 import io.everbook.engine.book.BookWalk;
 import io.everbook.engine.book.Instrument;
@@ -16,26 +14,23 @@ import io.everbook.engine.order.Activations;
 import io.everbook.engine.order.EntryCheck;
 import io.everbook.engine.partition.EngineState;
 import io.everbook.engine.state.Budget;
+import io.everbook.engine.trade.AuctionTrial;
 import io.everbook.engine.trade.BulkCancellations;
-import io.everbook.engine.trade.Clearing;
 import io.everbook.engine.trade.OrderCloser;
 import io.everbook.engine.trade.Scheduler;
-import io.everbook.engine.trade.TradeHandler;
 import io.everbook.engine.work.Frame;
-import io.everbook.engine.work.LongQueue;
 import io.everbook.engine.work.PendingWork;
 import io.everbook.engine.work.RowHeap;
 import io.everbook.engine.work.Step;
 import io.everbook.protocol.EndReason;
-import io.everbook.protocol.Liquidity;
 import io.everbook.protocol.Side;
 
 /**
- * Uncrosses call auctions (AUC-1 to AUC-3). Stops that the auction price triggers join first. Both sides then trade at
- * one price: market orders first, then limit orders in price-time priority.
+ * Finds the price at which a call auction ends (AUC-1, AUC-3). Stops that a price triggers join, and orders that keep
+ * it outside the band (AUC-5) or that an extension refuses (AUC-7) leave, until a price stands.
  */
 public final class Auctions {
-    /** The first variable that {@link #prepare} leaves to its caller. */
+    /** The first of the three variables that {@link #prepare} leaves to its caller. */
     static final int FIRST_FREE_VARIABLE = 3;
 
     private static final long NO_PRICE = InstrumentRules.NO_PRICE;
@@ -45,6 +40,14 @@ public final class Auctions {
     private static final int PRICE = 0;
     private static final int IS_ELECTING = 1;
     private static final int ARE_ACCOUNTS_CHECKED = 2;
+    private static final int TRIALS = 6;
+    /** After a refusal the price changes, so the first trials end there. The later ones must make faster progress. */
+    private static final int EXACT_TRIALS = 8;
+    private static final int MAX_TRIALS = 16;
+    /** The variables of the step that cancels the orders outside the band. */
+    private static final int SIDE = 0;
+    private static final int EDGE = 1;
+    private static final int ENDS_MARKET_ORDERS = 2;
     /** The variable of the step that checks the accounts. */
     private static final int NEXT_ORDER = 0;
     /** The columns of the joining stops. */
@@ -56,22 +59,22 @@ public final class Auctions {
     private final OrderSlab slab;
     private final SpecialTerms specials;
     private final PendingWork work;
-    private final TradeHandler tradeHandler;
+    private final Uncross uncross;
     private final OrderCloser closer;
     private final Activations activations;
     private final BulkCancellations bulkCancels;
-    private final Clearing clearing;
+    private final AuctionTrial trial;
     private final MarketPublisher events;
 
-    /** Creates the component. Auction trades are cleared like others, and both sides pay the taker fee. */
+    /** Registers the steps that precede an uncross. */
     public Auctions(
         final EngineState state,
         final Scheduler scheduler,
-        final TradeHandler tradeHandler,
+        final Uncross uncross,
         final OrderCloser closer,
         final Activations activations,
         final BulkCancellations bulkCancels,
-        final Clearing clearing,
+        final AuctionTrial trial,
         final MarketPublisher events,
         final ExtensionCalls extensions) {
         this.extensions = extensions;
@@ -79,21 +82,21 @@ public final class Auctions {
         this.slab = state.slab();
         this.work = state.work();
         this.specials = state.orders().specials();
-        this.tradeHandler = tradeHandler;
+        this.uncross = uncross;
         this.closer = closer;
         this.activations = activations;
         this.bulkCancels = bulkCancels;
-        this.clearing = clearing;
+        this.trial = trial;
         this.events = events;
-        scheduler.on(Step.UNCROSS, this::advanceUncross);
+        scheduler.on(Step.CANCEL_OUTSIDE_BAND, this::cancelNextOutsideBand);
         scheduler.on(Step.CHECK_ACCOUNTS, this::checkNextAccount);
     }
 
     /**
      * Advances the search for the price, and lets the stops join that a price triggers. Returns true once a price
-     * triggers no more. The caller must then use {@link #price} at once, because a snapshot does not hold it.
+     * stands. The caller must then use {@link #price} at once, because a snapshot does not hold it.
      */
-    boolean prepare(final Instrument instrument, final Frame frame) {
+    boolean prepare(final Instrument instrument, final Frame frame, final int band) {
         final RowHeap joining = work.task().joiningStops();
         if (instrument.isCleared() && !frame.is(ARE_ACCOUNTS_CHECKED)) {
             return !pushAccountChecks(instrument, frame);
@@ -104,9 +107,54 @@ public final class Auctions {
             join(instrument, state.findOrder(joining.take(ORDER_ID)), frame.get(PRICE));
         } else if (find(instrument)) {
             frame.set(PRICE, price().price());
-            return frame.get(PRICE) == NO_PRICE || !electOne(instrument, frame);
+            return frame.get(PRICE) == NO_PRICE || stands(instrument, frame, band);
         }
         return false;
+    }
+
+    /** Returns false after starting a change of the book, which calls for another search. */
+    private boolean stands(final Instrument instrument, final Frame frame, final int band) {
+        if (!state.has(Feature.BOUNDED_AUCTIONS) || isWithin(instrument, band)) {
+            return !electOne(instrument, frame) && !cancelRefused(instrument, frame);
+        }
+        if (!isOverdue(instrument)) {
+            return true;
+        }
+        final long reference = instrument.reference();
+        final int side = frame.get(PRICE) > reference ? BUY : SELL;
+        final long edge = side == BUY ? InstrumentRules.upper(reference, band) : InstrumentRules.lower(reference, band);
+        work.task().push(Step.CANCEL_OUTSIDE_BAND).set(SIDE, side).set(EDGE, edge)
+            .set(ENDS_MARKET_ORDERS, bestBeyond(instrument.book().side(side), edge) == OrderSlab.NONE);
+        return false;
+    }
+
+    /** Whether an auction may no longer be extended for the band. */
+    boolean isOverdue(final Instrument instrument) {
+        return instrument.auctionBounds().isOverdue(state.taskTimeNs());
+    }
+
+    private void cancelNextOutsideBand(final Instrument instrument, final Frame frame) {
+        final int side = frame.getInt(SIDE);
+        final int order = frame.is(ENDS_MARKET_ORDERS)
+            ? instrument.book().market(side).first() : bestBeyond(instrument.book().side(side), frame.get(EDGE));
+        if (order == OrderSlab.NONE) {
+            work.task().pop();
+        } else {
+            closer.cancel(order, EndReason.OUTSIDE_BAND);
+        }
+    }
+
+    private static int bestBeyond(final BookSide side, final long edge) {
+        return side.depth() > 0 && side.key(side.bestPrice()) > side.key(edge) ? side.bestOrder() : OrderSlab.NONE;
+    }
+
+    private boolean cancelRefused(final Instrument instrument, final Frame frame) {
+        final long trials = frame.get(TRIALS);
+        if (!uncross.isChecked(instrument) || trials == MAX_TRIALS) {
+            return false;
+        }
+        frame.set(TRIALS, trials + 1);
+        return trial.cancelRefused(instrument, frame.get(PRICE), trials >= EXACT_TRIALS);
     }
 
     /** Returns false if the extension does not let the auction end. */
@@ -138,9 +186,18 @@ public final class Auctions {
     }
 
     /** Whether the auction that {@link #prepare} has just finished with may trade. */
-    boolean mayUncross(final Instrument instrument, final Frame frame) {
+    boolean mayUncross(final Instrument instrument, final Frame frame, final int band) {
         return (!instrument.isCleared() || frame.is(ARE_ACCOUNTS_CHECKED) && extensions.mayOpen(instrument))
-            && isWithin(instrument, instrument.rules().entryBand());
+            && checkBand(instrument, band);
+    }
+
+    /** Returns whether the price just found is within the band. If it is not, that counts as an extension. */
+    boolean checkBand(final Instrument instrument, final int band) {
+        final boolean isWithin = isWithin(instrument, band);
+        if (!isWithin && state.has(Feature.BOUNDED_AUCTIONS)) {
+            instrument.auctionBounds().extended(instrument.rules(), state.timeNs());
+        }
+        return isWithin;
     }
 
     private boolean electOne(final Instrument instrument, final Frame frame) {
@@ -172,78 +229,19 @@ public final class Auctions {
     }
 
     /** Whether that price is within so many basis points of the reference, or nothing would trade. */
-    boolean isWithin(final Instrument instrument, final int band) {
+    private boolean isWithin(final Instrument instrument, final int band) {
         return EntryCheck.isWithin(instrument, price().price(), band);
     }
 
     /** Publishes that price, and pushes the steps that trade at it and end the orders that may not stay. */
-    void pushUncross(final Instrument instrument) {
+    void pushUncross(final Instrument instrument, final int band) {
         final long price = price().price();
         events.uncrossed(instrument, price());
         instrument.breaker().clear();
         work.task().push(Step.NOTIFY);
         bulkCancels.pushSweep(EndReason.AUCTION_REMAINDER);
         if (price != NO_PRICE) {
-            tradeHandler.note(instrument, price);
-            work.task().push(Step.UNCROSS).set(PRICE, price);
-        }
-    }
-
-    private void advanceUncross(final Instrument instrument, final Frame frame) {
-        final int buy = head(instrument.book(), BUY, frame.get(PRICE));
-        final int sell = head(instrument.book(), SELL, frame.get(PRICE));
-        final LongQueue triggered = work.task().protectedSessions();
-        if (buy != OrderSlab.NONE && sell != OrderSlab.NONE && clearing.prepare(instrument, TradeView.Kind.AUCTION,
-            buy, sell, frame.get(PRICE), Math.min(slab.leaves(buy), slab.leaves(sell)))) {
-            tradeHandler.protection().hold(true);
-            trade(instrument, buy, sell, frame.get(PRICE));
-            tradeHandler.protection().hold(false);
-        } else if (triggered.isEmpty()) {
-            work.task().pop();
-        } else {
-            state.budget().spend(1);
-            tradeHandler.protection().cancel(
-                state.quotes().find((int) triggered.take(), instrument.slot()), EndReason.MARKET_MAKER_PROTECTION);
-        }
-    }
-
-    /** Returns the order of a side that trades next, if its limit allows the price. */
-    private int head(final Book book, final int side, final long price) {
-        if (book.market(side).count() > 0) {
-            return book.market(side).first();
-        }
-        final BookSide levels = book.side(side);
-        return levels.isReachedBy(levels.key(price)) ? levels.bestOrder() : OrderSlab.NONE;
-    }
-
-    private void trade(final Instrument instrument, final int buy, final int sell, final long price) {
-        final long quantity = Math.min(slab.leaves(buy), slab.leaves(sell));
-        instrument.book().fill(buy, quantity);
-        instrument.book().fill(sell, quantity);
-        clearing.crossed(instrument, Liquidity.AUCTION, buy, sell, price, quantity);
-        settle(buy);
-        settle(sell);
-        tradeHandler.follow(instrument, buy, sell, quantity);
-        free(buy);
-        free(sell);
-    }
-
-    /**
-     * An iceberg trades with its whole quantity. Its remainder keeps its priority, and the peak is capped at that
-     * remainder.
-     */
-    private void settle(final int order) {
-        if (slab.leaves(order) == 0) {
-            closer.takeOut(order);
-        } else if (tradeHandler.isIceberg(order)) {
-            specials.set(order, SpecialTerms.PEAK,
-                Math.min(specials.get(order, SpecialTerms.PEAK), slab.leaves(order)));
-        }
-    }
-
-    private void free(final int order) {
-        if (slab.leaves(order) == 0) {
-            closer.free(order);
+            uncross.push(instrument, price, band);
         }
     }
 }

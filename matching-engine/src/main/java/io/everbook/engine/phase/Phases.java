@@ -93,6 +93,7 @@ public final class Phases {
             return Reason.INVALID_FIELD;
         }
         transitions.schedule(instrument, atNs, atNs == 0 ? InstrumentState.NULL_VAL : schedule.state());
+        instrument.auctionBounds().forgetExtensions();
         events.scheduled(command, instrument, schedule.state());
         return Reason.NONE;
     }
@@ -115,12 +116,13 @@ public final class Phases {
     private void advanceMove(final Instrument instrument, final Frame frame) {
         final InstrumentState next = InstrumentState.get((short) frame.get(NEXT_STATE));
         final boolean uncross = InstrumentStates.isUncross(instrument.state(), next);
-        if (uncross && !auctions.prepare(instrument, frame)) {
+        final int band = instrument.rules().entryBand();
+        if (uncross && !auctions.prepare(instrument, frame, band)) {
             return;
         }
         final Task task = state.work().task();
         task.pop();
-        if (uncross && !auctions.mayUncross(instrument, frame)) {
+        if (uncross && !auctions.mayUncross(instrument, frame, band)) {
             transitions.extend(instrument, next, takeUnanswered());
             return;
         }
@@ -133,7 +135,7 @@ public final class Phases {
             bulkCancels.pushSweep(EndReason.AUCTION_REMAINDER);
         }
         if (uncross) {
-            auctions.pushUncross(instrument);
+            auctions.pushUncross(instrument, band);
         }
     }
 

@@ -1,5 +1,7 @@
 package io.everbook.engine.phase;
 
+import io.everbook.api.internal.Feature;
+import io.everbook.engine.book.AuctionBounds;
 import io.everbook.engine.book.Book;
 import io.everbook.engine.book.Instrument;
 import io.everbook.engine.directory.Calendar;
@@ -26,7 +28,9 @@ import java.util.List;
  * work onto the current task, which the caller runs.
  */
 public final class ReopeningSteps {
-    private static final long RETRY_NS = 1_000_000_000L;
+    private static final long RETRY_NS = AuctionBounds.RETRY_NS;
+    /** The variable of the uncross that holds the band of the plan's step, if that applies. */
+    private static final int PLAN_BAND = Auctions.FIRST_FREE_VARIABLE;
     private static final int BUY = Side.BUY.value();
     private static final int SELL = Side.SELL.value();
 
@@ -114,8 +118,11 @@ public final class ReopeningSteps {
         state.work().task().pop();
         final Reopening now = state.reopening(instrument);
         final Reopening.Step step = now.step() == Reopening.OUTAGE ? null : now.plan().get(now.step());
-        if (step == null || participants() >= step.participants() && auctions.isWithin(instrument, step.band())) {
+        if (step == null) {
             next(instrument);
+        } else if (participants() >= step.participants()
+            && (auctions.checkBand(instrument, step.band()) || auctions.isOverdue(instrument))) {
+            next(instrument, state.has(Feature.BOUNDED_AUCTIONS) ? step.band() : 0);
         } else {
             retry(instrument, now);
         }
@@ -125,13 +132,17 @@ public final class ReopeningSteps {
      * Continues, through an uncross where an auction ends; the instrument's own band may keep that from happening yet.
      */
     void next(final Instrument instrument) {
+        next(instrument, 0);
+    }
+
+    private void next(final Instrument instrument, final int planBand) {
         final Reopening now = state.reopening(instrument);
         final Reopening next = timed(now.plan(), now.step() + 1);
         final Reopening.Step step = now.plan().get(next.step());
         if (step.matches() && !extensions.mayOpen(instrument)) {
             state.reopening(instrument, now.until(later(RETRY_NS)));
         } else if (step.matches() && (now.isInCall() || holdsACall(instrument) && !next.hasCallAhead())) {
-            uncross(instrument, now);
+            uncross(instrument, now, planBand);
         } else {
             move(instrument, next);
         }
@@ -151,6 +162,7 @@ public final class ReopeningSteps {
         if (now.step() == Reopening.OUTAGE) {
             next(instrument);
         } else if (now.dueNs() == Reopening.HELD) {
+            instrument.auctionBounds().forgetExtensions();
             state.reopening(instrument, now.until(later(now.plan().get(now.step()).durationNs())));
         }
     }
@@ -160,32 +172,38 @@ public final class ReopeningSteps {
         return new Reopening(plan, step, durationNs == 0 ? Reopening.HELD : later(durationNs));
     }
 
-    private void uncross(final Instrument instrument, final Reopening now) {
+    private void uncross(final Instrument instrument, final Reopening now, final int planBand) {
         if (instrument.state() != InstrumentState.OPENING_AUCTION) {
             enter(instrument, InstrumentState.OPENING_AUCTION, now);
         }
-        state.work().task().push(Step.REOPEN);
+        state.work().task().push(Step.REOPEN).set(PLAN_BAND, planBand);
     }
 
     private void advanceUncross(final Instrument instrument, final Frame frame) {
-        if (!auctions.prepare(instrument, frame)) {
+        final int band = narrower(instrument.rules().entryBand(), frame.getInt(PLAN_BAND));
+        if (!auctions.prepare(instrument, frame, band)) {
             return;
         }
         state.work().task().pop();
         final Reopening now = state.reopening(instrument);
-        if (auctions.mayUncross(instrument, frame)) {
+        if (auctions.mayUncross(instrument, frame, band)) {
             final Reopening next = timed(now.plan(), now.step() + 1);
             enter(instrument, next.plan().get(next.step()).state(), next);
             state.work().task().push(Step.ACTIVATE);
-            auctions.pushUncross(instrument);
+            auctions.pushUncross(instrument, band);
         } else {
             retry(instrument, now);
             events.stateChanged(instrument, StateReason.BAND, null);
         }
     }
 
+    private static int narrower(final int band, final int other) {
+        return band == 0 || other == 0 ? band + other : Math.min(band, other);
+    }
+
     private void retry(final Instrument instrument, final Reopening now) {
-        state.reopening(instrument, now.until(now.step() == Reopening.OUTAGE ? Reopening.HELD : later(RETRY_NS)));
+        final boolean isHeld = now.step() == Reopening.OUTAGE && !state.has(Feature.BOUNDED_AUCTIONS);
+        state.reopening(instrument, now.until(isHeld ? Reopening.HELD : later(RETRY_NS)));
     }
 
     /**

@@ -49,6 +49,7 @@ final class Extras {
     private static final int EXTENSIONS = 20;
     private static final int EXTENSION_POSITIONS = 21;
     private static final int COUNT_LIMITS = 25;
+    private static final int AUCTION_BOUNDS = 27;
     private static final int DISK_SHORTAGE = 30;
     private static final int KEY_RECOVERY = 31;
     private static final int ANY_FLAG = -1;
@@ -128,6 +129,9 @@ final class Extras {
         if (!counts.equals(CountLimits.initial(state.logicVersion()))) {
             begin(COUNT_LIMITS, instrument.slot(), out).accept(counts.icebergParts());
             out.accept(counts.parkedOrders());
+        }
+        if (instrument.auctionBounds().isUsed()) {
+            instrument.auctionBounds().write(begin(AUCTION_BOUNDS, instrument.slot(), out));
         }
         if (state.reopening(instrument) != null) {
             state.reopening(instrument).write(begin(REOPENING, instrument.slot(), out));
@@ -219,6 +223,7 @@ final class Extras {
                 case FLAGS -> readFlags(order(in), in);
                 case CREDIT -> funds.set(order(in), OrderFunds.CREDIT, in.getAsLong());
                 case REOPENING -> state.reopening(instrument(in), Reopening.read(in));
+                case AUCTION_BOUNDS -> instrument(in).auctionBounds().read(in);
                 case SUCCESSION -> state.succession().read(in, state.sessions().count());
                 case DISK_SHORTAGE -> state.siteVersions().disks().read(in);
                 case KEY_RECOVERY -> state.access().recovery().read(in);

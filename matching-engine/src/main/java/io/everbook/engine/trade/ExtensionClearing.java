@@ -69,6 +69,22 @@ public final class ExtensionClearing {
         return calls.checkTrade(instrument, trade);
     }
 
+    /** Checks a trade of an uncross in the same way. The buyer counts as the taker. */
+    public Verdict checkAuction(
+        final Instrument instrument, final int buy, final int sell, final long price, final long quantity,
+        final long earlierTrades, final long buyNotional, final long sellNotional) {
+        trade.describe(
+            Kind.AUCTION, instrument.id(), instrument.lastTradeId() + earlierTrades + 1, price, quantity, Side.BUY);
+        describeSide(instrument, buy, false, buyNotional);
+        describeSide(instrument, sell, false, sellNotional);
+        return calls.checkTrade(instrument, trade);
+    }
+
+    /** {@return whether the extension that clears an instrument has failed} */
+    public boolean hasFailed(final Instrument instrument) {
+        return calls.hosts().of(instrument).hasFailed();
+    }
+
     private void describeSide(final Instrument instrument, final int order, final boolean made, final long earlier) {
         final int raised = state.policyFaults().raised();
         final long fee = rates(order) == 0 ? 0 : fees.due(state.fees(), instrument, order,

@@ -209,7 +209,7 @@ public final class MatchGuard implements Guard, Owners {
 
     private Verdict checkBreaker(final Instrument instrument, final int maker) {
         final InstrumentRules rules = instrument.rules();
-        if (rules.breakerBand() > 0 && isBreach(instrument, rules, slab.price(maker))) {
+        if (instrument.hasBreakerAt(state.taskTimeNs()) && isBreach(instrument, rules, slab.price(maker))) {
             transitions.open(instrument, StateReason.CIRCUIT_BREAKER);
             return Verdict.STOP;
         }

@@ -1,7 +1,12 @@
 package io.everbook.engine.trade;
 
+import io.everbook.api.internal.Feature;
+import io.everbook.engine.book.AuctionBounds;
 import io.everbook.engine.book.Instrument;
+import io.everbook.engine.book.InstrumentRules;
+import io.everbook.engine.book.SpecialTerms;
 import io.everbook.engine.command.IncomingCommand;
+import io.everbook.engine.directory.Assignment;
 import io.everbook.engine.event.MarketPublisher;
 import io.everbook.engine.host.ExtensionCalls;
 import io.everbook.engine.partition.EngineState;
@@ -15,7 +20,6 @@ import io.everbook.protocol.StateReason;
  */
 public final class StateTransitions {
     private static final long REOPENING_INDICATIVE_NS = 1_000_000_000L;
-    private static final long SHORTEST_EXTENSION_NS = 1_000_000_000L;
 
     private final EngineState state;
     private final ExtensionCalls extensions;
@@ -28,24 +32,63 @@ public final class StateTransitions {
         this.events = events;
     }
 
-    /** Stops continuous trading for an auction, which ends by itself where the rules say how long it lasts. */
+    /** Stops continuous trading for an auction, and schedules its end. */
     public void open(final Instrument instrument, final StateReason reason) {
         enter(instrument, InstrumentState.OPENING_AUCTION);
-        if (instrument.rules().callNs() > 0) {
-            schedule(instrument, later(instrument.rules().callNs()), InstrumentState.CONTINUOUS);
+        final boolean isBounded = state.has(Feature.BOUNDED_AUCTIONS);
+        if (isBounded) {
+            instrument.auctionBounds().started(state.taskTimeNs());
+        }
+        if (isBounded || instrument.rules().callNs() > 0) {
+            scheduleEnd(instrument);
         }
         events.stateChanged(instrument, reason, null);
     }
 
+    private void scheduleEnd(final Instrument instrument) {
+        schedule(instrument, later(instrument.rules().auctionLengthNs()), InstrumentState.CONTINUOUS);
+    }
+
+    /**
+     * Schedules the end of the auctions that the engine started without one before logic version 8. The state does not
+     * record who started an auction, so they are recognised by what a cascade or a circuit breaker leaves behind.
+     */
+    public void boundOldAuctions() {
+        for (int slot = 0; slot < state.instruments().count(); slot++) {
+            final Instrument instrument = state.instruments().at(slot);
+            if (waitsForOperator(instrument) && (!instrument.breaker().isEmpty() || hasReachedStop(instrument))) {
+                scheduleEnd(instrument);
+            }
+        }
+    }
+
+    private boolean waitsForOperator(final Instrument instrument) {
+        final Assignment calendar = state.directory().calendars().of(instrument);
+        return instrument.state() == InstrumentState.OPENING_AUCTION && instrument.rules().callNs() == 0
+            && instrument.scheduledNs() == 0 && state.reopening(instrument) == null
+            && (calendar == null || calendar.isOverridden());
+    }
+
+    private static boolean hasReachedStop(final Instrument instrument) {
+        return hasReachedStop(instrument, 0) || instrument.ownership() != null
+            && (hasReachedStop(instrument, SpecialTerms.ON_MARK) || hasReachedStop(instrument, SpecialTerms.ON_INDEX));
+    }
+
+    private static boolean hasReachedStop(final Instrument instrument, final int trigger) {
+        final long price = trigger == 0 ? instrument.lastPrice() : instrument.triggerPrice(trigger);
+        return price != InstrumentRules.NO_PRICE && instrument.stops().on(trigger).hasFixedReachedBy(price);
+    }
+
     /** Lets an auction continue whose price is outside the band, and has it tried again. */
     public void extend(final Instrument instrument, final InstrumentState next, final IncomingCommand command) {
-        schedule(instrument, later(Math.max(instrument.rules().callNs(), SHORTEST_EXTENSION_NS)), next);
+        schedule(instrument, later(Math.max(instrument.rules().callNs(), AuctionBounds.RETRY_NS)), next);
         events.stateChanged(instrument, StateReason.BAND, command);
     }
 
     /** Enters a state, clears any schedule and reopening plan, and starts an auction's indicative prices. */
     public void enter(final Instrument instrument, final InstrumentState next) {
         instrument.state(next);
+        instrument.auctionBounds().ended(instrument.rules(), state.timeNs());
         state.work().moved(instrument);
         state.directory().calendars().entered(instrument, state.timeNs());
         state.reopening(instrument, null);
@@ -57,7 +100,8 @@ public final class StateTransitions {
     /** Schedules a state transition, replacing any earlier schedule. A time of 0 clears it. */
     public void schedule(final Instrument instrument, final long atNs, final InstrumentState next) {
         instrument.schedule(atNs, next);
-        state.timers().set(Timer.SCHEDULE.of(instrument.id()), atNs == 0 ? DueTimes.NEVER : atNs);
+        state.timers()
+            .set(Timer.SCHEDULE.of(instrument.id()), atNs == 0 || instrument.isFrozen() ? DueTimes.NEVER : atNs);
     }
 
     /** Schedules the next indicative price. Only auctions have one; in a reopening they do even without an interval. */

@@ -132,7 +132,8 @@ final class TrialRun {
     }
 
     private boolean isBreach(final long price) {
-        return instrument.rules().breakerBand() > 0 && Breaker.isBreach(instrument.rules(), lowest, highest, price);
+        return instrument.hasBreakerAt(state.taskTimeNs())
+            && Breaker.isBreach(instrument.rules(), lowest, highest, price);
     }
 
     private long value(final int maker, final long quantity) {

@@ -39,5 +39,7 @@ public enum Step {
     /** An extension's mark and index take effect and trigger their stops. */
     APPLY_PRICES,
     /** An extension checks the accounts that have orders in an auction. */
-    CHECK_ACCOUNTS
+    CHECK_ACCOUNTS,
+    /** The orders that keep the price of an auction outside the band are cancelled. */
+    CANCEL_OUTSIDE_BAND
 }

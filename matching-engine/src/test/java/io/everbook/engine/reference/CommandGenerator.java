@@ -92,9 +92,20 @@ final class CommandGenerator {
     private Step step(final long connection, final CommandBytes command) {
         timeNs += chance.percent(5) ? -chance.below(5_000)
             : chance.below(state.limits.has(Family.PHASES) && chance.percent(1) ? 50_000 : 1_000);
+        state.instruments.values().forEach(i -> {
+            skipTo(i.extendedUntil, 30);
+            skipTo(i.restsAt(timeNs) ? i.rowLastsUntil : 0, 1);
+        });
         final int id = steps < setup.size() || setup.isEmpty() ? setup.size() : steps;
         return new Step(id, connection, timeNs, partitioned(command)).restoreAfter(chance.below(150) == 0)
             .quarantined(steps >= setup.size() && !setup.isEmpty() && chance.below(200) == 0);
+    }
+
+    /** The bounds of auctions last for seconds, which ordinary steps would never reach. */
+    private void skipTo(final long laterNs, final int percent) {
+        if (laterNs > timeNs && laterNs - timeNs < ReferenceDailyLimits.HOUR_NS && chance.percent(percent)) {
+            timeNs = laterNs - chance.below(2);
+        }
     }
 
     private CommandBytes partitioned(final CommandBytes command) {

@@ -44,6 +44,13 @@ final class ReferenceAuction {
     ReferenceUncross prepare(final ReferenceInstrument instrument) {
         while (true) {
             final ReferenceUncross call = ReferenceUncross.of(instrument, ordersOf(instrument), state.logicVersion);
+            if (state.logicVersion >= 8 && call.price() != NULL && ReferenceBands.refuses(instrument, call.price())) {
+                if (!state.meets("AUC-5", state.timeNs >= instrument.extendedUntil)) {
+                    return call;
+                }
+                cancelOutsideBand(instrument, call.price() > instrument.reference());
+                continue;
+            }
             final List<ReferenceOrder> fired = call.price() == NULL ? List.of() : instrument.parked.stream()
                 .filter(order -> !order.pending && !Kinds.TRAILING.contains(order.type))
                 .filter(order -> Trigger.fires(order, call.price()))
@@ -53,6 +60,17 @@ final class ReferenceAuction {
             }
             fired.stream().filter(order -> order.live).forEach(order -> join(order, call.price()));
         }
+    }
+
+    private void cancelOutsideBand(final ReferenceInstrument i, final boolean isTooHigh) {
+        final List<ReferenceOrder> limits = (isTooHigh ? i.bids : i.asks).stream()
+            .filter(order -> ReferenceBands.refuses(i, order.price) && order.price > i.reference() == isTooHigh)
+            .toList();
+        List.copyOf(limits.isEmpty() ? isTooHigh ? i.marketBids : i.marketAsks : limits).forEach(order -> {
+            if (order.live) {
+                endings.cancel(order, EndReason.OUTSIDE_BAND);
+            }
+        });
     }
 
     /** Trades at the price, but for what the end of the call expires. */

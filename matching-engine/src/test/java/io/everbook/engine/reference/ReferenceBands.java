@@ -49,7 +49,7 @@ final class ReferenceBands {
 
     /** Whether a trade at a price would trip the breaker, after further trades at others. */
     static boolean breaches(final ReferenceInstrument i, final long timeNs, final long price, final long... others) {
-        if (i.rules.breakerBand() == 0) {
+        if (i.rules.breakerBand() == 0 || i.restsAt(timeNs)) {
             return false;
         }
         long lowest = Long.MAX_VALUE;

@@ -49,7 +49,7 @@ final class ReferenceCommands {
             case CommandBytes.MASS_CANCEL -> cancels.massCancel(sender, c);
             case CommandBytes.DEFINE_PARTICIPANT -> definitions.participant(c);
             case CommandBytes.DEFINE_SESSION -> definitions.session(c);
-            case CommandBytes.CHANGE_LOGIC_VERSION -> definitions.logicVersion(c);
+            case CommandBytes.CHANGE_LOGIC_VERSION -> definitions.logicVersion(c, parts.phases);
             case CommandBytes.DEFINE_ASSET -> parts.assets.define(c);
             case CommandBytes.SET_ORDER_LIMITS -> parts.sizes.set(c);
             case CommandBytes.CLOSE_ACCOUNT -> closeAccount(c);

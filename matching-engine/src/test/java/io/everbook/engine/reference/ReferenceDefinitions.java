@@ -69,7 +69,7 @@ final class ReferenceDefinitions {
         return Outcome.accepted(0);
     }
 
-    Outcome logicVersion(final CommandBytes c) {
+    Outcome logicVersion(final CommandBytes c, final ReferencePhases phases) {
         final int version = c.i32(48);
         if (state.logicVersion >= 7 && version >= 2 && version <= state.logicVersion) {
             state.answer("LogicVersionChanged").with("logicVersion", state.logicVersion);
@@ -83,6 +83,9 @@ final class ReferenceDefinitions {
             return Outcome.rejected(Reason.LOGIC_VERSION_UNSUPPORTED);
         }
         state.logicVersion = version;
+        if (version == 8) {
+            phases.endOldCalls();
+        }
         state.answer("LogicVersionChanged").with("logicVersion", version);
         return Outcome.accepted(0);
     }

@@ -123,6 +123,10 @@ final class ReferenceDirectory {
         return followers.containsKey(instrument.id);
     }
 
+    boolean hasSetState(final ReferenceInstrument instrument) {
+        return hasCalendar(instrument) && followers.get(instrument.id).asked != null;
+    }
+
     long dueNs(final ReferenceInstrument instrument) {
         final Follower follower = followers.get(instrument.id);
         return follower == null ? ReferenceInstrument.NEVER : Math.min(follower.stepNs, follower.wakeNs);

@@ -53,6 +53,12 @@ final class ReferenceInstrument {
     long scheduledAt = NEVER;
     InstrumentState scheduledState;
     long indicativeAt = NEVER;
+    /** From when the band no longer extends its auction (AUC-5). */
+    long extendedUntil = NEVER;
+    /** How many auctions the engine has started in a row, and until when a further one would count (AUC-6). */
+    int auctionsInARow;
+    long rowLastsUntil;
+    boolean isInOwnAuction;
 
     ReferenceInstrument(final int id) {
         this.id = id;
@@ -68,6 +74,10 @@ final class ReferenceInstrument {
 
     List<ReferenceOrder> opposite(final Side side) {
         return side == Side.BUY ? asks : bids;
+    }
+
+    boolean restsAt(final long timeNs) {
+        return auctionsInARow == 3 && (isInOwnAuction || timeNs < rowLastsUntil);
     }
 
     boolean collects() {

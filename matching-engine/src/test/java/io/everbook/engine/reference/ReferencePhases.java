@@ -66,14 +66,25 @@ final class ReferencePhases {
         final ReferenceUncross plan = planOf(instrument, target);
         if (isRefused(instrument, plan)) {
             parts.events.stateAnswered(instrument, StateReason.BAND);
-            schedule(instrument,
-                Sums.plus(state.timeNs, Math.max(instrument.rules.callNs(), SECOND_NS)), target);
+            extend(instrument, target);
             return Outcome.accepted(0);
         }
         enter(instrument, target);
         parts.events.stateAnswered(instrument, StateReason.OPERATOR);
         arrive(instrument, plan);
         return Outcome.accepted(0);
+    }
+
+    private void extend(final ReferenceInstrument instrument, final InstrumentState target) {
+        schedule(instrument, Sums.plus(state.timeNs, Math.max(instrument.rules.callNs(), SECOND_NS)), target);
+        if (state.logicVersion >= 8 && instrument.extendedUntil == NEVER) {
+            final long once = Math.max(length(instrument), SECOND_NS);
+            instrument.extendedUntil = Sums.plus(Sums.plus(state.timeNs, once), Sums.plus(once, once));
+        }
+    }
+
+    private static long length(final ReferenceInstrument instrument) {
+        return instrument.rules.callNs() > 0 ? instrument.rules.callNs() : 30 * SECOND_NS;
     }
 
     private static boolean isRefused(final ReferenceInstrument instrument, final ReferenceUncross call) {
@@ -87,6 +98,11 @@ final class ReferencePhases {
 
     void enter(final ReferenceInstrument instrument, final InstrumentState target) {
         instrument.state = target;
+        instrument.extendedUntil = NEVER;
+        if (instrument.isInOwnAuction) {
+            instrument.isInOwnAuction = false;
+            instrument.rowLastsUntil = Sums.plus(state.timeNs, Math.max(length(instrument), SECOND_NS));
+        }
         parts.directory.entered(instrument);
         instrument.scheduledAt = NEVER;
         restartIndicative(instrument);
@@ -125,6 +141,7 @@ final class ReferencePhases {
         }
         final InstrumentState target = InstrumentState.get((short) c.u8(56));
         schedule(instrument, atNs == 0 ? NEVER : atNs, target);
+        instrument.extendedUntil = NEVER;
         state.answer("InstrumentStateScheduled").with("atNs", atNs).with("instrument", instrument.id)
             .with("state", target);
         return Outcome.accepted(0);
@@ -149,8 +166,7 @@ final class ReferencePhases {
         final ReferenceUncross plan = planOf(instrument, target);
         if (isRefused(instrument, plan)) {
             parts.events.stateChanged(instrument, StateReason.BAND);
-            schedule(instrument,
-                Sums.plus(state.timeNs, Math.max(instrument.rules.callNs(), SECOND_NS)), target);
+            extend(instrument, target);
             return;
         }
         enter(instrument, target);
@@ -162,8 +178,25 @@ final class ReferencePhases {
     void openCall(final ReferenceInstrument instrument, final StateReason reason) {
         enter(instrument, OPENING_AUCTION);
         parts.events.stateChanged(instrument, reason);
-        if (instrument.rules.callNs() > 0) {
-            schedule(instrument, Sums.plus(state.timeNs, instrument.rules.callNs()), CONTINUOUS);
+        if (state.logicVersion >= 8) {
+            instrument.auctionsInARow = state.timeNs < instrument.rowLastsUntil ? instrument.auctionsInARow + 1 : 1;
+            instrument.isInOwnAuction = true;
+            state.meets("AUC-6", instrument.auctionsInARow == 3);
+        }
+        if (state.logicVersion >= 8 || instrument.rules.callNs() > 0) {
+            schedule(instrument, Sums.plus(state.timeNs, length(instrument)), CONTINUOUS);
+        }
+    }
+
+    /** Logic version 8 begins. */
+    void endOldCalls() {
+        for (final ReferenceInstrument i : state.instruments.values()) {
+            final boolean hasStopLeft = i.lastPrice != CommandBytes.NULL && i.parked.stream().anyMatch(order ->
+                !order.pending && !Kinds.TRAILING.contains(order.type) && Trigger.fires(order, i.lastPrice));
+            if (i.state == OPENING_AUCTION && i.rules.callNs() == 0 && i.scheduledAt == NEVER
+                && !parts.directory.hasSetState(i) && (hasStopLeft || !i.window.isEmpty())) {
+                schedule(i, Sums.plus(state.timeNs, length(i)), CONTINUOUS);
+            }
         }
     }
 

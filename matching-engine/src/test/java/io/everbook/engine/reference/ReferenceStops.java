@@ -72,11 +72,12 @@ final class ReferenceStops {
     }
 
     private void workOff(final ReferenceInstrument instrument, final List<Activation> queue) {
-        final int cap = instrument.rules.maxElections() == 0 ? USUAL_CAP : instrument.rules.maxElections();
+        final int usualCap = state.logicVersion >= 8 ? Integer.MAX_VALUE : USUAL_CAP;
+        final int cap = instrument.rules.maxElections() == 0 ? usualCap : instrument.rules.maxElections();
         positions.trim(instrument);
         queue.removeIf(left -> !left.order.live);
         for (int done = 0; !queue.isEmpty(); done++) {
-            if (done >= cap && instrument.matches()) {
+            if (done >= cap && instrument.matches() && !instrument.restsAt(state.timeNs)) {
                 phases.openCall(instrument, StateReason.STOP_CASCADE);
                 queue.removeIf(left -> !left.order.pending);
                 if (queue.isEmpty()) {

@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 
@@ -35,6 +36,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
  * Calls and their uncross, one step of the price's choice after the other.
  */
 public abstract class AuctionRules extends Scenario {
+    private static final long SECOND = 1_000_000_000L;
+
     private String uncross() {
         return state(CONTINUOUS).get(1);
     }
@@ -156,6 +159,90 @@ public abstract class AuctionRules extends Scenario {
         assertThat(time(2_000)).containsExactly("1 OPENING_AUCTION by BAND");
         assertThat(time(2_000_001_999L)).isEmpty();
         assertThat(time(2_000_002_000L)).containsExactly("1 OPENING_AUCTION by BAND");
+    }
+
+    @Test
+    @Rule("AUC-5")
+    void shouldCancelTheOrdersThatKeepThePriceOutsideTheBandAfterThreeExtensions() {
+        exchange.upgradeTo(8);
+        state(OPENING_AUCTION);
+        buys(21, 1, 100, 200);
+        sells(21, 2, 100, 200);
+        buys(22, 3, 20, 100);
+        sells(31, 4, 20, 100);
+        rules(new Market().staticPrice(100).entryBand(500).callNs(2 * SECOND));
+        send(22, buy(5, 20).stop(OrderType.STOP, 150));
+        assertThat(state(CONTINUOUS)).containsExactly("1 OPENING_AUCTION by BAND");
+        assertThat(time(1_000 + 2 * SECOND)).containsExactly("1 OPENING_AUCTION by BAND");
+        assertThat(time(1_000 + 4 * SECOND)).containsExactly("1 OPENING_AUCTION by BAND");
+
+        assertThat(time(1_000 + 6 * SECOND)).containsExactly(
+            "21 cancelled #0.1 BUY 100 at 200, done 0, OUTSIDE_BAND, by command 0",
+            "1 CONTINUOUS by SCHEDULED", "1 Uncrossed 20 at 100, imbalance 0",
+            "22 executed #2.1 BUY 20 at 100, leaves 0, done 20, AUCTION, trade 1",
+            "31 executed #3.1 SELL 20 at 100, leaves 0, done 20, AUCTION, trade 1");
+    }
+
+    @Test
+    @Rule("AUC-5")
+    void shouldCancelMarketOrdersOnlyIfThePriceStaysOutsideTheBandWithoutTheLimitOrders() {
+        exchange.upgradeTo(8);
+        state(CLOSING_AUCTION);
+        sells(21, 1, 20, 50);
+        buys(22, 2, 40, 60);
+        send(31, sell(3, 20));
+        rules(new Market().staticPrice(100).entryBand(500));
+        state(CLOSED);
+        assertThat(time(999 + 90 * SECOND)).containsExactly("1 CLOSING_AUCTION by BAND");
+
+        assertThat(time(999 + 91 * SECOND)).containsExactly(
+            "21 cancelled #0.1 SELL 20 at 50, done 0, OUTSIDE_BAND, by command 0",
+            "31 cancelled #2.1 SELL 20 at market, done 0, OUTSIDE_BAND, by command 0",
+            "1 CLOSED by SCHEDULED", "1 Uncrossed 0 at no price, imbalance 0");
+    }
+
+    @Test
+    @Rule({"AUC-6", "BRK-1"})
+    void shouldTradeForOneAuctionLengthAfterThreeAuctionsInARow() {
+        exchange.upgradeTo(8);
+        rules(new Market().breaker(500, 1, 3_600 * SECOND));
+        trade(100);
+        for (int auction = 1; auction <= 3; auction++) {
+            assertThat(cross(100 + 100 * auction)).endsWith("1 OPENING_AUCTION by CIRCUIT_BREAKER");
+            assertThat(time(999 + auction * 30 * SECOND)).isEmpty();
+            assertThat(time(1_000 + auction * 30 * SECOND)).startsWith("1 CONTINUOUS by SCHEDULED");
+        }
+
+        time(999 + 120 * SECOND);
+        sells(22, 1, 20, 500);
+        assertThat(send(31, buy(2, 20).at(500).time(TimeInForce.FOK))).anyMatch(event -> event.contains("executed"));
+        time(1_000 + 120 * SECOND);
+        assertThat(cross(600)).endsWith("1 OPENING_AUCTION by CIRCUIT_BREAKER");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"breaker, true", "cascade, true", "operator, false"})
+    @Rule("AUC-6")
+    void shouldEndOnlyTheEnginesOwnAuctionsWhenLogicVersion8Begins(final String cause, final boolean ends) {
+        exchange.upgradeTo(7);
+        rules("breaker".equals(cause) ? new Market().breaker(500, 1, SECOND) : new Market().maxElections(1));
+        trade(100);
+        if ("operator".equals(cause)) {
+            state(OPENING_AUCTION);
+        } else {
+            send(21, buy(1, 20).stop(OrderType.STOP_LIMIT, 105).at(60));
+            send(21, buy(2, 20).stop(OrderType.STOP_LIMIT, 105).at(65));
+            assertThat(cross(110)).anyMatch(event -> event.startsWith("1 OPENING_AUCTION"));
+        }
+        assertThat(time(100 * SECOND)).isEmpty();
+
+        exchange.upgradeTo(8);
+        assertThat(time(130 * SECOND).contains("1 CONTINUOUS by SCHEDULED")).isEqualTo(ends);
+    }
+
+    private List<String> cross(final long price) {
+        sells(22, 9_001, 20, price);
+        return buys(31, 9_002, 20, price);
     }
 
     @Test

@@ -119,8 +119,12 @@ abstract class ExtensionFixture {
         restores = true;
     }
 
+    void openAtVersion7() {
+        open(config().logicVersion(7).conclude(), Budget.EVENTS_PER_RECORD);
+    }
+
     EngineConfig.Builder config() {
-        return EngineConfig.builder().logicVersion(7).maxOrders(256).spotRisk()
+        return EngineConfig.builder().logicVersion(MatchingEngine.LOGIC_VERSION).maxOrders(256).spotRisk()
             .extension("V1", scripted("V1")).extension("V2", scripted("V2"))
             .extension("OTHER", new Factory(OTHER_ID, given -> {
                 otherHost = given;

@@ -186,7 +186,8 @@ class ExtensionTradeTest extends ExtensionFixture {
 
     @Test
     @Rule("EXT-6")
-    void shouldCheckAccountsButNotTradesInAnUncross() {
+    void shouldCheckAccountsButNotTradesInAnUncrossBeforeLogicVersion8() {
+        openAtVersion7();
         trade(10);
         script = new Script() {
             @Override
