@@ -72,7 +72,8 @@ public final class Uncross {
 
     /** Whether an extension checks the trades of an instrument's auctions. */
     boolean isChecked(final Instrument instrument) {
-        return instrument.isCleared() && state.has(Feature.CHECKED_AUCTIONS);
+        return instrument.isCleared() && state.has(Feature.CHECKED_AUCTIONS)
+            && extension.hasCheckedAuctions(instrument);
     }
 
     /** Pushes the step. The band is fixed now, because the trades may move the reference price. */

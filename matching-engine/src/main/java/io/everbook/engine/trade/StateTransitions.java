@@ -36,7 +36,7 @@ public final class StateTransitions {
     public void open(final Instrument instrument, final StateReason reason) {
         enter(instrument, InstrumentState.OPENING_AUCTION);
         final boolean isBounded = state.has(Feature.BOUNDED_AUCTIONS);
-        if (isBounded) {
+        if (isBounded && extensions.hasCheckedAuctions(instrument)) {
             instrument.auctionBounds().started(state.taskTimeNs());
         }
         if (isBounded || instrument.rules().callNs() > 0) {
