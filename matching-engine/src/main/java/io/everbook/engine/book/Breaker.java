@@ -36,7 +36,12 @@ public final class Breaker {
 
     /** {@return whether it has had no trade since it was cleared} */
     public boolean isEmpty() {
-        return Arrays.stream(buckets).allMatch(bucket -> bucket == NO_BUCKET);
+        for (final long bucket : buckets) {
+            if (bucket != NO_BUCKET) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /**

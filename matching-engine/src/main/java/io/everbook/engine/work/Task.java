@@ -94,7 +94,11 @@ public final class Task {
      * @param steps the kinds.
      */
     public static long setOf(final Step... steps) {
-        return Arrays.stream(steps).mapToLong(step -> 1L << step.ordinal()).sum();
+        long set = 0;
+        for (final Step step : steps) {
+            set |= 1L << step.ordinal();
+        }
+        return set;
     }
 
     /**
