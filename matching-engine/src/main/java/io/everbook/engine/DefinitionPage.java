@@ -5,6 +5,7 @@ import io.everbook.api.ParticipantKey;
 import io.everbook.api.Quota;
 import io.everbook.api.extension.InstrumentSection;
 import io.everbook.api.internal.Internal;
+import io.everbook.engine.book.CountLimits;
 import io.everbook.engine.book.Instrument;
 import io.everbook.engine.book.InstrumentRules;
 import io.everbook.engine.custody.Channel;
@@ -254,7 +255,11 @@ public final class DefinitionPage {
             filters.minQuantity(), filters.maxQuantity());
         instrument.terms().write(page::putLong);
         InstrumentRules.SETTINGS.write(instrument.rules(), page::putLong);
-        put(state.orderLimits().of(instrument), view.calendarOf(instrument.id()), instrument.isRemoved() ? 1 : 0);
+        // The count limits are the upper halves of two words. Release 0.2.0 writes 0 there and ignores what it reads.
+        final CountLimits counts = state.orderLimits().counts(instrument);
+        page.putInt(counts.icebergParts()).putInt(state.orderLimits().of(instrument))
+            .putInt(counts.parkedOrders()).putInt(view.calendarOf(instrument.id()));
+        put(instrument.isRemoved() ? 1 : 0);
     }
 
     private void calendar(final Calendar calendar) {

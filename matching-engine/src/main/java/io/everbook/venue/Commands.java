@@ -11,6 +11,7 @@ import io.everbook.api.KeyRight;
 import io.everbook.api.ParticipantKey;
 import io.everbook.api.RaiseLimits;
 import io.everbook.api.SetOrderLimits;
+import io.everbook.engine.book.CountLimits;
 import io.everbook.engine.book.Instrument.Filters;
 import io.everbook.engine.book.InstrumentRules;
 import io.everbook.engine.book.InstrumentTerms;
@@ -59,12 +60,13 @@ final class Commands {
         return command;
     }
 
-    static SetOrderLimits orderLimits(final int bits) {
+    static SetOrderLimits orderLimits(final int bits, final CountLimits counts) {
         return new SetOrderLimits().minimumsOnMarket((bits & OrderLimits.MINIMUMS_ON_MARKET) != 0)
             .minNotionalOnAmend((bits & OrderLimits.MIN_NOTIONAL_ON_AMEND) != 0)
             .closeBelowMinimums((bits & OrderLimits.CLOSE_BELOW_MINIMUMS) != 0)
             .feeWithinAmount((bits & OrderLimits.FEE_WITHIN_AMOUNT) != 0)
-            .feeInReceivedAsset((bits & OrderLimits.FEE_IN_RECEIVED_ASSET) != 0);
+            .feeInReceivedAsset((bits & OrderLimits.FEE_IN_RECEIVED_ASSET) != 0)
+            .maxIcebergParts(counts.icebergParts()).maxParkedOrders(counts.parkedOrders());
     }
 
     static DefineSession session(final Session session) {

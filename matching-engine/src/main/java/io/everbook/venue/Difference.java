@@ -123,8 +123,9 @@ final class Difference {
         }
         change(Stage.TERMS, subject, from.terms(), to.terms(), next -> Commands.terms(next).instrument(id));
         change(Stage.RULES, subject, from.rules(), to.rules(), next -> Commands.rules(next).instrument(id));
-        change(Stage.ORDER_LIMITS, subject, from.orderLimits(), to.orderLimits(),
-            next -> Commands.orderLimits(next).instrument(id));
+        if (from.orderLimits() != to.orderLimits() || !live.counts(id).equals(to.counts())) {
+            add(Stage.ORDER_LIMITS, subject, Commands.orderLimits(to.orderLimits(), to.counts()).instrument(id));
+        }
         change(Stage.CALENDAR_ASSIGNMENTS, subject, from.calendar(), to.calendar(),
             next -> new AssignCalendar().calendar(next).instrument(id));
         if (!Objects.equals(live.sections.get(id), wanted.sections.get(id))) {

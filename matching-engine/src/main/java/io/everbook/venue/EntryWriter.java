@@ -2,6 +2,7 @@ package io.everbook.venue;
 
 import io.everbook.api.ParticipantKey;
 import io.everbook.api.Quota;
+import io.everbook.engine.book.CountLimits;
 import io.everbook.engine.book.Instrument.Filters;
 import io.everbook.engine.book.InstrumentRules;
 import io.everbook.engine.book.InstrumentTerms;
@@ -99,12 +100,19 @@ final class EntryWriter {
         new SettingValues(scale).write(InstrumentRules.SETTINGS, rules, settings);
         new SettingValues(scale).write(InstrumentTerms.SETTINGS, listing.terms(), settings);
         put("order-limits", Notation.words(listing.orderLimits(), Notation.ORDER_LIMITS), List.of());
+        final Map<String, Object> initial = counts(CountLimits.initial(state.logicVersion));
+        counts(listing.counts()).forEach((name, value) -> put(name, value, initial.get(name)));
         final VenueState.Section section = state.sections.get(subject.id());
         if (section != null) {
             final VenueState.Extension extension = state.extensions.get(section.extension());
             put(extension.key(),
                 new SectionValues(scale).write(extension.code().get().settings(), section.values().iterator()));
         }
+    }
+
+    static Map<String, Object> counts(final CountLimits limits) {
+        return map(InstrumentReader.ICEBERG_PARTS, limits.icebergParts(), InstrumentReader.PARKED_ORDERS,
+            limits.parkedOrders() == CountLimits.NONE.parkedOrders() ? Notation.NONE : limits.parkedOrders());
     }
 
     private String assetName(final int id) {

@@ -2,7 +2,9 @@ package io.everbook.venue;
 
 import io.everbook.api.InstrumentDecimals;
 import io.everbook.api.NameSyntax;
+import io.everbook.api.internal.Feature;
 import io.everbook.engine.book.Breaker;
+import io.everbook.engine.book.CountLimits;
 import io.everbook.engine.book.Instrument.Filters;
 import io.everbook.engine.book.InstrumentRules;
 import io.everbook.engine.book.InstrumentTerms;
@@ -26,6 +28,8 @@ import java.util.TreeSet;
 
 /** Reads the section {@code instruments}, and converts decimal prices and quantities to each instrument's units. */
 final class InstrumentReader {
+    static final String ICEBERG_PARTS = "max-iceberg-parts";
+    static final String PARKED_ORDERS = "max-parked-orders";
     static final List<String> SETTINGS = settings();
     private static final int USUAL_QUANTITY_DECIMALS = 8;
 
@@ -53,7 +57,7 @@ final class InstrumentReader {
             "fees"));
         InstrumentRules.SETTINGS.rows().forEach(row -> names.add(row.name()));
         InstrumentTerms.SETTINGS.rows().forEach(row -> names.add(names.indexOf("allocation"), row.name()));
-        names.add("order-limits");
+        names.addAll(List.of("order-limits", ICEBERG_PARTS, PARKED_ORDERS));
         return names.stream().distinct().toList();
     }
 
@@ -69,7 +73,7 @@ final class InstrumentReader {
         final int known = target.idOf(Kind.INSTRUMENT, key, fields);
         fields.at("id").require(!target.live.removedInstruments.contains(known),
             "instrument " + known + " was removed, and its id cannot be used again");
-        final Listing listing = listing(key, fields, target.live.instruments.get(known));
+        final Listing listing = listing(key, fields, known);
         final int id = target.declare(Kind.INSTRUMENT, known == 0 ? draftFor(listing) : known, key);
         drafts.remove(id);
         target.wanted.instruments.put(id, listing);
@@ -97,7 +101,8 @@ final class InstrumentReader {
         return 0;
     }
 
-    private Listing listing(final Value key, final Fields fields, final Listing live) {
+    private Listing listing(final Value key, final Fields fields, final int id) {
+        final Listing live = target.live.instruments.get(id);
         final String[] pair = key.text().split("/", 2);
         final InstrumentRules before = live == null ? InstrumentRules.NONE : live.rules();
         final int base = asset(fields, "base", pair[0], before.baseAsset());
@@ -119,7 +124,23 @@ final class InstrumentReader {
         final InstrumentState initial = fields.get("initial-state", given -> given.choice(InstrumentState.values()),
             calendar == 0 ? InstrumentState.CONTINUOUS : InstrumentState.CLOSED);
         return new Listing(live == null ? initial : live.state(), filters, terms, rules(fields, scale, base, quote),
-            fields.get("order-limits", given -> given.bits(Notation.ORDER_LIMITS), 0), calendar);
+            fields.get("order-limits", given -> given.bits(Notation.ORDER_LIMITS), 0), counts(fields, id), calendar);
+    }
+
+    /** An omitted limit is kept, so that a file from before these limits changes nothing. */
+    private CountLimits counts(final Fields fields, final int id) {
+        final CountLimits live = target.live.counts(id);
+        return new CountLimits(
+            fields.get(ICEBERG_PARTS, given -> limit(given, CountLimits.NONE.icebergParts()), live.icebergParts()),
+            fields.get(PARKED_ORDERS, given -> limit(given, CountLimits.NONE.parkedOrders()), live.parkedOrders()));
+    }
+
+    private int limit(final Value given, final int max) {
+        final int limit = given.limit(max);
+        given.require(limit == max || Feature.ORDER_COUNT_LIMITS.isIn(target.live.logicVersion),
+            "this limit needs logic version " + Feature.ORDER_COUNT_LIMITS.since() + ", but the exchange runs version "
+                + target.live.logicVersion + "; raise the version first");
+        return limit;
     }
 
     private int asset(final Fields fields, final String side, final String inSymbol, final int live) {

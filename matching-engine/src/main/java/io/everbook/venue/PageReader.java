@@ -6,6 +6,7 @@ import io.everbook.api.Quota;
 import io.everbook.api.TradingCalendar;
 import io.everbook.api.extension.InstrumentSection;
 import io.everbook.engine.DefinitionPage;
+import io.everbook.engine.book.CountLimits;
 import io.everbook.engine.book.Instrument.Filters;
 import io.everbook.engine.book.InstrumentRules;
 import io.everbook.engine.book.InstrumentTerms;
@@ -117,9 +118,15 @@ final class PageReader {
     }
 
     private void instrument(final int id) {
-        final Listing listing = new Listing(InstrumentState.get(code()),
-            new Filters(word(), word(), word(), word(), word(), word()), InstrumentTerms.read(this::word),
-            InstrumentRules.read(this::word), number(), number());
+        final InstrumentState now = InstrumentState.get(code());
+        final Filters filters = new Filters(word(), word(), word(), word(), word(), word());
+        final InstrumentTerms terms = InstrumentTerms.read(this::word);
+        final InstrumentRules rules = InstrumentRules.read(this::word);
+        final int parts = page.getInt();
+        final int options = page.getInt();
+        final int parked = page.getInt();
+        final Listing listing = new Listing(now, filters, terms, rules, options,
+            parts == 0 ? CountLimits.NONE : new CountLimits(parts, parked), page.getInt());
         imply(listing.rules().baseAsset(), listing.terms().base());
         imply(listing.rules().quoteAsset(), listing.terms().quote());
         if (word() == 1) {

@@ -67,6 +67,9 @@ final class PlanWriter {
         final Map<String, Object> settings = EntryWriter.settings(state, subject);
         settings.remove("id");
         settings.remove("initial-state");
+        if (subject.kind() == Kind.INSTRUMENT) {
+            settings.putAll(EntryWriter.counts(state.counts(subject.id())));
+        }
         for (final VenueState.Extension extension : state.extensions.values()) {
             if (subject.kind() == Kind.INSTRUMENT && settings.remove(extension.key()) instanceof Map<?, ?> section) {
                 section.forEach((name, value) -> settings.put(extension.key() + "." + name, value));

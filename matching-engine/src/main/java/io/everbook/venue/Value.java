@@ -202,6 +202,12 @@ final class Value {
         return integer(1, Integer.MAX_VALUE);
     }
 
+    /** Returns an integer from 1 to the maximum, for which {@code none} stands. */
+    int limit(final int max) {
+        final String expected = "a whole number from 1 to " + max + ", or " + Notation.NONE;
+        return is(Notation.NONE) ? max : (int) whole(number(isText() ? text() : "", expected), 1, max, expected);
+    }
+
     int count() {
         return integer(0, Integer.MAX_VALUE);
     }

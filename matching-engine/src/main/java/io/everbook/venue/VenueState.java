@@ -5,6 +5,7 @@ import io.everbook.api.ParticipantKey;
 import io.everbook.api.Quota;
 import io.everbook.api.TradingHours;
 import io.everbook.api.extension.InstrumentSection;
+import io.everbook.engine.book.CountLimits;
 import io.everbook.engine.book.Instrument.Filters;
 import io.everbook.engine.book.InstrumentRules;
 import io.everbook.engine.book.InstrumentTerms;
@@ -65,7 +66,7 @@ final class VenueState {
      */
     record Listing(
         InstrumentState state, Filters filters, InstrumentTerms terms, InstrumentRules rules, int orderLimits,
-        int calendar) {
+        CountLimits counts, int calendar) {
 
         Scale scale() {
             return new Scale(terms.base(), terms.quote());
@@ -75,7 +76,7 @@ final class VenueState {
         Listing draft() {
             final long max = Long.MAX_VALUE;
             return new Listing(state, new Filters(filters.tickSize(), 2 * filters.lotSize(), max, max, max, max),
-                InstrumentTerms.NONE, InstrumentRules.NONE, 0, 0);
+                InstrumentTerms.NONE, InstrumentRules.NONE, 0, CountLimits.NONE, 0);
         }
 
         /** Returns a draft's second filters, with the real lot and highest price, which an extension depends on. */
@@ -137,8 +138,15 @@ final class VenueState {
         return key == 0 ? Subject.DEFAULT_FEES : Kind.INSTRUMENT.of((int) key);
     }
 
+    /** Returns the count limits that an instrument has, or would have if it were defined now. */
+    CountLimits counts(final int instrument) {
+        return instruments.containsKey(instrument) ? instruments.get(instrument).counts()
+            : CountLimits.initial(logicVersion);
+    }
+
     VenueState copy() {
         final VenueState copy = new VenueState();
+        copy.logicVersion = logicVersion;
         copy.assets.putAll(assets);
         copy.calendars.putAll(calendars);
         copy.instruments.putAll(instruments);

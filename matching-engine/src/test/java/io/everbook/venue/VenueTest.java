@@ -5,16 +5,19 @@ import io.everbook.api.ChangeAccount;
 import io.everbook.api.ChangeInstrumentRules;
 import io.everbook.api.ChangeInstrumentState;
 import io.everbook.api.ChangeInstrumentTerms;
+import io.everbook.api.ChangeLogicVersion;
 import io.everbook.api.Command;
 import io.everbook.api.DefineAccount;
 import io.everbook.api.DefineChannel;
 import io.everbook.api.DefineInstrument;
 import io.everbook.api.DefineKey;
 import io.everbook.api.Durability;
+import io.everbook.api.ExchangeListener;
 import io.everbook.api.NewOrder;
 import io.everbook.api.RequireApproval;
 import io.everbook.api.RevokeKey;
 import io.everbook.api.SetWithdrawalLimit;
+import io.everbook.api.TradingSession;
 import io.everbook.embedded.EmbeddedConfig;
 import io.everbook.embedded.EmbeddedExchange;
 import io.everbook.engine.EngineConfig;
@@ -102,6 +105,35 @@ class VenueTest {
         apply(file);
 
         assertThat(rig.send(70, bid(2, 2))).isEqualTo(Reason.NONE);
+    }
+
+    @Test
+    void shouldKeepTheCountLimitsOfAnOlderInstrumentUntilTheFileSetsThem(@TempDir final Path directory)
+        throws IOException {
+        final EngineConfig engine = EngineConfig.builder().logicVersion(7).conclude();
+        Files.writeString(directory.resolve("engine.config"), engine.canonical());
+        final String file = "{assets: {A: {decimals: 0}, B: {decimals: 0}}, instruments: {A/B: {tick: 1, lot: 1%s}}}";
+        final VenueFile released = VenueFile.parse(file.formatted(""));
+        final VenueFile limited = VenueFile.parse(file.formatted(", max-iceberg-parts: 100, max-parked-orders: 200"));
+        try (EmbeddedExchange exchange = EmbeddedExchange.open(
+            EmbeddedConfig.builder().directory(directory).engine(engine).conclude())) {
+            final Venue older = Venue.of(exchange);
+            older.apply(released);
+            assertThat(older.export()).doesNotContain("max-");
+            assertThatThrownBy(() -> older.plan(limited)).hasMessageContaining("needs logic version 8");
+
+            try (TradingSession operator = exchange.logon(1, new ExchangeListener() { })) {
+                operator.submit(new ChangeLogicVersion().logicVersion(8));
+            }
+
+            assertThat(older.plan(released).commands()).isZero();
+            assertThat(older.export()).contains("max-iceberg-parts: 1000", "max-parked-orders: none");
+            assertThat(older.plan(limited).changes()).map(Object::toString)
+                .containsExactly("~ instrument A/B: max-iceberg-parts 1000 -> 100, max-parked-orders none -> 200");
+            older.apply(limited);
+            assertThat(older.export()).doesNotContain("max-");
+        }
+        assertThatThrownBy(() -> plan(file.formatted(", max-parked-orders: 0"))).hasMessageContaining("or none");
     }
 
     @Test

@@ -40,6 +40,8 @@ instruments:
     auction-prices: ticks
     auction-ties: turn
     order-limits: [minimums-on-market, fee-within-amount]
+    max-iceberg-parts: 10
+    max-parked-orders: none
   ACME:
     id: 2
     base: ACME

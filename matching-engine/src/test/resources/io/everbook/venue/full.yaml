@@ -42,6 +42,8 @@ instruments:
     max-open-orders: 200
     max-triggered-stops: 50
     order-limits: [minimums-on-market, fee-within-amount]
+    max-iceberg-parts: 10
+    max-parked-orders: none
   ACME: {quote: USD, tick: 0.01, lot: 1, quantity-decimals: 0, calendar: New York}
   FUT-Z30:
     base: none
