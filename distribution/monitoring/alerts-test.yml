@@ -348,6 +348,23 @@ tests:
           - {labels: '{alertname="EverbookNegativeEquity"}', value: 1}
           - {labels: '{alertname="EverbookWithdrawalsSuspended"}', value: 1}
 
+  - name: a short auction, one that only a stale site sees, and a long one
+    interval: 1m
+    input_series:
+      - {series: 'everbook_leader_present', values: '1x40'}
+      - {series: 'everbook_site_leader{site="a"}', values: '1x40'}
+      - {series: 'everbook_site_leader{site="b"}', values: '0x40'}
+      - {series: 'everbook_unplanned_auction{site="a",instrument_id="1"}', values: '_x10 1 stale'}
+      - {series: 'everbook_unplanned_auction{site="b",instrument_id="2"}', values: '1x40'}
+      - {series: 'everbook_unplanned_auction{site="a",instrument_id="3"}', values: '_x20 1x20'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 10m
+        exp_samples: []
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 30m
+        exp_samples: [{labels: '{alertname="EverbookLongAuction"}', value: 1}]
+
   - name: no console
     interval: 1m
     input_series:

@@ -216,6 +216,20 @@ groups:
             'everbook journal diff DIR DIR'. Restore the site with 'everbook site --config FILE --seed-from PEER'.
           runbook: docs/operate/troubleshooting.md#a-site-has-diverged
 
+      # An auction that the engine starts lasts 30 s by default. Keep 'for' above your longest auction-length.
+      - alert: EverbookLongAuction
+        expr: max by (instrument_id) (everbook_unplanned_auction and on (site) everbook_site_leader == 1) > 0
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            Instrument {{ $labels.instrument_id }} is still in an auction that the engine has started or could not end,
+            so nothing trades or is liquidated there.
+          action: >-
+            Run 'everbook show instruments', and check the price feeds, the entry band and any reopening plan.
+          runbook: docs/operate/troubleshooting.md#an-auction-does-not-end
+
       - alert: EverbookExtensionFailed
         expr: max by (extension) (everbook_extension_failed and on (site) everbook_site_leader == 1) > 0
         labels:

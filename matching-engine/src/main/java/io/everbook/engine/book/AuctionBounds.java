@@ -80,6 +80,11 @@ public final class AuctionBounds {
         return inARow < MAX_IN_A_ROW || nowNs >= rowEndNs;
     }
 
+    /** {@return whether the engine has started the current auction, or has extended it for the band} */
+    public boolean isRunning() {
+        return rowEndNs == DueTimes.NEVER || deadlineNs != 0;
+    }
+
     private static long periodNs(final InstrumentRules rules) {
         return Math.max(RETRY_NS, Math.min(rules.auctionLengthNs(), Long.MAX_VALUE / MAX_EXTENSIONS));
     }

@@ -60,6 +60,7 @@ public class EngineState extends EngineCounters {
     private final DueTimes timers = new DueTimes();
     private final DueTimes indicatives = new DueTimes();
     private final Reopenings reopenings = new Reopenings(timers);
+    private final UnplannedAuctions unplannedAuctions = new UnplannedAuctions();
     private final Directory directory;
     private final PendingWork work;
     private final Budget budget;
@@ -250,6 +251,11 @@ public class EngineState extends EngineCounters {
     /** {@return a modification count for observers, which is not part of the state} */
     public long reopeningChanges() {
         return reopenings.changes();
+    }
+
+    /** {@return the auctions that monitoring reports} */
+    public UnplannedAuctions unplannedAuctions() {
+        return unplannedAuctions;
     }
 
     /** Returns the inclusive expiry times by order id, which are derived from the orders. */

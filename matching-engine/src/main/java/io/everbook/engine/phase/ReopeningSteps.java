@@ -140,7 +140,7 @@ public final class ReopeningSteps {
         final Reopening next = timed(now.plan(), now.step() + 1);
         final Reopening.Step step = now.plan().get(next.step());
         if (step.matches() && !extensions.mayOpen(instrument)) {
-            state.reopening(instrument, now.until(later(RETRY_NS)));
+            postpone(instrument, now, later(RETRY_NS));
         } else if (step.matches() && (now.isInCall() || holdsACall(instrument) && !next.hasCallAhead())) {
             uncross(instrument, now, planBand);
         } else {
@@ -203,7 +203,12 @@ public final class ReopeningSteps {
 
     private void retry(final Instrument instrument, final Reopening now) {
         final boolean isHeld = now.step() == Reopening.OUTAGE && !state.has(Feature.BOUNDED_AUCTIONS);
-        state.reopening(instrument, now.until(isHeld ? Reopening.HELD : later(RETRY_NS)));
+        postpone(instrument, now, isHeld ? Reopening.HELD : later(RETRY_NS));
+    }
+
+    private void postpone(final Instrument instrument, final Reopening now, final long dueNs) {
+        state.reopening(instrument, now.until(dueNs));
+        state.unplannedAuctions().set(instrument, instrument.isCollecting());
     }
 
     /**

@@ -223,7 +223,7 @@ final class Extras {
                 case FLAGS -> readFlags(order(in), in);
                 case CREDIT -> funds.set(order(in), OrderFunds.CREDIT, in.getAsLong());
                 case REOPENING -> state.reopening(instrument(in), Reopening.read(in));
-                case AUCTION_BOUNDS -> instrument(in).auctionBounds().read(in);
+                case AUCTION_BOUNDS -> readAuctionBounds(instrument(in), in);
                 case SUCCESSION -> state.succession().read(in, state.sessions().count());
                 case DISK_SHORTAGE -> state.siteVersions().disks().read(in);
                 case KEY_RECOVERY -> state.access().recovery().read(in);
@@ -270,6 +270,11 @@ final class Extras {
     private static void readTops(final Book book, final LongSupplier in) {
         book.side(BUY).top(in.getAsLong());
         book.side(SELL).top(in.getAsLong());
+    }
+
+    private void readAuctionBounds(final Instrument instrument, final LongSupplier in) {
+        instrument.auctionBounds().read(in);
+        state.unplannedAuctions().set(instrument, instrument.auctionBounds().isRunning());
     }
 
     private void readFlags(final int order, final LongSupplier in) {

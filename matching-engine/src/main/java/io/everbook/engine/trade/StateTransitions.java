@@ -35,6 +35,7 @@ public final class StateTransitions {
     /** Stops continuous trading for an auction, and schedules its end. */
     public void open(final Instrument instrument, final StateReason reason) {
         enter(instrument, InstrumentState.OPENING_AUCTION);
+        state.unplannedAuctions().set(instrument, true);
         final boolean isBounded = state.has(Feature.BOUNDED_AUCTIONS);
         if (isBounded && extensions.hasCheckedAuctions(instrument)) {
             instrument.auctionBounds().started(state.taskTimeNs());
@@ -82,6 +83,7 @@ public final class StateTransitions {
     /** Lets an auction continue whose price is outside the band, and has it tried again. */
     public void extend(final Instrument instrument, final InstrumentState next, final IncomingCommand command) {
         schedule(instrument, later(Math.max(instrument.rules().callNs(), AuctionBounds.RETRY_NS)), next);
+        state.unplannedAuctions().set(instrument, true);
         events.stateChanged(instrument, StateReason.BAND, command);
     }
 
@@ -89,6 +91,7 @@ public final class StateTransitions {
     public void enter(final Instrument instrument, final InstrumentState next) {
         instrument.state(next);
         instrument.auctionBounds().ended(instrument.rules(), state.timeNs());
+        state.unplannedAuctions().set(instrument, false);
         state.work().moved(instrument);
         state.directory().calendars().entered(instrument, state.timeNs());
         state.reopening(instrument, null);

@@ -3,6 +3,7 @@ package io.everbook.console;
 import io.everbook.site.MoneyStatus;
 import io.everbook.site.PeerStatus;
 import io.everbook.site.SiteConfig;
+import io.everbook.site.state.AuctionMetrics;
 import io.everbook.site.state.ExtensionMetrics;
 
 import java.io.File;
@@ -34,6 +35,7 @@ final class HealthWarnings {
                 + " FILE")));
         cluster.leader().map(PeerStatus::money).ifPresent(concerns::ofMoney);
         cluster.leader().ifPresent(leader -> ExtensionMetrics.decode(leader.figures()).forEach(concerns::ofExtension));
+        cluster.leader().ifPresent(leader -> AuctionMetrics.decode(leader.figures()).forEach(concerns::ofAuction));
         local.forEach(concerns::ofDisk);
         return concerns.found;
     }
@@ -84,6 +86,11 @@ final class HealthWarnings {
             add("Extension " + id + " has failed, and its instruments are halted.",
                 "Find the exception in a site's output, then activate a repaired version.");
         }
+    }
+
+    private void ofAuction(final String instrument) {
+        add("Instrument " + instrument + " is in an auction that the engine has started or could not end.",
+            "It normally ends by itself. Otherwise, check the price feeds and the instrument's entry band.");
     }
 
     private void ofDisk(final SiteConfig site) {

@@ -6,6 +6,7 @@ import io.everbook.site.CommandStage;
 import io.everbook.site.MoneyStatus;
 import io.everbook.site.PeerStatus;
 import io.everbook.site.StandbyStatus;
+import io.everbook.site.state.AuctionMetrics;
 import io.everbook.site.state.ExtensionMetrics;
 import io.prometheus.metrics.model.registry.Collector;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
@@ -43,6 +44,7 @@ final class SiteMetrics {
         ofBackups();
         ofMoney();
         ofExtensions();
+        ofAuctions();
         ofNetwork();
         ofJvm();
         registry.register((Collector) this::stages);
@@ -133,6 +135,13 @@ final class SiteMetrics {
         new MetricFamily(registry, "site", "extension").add("extension_failed", "1 if the extension has failed.",
             to -> cluster.get().answers().values().forEach(status -> ExtensionMetrics.decode(status.figures())
                 .forEach((id, hasFailed) -> to.add(hasFailed ? 1 : 0, status.name(), id.toString()))));
+    }
+
+    private void ofAuctions() {
+        new MetricFamily(registry, "site", "instrument_id").add("unplanned_auction",
+            "1 during an auction that the engine has started or could not end, for up to 16 instruments.",
+            to -> cluster.get().answers().values().forEach(status ->
+                AuctionMetrics.decode(status.figures()).forEach(id -> to.add(1, status.name(), id))));
     }
 
     private void ofNetwork() {

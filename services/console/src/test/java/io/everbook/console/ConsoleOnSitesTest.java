@@ -105,7 +105,8 @@ class ConsoleOnSitesTest {
         final String served = console.get("/metrics");
         final String used = Files.readString(MONITORING.resolve("alerts.yml"))
             + JsonParser.parseString(Files.readString(MONITORING.resolve("dashboard.json")));
-        assertThat(Pattern.compile("everbook_(?!gateway|history|standby|round_trip|reader|extension|perpetual)\\w+")
+        final String absent = "gateway|history|standby|round_trip|reader|extension|perpetual|unplanned_auction";
+        assertThat(Pattern.compile("everbook_(?!" + absent + ")\\w+")
             .matcher(used).results().map(MatchResult::group)).isNotEmpty()
             .allMatch(name -> served.contains('\n' + name));
     }

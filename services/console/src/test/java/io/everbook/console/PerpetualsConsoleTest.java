@@ -74,6 +74,15 @@ class PerpetualsConsoleTest {
     }
 
     @Test
+    void shouldReportAnUnplannedAuction() {
+        final ClusterView cluster = cluster(Map.of("unplannedAuction7", 1L));
+        new SiteMetrics(registry, () -> cluster).register();
+
+        assertThat(HealthWarnings.of(cluster, List.of()).toString()).contains("Instrument 7 is in an auction");
+        assertThat(MoneyHealthTest.values(registry, "everbook_unplanned_auction")).containsExactly(1.0);
+    }
+
+    @Test
     void shouldFollowMarketsLiquidationsAndPositions() {
         final ClusterView cluster = cluster(Map.of("extensionFailed1", 0L));
         try (EmbeddedExchange exchange = open()) {

@@ -8,6 +8,7 @@ import io.everbook.protocol.GenerationStartedDecoder;
 import io.everbook.site.PeerStatus;
 import io.everbook.site.metrics.MoneyMetrics;
 import io.everbook.site.protocol.GenerationState;
+import io.everbook.site.state.AuctionMetrics;
 import io.everbook.site.state.ExtensionMetrics;
 import io.everbook.site.state.SiteState;
 import org.agrona.DirectBuffer;
@@ -30,6 +31,7 @@ public final class SiteStateUpdater {
     private final VenueView venue;
     private final MoneyMetrics money;
     private final ExtensionMetrics extensions;
+    private final AuctionMetrics auctions;
     private final AtomicLong engineTimeNs = new AtomicLong();
     private final AtomicLong unlimitedInstruments = new AtomicLong();
     private long reopeningChanges = -1;
@@ -44,6 +46,7 @@ public final class SiteStateUpdater {
         venue = records.engine().venue();
         money = new MoneyMetrics(records.engine().money(), state.figures());
         extensions = new ExtensionMetrics(records.engine(), state.figures());
+        auctions = new AuctionMetrics(records.engine(), state.figures());
         engineTimeNs.set(records.engine().timeNs());
         state.figures().add(PeerStatus.ENGINE_TIME_MS, () -> TimeUnit.NANOSECONDS.toMillis(engineTimeNs.get()));
         state.figures().add(PeerStatus.UNLIMITED_INSTRUMENTS, unlimitedInstruments::get);
@@ -71,6 +74,7 @@ public final class SiteStateUpdater {
             updateLimits();
         }
         money.publish();
+        auctions.publish();
         engineTimeNs.setRelease(records.engine().timeNs());
         unlimitedInstruments.setRelease(venue.unlimitedInstruments());
         state.update(records.sequence(), records.chain(), records.engine().epoch());
