@@ -6,6 +6,7 @@ import io.everbook.cli.support.Report;
 import io.everbook.cli.support.SystemCommand;
 import io.everbook.console.Console;
 import io.everbook.journal.RegisteredReaders;
+import io.everbook.perpetuals.Perpetuals;
 import io.everbook.testkit.flow.GeneratedFlow;
 import io.everbook.testkit.process.Cleanup;
 import io.everbook.testkit.process.RunComponents;
@@ -42,8 +43,7 @@ public final class AlertDrill {
         Set.of("EverbookLimitNear", "EverbookEngineTimeAhead",
             "EverbookBackupOld", "EverbookWithdrawalsWaiting", "EverbookChannelClosed", "EverbookDiskShort",
             "EverbookOrdersRefused", "EverbookLogicOutdated", "EverbookHistoryLagging",
-            "EverbookExtensionFailed", "EverbookInstrumentUnpriced", "EverbookFundLosses", "EverbookNegativeEquity",
-            "EverbookWithdrawalsSuspended");
+            "EverbookExtensionFailed", "EverbookInstrumentUnpriced");
     private static final long PATIENCE_MS = 45_000;
     private static final long AFTER_MS = 3_000;
     private static final long POLL_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(250);
@@ -93,7 +93,8 @@ public final class AlertDrill {
         try (Cleanup cleanup = new Cleanup(workspace);
             MonitoredSites watched =
                 new MonitoredSites(SITES, Market.orderly(1, session -> new GeneratedFlow(1, session)),
-                RunComponents.mistaken("FORGETS_WHEN_TOLD"), workspace);
+                RunComponents.mistaken("FORGETS_WHEN_TOLD").with(Map.of("engine.extensions", Perpetuals.NAME)),
+                workspace);
             Prometheus prometheus = new Prometheus(workspace)) {
             cleanup.alsoKill(watched.sites);
             cleanup.alsoClose(prometheus);
@@ -119,6 +120,7 @@ public final class AlertDrill {
                 List.of(watched.sites.sites().get(SITES.size() - 1)));
             reader();
             disk();
+            perpetual();
             Files.createFile(workspace.site(followerWithoutStandby().name()).resolve("forget"));
             expect("a follower forgets a command, and halts", "EverbookChainsUnequal", "EverbookOneLossFromStop");
         }
@@ -183,6 +185,19 @@ public final class AlertDrill {
         awaitQuiet();
     }
 
+    private void perpetual() {
+        final TroubledPerpetual perpetual = new TroubledPerpetual(watched);
+        perpetual.tripCircuitBreaker();
+        expect("a circuit breaker starts an auction", "EverbookLongAuction");
+        perpetual.lowerIndex();
+        expect("the index falls during the auction",
+            "EverbookLongAuction", "EverbookNegativeEquity", "EverbookWithdrawalsSuspended");
+        perpetual.endAuction();
+        awaitQuiet("EverbookFundLosses");
+        expect("the auction ends, and the fund pays", "EverbookFundLosses");
+        awaitQuiet();
+    }
+
     /** Polls until the expected alerts have fired, and slightly longer to detect unexpected ones. */
     private void expect(final String cause, final String... alerts) {
         final Set<String> expected = Set.of(alerts);
@@ -196,8 +211,8 @@ public final class AlertDrill {
         }
     }
 
-    private void awaitQuiet() {
-        if (!Waiting.holds(() -> pollAlerts(new HashSet<>()).isEmpty(), PATIENCE_MS)) {
+    private void awaitQuiet(final String... except) {
+        if (!Waiting.holds(() -> Set.of(except).containsAll(pollAlerts(new HashSet<>())), PATIENCE_MS)) {
             failures.add(prometheus.firing() + " did not clear after the cause was removed");
         }
     }

@@ -1,6 +1,11 @@
 package io.everbook.testkit.verify.alerts;
 
+import io.everbook.api.Command;
+import io.everbook.api.Explain;
+import io.everbook.cli.admin.OperatorSession;
+import io.everbook.client.ClientConfig;
 import io.everbook.console.Console;
+import io.everbook.engine.Genesis;
 import io.everbook.testkit.process.Hosts;
 import io.everbook.testkit.process.RunComponents;
 import io.everbook.testkit.process.SiteGroup;
@@ -24,12 +29,14 @@ final class MonitoredSites implements AutoCloseable {
 
     final SiteGroup sites;
     private final Workspace workspace;
+    private final Market market;
     private final ClientHost host;
     private final Clients clients;
 
     MonitoredSites(
         final List<String> names, final Market market, final RunComponents parts, final Workspace workspace) {
         this.workspace = workspace;
+        this.market = market;
         sites = new SiteGroup(names, workspace, market.secrets(), parts, Hosts.LOOPBACK);
         host = new ClientHost(market, sites, Hosts.LOOPBACK, workspace, parts.opener());
         clients = new Clients(host, new HistoryWriter(workspace.history()), 1, RATE);
@@ -40,6 +47,17 @@ final class MonitoredSites implements AutoCloseable {
         clients.define();
         clients.awaitLoggedOn(LOGON_MS);
         clients.flow(true);
+    }
+
+    void administer(final Command<?> command) {
+        clients.administer(command);
+    }
+
+    /** Logs on to another session of the operator's firm. */
+    OperatorSession logOn(final int session) {
+        return OperatorSession.open(new ClientConfig().members(sites.members()).session(session)
+            .participant(Genesis.OPERATOR_PARTICIPANT).secret(market.secrets().get(Genesis.OPERATOR_PARTICIPANT)),
+            new Explain().text("alert drill"));
     }
 
     Console console(final int port) {
