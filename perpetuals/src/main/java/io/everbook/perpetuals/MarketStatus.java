@@ -12,7 +12,7 @@ import java.math.BigInteger;
  * @param lotValue the value of one lot at a price of one unit.
  * @param index the last index price, or 0.
  * @param mark the last mark price, or 0.
- * @param priced whether enough sources are fresh.
+ * @param priced whether enough sources are fresh, and the index is not held back.
  * @param paused whether liquidations are paused.
  * @param runningRate the funding rate of the current interval so far.
  * @param lastRate the funding rate of the last interval.
@@ -23,7 +23,7 @@ import java.math.BigInteger;
  * @param fundingIndex the sum of all funding steps, in millionths of a unit of money for each lot.
  * @param active whether it is priced and trades continuously.
  * @param negativeEquity the sum of the known deficits of all units in the asset, at least 0.
- * @param withdrawalsSuspended whether rule ADL-5 suspends withdrawals in the asset.
+ * @param withdrawalsSuspended whether rule ADL-5 holds back gains in the asset.
  * @param sweepPending whether a sweep, a liquidation or final settlement is under way.
  * @param positions the number of open positions.
  * @param settlementPrice the price of final settlement, or 0 if it has not begun.

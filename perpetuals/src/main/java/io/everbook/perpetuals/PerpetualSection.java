@@ -42,7 +42,9 @@ final class PerpetualSection implements InstrumentSection {
     private static final int FIRST_TIER = TIER_COUNT.ordinal() + 1;
     private static final int TIER_LENGTH = 3;
     private static final int WHOLE = 1_000_000;
-    private static final PerpetualSettings DEFAULTS = PerpetualSettings.builder().tier(0, 1, 1).maxPosition(1).build();
+    private static final PerpetualSettings DEFAULTS = PerpetualSettings.builder().tier(0, 1, 1).maxPosition(1)
+        .maxBasis(SafeSettings.MAX_BASIS).cap(SafeSettings.CAP).slippage(SafeSettings.SLIPPAGE)
+        .penalty(SafeSettings.PENALTY).fundLimit(PerpetualSettings.NO_LIMIT).build();
     private static final List<Setting> SETTINGS = List.of(
         Setting.of("max-position", Kind.QUANTITY, 1, Long.MAX_VALUE),
         optional("max-open-interest", Kind.QUANTITY, MAX_OPEN_INTEREST),

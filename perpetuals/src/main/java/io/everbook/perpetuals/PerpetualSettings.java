@@ -18,7 +18,7 @@ import java.util.function.IntToLongFunction;
  * @param maxAgeMs how long a price stays fresh.
  * @param markMode how the mark is computed.
  * @param basisTimeMs the time over which the basis is smoothed.
- * @param maxBasis the largest distance of a BASIS mark from the index, in millionths.
+ * @param maxBasis the largest distance of the mark from the index, in millionths.
  * @param impactValue the amount of money for which impact prices are taken.
  * @param premiumMode how the premium is measured.
  * @param intervalMs the time between funding payments.
@@ -40,6 +40,8 @@ public record PerpetualSettings(
     long graceMs) {
     /** The value of a limit that does not apply. */
     public static final long NO_LIMIT = Long.MAX_VALUE;
+    /** The default fundLimit, which stands for the maintenance margin of the largest position (rule LIQ-5). */
+    public static final long DERIVED_FUND_LIMIT = Setting.DERIVED_FUND_LIMIT;
 
     /**
      * Validates the settings, and throws an {@link EverbookException} that names the first invalid one.
@@ -51,7 +53,7 @@ public record PerpetualSettings(
      * @param maxAgeMs how long a price stays fresh.
      * @param markMode how the mark is computed.
      * @param basisTimeMs the time over which the basis is smoothed.
-     * @param maxBasis the largest distance of a BASIS mark from the index, in millionths.
+     * @param maxBasis the largest distance of the mark from the index, in millionths.
      * @param impactValue the amount of money for which impact prices are taken.
      * @param premiumMode how the premium is measured.
      * @param intervalMs the time between funding payments.
@@ -186,7 +188,7 @@ public record PerpetualSettings(
             .build();
     }
 
-    /** Collects settings. It is not thread-safe. */
+    /** Collects settings. Some defaults follow from the maintenance rate of the first tier. It is not thread-safe. */
     public static final class Builder {
         private List<Tier> tiers = new ArrayList<>();
         private long maxPosition;
@@ -195,19 +197,19 @@ public record PerpetualSettings(
         private long maxAgeMs = 10_000;
         private MarkMode markMode = MarkMode.BASIS;
         private long basisTimeMs = 150_000;
-        private long maxBasis = 20_000;
+        private Long maxBasis;
         private long impactValue = 1;
         private PremiumMode premiumMode = PremiumMode.IMPACT;
         private long intervalMs = 3_600_000;
         private long ratePeriodMs = 28_800_000;
         private long interest = 100;
         private long damper = 500;
-        private long cap = 7_500;
-        private long slippage = 50_000;
-        private long penalty = 15_000;
+        private Long cap;
+        private Long slippage;
+        private Long penalty;
         private long sliceAbove;
         private long slice;
-        private long fundLimit = NO_LIMIT;
+        private long fundLimit = DERIVED_FUND_LIMIT;
         private long graceMs = 60_000;
 
         private Builder() {
@@ -304,9 +306,9 @@ public record PerpetualSettings(
         }
 
         /**
-         * Sets the largest distance of a BASIS mark from the index, in millionths.
+         * Sets the largest distance of the mark from the index, in millionths.
          *
-         * @param maxBasis the value; the default is 20,000.
+         * @param maxBasis the value; the default is 20,000, and at most a fifth of the rate unless the mark is GIVEN.
          * @return this.
          */
         public Builder maxBasis(final long maxBasis) {
@@ -383,7 +385,7 @@ public record PerpetualSettings(
         /**
          * Sets the largest funding rate for one rate period, in millionths.
          *
-         * @param cap the value; the default is 7,500.
+         * @param cap the value; the default is 7,500, and at most half the rate for each period and each payment.
          * @return this.
          */
         public Builder cap(final long cap) {
@@ -394,7 +396,7 @@ public record PerpetualSettings(
         /**
          * Sets the largest distance of a liquidation's price from the mark, in millionths.
          *
-         * @param slippage the value; the default is 50,000.
+         * @param slippage the value; the default is the rate, and at most 50,000.
          * @return this.
          */
         public Builder slippage(final long slippage) {
@@ -405,7 +407,7 @@ public record PerpetualSettings(
         /**
          * Sets the largest liquidation fee, in millionths of a fill's value.
          *
-         * @param penalty the value; the default is 15,000.
+         * @param penalty the value; the default is half the rate, and at most 15,000.
          * @return this.
          */
         public Builder penalty(final long penalty) {
@@ -438,7 +440,7 @@ public record PerpetualSettings(
         /**
          * Sets the most that the insurance fund pays for the instrument in one clock hour.
          *
-         * @param fundLimit the value; the default is NO_LIMIT.
+         * @param fundLimit the value; the default is DERIVED_FUND_LIMIT.
          * @return this.
          */
         public Builder fundLimit(final long fundLimit) {
@@ -464,10 +466,14 @@ public record PerpetualSettings(
          * @throws EverbookException naming the first invalid setting.
          */
         public PerpetualSettings build() {
+            final long rate = tiers.isEmpty() ? 0 : Math.max(0, tiers.get(0).maintenanceRate());
             return new PerpetualSettings(
-                tiers, maxPosition, maxOpenInterest, quorum, maxAgeMs, markMode, basisTimeMs, maxBasis, impactValue,
-                premiumMode, intervalMs, ratePeriodMs, interest, damper, cap, slippage, penalty, sliceAbove, slice,
-                fundLimit, graceMs);
+                tiers, maxPosition, maxOpenInterest, quorum, maxAgeMs, markMode, basisTimeMs,
+                maxBasis == null ? SafeSettings.maxBasis(rate, markMode) : maxBasis, impactValue, premiumMode,
+                intervalMs, ratePeriodMs, interest, damper,
+                cap == null ? SafeSettings.cap(rate, intervalMs, ratePeriodMs) : cap,
+                slippage == null ? SafeSettings.slippage(rate) : slippage,
+                penalty == null ? SafeSettings.penalty(rate) : penalty, sliceAbove, slice, fundLimit, graceMs);
         }
     }
 }

@@ -100,6 +100,7 @@ final class PerpetualsExtension implements Extension {
             case MARKET -> clock.advance(markets.find((int) key));
             case RELEASE -> clearing.release((int) key);
             case SETTLEMENT -> settlement.onTimer(markets.find((int) key));
+            case INDEX -> prices.update(markets.find((int) key));
             default -> sweeps.onTimer();
         }
     }
@@ -125,6 +126,11 @@ final class PerpetualsExtension implements Extension {
     @Override
     public Verdict checkTrade(final TradeView trade) {
         return clearing.check(markets.find(trade.instrument()), trade);
+    }
+
+    @Override
+    public boolean hasCheckedAuctions() {
+        return true;
     }
 
     @Override

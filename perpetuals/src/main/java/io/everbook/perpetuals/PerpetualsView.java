@@ -57,6 +57,17 @@ public interface PerpetualsView {
     List<PositionStatus> positions(int account);
 
     /**
+     * Reads the profit that an account cannot take out while the asset has a deficit (rule ADL-5).
+     *
+     * @param account the account id.
+     * @param asset the id of the settlement asset.
+     * @return the amount, which {@link UnitStatus#withdrawable()} already excludes.
+     */
+    default long heldGain(final int account, final int asset) {
+        return 0;
+    }
+
+    /**
      * Reads an account's cross unit.
      *
      * @param account the account id.

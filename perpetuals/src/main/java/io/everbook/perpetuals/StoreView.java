@@ -7,7 +7,6 @@ import io.everbook.perpetuals.margin.FundingPayments;
 import io.everbook.perpetuals.margin.Margins;
 import io.everbook.perpetuals.margin.Unit;
 import io.everbook.perpetuals.market.FundingRates;
-import io.everbook.perpetuals.math.Exact;
 import io.everbook.perpetuals.math.Int128;
 import io.everbook.perpetuals.state.Field;
 import io.everbook.perpetuals.state.Holdings;
@@ -98,7 +97,7 @@ final class StoreView implements PerpetualsView {
         return new PositionStatus(
             account, instrument, market.quantity(size), holdings.cost(holding), holdings.entryPrice(market, holding),
             market.mark(), market.value(market.mark(), size), holdings.unrealised(market, holding),
-            funding.owed(market, holding), Exact.ceilDiv(Margins.exposure(market, account, size), leverage),
+            funding.owed(market, holding), Margins.initial(market, Margins.exposure(market, account, size), leverage),
             Margins.position(market, size, leverage), margins.maintenance(market, size), (int) leverage,
             holdings.isIsolated(holding) ? MarginMode.ISOLATED : MarginMode.CROSS, holdings.wallet(holding),
             unit.load(account, market).liquidationPrice(market, size));
@@ -108,6 +107,11 @@ final class StoreView implements PerpetualsView {
     public List<PositionStatus> positions(final int account) {
         return all().filter(market -> holdings.size(holdings.find(account, market)) != 0)
             .map(market -> position(account, market.id())).toList();
+    }
+
+    @Override
+    public long heldGain(final int account, final int asset) {
+        return store.gains().held(account, asset);
     }
 
     @Override
@@ -148,6 +152,6 @@ final class StoreView implements PerpetualsView {
     private static UnitStatus status(final Unit unit, final int asset) {
         return new UnitStatus(
             unit.account(), asset, unit.instrument(), unit.wallet(), unit.unrealised(), unit.fundingOwed(),
-            unit.equity(), unit.initialMargin(), unit.positionMargin(), unit.maintenance(), unit.withdrawable());
+            unit.equity(), unit.initialMargin(), unit.positionMargin(), unit.maintenance(), unit.free());
     }
 }

@@ -26,7 +26,7 @@ class WorkedExamplesTest {
     private static final long USD = 1_000_000;
     private static final long AMPLE = 10_000_000 * USD;
 
-    private final EngineFixture exchange = new EngineFixture(new Perpetuals());
+    private EngineFixture exchange = new EngineFixture(new Perpetuals());
 
     /** The definitions are Hyperliquid's, from "Entry price and PnL". */
     @Test
@@ -52,10 +52,12 @@ class WorkedExamplesTest {
         assertThat(alice().maintenanceMargin()).isEqualTo(margin);
     }
 
-    /** From Binance's help on the cost required to open a position. */
+    /** From Binance's help on the cost required to open a position. Version 8 values the offer at the mark. */
     @ParameterizedTest
-    @CsvSource({"1000, 462665000", "-1000, 469205000"})
-    void shouldRequireInitialMarginAndOpenLossForAnOrder(final long lots, final long leastEquity) {
+    @CsvSource({"8, 1000, 462665000, 462665000", "7, -1000, 469205000, 462665000", "8, -1000, 469532000, 462992000"})
+    void shouldRequireInitialMarginAndOpenLossForAnOrder(
+        final int version, final long lots, final long leastEquity, final long margin) {
+        exchange = new EngineFixture(new Perpetuals(), version);
         open(leastEquity - 1, AMPLE, 10, 925_984, settings().tier(0, 4_000, 20));
 
         assertThat(EngineFixture.reason(exchange.send(TRADER, exchange.order(ALICE, PERPETUAL, lots, 925_330))))
@@ -63,7 +65,7 @@ class WorkedExamplesTest {
         exchange.accept(OPERATOR, new AdjustBalance().account(ALICE).asset(EngineFixture.USD).deposit(1));
         exchange.accept(TRADER, exchange.order(ALICE, PERPETUAL, lots, 925_330));
 
-        assertThat(alice().initialMargin()).isEqualTo(462_665_000);
+        assertThat(alice().initialMargin()).isEqualTo(margin);
     }
 
     /** The formula is from Binance's help on the margin requirement. */
@@ -178,7 +180,8 @@ class WorkedExamplesTest {
     /** After the change of tiers, 10 lots need 100 of initial margin and 200 of maintenance margin. */
     @ParameterizedTest
     @CsvSource({"199, 0", "200, 10"})
-    void shouldRefuseAFillThatCoversInitialButNotMaintenanceMargin(final long wallet, final long filled) {
+    void shouldRefuseAFillThatCoversInitialButNotMaintenanceMarginAtVersion7(final long wallet, final long filled) {
+        exchange = new EngineFixture(new Perpetuals(), 7);
         open(wallet, AMPLE, 1, 100, settings().tier(0, 10_000, 10));
         exchange.accept(TRADER, exchange.order(ALICE, PERPETUAL, 10, 100));
         exchange.accept(OPERATOR, PerpetualCommands.changePerpetual(PERPETUAL, settings().tier(0, 200_000, 4).build()));
@@ -190,7 +193,8 @@ class WorkedExamplesTest {
     }
 
     @Test
-    void shouldKeepTheMaintenanceMarginInAUnitThatNeedsLessInitialMargin() {
+    void shouldKeepTheMaintenanceMarginInAUnitThatNeedsLessInitialMarginAtVersion7() {
+        exchange = new EngineFixture(new Perpetuals(), 7);
         open(250, AMPLE, 1, 100, settings().tier(0, 10_000, 10));
         fill(10, 100);
         exchange.accept(OPERATOR, PerpetualCommands.changePerpetual(PERPETUAL, settings().tier(0, 200_000, 4).build()));

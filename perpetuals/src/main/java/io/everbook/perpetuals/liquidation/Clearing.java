@@ -73,8 +73,13 @@ public final class Clearing {
         }
     }
 
-    /** Releases a holding, which need not exist, if it has neither position nor order. */
+    /** Releases a holding, which need not exist, if it is unused, or else its spare isolated margin. */
     public void release(final int holding) {
+        releaseIfUnused(holding);
+        positions.releaseMargin(holding);
+    }
+
+    private void releaseIfUnused(final int holding) {
         final boolean mayReturnMoney = holdings.exists(holding) && holdings.wallet(holding) > 0;
         positions.releaseIfUnused(holding);
         if (mayReturnMoney && rankings.isInUse()) {
@@ -90,8 +95,9 @@ public final class Clearing {
                 return Reason.ACCOUNT_NOT_EMPTY;
             }
             if (holding != Table.NONE) {
-                holdings.remove(holding);
+                positions.remove(holding);
             }
+            store.gains().remove(account, market.asset());
         }
         return Reason.NONE;
     }
@@ -108,7 +114,7 @@ public final class Clearing {
         if (holdings.size(holding) == 0) {
             rankings.remove(account, market);
             if (kind == TradeView.Kind.OFF_BOOK) {
-                release(holding);
+                releaseIfUnused(holding);
             } else if (kind == TradeView.Kind.BUST || kind == TradeView.Kind.CORRECTION) {
                 // Not at once, because a correction reopens the position and needs its isolated wallet.
                 Timer.RELEASE.setNow(store.host(), holding);

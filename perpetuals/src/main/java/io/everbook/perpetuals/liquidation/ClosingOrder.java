@@ -35,12 +35,13 @@ final class ClosingOrder {
         holdings.attempt(holding, 0);
     }
 
-    /** Returns the first holding that has not been tried, or NONE. */
+    /** Returns the first holding that can be closed and has not been tried, or NONE. */
     int next(final Unit unit) {
         int best = Table.NONE;
         long largest = 0;
         for (int holding = unit.first(); holding != Table.NONE; holding = holdings.next(holding)) {
-            if (holdings.size(holding) != 0 && holdings.attempt(holding) != state.get(Name.ATTEMPT)) {
+            if (holdings.size(holding) != 0 && holdings.attempt(holding) != state.get(Name.ATTEMPT)
+                && holdings.market(holding).allowsLiquidation()) {
                 final Market market = holdings.market(holding);
                 final long margin = margins.maintenance(market, holdings.size(holding));
                 if (margin > largest || margin == largest && market.id() < holdings.market(best).id()) {

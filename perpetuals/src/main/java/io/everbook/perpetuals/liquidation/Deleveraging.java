@@ -10,13 +10,14 @@ import io.everbook.perpetuals.state.Store;
 import io.everbook.perpetuals.state.TableId;
 import io.everbook.perpetuals.state.Variables;
 import io.everbook.perpetuals.wire.Ids;
+import io.everbook.perpetuals.wire.Setting;
 import io.everbook.protocol.Reason;
 import io.everbook.protocol.Side;
 
 /** Closes a bankrupt unit's positions against ranked counterparties, one trade a step (ADL-1, ADL-3, ADL-4). */
 final class Deleveraging {
     private enum Name {
-        /** Whether the fund has been asked to pay. */
+        /** Whether the fund has been asked to pay for the whole unit, as it is before version 8. */
         COVERED,
         /** The instrument that is being closed, or 0, and its bankruptcy price's distance from the mark. */
         INSTRUMENT, DISTANCE,
@@ -24,6 +25,9 @@ final class Deleveraging {
         EQUITY, MAINTENANCE
     }
 
+    private static final int MARK_INDEX = 0;
+
+    private final Exact exact = new Exact();
     private final Store store;
     private final Holdings holdings;
     private final Variables<Name> state;
@@ -60,7 +64,7 @@ final class Deleveraging {
         }
         final Market current = store.markets().find((int) state.get(Name.INSTRUMENT));
         final int started = current == null ? Table.NONE : holdings.find(unit.account(), current);
-        final boolean continues = holdings.size(started) != 0 && unit.backs(current);
+        final boolean continues = holdings.size(started) != 0 && unit.backs(current) && current.allowsLiquidation();
         final int holding = continues ? started : order.next(unit);
         if (holding == Table.NONE) {
             return false;
@@ -89,16 +93,33 @@ final class Deleveraging {
     }
 
     private void fixPrice(final Unit unit, final Market market, final int holding) {
-        if (state.get(Name.COVERED) == 0) {
-            state.set(Name.COVERED, 1);
-            fund.cover(unit, market, -unit.equity());
+        final long size = holdings.size(holding);
+        final long lotsValue = market.value(1, Math.abs(size));
+        if (market.hasSafeguards()) {
+            final long deficit = Math.max(0, -fund.share(unit, market, size, Math.abs(size)));
+            final long left = deficit - fund.cover(unit, market, deficit);
+            state.set(Name.DISTANCE, Math.min(Exact.ceilDiv(left, lotsValue), maxDistance(market, size)));
             remember(unit.load(unit.key()));
+        } else {
+            if (state.get(Name.COVERED) == 0) {
+                state.set(Name.COVERED, 1);
+                fund.cover(unit, market, -unit.equity());
+                remember(unit.load(unit.key()));
+            }
+            final long share = fund.share(unit, market, size, Math.abs(size));
+            state.set(Name.DISTANCE, Exact.ceilDiv(Math.max(0, -share), lotsValue));
         }
-        final long lots = Math.abs(holdings.size(holding));
-        final long share = fund.share(unit, market, lots, lots);
         state.set(Name.INSTRUMENT, market.id());
-        state.set(Name.DISTANCE, Exact.ceilDiv(Math.max(0, -share), market.value(1, lots)));
         order.markTried(holding);
+    }
+
+    /** Counterparties give up no more than the index, the basis and one funding payment can have given them. */
+    private long maxDistance(final Market market, final long size) {
+        final long basis = market.get(Setting.MARK_MODE) == MARK_INDEX ? 0 : 2 * market.get(Setting.MAX_BASIS);
+        final long funding =
+            exact.ceil(market.get(Setting.CAP), market.get(Setting.INTERVAL_MS), market.get(Setting.RATE_PERIOD_MS));
+        return Exact.sum(store.ranges().adverseMove(market, size),
+            exact.ceil(store.ranges().high(market), basis + funding, Exact.MILLION));
     }
 
     private void tradeNext(final int account, final Market market, final long size) {

@@ -51,11 +51,12 @@ public final class FinalSettlement {
             return Reason.BUSY;
         }
         clock.beforeChange(market);
+        store.ranges().record(market, price);
         market.set(Field.SETTLEMENT_PRICE, price);
         market.set(Field.MARK, price);
         clock.afterChange(market);
         // Losses at this price are not known until every position has been closed.
-        store.assets().awaitSweep(market, true);
+        store.awaitSweep(market, true);
         Timer.SETTLEMENT.setNow(store.host(), market.id());
         return Reason.NONE;
     }

@@ -1,11 +1,13 @@
 package io.everbook.perpetuals.liquidation;
 
 import io.everbook.api.extension.Purpose;
+import io.everbook.api.extension.Table;
 import io.everbook.api.extension.TradeView;
 import io.everbook.perpetuals.margin.Margins;
 import io.everbook.perpetuals.margin.Unit;
 import io.everbook.perpetuals.math.Exact;
 import io.everbook.perpetuals.state.Field;
+import io.everbook.perpetuals.state.Holdings;
 import io.everbook.perpetuals.state.Market;
 import io.everbook.perpetuals.state.Store;
 import io.everbook.perpetuals.wire.Ids;
@@ -13,7 +15,7 @@ import io.everbook.perpetuals.wire.Setting;
 
 import static io.everbook.perpetuals.math.Exact.MILLION;
 
-/** Computes and makes the payments between wallets and the insurance fund (LIQ-4, LIQ-5). */
+/** Computes and makes the payments between wallets and the insurance fund (LIQ-4 to LIQ-6). */
 public final class InsuranceFund {
     private static final long HOUR_MS = 3_600_000;
 
@@ -28,8 +30,27 @@ public final class InsuranceFund {
 
     /** Returns the part of a unit's equity that belongs to some lots of a position. */
     long share(final Unit unit, final Market market, final long size, final long lots) {
-        final long fall = margins.maintenance(market, size) - margins.maintenance(market, Math.abs(size) - lots);
-        return exact.floor(unit.equity(), fall, unit.maintenance());
+        final long margin = margins.maintenance(market, size);
+        final long fall = margin - margins.maintenance(market, Math.abs(size) - lots);
+        return unit.equity() < 0 && market.hasSafeguards()
+            ? exact.floor(-deficit(unit, market, size, margin), fall, margin)
+            : exact.floor(unit.equity(), fall, unit.maintenance());
+    }
+
+    /** A deficit belongs to the positions against which the index has moved, and what that leaves to all. */
+    private long deficit(final Unit unit, final Market market, final long size, final long margin) {
+        final Holdings holdings = store.holdings();
+        long losses = 0;
+        for (int holding = unit.first(); holding != Table.NONE; holding = holdings.next(holding)) {
+            losses += indexLoss(holdings.market(holding), holdings.size(holding));
+        }
+        final long explained = Math.min(-unit.equity(), losses);
+        return (explained == 0 ? 0 : exact.floor(explained, indexLoss(market, size), losses))
+            + exact.floor(-unit.equity() - explained, margin, unit.maintenance());
+    }
+
+    private long indexLoss(final Market market, final long size) {
+        return market.value(store.ranges().adverseMove(market, size), Math.abs(size));
     }
 
     /** Returns what the fund receives for a liquidation fill that has not been booked yet. */
@@ -43,18 +64,25 @@ public final class InsuranceFund {
 
     /** Returns the most that the fund pays for an instrument in a clock hour. */
     public long limit(final Market market) {
-        return market.get(Setting.FUND_LIMIT);
+        if (market.get(Setting.FUND_LIMIT) != Setting.DERIVED_FUND_LIMIT) {
+            return market.get(Setting.FUND_LIMIT);
+        }
+        return market.hasSafeguards()
+            ? margins.maintenance(market, store.ranges().open(market), market.maxLots())
+            : Long.MAX_VALUE;
     }
 
     /** Returns the most that the fund can pay for an instrument now. */
     public long capacity(final Market market) {
-        final long allowance = limit(market) - paid(market);
+        final long allowance = Math.min(limit(market), store.ranges().loss(market)) - paid(market);
         return Math.max(0, Math.min(allowance, store.host().available(Ids.FUND, market.asset())));
     }
 
-    /** Pays as much of a deficit as it can. */
-    void cover(final Unit unit, final Market market, final long deficit) {
-        settle(unit, market, -Math.min(deficit, capacity(market)), 0);
+    /** Pays as much of a deficit as it can, and returns that amount. */
+    long cover(final Unit unit, final Market market, final long deficit) {
+        final long amount = Math.min(deficit, capacity(market));
+        settle(unit, market, -amount, 0);
+        return amount;
     }
 
     /** Moves a signed amount from a unit's wallet to the fund, on behalf of an instrument. */

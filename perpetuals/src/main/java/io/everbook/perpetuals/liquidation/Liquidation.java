@@ -110,7 +110,8 @@ final class Liquidation {
         final int holding = store.holdings().find(trade.account(side), market);
         unit.load(trade.account(side), market, holding);
         final boolean resumes = state.get(Name.ORDER_SEQUENCE) != store.host().sequence();
-        if (!unit.mayBeLiquidated() || resumes && !unit.isUnsafe() || budget.isSpent(Budget.Work.FILLS)
+        if (!market.allowsLiquidation() || !unit.mayBeLiquidated() || resumes && !unit.isUnsafe()
+            || budget.isSpent(Budget.Work.FILLS)
             || !Sides.reduces(store.holdings().size(holding), Sides.sign(side) * market.lots(trade.quantity()))) {
             return Verdict.REFUSED;
         }
@@ -182,7 +183,7 @@ final class Liquidation {
     private Reason enterOrder(final Market market, final long size) {
         final Listing listing = market.listing();
         final Side side = size > 0 ? Side.SELL : Side.BUY;
-        final long slippage = exact.floor(market.mark(), market.get(Setting.SLIPPAGE), MILLION);
+        final long slippage = slippage(market);
         final long limit = listing.roundToTick(side, side == Side.SELL
             ? Math.max(listing.minPrice(), market.mark() - slippage)
             : Math.min(listing.maxPrice(), market.mark() + slippage));
@@ -196,6 +197,14 @@ final class Liquidation {
         state.set(Name.UNFILLED, quantity);
         return store.host()
             .forceOrder(unit.account(), market.id(), side, limit, quantity, TimeInForce.IOC, Ids.LIQUIDATION);
+    }
+
+    /** The limit's distance from the mark grows from 0 at the maintenance margin to the setting at bankruptcy. */
+    private long slippage(final Market market) {
+        final long most = exact.floor(market.mark(), market.get(Setting.SLIPPAGE), MILLION);
+        return market.hasSafeguards()
+            ? exact.floor(most, unit.maintenance() - Math.max(0, unit.equity()), unit.maintenance())
+            : most;
     }
 
     private Phase phase() {

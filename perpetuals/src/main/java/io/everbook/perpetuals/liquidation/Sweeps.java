@@ -150,7 +150,7 @@ public final class Sweeps {
             store.events().marketUpdated(market, rates.runningRate(market));
         }
         if (!market.is(Field.SWEEP_SAW_PAUSE) && !FinalSettlement.isRunning(market)) {
-            store.assets().awaitSweep(market, false);
+            store.awaitSweep(market, false);
         }
     }
 }

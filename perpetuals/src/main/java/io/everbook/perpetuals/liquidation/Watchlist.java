@@ -60,12 +60,14 @@ final class Watchlist {
         final long deficit = deficit(unit);
         remove(unit.key());
         record(unit, market, deficit);
+        store.gains().review(market.asset());
     }
 
     /** Records a unit's condition after a trade. A visit that is already planned keeps its time. */
     void afterTrade(final Unit unit, final Market market) {
         final boolean wasEmpty = isEmpty();
         record(unit, market, Math.max(0, -unit.equity()));
+        store.gains().review(market.asset());
         if (wasEmpty && !isEmpty()) {
             Timer.SWEEP.setNow(store.host(), 0);
         }

@@ -13,6 +13,7 @@ public final class Collateral {
     private final Holdings holdings;
     private final Positions positions;
     private final FundingPayments funding;
+    private final OrderMargins orderMargins;
     private final Unit unit;
 
     /** Creates the rules over a store. */
@@ -21,6 +22,7 @@ public final class Collateral {
         holdings = store.holdings();
         positions = new Positions(store);
         funding = new FundingPayments(store);
+        orderMargins = new OrderMargins(store);
         unit = new Unit(store);
     }
 
@@ -81,9 +83,10 @@ public final class Collateral {
         }
         funding.settle(market, holding);
         final Unit source = amount > 0 ? unit.loadCross(account, market.asset()) : unit.load(account, market);
-        if (Math.abs(amount) > source.withdrawable()) {
+        if (Math.abs(amount) > source.free()) {
             return Reason.INSUFFICIENT_BALANCE;
         }
+        orderMargins.deduct(holding, Math.max(0, -amount));
         store.wallets().addMargin(market, holding, amount);
         store.events().marginMoved(market, holding);
         positions.releaseIfUnused(holding);
@@ -92,12 +95,16 @@ public final class Collateral {
 
     /** Checks a use of an account's available balance. Read-only. */
     public Reason checkDebit(final Debit debit, final int account, final int asset, final long amount) {
-        if ((debit == Debit.WITHDRAWAL || debit == Debit.COMMIT) && store.assets().isSuspended(asset)) {
+        if ((debit == Debit.WITHDRAWAL || debit == Debit.COMMIT) && !Store.hasSafeguards(store.host())
+            && store.assets().isSuspended(asset)) {
             return Reason.WITHDRAWALS_SUSPENDED;
         }
-        if (debit == Debit.COMMIT || holdings.firstCross(account, asset) == Table.NONE) {
+        if (debit == Debit.COMMIT
+            || holdings.firstCross(account, asset) == Table.NONE && store.gains().held(account, asset) == 0
+            || amount <= unit.loadCross(account, asset).free()) {
             return Reason.NONE;
         }
-        return amount <= unit.loadCross(account, asset).withdrawable() ? Reason.NONE : Reason.INSUFFICIENT_BALANCE;
+        return debit != Debit.ORDER && amount <= unit.withdrawable()
+            ? Reason.WITHDRAWALS_SUSPENDED : Reason.INSUFFICIENT_BALANCE;
     }
 }

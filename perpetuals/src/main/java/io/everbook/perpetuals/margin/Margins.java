@@ -1,9 +1,9 @@
 package io.everbook.perpetuals.margin;
 
-import io.everbook.api.extension.Listing;
 import io.everbook.perpetuals.math.Exact;
 import io.everbook.perpetuals.math.Int128;
 import io.everbook.perpetuals.state.Market;
+import io.everbook.perpetuals.state.Sides;
 import io.everbook.perpetuals.wire.Setting;
 import io.everbook.protocol.Side;
 
@@ -30,20 +30,41 @@ public final class Margins {
         return sum.divideCeil(MILLION).toLong();
     }
 
+    /** Returns the initial margin of an exposure, which may have grown into a tier with a lower leverage. */
+    public static long initial(final Market market, final long exposure, final long leverage) {
+        return Exact.ceilDiv(
+            exposure, market.hasSafeguards() ? Math.min(leverage, maxLeverage(market, exposure)) : leverage);
+    }
+
     /** Returns the initial margin of a position without orders. */
     public static long position(final Market market, final long size, final long leverage) {
-        return Exact.ceilDiv(market.value(market.mark(), Math.abs(size)), leverage);
+        return initial(market, market.value(market.mark(), Math.abs(size)), leverage);
     }
 
     /** Returns the exposure of a position together with the account's orders. */
     public static long exposure(final Market market, final int account, final long size) {
-        final Listing listing = market.listing();
-        return exposure(market, size, listing.openValue(account, Side.BUY), listing.openValue(account, Side.SELL));
+        return Math.max(
+            exposure(market, account, size, Side.BUY, 0, 0), exposure(market, account, size, Side.SELL, 0, 0));
     }
 
-    static long exposure(final Market market, final long size, final long bids, final long offers) {
-        final long value = market.value(market.mark(), size);
-        return Math.max(Math.abs(Exact.sum(value, bids)), Math.abs(Exact.sum(value, -offers)));
+    /** Returns the absolute value of a position after all orders of one side, and some more lots and value, fill. */
+    static long exposure(
+        final Market market, final int account, final long size, final Side side, final long addedLots,
+        final long addedValue) {
+        long orders = Exact.sum(market.listing().openValue(account, side), addedValue);
+        if (orders != 0 && side == Side.SELL && market.hasSafeguards()) {
+            orders = Math.max(orders, market.value(market.mark(), openLots(market, account, side) + addedLots));
+        }
+        return Math.abs(Exact.sum(market.value(market.mark(), size), Sides.sign(side) * orders));
+    }
+
+    /** Returns the value of an account's orders on one side at the mark. */
+    static long atMark(final Market market, final int account, final Side side) {
+        return market.value(market.mark(), openLots(market, account, side));
+    }
+
+    static long openLots(final Market market, final int account, final Side side) {
+        return market.lots(market.listing().openQuantity(account, side));
     }
 
     static int maxLeverage(final Market market, final long exposure) {

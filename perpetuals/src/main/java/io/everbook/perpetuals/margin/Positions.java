@@ -16,12 +16,14 @@ public final class Positions {
     private final Store store;
     private final Holdings holdings;
     private final FundingPayments funding;
+    private final OrderMargins orderMargins;
 
     /** Creates the rules over a store. */
     public Positions(final Store store) {
         this.store = store;
         holdings = store.holdings();
         funding = new FundingPayments(store);
+        orderMargins = new OrderMargins(store);
     }
 
     /** Books one side of a trade, and returns the holding. */
@@ -32,6 +34,7 @@ public final class Positions {
 
         final long size = holdings.size(holding);
         final long cost = holdings.cost(holding);
+        final long wallet = holdings.wallet(holding);
         final long lots = Sides.sign(side) * market.lots(trade.quantity());
         final long closed = (size ^ lots) < 0 ? Exact.clamp(size, Math.abs(lots)) : 0;
         final long released = closed == 0 ? 0 : exact.ceil(cost, Math.abs(closed), Math.abs(size));
@@ -42,11 +45,28 @@ public final class Positions {
         store.wallets().credit(Ids.CLEARING, account, market, holding, realised, Purpose.PROFIT);
         // The engine has charged the fee to the account's balance, which an isolated wallet must refund.
         store.wallets().addMargin(market, holding, -trade.fee(side));
+        store.gains().onProfit(account, market, realised);
+        if (trade.tag(side) == 0 && trade.account(Side.BUY) != trade.account(Side.SELL)
+            && (trade.kind() == TradeView.Kind.MATCH || trade.kind() == TradeView.Kind.AUCTION)) {
+            orderMargins.onClosed(market, holding, wallet, size, closed);
+            orderMargins.onOpened(market, holding, trade.price(), lots + closed);
+        }
         store.events().filled(market, holding, trade, side, realised);
         return holding;
     }
 
-    /** Releases a holding if it has neither position nor order, and returns a positive isolated wallet (MGN-5). */
+    /** Returns the isolated margin that a holding, which need not exist, no longer needs (MGN-9). */
+    public void releaseMargin(final int holding) {
+        orderMargins.release(holding);
+    }
+
+    /** Removes a holding without position, order or wallet. */
+    public void remove(final int holding) {
+        orderMargins.remove(holding);
+        holdings.remove(holding);
+    }
+
+    /** Releases a holding if it has neither position nor order, and returns a positive isolated wallet (MGN-9). */
     public void releaseIfUnused(final int holding) {
         if (!holdings.exists(holding) || holdings.size(holding) != 0) {
             return;
@@ -57,6 +77,7 @@ public final class Positions {
                 store.wallets().addMargin(market, holding, -holdings.wallet(holding));
                 store.events().marginMoved(market, holding);
             }
+            orderMargins.remove(holding);
             holdings.release(holding);
         }
     }

@@ -77,28 +77,34 @@ public final class TradeCheck {
         final long size = holdings.size(holding);
         final long lots = Sides.sign(side) * market.lots(trade.quantity());
         final boolean reduces = Sides.reduces(size, lots);
-        if (!reduces && Math.abs(size + lots) > market.maxLots() || wallets.isNearLimit(account, market)) {
+        if (!reduces && isTooLarge(market, holding, Math.abs(size + lots)) || wallets.isNearLimit(account, market)) {
             return isTaker ? Verdict.TAKER_OVER_LIMIT : Verdict.MAKER_OVER_LIMIT;
         }
         unit.load(account, market, holding);
         final long gain = market.value(market.mark() - trade.price(), lots);
         final long equity = Exact.sum(unit.equity(), gain - trade.fee(side));
-        if (reduces ? mayReduce(market, size, lots, equity) : mayEnlarge(market, holding, lots, equity)) {
+        if (reduces ? mayReduce(market, holding, lots, equity) : coversMargin(market, holding, lots, equity)) {
             return Verdict.TRADE;
         }
         return isTaker ? Verdict.TAKER_UNFUNDED : Verdict.MAKER_UNFUNDED;
     }
 
-    private boolean mayReduce(final Market market, final long size, final long lots, final long equity) {
-        final long maintenance = maintenanceAfter(market, size, lots);
-        return equity >= maintenance
-            || equity >= 0 && exact.isProductAtLeast(equity, unit.maintenance(), unit.equity(), maintenance);
+    private boolean isTooLarge(final Market market, final int holding, final long lots) {
+        return lots > market.maxLots() || market.hasSafeguards()
+            && holdings.leverage(holding) > Margins.maxLeverage(market, market.value(market.mark(), lots));
     }
 
-    private boolean mayEnlarge(final Market market, final int holding, final long lots, final long equity) {
+    /** A fill far from the mark moves money to the other side, so it can spend only what a withdrawal could. */
+    private boolean mayReduce(final Market market, final int holding, final long lots, final long equity) {
+        final long maintenance = maintenanceAfter(market, holdings.size(holding), lots);
+        return equity >= 0 && exact.isProductAtLeast(equity, unit.maintenance(), unit.equity(), maintenance)
+            || (market.hasSafeguards() ? coversMargin(market, holding, lots, equity) : equity >= maintenance);
+    }
+
+    private boolean coversMargin(final Market market, final int holding, final long lots, final long equity) {
         final long size = holdings.size(holding);
         final long leverage = holdings.leverage(holding);
-        // A position can drift into a tier in which it needs more maintenance margin than initial margin.
+        // Before version 8, a position can drift into a tier in which it needs more maintenance than initial margin.
         return equity >= maintenanceAfter(market, size, lots) && equity >= unit.positionMargin()
             - Margins.position(market, size, leverage) + Margins.position(market, size + lots, leverage);
     }

@@ -2,7 +2,6 @@ package io.everbook.perpetuals.margin;
 
 import io.everbook.api.extension.Table;
 import io.everbook.perpetuals.math.Exact;
-import io.everbook.perpetuals.state.Field;
 import io.everbook.perpetuals.state.Holdings;
 import io.everbook.perpetuals.state.Market;
 import io.everbook.perpetuals.state.Store;
@@ -150,8 +149,9 @@ public final class Unit {
     public long initialMargin() {
         long sum = 0;
         for (int holding = first; holding != Table.NONE; holding = holdings.next(holding)) {
-            final long exposure = Margins.exposure(holdings.market(holding), account, holdings.size(holding));
-            sum = Exact.sum(sum, Exact.ceilDiv(exposure, holdings.leverage(holding)));
+            final Market market = holdings.market(holding);
+            final long exposure = Margins.exposure(market, account, holdings.size(holding));
+            sum = Exact.sum(sum, Margins.initial(market, exposure, holdings.leverage(holding)));
         }
         return sum;
     }
@@ -176,15 +176,23 @@ public final class Unit {
         return Math.max(0, Math.min(Exact.sum(wallet, -owed), Exact.sum(equity(), -margin)));
     }
 
-    /** Returns whether all positions are in instruments that are active and not paused (LIQ-3). */
+    /** Computes what may leave the unit, less the gains that a deficit holds back (ADL-5). */
+    public long free() {
+        return Math.max(0, withdrawable() - ((int) key < 0 ? store.gains().held(account, -(int) key) : 0));
+    }
+
+    /** Returns whether a liquidation can close a position, or there is none. Before version 8, it needs all (LIQ-3). */
     public boolean mayBeLiquidated() {
+        boolean closes = false;
+        boolean waits = false;
         for (int holding = first; holding != Table.NONE; holding = holdings.next(holding)) {
-            final Market market = holdings.market(holding);
-            if (holdings.size(holding) != 0 && (!market.isActive() || market.is(Field.PAUSED))) {
-                return false;
+            if (holdings.size(holding) != 0) {
+                final boolean allows = holdings.market(holding).allowsLiquidation();
+                closes |= allows;
+                waits |= !allows;
             }
         }
-        return true;
+        return !waits || closes && Store.hasSafeguards(store.host());
     }
 
     /** Finds the highest unsafe mark of a long position or the lowest of a short one, or returns 0 (LIQ-1). */

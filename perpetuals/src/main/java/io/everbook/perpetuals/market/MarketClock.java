@@ -44,7 +44,7 @@ public final class MarketClock {
         sources.expire(market);
         market.set(Field.PRICED_UNTIL_MS, Math.min(market.get(Field.PRICED_UNTIL_MS), store.nowMs() - 1));
         pauses.begin(market);
-        store.assets().awaitSweep(market, market.positions() > 0);
+        store.awaitSweep(market, market.positions() > 0);
         afterChange(market);
     }
 

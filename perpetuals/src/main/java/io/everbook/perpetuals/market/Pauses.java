@@ -31,7 +31,7 @@ final class Pauses {
             end(market);
         }
         if (market.positions() == 0) {
-            store.assets().awaitSweep(market, false);
+            store.awaitSweep(market, false);
         }
     }
 

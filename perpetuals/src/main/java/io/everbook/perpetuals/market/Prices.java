@@ -15,7 +15,7 @@ import io.everbook.protocol.Side;
 
 import static io.everbook.perpetuals.math.Exact.MILLION;
 
-/** Computes the index, the mark and the premium (PRC-1 to PRC-5, FND-2). */
+/** Computes the index, the mark and the premium (PRC-1 to PRC-6, FND-2). */
 public final class Prices {
     private static final int MARK_GIVEN = 1;
     private static final int MARK_BASIS = 2;
@@ -27,12 +27,14 @@ public final class Prices {
     private final Int128 change = new Int128();
     private final Store store;
     private final Sources sources;
+    private final SpeedLimit speedLimit;
     private final MarketClock clock;
 
     /** Creates the rules over a store. */
     public Prices(final Store store) {
         this.store = store;
         sources = new Sources(store);
+        speedLimit = new SpeedLimit(store);
         clock = new MarketClock(store);
     }
 
@@ -50,21 +52,29 @@ public final class Prices {
             final long observedMs = Math.floorDiv(command.value(at + 3), Timer.NANOS_PER_MS);
             if (market != null && !market.hasEnded()
                 && sources.accept(market, (int) source, command.value(at + 1), command.value(at + 2), observedMs)) {
-                onObservation(market);
+                update(market);
             }
         }
         return Reason.NONE;
     }
 
-    private void onObservation(final Market market) {
+    /** Sets the index from the stored observations, if there is a quorum. */
+    public void update(final Market market) {
         final long untilMs = sources.quorumUntilMs(market);
-        if (untilMs >= store.nowMs()) {
-            clock.beforeChange(market);
+        if (untilMs < store.nowMs() || market.hasEnded()) {
+            return;
+        }
+        clock.beforeChange(market);
+        final long index = inRange(market, sources.medianIndex(market));
+        if (speedLimit.admits(market, index)) {
+            store.ranges().record(market, index);
             market.set(Field.PRICED_UNTIL_MS, untilMs);
             market.set(Field.WATCHES_GAP, true);
-            reprice(market, inRange(market, sources.medianIndex(market)));
-            clock.afterChange(market);
+            reprice(market, index);
+        } else {
+            market.set(Field.PRICED_UNTIL_MS, Math.min(market.get(Field.PRICED_UNTIL_MS), store.nowMs() - 1));
         }
+        clock.afterChange(market);
     }
 
     private void reprice(final Market market, final long index) {
@@ -73,7 +83,7 @@ public final class Prices {
         final long bid = readsBook ? impactPrice(market, Side.BUY) : 0;
         final long offer = readsBook ? impactPrice(market, Side.SELL) : 0;
         final long mark = inRange(market, switch ((int) market.get(Setting.MARK_MODE)) {
-            case MARK_GIVEN -> sources.medianMark(market, index);
+            case MARK_GIVEN -> givenMark(market, index);
             case MARK_BASIS -> index + smoothBasis(market, index, bid, offer);
             default -> index;
         });
@@ -87,6 +97,13 @@ public final class Prices {
         market.set(Field.INDEX_MS, store.nowMs());
         market.recordUse(0, Math.max(index, mark));
         store.host().setPrices(market.id(), mark, index);
+    }
+
+    private long givenMark(final Market market, final long index) {
+        return market.hasSafeguards()
+            ? index + Exact.clamp(sources.medianMark(market, market.get(Setting.QUORUM), index) - index,
+                exact.floor(index, market.get(Setting.MAX_BASIS), MILLION))
+            : sources.medianMark(market, 1, index);
     }
 
     /** Moves B towards the book's distance from the index, and returns the mark's distance. */

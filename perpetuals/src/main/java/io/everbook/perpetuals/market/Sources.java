@@ -55,9 +55,9 @@ final class Sources {
         return median(sortFresh(market, INDEX));
     }
 
-    long medianMark(final Market market, final long fallback) {
+    long medianMark(final Market market, final long quorum, final long fallback) {
         final int count = sortFresh(market, MARK);
-        return count == 0 ? fallback : median(count);
+        return count < quorum ? fallback : median(count);
     }
 
     /** Makes all stored prices stale. */

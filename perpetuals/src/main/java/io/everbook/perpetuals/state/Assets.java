@@ -3,6 +3,7 @@ package io.everbook.perpetuals.state;
 import io.everbook.api.extension.ExtensionHost;
 import io.everbook.api.extension.Table;
 import io.everbook.perpetuals.math.Int128;
+import io.everbook.perpetuals.wire.Ids;
 import io.everbook.protocol.Reason;
 
 /** What suspends withdrawals in each settlement asset (ADL-5). */
@@ -11,11 +12,15 @@ public final class Assets {
     private static final int DEFICIT_LOW = 1;
     private static final int AWAITED_SWEEPS = 2;
     private static final int OVERRIDDEN = 3;
+    /** A deficit is negligible if the fund is at least this many times as large. */
+    private static final long NEGLIGIBLE = 1_000;
 
     private final Int128 sum = new Int128();
+    private final ExtensionHost host;
     private final Table table;
 
     Assets(final ExtensionHost host) {
+        this.host = host;
         table = TableId.ASSETS.open(host, OVERRIDDEN + 1);
     }
 
@@ -39,8 +44,7 @@ public final class Assets {
         }
     }
 
-    /** Sets whether withdrawals wait for a sweep of an instrument. */
-    public void awaitSweep(final Market market, final boolean awaits) {
+    void awaitSweep(final Market market, final boolean awaits) {
         if (market.is(Field.AWAITS_SWEEP) != awaits) {
             market.set(Field.AWAITS_SWEEP, awaits);
             final int row = table.find(market.asset());
@@ -58,10 +62,20 @@ public final class Assets {
         return Reason.NONE;
     }
 
-    /** Returns whether no money may leave. */
+    /** Returns whether gains are held back. Before logic version 8, no money may leave at all. */
     public boolean isSuspended(final int asset) {
+        return table.get(table.find(asset), OVERRIDDEN) == 0 && shortfall(asset) > 0;
+    }
+
+    /** Returns the deficit unless it is negligible, or the largest value while it is unknown. */
+    long shortfall(final int asset) {
         final int row = table.find(asset);
-        return table.get(row, OVERRIDDEN) == 0 && (table.get(row, AWAITED_SWEEPS) > 0 || deficitAt(row).signum() > 0);
+        if (table.get(row, AWAITED_SWEEPS) > 0) {
+            return Long.MAX_VALUE;
+        }
+        final long deficit = deficitAt(row).toLong();
+        return deficit > 0 && Store.hasSafeguards(host) && deficit <= host.available(Ids.FUND, asset) / NEGLIGIBLE
+            ? 0 : deficit;
     }
 
     private Int128 deficitAt(final int row) {

@@ -170,6 +170,16 @@ public final class Market {
         return isPriced() && isMatching();
     }
 
+    /** Returns whether positions can be liquidated now (LIQ-3). */
+    public boolean allowsLiquidation() {
+        return isActive() && !is(Field.PAUSED);
+    }
+
+    /** Returns whether the second version of the rules is in force. */
+    public boolean hasSafeguards() {
+        return Store.hasSafeguards(host);
+    }
+
     /** Returns whether final settlement has begun, or the instrument has been removed. */
     public boolean hasEnded() {
         return is(Field.SETTLEMENT_PRICE) || listing.isRemoved();

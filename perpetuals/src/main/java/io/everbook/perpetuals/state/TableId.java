@@ -6,7 +6,8 @@ import io.everbook.api.extension.Table;
 /** All tables of the extension. The order is part of the snapshot format. */
 public enum TableId {
     DIRECTORY, MARKETS, SOURCES, HOLDINGS, CROSS_UNITS, SLOTS, ASSETS, WATCHED, WATCH_QUEUE, BUDGET, TURN, VISIT,
-    ATTEMPT, DELEVERAGING, RANKING_CLOCK, RANKINGS, RANKED;
+    ATTEMPT, DELEVERAGING, RANKING_CLOCK, RANKINGS, RANKED, INDEX_RANGES, SPEED_LIMITS, HELD_GAINS, SHORTFALLS,
+    ORDER_MARGINS;
 
     /** Opens the table. */
     public Table open(final ExtensionHost host, final int columns) {

@@ -7,12 +7,14 @@ import io.everbook.perpetuals.math.Exact;
 public enum Timer {
     /** An instrument's next funding time or change of status. */
     MARKET,
-    /** A holding that a bust may have left unused. */
+    /** A holding that a bust may have left unused, or that has margin to return. */
     RELEASE,
     /** The next step of an instrument's final settlement. */
     SETTLEMENT,
     /** The next step of sweeps and liquidations. */
-    SWEEP;
+    SWEEP,
+    /** The next attempt of an index that is held back. */
+    INDEX;
 
     /** The ratio of engine time to the time in formulas. */
     public static final long NANOS_PER_MS = 1_000_000;

@@ -29,6 +29,9 @@ public enum Setting {
     /** The number of values that the settings and the tiers occupy. */
     public static final int LENGTH = 56;
 
+    /** The fund limit that stands for the maintenance margin of the largest position. */
+    public static final long DERIVED_FUND_LIMIT = Long.MAX_VALUE - 1;
+
     private static final int FIRST_TIER = 24;
 
     private final String label;

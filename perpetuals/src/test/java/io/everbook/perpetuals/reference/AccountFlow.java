@@ -128,7 +128,7 @@ final class AccountFlow {
         driver.send(TRADER, PerpetualCommands.moveMargin(position.unit.account, position.market.id, amount), () -> {
             final boolean isUnused = position.unit == position.cross || position.isEmpty() && position.unit.wallet == 0;
             if (model.respond(amount > 0 ? "margin in" : "margin out", isUnused ? Reason.INVALID_COMBINATION
-                : debitFault(amount > 0 ? position.cross : position.unit, Math.abs(amount)))) {
+                : debitFault(amount > 0 ? position.cross : position.unit, Math.abs(amount), false))) {
                 model.settleFunding(position, "when margin moves");
                 model.moveMargin(position, amount);
             }
@@ -137,17 +137,25 @@ final class AccountFlow {
 
     /** Often the most that may leave the unit, or one more. */
     private long amount(final Unit unit) {
-        final long most = unit.withdrawable();
+        final long most = Math.max(0, unit.withdrawable() - driver.invariants.heldGain(unit));
         return Math.max(1, dice.of(most, most + 1, dice.between(1, most), dice.between(1, most / 8)));
     }
 
-    private static Reason debitFault(final Unit unit, final long amount) {
-        return amount <= unit.withdrawable() ? Reason.NONE : Reason.INSUFFICIENT_BALANCE;
+    private Reason debitFault(final Unit unit, final long amount, final boolean namesSuspension) {
+        if (amount > unit.withdrawable()) {
+            return Reason.INSUFFICIENT_BALANCE;
+        }
+        if (amount + driver.invariants.heldGain(unit) <= unit.withdrawable()) {
+            return Reason.NONE;
+        }
+        model.tally.add("ADL-5", "gain held");
+        return namesSuspension ? Reason.WITHDRAWALS_SUSPENDED : Reason.INSUFFICIENT_BALANCE;
     }
 
-    /** {@link Invariants} checks when the view reports a suspension. */
+    /** {@link Invariants} checks when the view reports a suspension, which stops all withdrawals before version 8. */
     private Reason suspensionOr(final Asset asset, final Reason otherwise) {
-        return driver.invariants.view().market(asset.markets.get(0).id).withdrawalsSuspended()
+        final Market market = asset.markets.get(0);
+        return !market.hasSafeguards && driver.invariants.view().market(market.id).withdrawalsSuspended()
             ? Reason.WITHDRAWALS_SUSPENDED : otherwise;
     }
 
@@ -164,7 +172,7 @@ final class AccountFlow {
         driver.send(isHeld ? TRADER : OPERATOR, command, () -> {
             if (model.respond("withdrawal", isHeld && isOverdrawn(unit) ? Reason.ACCOUNT_OVERDRAWN
                 : amount > unit.wallet ? Reason.INSUFFICIENT_BALANCE
-                : suspensionOr(unit.asset, debitFault(unit, amount)))) {
+                : suspensionOr(unit.asset, debitFault(unit, amount, true)))) {
                 unit.wallet -= amount;
                 if (isHeld) {
                     hold(unit, amount, new CancelWithdrawal().account(unit.account).requestId(id));
@@ -175,7 +183,8 @@ final class AccountFlow {
 
     private void transfer(final Unit from, final Unit to, final long amount) {
         driver.send(TRADER, transfer(from.asset, from.account, to.account, amount), () -> {
-            if (model.respond("transfer", isOverdrawn(from) ? Reason.ACCOUNT_OVERDRAWN : debitFault(from, amount))) {
+            if (model.respond(
+                "transfer", isOverdrawn(from) ? Reason.ACCOUNT_OVERDRAWN : debitFault(from, amount, true))) {
                 from.wallet -= amount;
                 to.wallet += amount;
             }
@@ -202,7 +211,7 @@ final class AccountFlow {
     private void buySpot(final Unit unit, final long price) {
         final long quantity = Math.max(1, amount(unit) / price);
         driver.send(TRADER, driver.exchange.order(unit.account, SPOT, quantity, price), () -> {
-            if (model.respond("spot", debitFault(unit, price * quantity))) {
+            if (model.respond("spot", debitFault(unit, price * quantity, false))) {
                 final long orderId = model.take(Event.Accepted.class).orderId();
                 unit.wallet -= price * quantity;
                 if (price == 1) {

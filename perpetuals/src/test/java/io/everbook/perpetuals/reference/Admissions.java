@@ -70,6 +70,7 @@ final class Admissions {
             final Event.Amended event = model.take(Event.Amended.class);
             model.remove(old);
             model.add(order);
+            order.position.orderMargin.isDue = true;
             if (!event.priorityKept()) {
                 matching.start(order);
             } else if (!order.isParked()) {
@@ -138,6 +139,9 @@ final class Admissions {
         if (admission.topUp() > 0) {
             model.moveMargin(order.position, admission.topUp());
             model.tally.add("MGN-5", "isolated wallet funded");
+        }
+        if (admission.needsMargin()) {
+            order.position.orderMargin.onOrder(valued, admission.topUp());
         }
         return admission.reason();
     }

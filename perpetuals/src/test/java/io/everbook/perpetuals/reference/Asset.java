@@ -21,4 +21,15 @@ final class Asset {
     Asset(final int id) {
         this.id = id;
     }
+
+    /** ADL-5: whether an outage certainly holds gains back. */
+    boolean isSuspendedByOutage() {
+        return markets.stream().anyMatch(market -> market.suspendsWithdrawals);
+    }
+
+    void forgetCertainGains() {
+        if (!isSuspendedByOutage()) {
+            crossUnits.values().forEach(unit -> unit.certainGain = 0);
+        }
+    }
 }

@@ -14,7 +14,7 @@ import java.util.function.Supplier;
 
 /** Applies commands to the engine and the model, and compares them after every record. */
 final class Driver {
-    final EngineFixture exchange = new EngineFixture(new Perpetuals());
+    final EngineFixture exchange;
     final Model model;
     final Follower follower;
     final Invariants invariants;
@@ -27,7 +27,8 @@ final class Driver {
     private long restartedAt;
 
     /** The trace may be null. */
-    Driver(final Model model, final Dice dice, final long scale, final List<String> trace) {
+    Driver(final Model model, final Dice dice, final long scale, final int logicVersion, final List<String> trace) {
+        exchange = new EngineFixture(new Perpetuals(), logicVersion);
         this.model = model;
         this.dice = dice;
         this.scale = scale;
@@ -87,7 +88,7 @@ final class Driver {
             events.forEach(event -> trace.add("    " + event));
         }
         model.isIdle = invariants.isIdle();
-        follower.follow(events, exchange.timeMs(), decision);
+        follower.follow(events, exchange.engine().timeNs(), decision);
         invariants.check();
         if (exchange.engine().sequence() == restartedAt + 100) {
             exchange.dropOriginal();

@@ -3,6 +3,7 @@ package io.everbook.perpetuals.reference;
 import static io.everbook.perpetuals.reference.Expect.equal;
 import static io.everbook.perpetuals.reference.Expect.require;
 
+import io.everbook.api.extension.Verdict;
 import io.everbook.perpetuals.PerpetualEvent;
 import io.everbook.perpetuals.Perpetuals;
 import io.everbook.perpetuals.fixture.Event;
@@ -18,6 +19,8 @@ final class Follower {
     private static final Set<EndReason> OTHER_ENDS = EnumSet.of(
         EndReason.REQUESTED, EndReason.MASS_CANCEL, EndReason.REPLACED, EndReason.AMENDED_BELOW_EXECUTED,
         EndReason.AUCTION_REMAINDER, EndReason.WRONG_STATE, EndReason.WOULD_NOT_REDUCE, EndReason.INSTRUMENT_REMOVED);
+    private static final Set<EndReason> AUCTION_ENDS =
+        EnumSet.of(EndReason.INSUFFICIENT_BALANCE, EndReason.POSITION_LIMIT, EndReason.OUTSIDE_BAND);
 
     final Trades trades;
     final MarketChanges changes;
@@ -27,6 +30,8 @@ final class Follower {
     private final Liquidations liquidations;
     /** The positions that a joining stop or a funding step may have changed after the check of MGN-8. */
     private final Set<Position> changedLate = new HashSet<>();
+    /** The position whose orders the check of MGN-8 is cancelling. */
+    private Position unfunded;
     private int swept;
 
     Follower(final Model model) {
@@ -39,7 +44,8 @@ final class Follower {
     }
 
     /** The decision runs where the due work ends and the command's own events begin. */
-    void follow(final List<Event> events, final long nowMs, final Runnable decision) {
+    void follow(final List<Event> events, final long nowNs, final Runnable decision) {
+        final long nowMs = nowNs / Exact.MILLION;
         for (final Event event : events) {
             if (!(event instanceof Event.Displayed)) {
                 model.events.add(event instanceof Event.Published published ? published.decode() : event);
@@ -50,7 +56,11 @@ final class Follower {
         swept = 0;
         model.hasAddedMargin = false;
         changedLate.clear();
-        model.markets.forEach(market -> changes.advance(market, nowMs));
+        for (final Market market : model.markets) {
+            market.nowNs = nowNs;
+            market.isUncrossing &= market.isFrozen;
+            changes.advance(market, nowMs);
+        }
         while (model.peek() != null && !beginsCommand(model.peek())) {
             dispatch(model.peek());
         }
@@ -61,6 +71,7 @@ final class Follower {
         require(swept <= 256, "F7 funding payments", swept);
         model.tally.add("F7", swept > 200 ? "many payments" : "few payments");
         model.deadlines.check(nowMs, false);
+        model.markets.forEach(market -> market.positions.values().forEach(any -> any.orderMargin.isDue = false));
         decision.run();
         while (model.peek() != null) {
             dispatch(model.peek());
@@ -127,9 +138,11 @@ final class Follower {
             liquidations.onPayment(settled);
         } else if (event instanceof PerpetualEvent.PositionChanged changed) {
             final Position position = market.positions.get(changed.account());
-            require(position.isEmpty() && position.unit.wallet > 0, "MGN-5 a wallet was returned", position.unit);
-            model.moveMargin(position, -position.unit.wallet);
-            model.tally.add("MGN-5", "isolated wallet returned");
+            final long returned = position.isEmpty() ? position.unit.wallet : position.orderMargin.releasable();
+            require(returned > 0, "MGN-9 margin was returned", position.unit);
+            model.hasAddedMargin |= !position.isEmpty();
+            model.moveMargin(position, -returned);
+            model.tally.add("MGN-9", position.isEmpty() ? "wallet" : position.orders.isEmpty() ? "margin" : "part");
         } else {
             model.expect("FIN-1", new PerpetualEvent.FinallySettled(market.id, market.mark));
             equal("FIN-1 open interest", 0, market.openInterest());
@@ -141,6 +154,8 @@ final class Follower {
         final Position position = order.position;
         if (reason == EndReason.LIQUIDATION) {
             liquidations.onCancelled(order);
+        } else if (position.market.hasSafeguards && AUCTION_ENDS.contains(reason)) {
+            onRefused(order, reason);
         } else if (reason == EndReason.INSUFFICIENT_BALANCE) {
             require(!position.market.isMatching() && !mayJoinUncross(position), "MGN-8 a funded order ended", order);
             while (model.peek() != null && position.orders.stream().anyMatch(any -> !any.isReduceOnly)) {
@@ -156,6 +171,21 @@ final class Follower {
         }
     }
 
+    /** The model does not search for the auction's price, so it only checks that the order could have traded. */
+    private void onRefused(final Order order, final EndReason reason) {
+        final Market market = order.position.market;
+        final boolean isUnfunded =
+            !order.isReduceOnly && (order.position == unfunded || !mayJoinUncross(order.position));
+        unfunded = isUnfunded ? order.position : null;
+        require(!market.isMatching() || market.isUncrossing, "MGN-8 an order ended outside an auction", order);
+        require(isUnfunded || reason == EndReason.OUTSIDE_BAND || model.orders.values().stream().anyMatch(other ->
+            other.position.market == market && other.sign != order.sign && !other.isParked()
+                && (order.isMarket || other.isMarket || order.sign * (order.price - other.price) >= 0)),
+            "MGN-8 an order ended that could not trade", order);
+        model.tally.add("MGN-8", isUnfunded ? "cancelled" : "refused");
+        model.end("uncross", order, reason);
+    }
+
     private static boolean mayJoinUncross(final Position position) {
         return position.unit.equity() >= position.unit.initialMargin()
             && Math.max(position.reach(1), position.reach(-1)) <= position.market.contract.capacity();
@@ -169,6 +199,8 @@ final class Follower {
                 || changedLate.contains(position), "MGN-8 an unfunded order stayed", position.unit);
         }
         market.bands = market.bands.withoutTrades();
+        market.isUncrossing = true;
+        unfunded = null;
     }
 
     private void onAuctionTrade(final Event.Executed buy) {
@@ -176,7 +208,11 @@ final class Follower {
             model.events.stream().skip(1).filter(Event.Executed.class::isInstance).findFirst().orElseThrow();
         final Order bid = model.orders.get(buy.orderId());
         final Market market = bid.position.market;
-        trades.book(bid, model.orders.get(sell.orderId()), Liquidity.AUCTION, buy.price(), market.lots(buy.quantity()));
+        final Order offer = model.orders.get(sell.orderId());
+        final long lots = market.lots(buy.quantity());
+        require(!market.hasSafeguards || MarginRules.judge(bid, offer, lots, buy.price(), false) == Verdict.TRADE,
+            "MGN-8 a trade that fails MGN-7", bid);
+        trades.book(bid, offer, Liquidity.AUCTION, buy.price(), lots);
         market.bands = market.bands.withTrade(buy.price(), market.nowMs);
     }
 

@@ -6,6 +6,7 @@ import static io.everbook.perpetuals.reference.Expect.require;
 
 import io.everbook.api.Balances;
 import io.everbook.engine.MatchingEngine;
+import io.everbook.perpetuals.FundStatus;
 import io.everbook.perpetuals.MarginMode;
 import io.everbook.perpetuals.MarketStatus;
 import io.everbook.perpetuals.PerpetualEvent;
@@ -61,6 +62,31 @@ final class Invariants {
             asset.solventSinceMs = mayBeSuspended ? Long.MAX_VALUE : Math.min(asset.solventSinceMs, exchange.timeMs());
             asset.hadDeficit = false;
             checkMoney(asset);
+            forgetGains(asset);
+        }
+    }
+
+    /** The model knows when a deficit exists, but not when a visit finds it, so it only bounds the held gain. */
+    long heldGain(final Unit unit) {
+        if (unit != unit.asset.crossUnits.get(unit.account)) {
+            return 0;
+        }
+        final long held = view().heldGain(unit.account, unit.asset.id);
+        if (held > 0 || unit.certainGain > 0) {
+            final MarketStatus found = view().market(unit.asset.markets.get(0).id);
+            final boolean isUnknown = unit.asset.markets.stream().anyMatch(market -> market.awaitsSweep);
+            require(held <= unit.possibleGain && (isUnknown || held <= found.negativeEquity())
+                && (found.withdrawalsSuspended() || held == 0), "ADL-5 too much is held", held);
+            require(held >= unit.certainGain || unit.asset.isOverridden || !unit.asset.isSuspendedByOutage(),
+                "ADL-5 too little is held", held);
+        }
+        return held;
+    }
+
+    private void forgetGains(final Asset asset) {
+        asset.forgetCertainGains();
+        if (asset.solventSinceMs <= exchange.timeMs() - 1_000 && isIdle()) {
+            asset.crossUnits.values().forEach(unit -> unit.possibleGain = 0);
         }
     }
 
@@ -76,7 +102,7 @@ final class Invariants {
             position.mode(), isIsolated ? unit.wallet : 0, found.liquidationPrice()), found);
         equal("unit", new UnitStatus(unit.account, unit.asset.id, isIsolated ? market.id : 0, unit.wallet,
             unit.sum(Position::unrealised), unit.sum(Position::owed), unit.equity(), unit.initialMargin(),
-            unit.sum(Position::positionMargin), unit.maintenance(), unit.withdrawable()),
+            unit.sum(Position::positionMargin), unit.maintenance(), Math.max(0, unit.withdrawable() - heldGain(unit))),
             view().unit(unit.account, market.id));
         if (position.size != 0) {
             final long price = found.liquidationPrice();
@@ -101,6 +127,8 @@ final class Invariants {
         equal("market", market.update(), new PerpetualEvent.MarketUpdated(market.id, found.index(), found.mark(),
             found.priced(), found.paused(), found.runningRate(), found.lastRate(), found.nextFundingMs(),
             found.openInterest(), found.fund()));
+        equal("LIQ-5", new FundStatus(market.fundPaid(), market.fundLimit(), market.fundCapacity()),
+            view().fund(market.id));
         equal("FND-3 index", market.funding.index, found.fundingIndex());
         equal("FND-4 pool", market.funding.pool, found.pool());
         // The clock can be ahead of the last record. The view then holds only until work is due, which needs a record.
@@ -109,7 +137,9 @@ final class Invariants {
         if (asset.isOverridden || isIdle() && viewMs - 1_000 >= asset.solventSinceMs) {
             require(!found.withdrawalsSuspended(), "ADL-5 suspended without cause", found);
         } else if (market.suspendsWithdrawals || isIdle() && model.deadlines.hasDeficit(asset)) {
-            require(found.withdrawalsSuspended(), "ADL-5 not suspended", found);
+            final boolean isNegligible = market.hasSafeguards && !market.suspendsWithdrawals
+                && found.negativeEquity() > 0 && found.negativeEquity() <= asset.fund / 1_000;
+            require(found.withdrawalsSuspended() || isNegligible, "ADL-5 not suspended", found);
         } else if (found.withdrawalsSuspended() && isIdle() && exchange.timeMs() - 1_000 >= asset.solventSinceMs) {
             model.tally.add("ADL-5", "suspended until an overdue visit");
         }
@@ -125,8 +155,10 @@ final class Invariants {
                 equal("FND-5 unsettled funding", 0, position.owed());
                 position.checkpoint = market.funding.index;
                 require(position.unit == position.cross || !position.isEmpty() || position.unit.wallet <= 0,
-                    "MGN-5 a wallet was not returned", position);
+                    "MGN-9 a wallet was not returned", position);
             }
+            position.orderMargin.amount = position.isEmpty() && position.unit.wallet <= 0
+                ? 0 : position.orderMargin.amount;
         }
         equal("F1", 0, sum);
         if (isIdle) {

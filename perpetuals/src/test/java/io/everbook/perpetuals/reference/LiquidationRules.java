@@ -6,6 +6,7 @@ import static io.everbook.perpetuals.reference.Exact.ceil;
 import static io.everbook.perpetuals.reference.Exact.floor;
 import static io.everbook.perpetuals.reference.Exact.product;
 
+import io.everbook.perpetuals.MarkMode;
 import io.everbook.perpetuals.PerpetualSettings;
 import java.util.Comparator;
 import java.util.List;
@@ -27,7 +28,10 @@ final class LiquidationRules {
     static long limit(final Position position) {
         final Market market = position.market;
         final long tick = market.contract.tick();
-        final long distance = floor(product(market.mark, market.settings.slippage()), MILLION);
+        final Unit unit = position.unit;
+        final long missing = unit.maintenance() - (market.hasSafeguards ? Math.max(0, unit.equity()) : 0);
+        final long most = floor(product(market.mark, market.settings.slippage()), MILLION);
+        final long distance = floor(product(most, missing), unit.maintenance());
         final long ticks =
             position.size > 0 ? ceil(big(market.mark - distance), tick) : (market.mark + distance) / tick;
         return Math.min(Math.max(ticks, Long.signum(position.size)) * tick, market.contract.maxPrice());
@@ -41,11 +45,26 @@ final class LiquidationRules {
         return Math.min(surplus, ceil(product(market.value(price, lots), market.settings.penalty()), MILLION));
     }
 
+    /** ADL-1: the part of the unit's deficit that belongs to a position. */
+    static long deficit(final Position position) {
+        return Math.max(0, -share(position, Math.abs(position.size)));
+    }
+
+    /** ADL-1, for the deficit that the fund has left. */
+    static long bankruptcyPrice(final Position position, final long deficit) {
+        final Market market = position.market;
+        final long distance = ceil(big(deficit), market.value(1, Math.abs(position.size)));
+        return Math.max(1, market.mark + Long.signum(position.size) * Math.min(distance, maxDistance(position)));
+    }
+
     /** ADL-1. */
-    static long bankruptcyPrice(final Position position) {
-        final long lots = Math.abs(position.size);
-        final long distance = ceil(big(Math.max(0, -share(position, lots))), position.market.value(1, lots));
-        return Math.max(1, position.market.mark + Long.signum(position.size) * distance);
+    static long maxDistance(final Position position) {
+        final Market market = position.market;
+        final PerpetualSettings settings = market.settings;
+        final long rate = ceil(product(settings.cap(), settings.intervalMs()), settings.ratePeriodMs())
+            + (settings.markMode() == MarkMode.INDEX ? 0 : 2 * settings.maxBasis());
+        return !market.hasSafeguards ? Long.MAX_VALUE
+            : market.history.against(position.size) + ceil(product(market.history.high(), rate), MILLION);
     }
 
     /** ADL-2. */
@@ -71,6 +90,18 @@ final class LiquidationRules {
 
     private static long share(final Position position, final long lots) {
         final long fall = position.maintenance() - position.market.maintenance(Math.abs(position.size) - lots);
-        return floor(product(position.unit.equity(), fall), position.unit.maintenance());
+        final Unit unit = position.unit;
+        if (unit.equity() >= 0 || !position.market.hasSafeguards) {
+            return floor(product(unit.equity(), fall), unit.maintenance());
+        }
+        final long losses = unit.sum(LiquidationRules::indexLoss);
+        final long unexplained = -unit.equity() - losses;
+        final long deficit = unexplained < 0 ? floor(product(-unit.equity(), indexLoss(position)), losses)
+            : indexLoss(position) + floor(product(unexplained, position.maintenance()), unit.maintenance());
+        return -ceil(product(deficit, fall), position.maintenance());
+    }
+
+    private static long indexLoss(final Position position) {
+        return position.market.value(position.market.history.against(position.size), Math.abs(position.size));
     }
 }

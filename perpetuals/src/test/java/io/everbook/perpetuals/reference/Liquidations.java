@@ -43,6 +43,9 @@ final class Liquidations {
         equal("LIQ-3", new PerpetualEvent.LiquidationStarted(
             unit.account, largest.id, unit.equity(), unit.maintenance(), largest.mark), event);
         model.deadlines.renew(unit);
+        if (unit.holds(market -> !market.allowsLiquidation())) {
+            model.tally.add("LIQ-3", "another position waits");
+        }
     }
 
     void onCancelled(final Order order) {
@@ -72,7 +75,18 @@ final class Liquidations {
         require(debtor.equity() < 0 && position.market.fundCapacity() > 0, "LIQ-5 payment", event);
         if (debtor.isFlat()) {
             finish();
-            cover("ADL-4", debtor, position.market);
+            cover("ADL-4", debtor, position.market, -debtor.equity());
+        } else if (position.market.hasSafeguards) {
+            equal("ADL-1 unit", unit, debtor);
+            if (!isDeleveraging) {
+                beginDeleveraging();
+            }
+            if (!isInterrupted && isRankingExact()) {
+                nextCounterparty();
+            } else {
+                close(position);
+            }
+            require(model.peek() != event, "ADL-1 a payment without cause", event);
         } else {
             equal("ADL-1 unit", unit, debtor);
             require(isInterrupted || !isDeleveraging, "ADL-1 a second payment", event);
@@ -94,8 +108,7 @@ final class Liquidations {
             equal("ADL-2", nextCounterparty(), other);
             model.tally.add("ADL-2", LiquidationRules.counterparties(own).size() > 1 ? "ranked" : "alone");
         } else if (own != closing || buy.price() != price) {
-            closing = own;
-            price = LiquidationRules.bankruptcyPrice(own);
+            close(own);
         }
         require(other.unit.equity() > 0, "ADL-2 equity", other.unit);
         final long lots = Math.min(Math.abs(own.size), LiquidationRules.capacity(other, price));
@@ -168,15 +181,31 @@ final class Liquidations {
         require(unit.equity() < 0 && (isInterrupted || nextOnBook() == null), "LIQ-3 deleveraged too early", unit);
         isDeleveraging = true;
         tried.clear();
-        cover("ADL-1", unit, unit.largestFirst().get(0).market);
+        final Market largest = unit.largestFirst().get(0).market;
+        if (!largest.hasSafeguards) {
+            cover("ADL-1", unit, largest, -unit.equity());
+        }
     }
 
-    private void cover(final String rule, final Unit debtor, final Market market) {
-        final long amount = Math.min(-debtor.equity(), market.fundCapacity());
-        if (amount < Math.min(-debtor.equity(), market.asset.fund)) {
-            model.tally.add(rule, "fundLimit reached");
+    /** From logic version 8, the fund pays for each position when its turn comes. */
+    private void close(final Position position) {
+        final long deficit = LiquidationRules.deficit(position);
+        final long paid = position.market.hasSafeguards ? cover("ADL-1", unit, position.market, deficit) : 0;
+        closing = position;
+        price = LiquidationRules.bankruptcyPrice(position, deficit - paid);
+        if ((deficit - paid) / position.market.value(1, Math.abs(position.size))
+            > LiquidationRules.maxDistance(position)) {
+            model.tally.add("ADL-1", "distance limited");
+        }
+    }
+
+    private long cover(final String rule, final Unit debtor, final Market market, final long deficit) {
+        final long amount = Math.min(deficit, market.fundCapacity());
+        if (amount < Math.min(deficit, market.asset.fund)) {
+            model.tally.add(rule, market.history.bound() < market.fundLimit() ? "index bound" : "fundLimit reached");
         }
         model.payFund(rule, debtor, market, -amount, 0);
+        return amount;
     }
 
     /** Moves on to the next position when nobody can take more of the current one. */
@@ -194,7 +223,7 @@ final class Liquidations {
                 return null;
             }
             tried.add(closing);
-            price = LiquidationRules.bankruptcyPrice(closing);
+            close(closing);
         }
     }
 

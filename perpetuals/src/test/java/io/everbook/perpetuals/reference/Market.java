@@ -17,13 +17,14 @@ import java.util.TreeSet;
 
 /** The state of one perpetual. */
 final class Market {
-    private static final long HOUR_MS = 3_600_000;
+    static final long HOUR_MS = 3_600_000;
 
     final int id;
     final Asset asset;
     final Contract contract;
     final Map<Integer, Position> positions = new LinkedHashMap<>();
     final Prices prices = new Prices(this);
+    final IndexHistory history = new IndexHistory(this);
     final Funding funding = new Funding();
     PerpetualSettings settings;
     InstrumentState state = InstrumentState.CONTINUOUS;
@@ -34,6 +35,7 @@ final class Market {
     int makerRate;
     int takerRate;
     long nowMs;
+    long nowNs;
     long index;
     long mark;
     long premium;
@@ -41,9 +43,12 @@ final class Market {
     long activeSinceMs;
     long lastTradeId;
     long arrivals;
+    /** Whether logic version 8 is in force. */
+    boolean hasSafeguards;
     boolean isPaused;
     boolean hasPausedForGap;
     boolean isFrozen;
+    boolean isUncrossing;
     boolean isSettling;
     boolean isSettled;
     /** ADL-5: whether an outage may still suspend withdrawals, and whether it must. */
@@ -53,6 +58,9 @@ final class Market {
     private final TreeSet<Order> offers = new TreeSet<>(Order.PRIORITY);
     private final Map<Long, Long> fundPaidByHour = new HashMap<>();
     private long accruedMs;
+    /** AUC-6: the auctions that the breaker has started in a row, and when that row ends. */
+    private int auctionsInARow;
+    private long rowEndNs;
 
     Market(final int id, final Asset asset, final Contract contract) {
         this.id = id;
@@ -86,12 +94,30 @@ final class Market {
         return isPriced() && isContinuous() && !isSettling;
     }
 
+    /** LIQ-3. */
+    boolean allowsLiquidation() {
+        return isActive() && !isPaused;
+    }
+
     boolean isContinuous() {
         return state == InstrumentState.CONTINUOUS || state == InstrumentState.LIMIT_ONLY;
     }
 
     boolean isMatching() {
         return isContinuous() || state == InstrumentState.POST_ONLY;
+    }
+
+    void onTransition(final boolean isBreaker) {
+        rowEndNs = rowEndNs == Long.MAX_VALUE ? nowNs + 1_000 * MILLION : rowEndNs;
+        if (isBreaker && hasSafeguards) {
+            auctionsInARow = nowNs < rowEndNs ? auctionsInARow + 1 : 1;
+            rowEndNs = Long.MAX_VALUE;
+        }
+    }
+
+    /** BRK-1 and AUC-6. */
+    boolean trips(final Bands range, final long price) {
+        return range.trips(price, nowMs) && (auctionsInARow < 3 || nowNs >= rowEndNs);
     }
 
     /** FND-2, up to now or to the funding time. */
@@ -103,7 +129,11 @@ final class Market {
 
     /** MGN-3. */
     long maintenance(final long lots) {
-        final long value = value(mark, Math.abs(lots));
+        return maintenance(mark, lots);
+    }
+
+    private long maintenance(final long price, final long lots) {
+        final long value = value(price, Math.abs(lots));
         final List<Tier> tiers = settings.tiers();
         BigInteger sum = BigInteger.ZERO;
         for (int i = 0; i < tiers.size() && tiers.get(i).floor() < value; i++) {
@@ -130,8 +160,17 @@ final class Market {
     }
 
     long fundCapacity() {
-        final long paid = fundPaidByHour.getOrDefault(nowMs / HOUR_MS, 0L);
-        return Math.max(0, Math.min(asset.fund, settings.fundLimit() - paid));
+        return Math.max(0, Math.min(asset.fund, Math.min(fundLimit(), history.bound()) - fundPaid()));
+    }
+
+    /** LIQ-5. */
+    long fundLimit() {
+        return settings.fundLimit() != PerpetualSettings.DERIVED_FUND_LIMIT ? settings.fundLimit()
+            : hasSafeguards ? maintenance(history.open(), lots(settings.maxPosition())) : Long.MAX_VALUE;
+    }
+
+    long fundPaid() {
+        return fundPaidByHour.getOrDefault(nowMs / HOUR_MS, 0L);
     }
 
     void addToFund(final long amount) {

@@ -45,6 +45,7 @@ final class MarketChanges {
         market.accrue();
         market.prices.expireAll();
         market.pricedUntilMs = Math.min(market.pricedUntilMs, market.nowMs - 1);
+        market.asset.forgetCertainGains();
         market.awaitsSweep = true;
         market.suspendsWithdrawals = true;
         pause(market, "after an outage");
@@ -79,8 +80,10 @@ final class MarketChanges {
             } else if (market.prices.quorumEndMs() < market.nowMs) {
                 model.tally.add("price", "without a quorum");
             } else {
-                reprice(market);
-                repriced.add(market);
+                if (reprice(market)) {
+                    repriced.add(market);
+                }
+                model.expect("PRC-4", market.published);
             }
         }
         return repriced;
@@ -90,6 +93,7 @@ final class MarketChanges {
         final boolean isStopped = EnumSet.of(
             InstrumentState.HALTED, InstrumentState.CANCEL_ONLY, InstrumentState.CLOSED).contains(market.state);
         if (model.respond("final settlement", isStopped && !market.isSettling ? Reason.NONE : Reason.WRONG_STATE)) {
+            market.history.add(price);
             market.isSettling = true;
             market.awaitsSweep = true;
             market.mark = price;
@@ -110,6 +114,9 @@ final class MarketChanges {
         final Market market = model.market(event.instrument());
         market.accrue();
         market.state = event.state();
+        if (event.reason() != StateReason.BAND) {
+            market.onTransition(event.reason() == StateReason.CIRCUIT_BREAKER);
+        }
         advance(market, market.nowMs);
         require(event.reason() != StateReason.REOPENING || market.isPriced() || !market.isContinuous(),
             "PAU-1 a plan has opened an unpriced instrument", market);
@@ -138,6 +145,11 @@ final class MarketChanges {
 
     void onUpdate(final PerpetualEvent.MarketUpdated event) {
         final Market market = model.market(event.instrument());
+        if (market.history.heldSinceMs != 0 && event.priced() && !market.isSettling) {
+            require(market.prices.quorumEndMs() >= market.nowMs && reprice(market), "PRC-6 an early index", event);
+            equal("PRC-6", market.published, event);
+            model.tally.add("PRC-6", "caught up by the timer");
+        }
         market.published = event;
         if (event.fund() != market.asset.fund) {
             market.positions.values().forEach(position -> equal("FND-5 unsettled funding", 0, position.owed()));
@@ -149,19 +161,26 @@ final class MarketChanges {
         }
     }
 
-    private void reprice(final Market market) {
+    /** Returns false if the index is held back. */
+    private boolean reprice(final Market market) {
         final long before = market.mark;
         market.accrue();
+        if (!market.history.offer(market.prices.medianIndex())) {
+            market.pricedUntilMs = Math.min(market.pricedUntilMs, market.nowMs - 1);
+            market.published = market.update();
+            model.tally.add("PRC-6", "held back");
+            return false;
+        }
         market.pricedUntilMs = market.prices.quorumEndMs();
         market.hasPausedForGap = false;
         market.prices.computeIndex();
         market.published = market.update();
-        model.expect("PRC-4", market.published);
         if (market.mark != before) {
             model.deadlines.onSweepRequest(market);
         }
         model.tally.add("mark", market.mark == market.index ? MarkMode.INDEX : market.settings.markMode());
         model.tally.add("premium", market.premium == 0 ? "zero" : market.settings.premiumMode());
+        return true;
     }
 
     private void pause(final Market market, final String cause) {

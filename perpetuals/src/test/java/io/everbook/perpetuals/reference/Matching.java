@@ -72,7 +72,7 @@ final class Matching {
             final Verdict verdict = isChecked ? MarginRules.judge(taker, maker, lots) : Verdict.TRADE;
             if (verdict.cancelsMaker()) {
                 book.remove(maker);
-            } else if (verdict != Verdict.TRADE || bands.trips(maker.price, market.nowMs)) {
+            } else if (verdict != Verdict.TRADE || market.trips(bands, maker.price)) {
                 break;
             } else {
                 for (final Order side : List.of(taker, maker)) {
@@ -109,7 +109,7 @@ final class Matching {
                 if (!verdict.cancelsMaker()) {
                     return;
                 }
-            } else if (market.bands.trips(maker.price, market.nowMs)) {
+            } else if (market.trips(market.bands, maker.price)) {
                 changes.expectBreaker(market);
             } else {
                 trade(taker, maker, lots);

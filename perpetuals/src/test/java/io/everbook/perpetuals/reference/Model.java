@@ -95,6 +95,7 @@ final class Model {
     void end(final String rule, final Order order, final EndReason reason) {
         expect(rule, new Event.Ended(order.id, reason));
         tally.add(rule, reason);
+        order.position.orderMargin.isDue = true;
         remove(order);
     }
 
@@ -102,6 +103,7 @@ final class Model {
     void moveMargin(final Position position, final long amount) {
         if (amount != 0) {
             hasAddedMargin |= amount > 0;
+            position.orderMargin.amount = Math.max(0, position.orderMargin.amount + Math.min(0, amount));
             position.cross.wallet -= amount;
             position.unit.wallet += amount;
             expect("MGN-5 margin", position.changed(PositionCause.MARGIN, 0, 0, 0, 0, 0));

@@ -6,6 +6,7 @@ import io.everbook.api.BustTrade;
 import io.everbook.api.ChangeInstrumentRules;
 import io.everbook.api.ChangeInstrumentState;
 import io.everbook.api.ChangeInstrumentTerms;
+import io.everbook.api.ChangeLogicVersion;
 import io.everbook.api.Command;
 import io.everbook.api.DefineInstrument;
 import io.everbook.api.RemoveInstrument;
@@ -13,6 +14,7 @@ import io.everbook.api.Reopen;
 import io.everbook.api.SetFees;
 import io.everbook.api.SetOrderLimits;
 import io.everbook.api.SteerReopening;
+import io.everbook.engine.MatchingEngine;
 import io.everbook.perpetuals.MarkMode;
 import io.everbook.perpetuals.PerpetualCommands;
 import io.everbook.perpetuals.PerpetualSettings;
@@ -56,6 +58,7 @@ final class OperatorFlow {
         driver.exchange.accept(OPERATOR, new SetOrderLimits().instrument(id).maxIcebergParts(1_000));
         market.bands = new Bands(0, 0, 0, 0, 0, 0);
         driver.exchange.accept(OPERATOR, rules(market, market.bands));
+        market.hasSafeguards = driver.exchange.engine().logicVersion() >= 8;
         model.markets.add(market);
         asset.markets.add(market);
         for (int account = 1; account <= model.accounts; account++) {
@@ -95,6 +98,13 @@ final class OperatorFlow {
             }
             default -> correct(market, dice.oneIn(2) ? 0 : price);
         }
+    }
+
+    void raiseVersion() {
+        send(new ChangeLogicVersion().logicVersion(MatchingEngine.LOGIC_VERSION), () -> {
+            model.respond("raise", Reason.NONE);
+            model.markets.forEach(market -> market.hasSafeguards = true);
+        });
     }
 
     /** Takes one step towards continuous trading. */
@@ -179,7 +189,8 @@ final class OperatorFlow {
             .damper(dice.of(0, 500, 500, MILLION)).cap(dice.of(0, 750, 7_500, 320_000))
             .slippage(dice.of(0, 10_000, 50_000, 50_000, MILLION)).penalty(dice.of(0, 15_000, 15_000, MILLION))
             .sliceAbove(dice.of(0, scale)).slice(dice.of(0, 0, 200_000, MILLION))
-            .fundLimit(dice.of(none, none, 0, scale / 10, scale)).graceMs(dice.of(0, 1_000, 5_000)).build();
+            .fundLimit(dice.of(none, PerpetualSettings.DERIVED_FUND_LIMIT, 0, scale / 10, scale))
+            .graceMs(dice.of(0, 1_000, 5_000)).build();
     }
 
     private void send(final Command<?> command, final Runnable decision, final Object... terms) {

@@ -86,6 +86,11 @@ final class Order implements Cloneable {
         return tag != 0 ? 0 : isMaker ? makerRate : takerRate;
     }
 
+    /** FEE-1: a maker gets no rebate from a liquidation. */
+    boolean allowsRebate() {
+        return true;
+    }
+
     /** FEE-1. */
     long fee(final boolean isMaker, final long value) {
         final long before = isMaker ? made : taken;

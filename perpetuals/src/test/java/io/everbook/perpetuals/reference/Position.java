@@ -17,6 +17,7 @@ final class Position {
     final Market market;
     final Unit cross;
     final List<Order> orders = new ArrayList<>();
+    final OrderMargin orderMargin = new OrderMargin(this);
     Unit unit;
     long size;
     long cost;
@@ -120,24 +121,36 @@ final class Position {
 
     /** MGN-4. */
     long exposure() {
-        long bids = 0;
-        long offers = 0;
+        return Math.max(exposure(1), exposure(-1));
+    }
+
+    long exposure(final int sign) {
+        final long least = market.hasSafeguards && sign < 0 ? orderValueAtMark(sign) : 0;
+        return Math.abs(value() + sign * Math.max(least, orderValue(sign)));
+    }
+
+    long orderValue(final int sign) {
+        long sum = 0;
         for (final Order order : orders) {
-            if (order.counts() && order.sign > 0) {
-                bids += order.value();
-            } else if (order.counts()) {
-                offers += order.value();
-            }
+            sum += order.counts() && order.sign == sign ? order.value() : 0;
         }
-        return Math.max(Math.abs(value() + bids), Math.abs(value() - offers));
+        return sum;
+    }
+
+    long orderValueAtMark(final int sign) {
+        return market.value(market.mark, reach(sign) - sign * size);
     }
 
     long initialMargin() {
-        return ceil(big(exposure()), leverage);
+        return margin(exposure());
     }
 
     long positionMargin() {
-        return ceil(big(Math.abs(value())), leverage);
+        return margin(Math.abs(value()));
+    }
+
+    long margin(final long exposure) {
+        return ceil(big(exposure), market.hasSafeguards ? Math.min(leverage, market.maxLeverage(exposure)) : leverage);
     }
 
     @Override

@@ -53,15 +53,20 @@ final class Prices {
         return spare < 0 ? 0 : times[spare] + market.settings.maxAgeMs();
     }
 
+    long medianIndex() {
+        return median(Observation::index, 1, 0);
+    }
+
     void computeIndex() {
-        final long index = median(Observation::index, 0);
+        final long index = medianIndex();
         final long bid = impact(1);
         final long offer = impact(-1);
         lastIndexMs = market.index == 0 ? market.nowMs : lastIndexMs;
         market.index = index;
         final long mark = switch (market.settings.markMode()) {
             case INDEX -> index;
-            case GIVEN -> median(Observation::mark, index);
+            case GIVEN -> !market.hasSafeguards ? median(Observation::mark, 1, index) : index + clamp(
+                big(median(Observation::mark, market.settings.quorum(), index) - index), maxBasis()).longValue();
             case BASIS -> index + smooth(bid == 0 || offer == 0 || !market.isActive() ? 0 : (bid + offer) / 2 - index);
         };
         market.mark = Math.max(1, Math.min(mark, market.contract.maxPrice()));
@@ -70,19 +75,23 @@ final class Prices {
         lastIndexMs = market.nowMs;
     }
 
+    private BigInteger maxBasis() {
+        return big(floor(product(market.index, market.settings.maxBasis()), MILLION));
+    }
+
     private long smooth(final long sample) {
-        final BigInteger bound = big(floor(product(market.index, market.settings.maxBasis()), MILLION));
+        final BigInteger bound = maxBasis();
         final long periodMs = market.settings.basisTimeMs();
         basis = basis.add(clamp(big(sample), bound).multiply(big(MILLION)).subtract(basis)
             .multiply(big(Math.min(market.nowMs - lastIndexMs, periodMs))).divide(big(periodMs)));
         return clamp(basis.divide(big(MILLION)), bound).longValueExact();
     }
 
-    private long median(final ToLongFunction<Observation> field, final long otherwise) {
+    private long median(final ToLongFunction<Observation> field, final int quorum, final long otherwise) {
         final long[] prices = sources.values().stream()
             .filter(source -> market.nowMs <= source.freshFromMs + market.settings.maxAgeMs())
             .mapToLong(field).filter(price -> price > 0).sorted().toArray();
-        return prices.length == 0 ? otherwise : (prices[(prices.length - 1) / 2] + prices[prices.length / 2]) / 2;
+        return prices.length < quorum ? otherwise : (prices[(prices.length - 1) / 2] + prices[prices.length / 2]) / 2;
     }
 
     /** Returns 0 for a side that is too thin. */

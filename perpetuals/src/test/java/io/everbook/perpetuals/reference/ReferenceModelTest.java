@@ -16,16 +16,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Compares the engine with the model over seeded random episodes: more than 10 million commands in the full suite. A
- * failure names its seed and prints a shrunk case. These invariants hold after every record:
+ * Compares the engine with the model over seeded random episodes, some of which begin at logic version 7: more than 10
+ * million commands in the full suite. A failure names its seed and prints a shrunk case. These invariants hold after
+ * every record:
  *
  * <ul>
  * <li>F1: the sizes in an instrument sum to 0, and the long ones to the open interest.
  * <li>F2: wallets less costs, fees, the fund, the funding pools and held money sum to the outstanding amount.
  * <li>F3: a position without size has no cost.
- * <li>F4: outside auctions, a unit's own trade never makes it unsafe.
+ * <li>F4: outside the auctions of version 7, a unit's own trade never makes it unsafe.
  * <li>F5: no liquidation takes a unit's equity below 0, and no deleveraging takes a counterparty's below 0.
- * <li>F6: no unit is liquidated while it is safe, or at a stale mark.
+ * <li>F6: no unit is liquidated while it is safe, and no position at a stale mark.
  * <li>F7: the visits, fills and events of a record are bounded.
  * </ul>
  */
@@ -47,9 +48,13 @@ class ReferenceModelTest {
         FEE-1: fee, rebate
         CROSS: TRADE, LIQUIDATION, DELEVERAGING, FINAL_SETTLEMENT, BUST, CORRECTION
         ISOLATED: TRADE, LIQUIDATION, DELEVERAGING, FINAL_SETTLEMENT, BUST, CORRECTION
-        MGN-5: isolated wallet funded, isolated wallet returned, market order in a call
+        MGN-5: isolated wallet funded, market order in a call
         MGN-7: TAKER_UNFUNDED, MAKER_UNFUNDED, TAKER_OVER_LIMIT, UNPRICED, FILL_OR_KILL, MINIMUM_QUANTITY
-        MGN-8: cancelled
+        MGN-8: cancelled, refused
+        MGN-9: wallet, margin, part
+        PRC-6: held back, caught up by the timer
+        ADL-5: gain held
+        raise: NONE
         leverage: NONE, INSUFFICIENT_BALANCE, POSITION_LIMIT
         mode: NONE, OPEN_POSITIONS, ACCOUNT_IN_USE
         margin in: NONE, INSUFFICIENT_BALANCE
@@ -63,7 +68,7 @@ class ReferenceModelTest {
         FND-3: longs pay, shorts pay, capped
         FND-4: in a sweep
         FND-5: fund receives
-        LIQ-3: first, further, slice, LIQUIDATION, EXECUTION_BAND, CIRCUIT_BREAKER
+        LIQ-3: first, further, slice, another position waits, LIQUIDATION, EXECUTION_BAND, CIRCUIT_BREAKER
         LIQ-4: fund pays, fund receives, TAKER_UNFUNDED, MAKER_UNFUNDED
         ADL-1: fund pays, fundLimit reached
         ADL-2: ranked
@@ -79,6 +84,7 @@ class ReferenceModelTest {
         MGN-7: MAKER_OVER_LIMIT
         FND-4: at a fill
         ADL-3: limited by equity, no counterparty
+        ADL-1: index bound, distance limited
         ADL-4: fundLimit reached
         """;
 

@@ -33,8 +33,9 @@ final class Trades {
     long book(final Order first, final Order second, final Liquidity liquidity, final long price, final long lots) {
         final Market market = first.position.market;
         final long id = ++market.lastTradeId;
-        final Party one = execute(first, liquidity, price, lots);
-        final Party other = execute(second, liquidity == Liquidity.TAKER ? Liquidity.MAKER : liquidity, price, lots);
+        final Party one = execute(first, liquidity, price, lots, true);
+        final Party other = execute(
+            second, liquidity == Liquidity.TAKER ? Liquidity.MAKER : liquidity, price, lots, first.allowsRebate());
         final Trade trade = new Trade(id, price, lots, first.sign > 0 ? one : other, first.sign > 0 ? other : one);
         settle(trade, cause(first.sign > 0 ? first : second), cause(first.sign > 0 ? second : first));
         all.add(trade);
@@ -75,19 +76,21 @@ final class Trades {
             ? Reason.POSITION_LIMIT : Reason.NONE;
     }
 
-    private Party execute(final Order order, final Liquidity liquidity, final long price, final long lots) {
+    private Party execute(
+        final Order order, final Liquidity liquidity, final long price, final long lots, final boolean allowsRebate) {
         final Market market = order.position.market;
         final boolean isMaker = liquidity == Liquidity.MAKER;
-        final long fee = order.fill(isMaker, lots, price);
+        final long due = order.fill(isMaker, lots, price);
+        final long fee = allowsRebate ? due : Math.max(0, due);
         model.expect("fill", new Event.Executed(order.id, market.lastTradeId, liquidity, price, market.quantity(lots)));
         if (order.rate(true) != 0 || order.rate(false) != 0) {
             model.expect("FEE-1", new Event.Fee(order.id, fee));
-            model.tally.add("FEE-1", fee < 0 ? "rebate" : "fee");
+            model.tally.add("FEE-1", fee < 0 ? "rebate" : fee > due ? "no rebate" : "fee");
         }
         if (order.lots == 0) {
             model.remove(order);
         }
-        return new Party(order.position, order.rate(isMaker), fee);
+        return new Party(order.position, allowsRebate ? order.rate(isMaker) : Math.max(0, order.rate(isMaker)), fee);
     }
 
     /** Both fees leave the accounts' balances first, so every event of the trade shows a cross wallet without them. */
@@ -104,7 +107,16 @@ final class Trades {
             "FND-4 a fill came before a due funding step", position);
         model.settleFunding(position, "at a fill");
         position.cross.wallet += party.fee;
+        final long size = position.size;
+        final long wallet = position.unit.wallet;
         final long realised = position.fill(sign * trade.lots, trade.price, party.fee);
+        if (cause == PositionCause.TRADE && trade.buyer.position != trade.seller.position) {
+            position.orderMargin.onFill(size, wallet, trade.price);
+        }
+        if (realised > 0 && position.market.hasSafeguards) {
+            position.cross.possibleGain += realised;
+            position.cross.certainGain += position.market.asset.isSuspendedByOutage() ? realised : 0;
+        }
         position.market.asset.fees += party.fee;
         model.expect("POS-2", position.changed(cause, realised, trade.id, trade.price, sign * trade.lots, party.fee));
         model.deadlines.renew(position.unit);

@@ -14,6 +14,9 @@ final class Unit {
     long wallet;
     /** Money of the account that a spot order or a withdrawal keeps out of the wallet. */
     long held;
+    /** ADL-5: the realised profit that may be held back, and the part of it that must be. */
+    long possibleGain;
+    long certainGain;
 
     Unit(final int account, final Asset asset) {
         this.account = account;
@@ -57,7 +60,8 @@ final class Unit {
 
     /** LIQ-3. */
     boolean isLeftAlone() {
-        return holds(market -> !market.isActive() || market.isPaused);
+        return holds(market -> !market.allowsLiquidation())
+            && !holds(market -> market.hasSafeguards && market.allowsLiquidation());
     }
 
     /** MGN-6. */
@@ -66,9 +70,9 @@ final class Unit {
             : Math.max(0, Math.min(wallet - sum(Position::owed), equity() - Math.max(initialMargin(), maintenance())));
     }
 
-    /** The open positions, in the order of LIQ-3. */
+    /** The positions that can be closed, in the order of LIQ-3. */
     List<Position> largestFirst() {
-        return positions.stream().filter(position -> position.size != 0)
+        return positions.stream().filter(position -> position.size != 0 && position.market.allowsLiquidation())
             .sorted(Comparator.comparingLong(Position::maintenance).reversed()
                 .thenComparingInt(position -> position.market.id)).toList();
     }

@@ -95,26 +95,6 @@ class LiquidationTest extends Venue {
     }
 
     @Test
-    @Rule("ADL-5")
-    void shouldSuspendWithdrawalsWhileAUnitIsBelowZero() {
-        open(ALICE, 1_000, 10);
-        account(BOB, 10);
-        state(InstrumentState.HALTED);
-        mark(800);
-        assertThat(market().negativeEquity()).isEqualTo(1_000);
-        assertThat(withdraw(BOB, 1)).isEqualTo(Reason.WITHDRAWALS_SUSPENDED);
-
-        operator(PerpetualCommands.overrideWithdrawals(USD, true));
-        assertThat(withdraw(BOB, 1)).isEqualTo(Reason.NONE);
-        operator(PerpetualCommands.overrideWithdrawals(USD, false));
-        assertThat(withdraw(BOB, 1)).isEqualTo(Reason.WITHDRAWALS_SUSPENDED);
-
-        deposit(ALICE, 1_000);
-        exchange.advanceMs(1_000);
-        assertThat(withdraw(BOB, 1)).isEqualTo(Reason.NONE);
-    }
-
-    @Test
     @Rule({"FIN-1", "ADL-4"})
     void shouldSettleAllPositionsAndLeaveNoMoneyBehind() {
         IntStream.range(100, 400).forEach(account -> open(account, 1_000, account % 2 == 0 ? 3 : -2));

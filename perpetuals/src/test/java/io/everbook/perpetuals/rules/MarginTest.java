@@ -24,8 +24,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 class MarginTest extends Venue {
     @Test
-    @Rule({"POS-1", "POS-2", "POS-3", "MGN-1", "MGN-2"})
-    void shouldKeepFeesAndProfitInAnIsolatedWalletUntilItIsUnused() {
+    @Rule({"POS-1", "POS-2", "POS-3", "MGN-1", "MGN-2", "MGN-5"})
+    void shouldPayFeesFromAnIsolatedWalletAndReturnItAsThePositionShrinks() {
         account(ALICE, 5_000);
         isolate(ALICE);
         operator(new SetFees().instrument(BTC).account(ALICE).rates(0, 1_000));
@@ -36,9 +36,9 @@ class MarginTest extends Venue {
             new PositionChanged(ALICE, BTC, 5, 5_000, 1_000, 1_994, PositionCause.TRADE, 2, 1_200, -5, 6,
                 MarginMode.ISOLATED, 1_000, 1_100));
         assertThat(view().units(ALICE)).containsExactly(
-            new UnitStatus(ALICE, USD, 0, 3_990, 0, 0, 3_990, 0, 0, 0, 3_990),
-            new UnitStatus(ALICE, USD, BTC, 1_994, 500, 0, 2_494, 550, 550, 275, 1_944));
-        assertThat(tryTrader(PerpetualCommands.moveMargin(ALICE, BTC, -1_945))).isEqualTo(Reason.INSUFFICIENT_BALANCE);
+            new UnitStatus(ALICE, USD, 0, 5_484, 0, 0, 5_484, 0, 0, 0, 5_484),
+            new UnitStatus(ALICE, USD, BTC, 500, 500, 0, 1_000, 550, 550, 275, 450));
+        assertThat(tryTrader(PerpetualCommands.moveMargin(ALICE, BTC, -451))).isEqualTo(Reason.INSUFFICIENT_BALANCE);
         assertThat(tryTrader(PerpetualCommands.setMarginMode(ALICE, BTC, MarginMode.CROSS)))
             .isEqualTo(Reason.OPEN_POSITIONS);
 

@@ -67,7 +67,7 @@ class OtherVenuesTest extends Venue {
     @ParameterizedTest
     @CsvSource({"982000, 20", "975000, -50"})
     void shouldTakeTheWholeIsolatedMargin(final long bid, final long toFund) {
-        define(ENTRY, 5_000, settings().penalty(1_000_000));
+        define(ENTRY, 5_000, settings().penalty(1_000_000).slippage(50_000));
         exchange.fund(100 * DOLLAR);
         customer(ALICE, 1_000 * DOLLAR);
         trader(PerpetualCommands.setMarginMode(ALICE, ETH, MarginMode.ISOLATED));
@@ -75,7 +75,7 @@ class OtherVenuesTest extends Venue {
         trader(exchange.order(MAKER, ETH, COIN, bid));
 
         assertThat(ends(moveTo(984_925))).isEmpty();
-        assertThat(all(InsuranceSettled.class, moveTo(984_924)))
+        assertThat(all(InsuranceSettled.class, moveTo(984_000)))
             .containsExactly(new InsuranceSettled(ALICE, ETH, toFund * DOLLAR, 0, 2));
         assertThat(balance(ALICE)).isEqualTo(800 * DOLLAR);
     }

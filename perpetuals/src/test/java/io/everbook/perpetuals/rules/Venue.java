@@ -5,6 +5,7 @@ import io.everbook.api.ChangeInstrumentState;
 import io.everbook.api.Command;
 import io.everbook.api.NewSpecialOrder;
 import io.everbook.api.extension.ExtensionFactory;
+import io.everbook.engine.MatchingEngine;
 import io.everbook.perpetuals.MarginMode;
 import io.everbook.perpetuals.MarkMode;
 import io.everbook.perpetuals.MarketStatus;
@@ -41,8 +42,12 @@ abstract class Venue {
     }
 
     Venue(final ExtensionFactory factory) {
+        this(factory, MatchingEngine.LOGIC_VERSION);
+    }
+
+    Venue(final ExtensionFactory factory, final int logicVersion) {
         this.factory = factory;
-        exchange = new EngineFixture(factory);
+        exchange = new EngineFixture(factory, logicVersion);
         list(BTC);
         account(MAKER, 1L << 40);
     }

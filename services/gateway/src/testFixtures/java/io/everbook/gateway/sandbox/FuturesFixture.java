@@ -96,7 +96,7 @@ public abstract class FuturesFixture extends GatewayFixture {
         accepted(BOB, "POST v1/order side=BUY&type=LIMIT&price=91&quantity=2");
         served.administer(PerpetualCommands.changePerpetual(INSTRUMENT, settings().interest(80).build()));
         await(() -> futures(ANN, "GET v1/income"), "FUNDING_FEE");
-        mark(92);
+        mark(91);
         await(() -> futures(ANN, "GET v1/forceOrders"), "FILLED");
     }
 

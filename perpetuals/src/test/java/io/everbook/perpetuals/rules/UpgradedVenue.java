@@ -1,0 +1,26 @@
+package io.everbook.perpetuals.rules;
+
+import io.everbook.api.ChangeLogicVersion;
+import io.everbook.perpetuals.Perpetuals;
+
+/** A venue that was listed at logic version 7, so that a test can show a fault there and its absence afterwards. */
+abstract class UpgradedVenue extends Venue {
+    static final long FUND = 100_000;
+
+    UpgradedVenue() {
+        super(new Perpetuals(), 7);
+        exchange.fund(FUND);
+    }
+
+    /** Continues at a logic version, with a new report of the same index. */
+    final void use(final int version) {
+        if (version > exchange.engine().logicVersion()) {
+            operator(new ChangeLogicVersion().logicVersion(version));
+        }
+        mark(market().index());
+    }
+
+    final long fundLoss() {
+        return FUND - balance(Perpetuals.FUND_ACCOUNT);
+    }
+}
