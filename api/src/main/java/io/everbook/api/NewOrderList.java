@@ -1,5 +1,6 @@
 package io.everbook.api;
 
+import io.everbook.api.internal.Internal;
 import io.everbook.protocol.CommandHeaderEncoder;
 import io.everbook.protocol.Contingency;
 import io.everbook.protocol.MessageHeaderEncoder;
@@ -7,8 +8,8 @@ import io.everbook.protocol.NewOrderListEncoder;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Enters two or three contingent orders in the command's instrument. Call one of {@link #oco}, {@link #oto} and
- * {@link #otoco} before submitting the command.
+ * Enters two or three contingent orders in the command's instrument. Call one of {@link #oco}, {@link #oto},
+ * {@link #otoco} and {@code bracket} before submitting the command.
  *
  * <p>The response is OrderAccepted and OrderInstructions for each order; the first OrderAccepted is the terminal
  * response. If the response is CommandRejected, no order is entered. The command requires the TRADER role.
@@ -63,6 +64,33 @@ public final class NewOrderList extends Command<NewOrderList> {
     }
 
     /**
+     * Makes this an order that carries a take-profit and a stop-loss (TPS-5). Both are tied to the position at the
+     * order's first fill, and have its filled quantity. When one triggers, the other is cancelled. This requires logic
+     * version 8.
+     *
+     * @param working a limit or a market order.
+     * @param takeProfit an if-touched order on the opposite side, which needs no quantity.
+     * @param stopLoss a stop or stop-limit order on the opposite side, which needs no quantity.
+     * @return this.
+     */
+    @Internal
+    public NewOrderList bracket(final OrderLeg working, final OrderLeg takeProfit, final OrderLeg stopLoss) {
+        return legs(Contingency.BRACKET, working, takeProfit, stopLoss);
+    }
+
+    /**
+     * Makes this a {@link #bracket(OrderLeg, OrderLeg, OrderLeg) bracket} with only one exit.
+     *
+     * @param working a limit or a market order.
+     * @param exit a take-profit or a stop-loss.
+     * @return this.
+     */
+    @Internal
+    public NewOrderList bracket(final OrderLeg working, final OrderLeg exit) {
+        return legs(Contingency.BRACKET, working, exit, null);
+    }
+
+    /**
      * Sets the account for all orders of this command.
      *
      * @param account an account of the session's participant, or 0, the default, for the session's default account.
@@ -86,7 +114,7 @@ public final class NewOrderList extends Command<NewOrderList> {
     @Override
     CommandHeaderEncoder encodeBody(final MutableDirectBuffer buffer, final int offset) {
         if (null == contingency) {
-            throw new IllegalStateException("the order list has no orders: call oco, oto or otoco first");
+            throw new IllegalStateException("the order list has no orders: call oco, oto, otoco or bracket first");
         }
         encoder.wrapAndApplyHeader(buffer, offset, messageHeader)
             .contingency(contingency)

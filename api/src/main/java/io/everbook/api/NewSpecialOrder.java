@@ -1,5 +1,7 @@
 package io.everbook.api;
 
+import io.everbook.api.internal.Internal;
+import io.everbook.api.internal.NamedFields;
 import io.everbook.protocol.CommandHeaderEncoder;
 import io.everbook.protocol.MessageHeaderEncoder;
 import io.everbook.protocol.NewSpecialOrderEncoder;
@@ -46,6 +48,7 @@ public final class NewSpecialOrder extends Command<NewSpecialOrder> {
     private SelfTradePrevention selfTradePrevention;
     private PegPrice pegPrice;
     private StopTrigger source;
+    private PositionTie tie;
     private boolean postOnly;
     private boolean slide;
     private boolean restAtProtection;
@@ -69,6 +72,7 @@ public final class NewSpecialOrder extends Command<NewSpecialOrder> {
         this.protection = NewSpecialOrderEncoder.protectionNullValue();
         this.restAtProtection = false;
         this.reduceOnly = false;
+        this.tie = PositionTie.NONE;
         this.postOnly = false;
         this.slide = false;
         return this;
@@ -316,6 +320,30 @@ public final class NewSpecialOrder extends Command<NewSpecialOrder> {
     }
 
     /**
+     * Ties a stop or take-profit order to the account's current position (TPS-1). The order is reduce-only, and is
+     * cancelled when the position closes or reverses. Before logic version 8, it is only reduce-only.
+     *
+     * @return this.
+     */
+    @Internal
+    public NewSpecialOrder tiedToPosition() {
+        this.tie = PositionTie.QUANTITY;
+        return reduceOnly();
+    }
+
+    /**
+     * Ties the order like {@link #tiedToPosition}, and sizes it by the position at the moment when it triggers instead
+     * of by a quantity (TPS-2). It replaces the position's whole order of the same kind, and requires logic version 8.
+     *
+     * @return this.
+     */
+    @Internal
+    public NewSpecialOrder wholePosition() {
+        this.tie = PositionTie.WHOLE;
+        return quantity(NewSpecialOrderEncoder.quantityNullValue()).reduceOnly();
+    }
+
+    /**
      * Makes this an iceberg order, which displays only part of its quantity at a time (ICE-1).
      *
      * @param displayQuantity the peak in quantity units; must be a multiple of the lot size.
@@ -470,6 +498,7 @@ public final class NewSpecialOrder extends Command<NewSpecialOrder> {
             .pegPrice(pegPrice);
         encoder.execInst().postOnly(postOnly).slide(slide).restAtProtection(restAtProtection).reduceOnly(reduceOnly)
             .follows(follows).onMark(source == StopTrigger.MARK).onIndex(source == StopTrigger.INDEX);
+        NamedFields.tie(encoder, tie.value());
         encoder.clientOrderId().high(clientOrderIdHigh).low(clientOrderIdLow);
         return encoder.header();
     }

@@ -117,7 +117,8 @@ abstract class TradingAssembly {
         activations = new Activations(state, scheduler, run, closer, specialEvents, transitions, riskCheck, reductions);
         pegs = new Pegs(state, run, closer, riskCheck, scheduler, specialEvents);
         final EntryCheck check = new EntryCheck(state, run.matcher(), riskCheck, reductions, clientIds);
-        orderEntry = new OrderEntry(state, check, amounts, run, activations, reserves, orderEvents, specialEvents);
+        orderEntry = new OrderEntry(
+            state, check, amounts, run, activations, closer.ties(), reserves, orderEvents, specialEvents);
         listEntry = new ListEntry(
             state, check, orderEntry, closer.lists(), activations, reserves, orderEvents, specialEvents);
         final PendingCancels pendingCancels = new PendingCancels(state, closer, bulkCancels);

@@ -4,6 +4,7 @@ import io.everbook.api.DefineCalendar;
 import io.everbook.api.InstrumentDecimals;
 import io.everbook.api.KeyRight;
 import io.everbook.api.ParticipantKey;
+import io.everbook.api.PositionTie;
 import io.everbook.api.StopTrigger;
 import io.everbook.api.TradingCalendar;
 import io.everbook.api.internal.Internal;
@@ -181,6 +182,16 @@ public final class VenueView {
             trigger(slot));
     }
 
+    /**
+     * {@return how an order depends on its position; NONE if the order is not live}
+     *
+     * @param orderId the exchange order id.
+     */
+    public PositionTie tie(final long orderId) {
+        final int slot = state.findOrder(orderId);
+        return slot == OrderSlab.NONE ? PositionTie.NONE : state.orders().specials().tie(slot);
+    }
+
     private StopTrigger trigger(final int slot) {
         final SpecialTerms specials = state.orders().specials();
         return specials.has(slot, SpecialTerms.ON_MARK) ? StopTrigger.MARK
@@ -251,6 +262,9 @@ public final class VenueView {
     }
 
     private Contingency contingency(final List<Integer> legs) {
+        if (legs.size() > 1 && state.orders().specials().has(legs.get(1), SpecialTerms.EXIT)) {
+            return Contingency.BRACKET;
+        }
         return switch (legs.size()) {
             case 1 -> Contingency.NULL_VAL;
             case 2 -> hasRole(legs.get(0), OrderLists.WORKING) ? Contingency.OTO : Contingency.OCO;

@@ -179,6 +179,11 @@ public final class OrderChange {
         return losesPriority;
     }
 
+    /** {@return whether the remainder of a triggered order waits for its trigger again (TPS-6)} */
+    public boolean isParkedAgain() {
+        return losesPriority && commandNumber == 0 && price == NONE;
+    }
+
     /** {@return whether the event is the last of its order} */
     public boolean isClosing() {
         return leaves == 0 && kind != ExecType.NEW && kind != ExecType.AMENDED;

@@ -56,7 +56,7 @@ final class OrderLifecycle {
             case PREVENTED -> change.isClosing() ? OutcomeStatus.PREVENTED : open(order);
             case CANCELLED -> OutcomeStatus.CANCELLED;
             case EXPIRED -> OutcomeStatus.EXPIRED;
-            default -> open(order);
+            default -> change.isParkedAgain() && order.executed() == 0 ? OutcomeStatus.NEW : open(order);
         });
     }
 

@@ -121,7 +121,7 @@ final class SpecialMarket {
         special.reset().clientOrderId(1, ++orders).side(side).quantity(quantity()).limit(price(side, 2))
             .selfTradePrevention(SelfTradePrevention.values()[random.nextInt(5)]);
         final long beyond = side == Side.BUY ? MIDDLE + random.nextInt(8) : MIDDLE - random.nextInt(8);
-        switch (random.nextInt(18)) {
+        switch (random.nextInt(21)) {
             case 0, 1, 2 -> special.iceberg(1 + random.nextInt(9)).quantity(20 + random.nextInt(60));
             case 3 -> special.hidden();
             case 4 -> special.stop(beyond);
@@ -134,6 +134,8 @@ final class SpecialMarket {
             case 11, 12 -> special.pegged(PegPrice.values()[random.nextInt(3)], 0).following().iceberg(9);
             case 13, 14, 15 -> special.reduceOnly().quantity(10 * quantity());
             case 16 -> special.stop(beyond).restAtProtection(5);
+            case 17 -> special.stopLimit(beyond, price(side, 0)).tiedToPosition();
+            case 18, 19 -> special.stop(beyond).wholePosition();
             default -> special.minQuantity(5);
         }
         return random.nextInt(5) > 0 ? special
@@ -148,9 +150,10 @@ final class SpecialMarket {
         final OrderLeg working = leg(side).limit(price(side, 1));
         final OrderLeg profit = leg(other).limit(price(other, 6));
         final OrderLeg stop = leg(other).stop(other == Side.BUY ? MIDDLE + 9 : MIDDLE - 9);
-        return switch (random.nextInt(3)) {
+        return switch (random.nextInt(4)) {
             case 0 -> new NewOrderList().oco(profit, stop);
             case 1 -> new NewOrderList().oto(working, profit);
+            case 2 -> new NewOrderList().bracket(working, profit.limitIfTouched(price(other, 0), MIDDLE), stop);
             default -> new NewOrderList().otoco(working, profit, stop);
         };
     }

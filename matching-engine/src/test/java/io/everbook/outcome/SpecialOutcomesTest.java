@@ -3,13 +3,16 @@ package io.everbook.outcome;
 import io.everbook.api.BustTrade;
 import io.everbook.api.ChangeInstrumentRules;
 import io.everbook.api.ChangeInstrumentState;
+import io.everbook.api.ChangeSession;
 import io.everbook.api.Command;
+import io.everbook.api.DefineAccount;
 import io.everbook.api.NewOrder;
 import io.everbook.api.NewOrderList;
 import io.everbook.api.NewSpecialOrder;
 import io.everbook.api.OrderLeg;
 import io.everbook.api.SetClientIdWindow;
 import io.everbook.embedded.JournaledEngine;
+import io.everbook.engine.EngineConfig;
 import io.everbook.engine.Genesis;
 import io.everbook.protocol.InstrumentState;
 import io.everbook.protocol.OrderAnswerDecoder;
@@ -25,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.nio.file.Path;
+import java.util.List;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -46,8 +50,12 @@ class SpecialOutcomesTest {
 
     @BeforeEach
     void open() {
-        final StoreRig rig = new StoreRig(directory);
-        engine = new JournaledEngine(directory.resolve("exchange").resolve("journal"));
+        open(directory, EngineConfig.builder());
+    }
+
+    private void open(final Path root, final EngineConfig.Builder config) {
+        final StoreRig rig = new StoreRig(root);
+        engine = new JournaledEngine(root.resolve("exchange").resolve("journal"), config);
         store = new OutcomeStore(rig.store().conclude());
         reader = OutcomeReader.open(rig.storeDirectory());
     }
@@ -71,6 +79,24 @@ class SpecialOutcomesTest {
         submit(OTHER, new NewOrder().limit(100).quantity(1));
         assertThat(order(TRADER, 1).status()).isEqualTo(OutcomeStatus.PARTIALLY_FILLED);
         assertThat(order(TRADER, 1).execInst().special()).isTrue();
+    }
+
+    @Test
+    void shouldShowAWholeOrderWithItsNewQuantityAndAsNewWhenItIsParkedAgain() {
+        close();
+        open(directory.resolve("positions"), EngineConfig.builder().positionRisk());
+        List.of(new DefineAccount().account(1).participant(2), new DefineAccount().account(2).participant(3),
+            new ChangeSession().targetSession(TRADER).account(1), new ChangeSession().targetSession(OTHER).account(2),
+            new ChangeInstrumentRules().instrument(1).assets(0, 1))
+            .forEach(command -> engine.submit(Genesis.OPERATOR_SESSION, command));
+        submit(OTHER, new NewOrder().side(Side.SELL).limit(100).quantity(1));
+        submit(TRADER, new NewOrder().limit(100).quantity(1));
+        submit(TRADER, special.reset().side(Side.SELL).stop(90).wholePosition());
+        submit(OTHER, new NewOrder().side(Side.SELL).limit(90).quantity(2));
+
+        submit(TRADER, new NewOrder().limit(90).quantity(2));
+
+        requireOrder(order(TRADER, 3), OutcomeStatus.NEW, 3, 3);
     }
 
     @Test

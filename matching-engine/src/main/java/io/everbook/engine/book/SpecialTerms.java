@@ -1,5 +1,6 @@
 package io.everbook.engine.book;
 
+import io.everbook.api.PositionTie;
 import io.everbook.engine.state.Hasher;
 import io.everbook.engine.state.IntTable;
 import io.everbook.engine.state.LongTable;
@@ -16,6 +17,8 @@ public final class SpecialTerms {
     public static final int DISPLAY = 1;
     /** Word: the current peak of an iceberg. */
     public static final int PEAK = 2;
+    /** Word: the filled quantity of the working order, for the exit of a bracket, which is never an iceberg. */
+    public static final int FILLED = PEAK;
     /** Word: how much must fill at once. */
     public static final int MIN_QUANTITY = 3;
     /** Word: when it expires, inclusive; 0: never. */
@@ -62,10 +65,20 @@ public final class SpecialTerms {
     public static final int FOLLOWS = 2;
     /** Flag: a trailing stop that begins once the price has gone against it (TRL-2). */
     public static final int STOPS_LOSS = 4;
+    /** Flag: the order ends with its position (TPS-4). The exit of a bracket gets it when the working order fills. */
+    public static final int TIED = 1 << 3;
+    /** Flag: its quantity is the whole position (TPS-2). */
+    public static final int WHOLE = 1 << 4;
+    /** Flag: it is an exit of a bracket, and has not been triggered (TPS-5). */
+    public static final int EXIT = 1 << 5;
     /** Flag: the mark price triggers it (EXT-8). The execution instruction has the same bit. */
     public static final int ON_MARK = 1 << 6;
     /** Flag: the same for the index price. */
     public static final int ON_INDEX = 1 << 7;
+    /** Flag: a whole order was entered as a take-profit, which its type no longer shows once it has triggered. */
+    public static final int TAKES_PROFIT = 1 << 8;
+    /** Flag: the position of a tied order has ended, and the order is about to be cancelled. */
+    public static final int ORPHANED = 1 << 9;
     /** The flags that replace the last trade as the trigger. */
     public static final int TRIGGERS = ON_MARK | ON_INDEX;
 
@@ -186,6 +199,26 @@ public final class SpecialTerms {
      */
     public void flag(final int order, final int flag) {
         set(order, FLAGS, get(order, FLAGS) | flag);
+    }
+
+    /**
+     * Takes a flag from a special order.
+     *
+     * @param order the order's slot.
+     * @param flag  one of the constants of this class.
+     */
+    public void unflag(final int order, final int flag) {
+        set(order, FLAGS, get(order, FLAGS) & ~flag);
+    }
+
+    /**
+     * {@return how an order, special or not, depends on its position}
+     *
+     * @param order the order's slot.
+     */
+    public PositionTie tie(final int order) {
+        return has(order, WHOLE) ? PositionTie.WHOLE
+            : has(order, TIED | EXIT) ? PositionTie.QUANTITY : PositionTie.NONE;
     }
 
     /**

@@ -187,6 +187,15 @@ public final class Stops {
         return type == OrderType.TRAILING_STOP.value() || type == OrderType.TRAILING_STOP_LIMIT.value();
     }
 
+    /**
+     * {@return whether an order type is an if-touched order}
+     *
+     * @param type as a raw schema value.
+     */
+    public static boolean takesProfit(final int type) {
+        return type == OrderType.MARKET_IF_TOUCHED.value() || type == OrderType.LIMIT_IF_TOUCHED.value();
+    }
+
     private PriceTriggers triggers(final int order) {
         if (!isTrailing(type(order))) {
             return isRising(type(order), orders.side(order)) ? rising : falling;
@@ -234,9 +243,7 @@ public final class Stops {
     }
 
     private static boolean isRising(final int type, final int side) {
-        final boolean takesProfit =
-            type == OrderType.MARKET_IF_TOUCHED.value() || type == OrderType.LIMIT_IF_TOUCHED.value();
-        return side == Side.BUY.value() != takesProfit;
+        return side == Side.BUY.value() != takesProfit(type);
     }
 
     private boolean isSell(final int order) {

@@ -1,6 +1,8 @@
 package io.everbook.engine.command;
 
+import io.everbook.api.PositionTie;
 import io.everbook.api.internal.Feature;
+import io.everbook.api.internal.NamedFields;
 import io.everbook.engine.book.SpecialTerms;
 import io.everbook.engine.session.Role;
 import io.everbook.protocol.Allocation;
@@ -146,6 +148,7 @@ public final class FieldCheck {
             && isOneOf(TYPES, specialOrder.orderTypeRaw())
             && isOneOf(TIMES, specialOrder.timeInForceRaw())
             && areInstructions(specialOrder.execInst().getRaw())
+            && (NamedFields.tie(specialOrder) <= PositionTie.WHOLE.value() || !inForce.test(Feature.POSITION_ORDERS))
             && (isSelfTrade(specialOrder.selfTradePreventionRaw()) || specialOrder.selfTradePreventionRaw() == NO_ENUM)
             && (isPeg(specialOrder.pegPriceRaw()) || specialOrder.pegPriceRaw() == NO_ENUM);
     }
@@ -153,10 +156,17 @@ public final class FieldCheck {
     private boolean isValidList(final IncomingCommand command) {
         orderList.wrap(command.buffer(), command.bodyOffset(), NewOrderListDecoder.BLOCK_LENGTH, command.version());
         final int contingency = orderList.contingencyRaw();
-        return contingency >= Contingency.OCO.value() && contingency <= Contingency.OTOCO.value()
+        final Contingency last = inForce.test(Feature.POSITION_ORDERS) ? Contingency.BRACKET : Contingency.OTOCO;
+        return isUpTo(last.value(), contingency)
             && isValidLeg(orderList.leg1())
             && isValidLeg(orderList.leg2())
-            && (contingency != Contingency.OTOCO.value() || isValidLeg(orderList.leg3()));
+            && (!hasThirdLeg(orderList) || isValidLeg(orderList.leg3()));
+    }
+
+    /** Whether a list has three legs. A bracket has a third if that leg has a side. */
+    public static boolean hasThirdLeg(final NewOrderListDecoder list) {
+        return list.contingencyRaw() == Contingency.OTOCO.value()
+            || list.contingencyRaw() == Contingency.BRACKET.value() && list.leg3().sideRaw() != 0;
     }
 
     private boolean isValidLeg(final OrderLegDecoder leg) {

@@ -1,5 +1,7 @@
 package io.everbook.engine.command;
 
+import io.everbook.api.PositionTie;
+import io.everbook.api.internal.NamedFields;
 import io.everbook.engine.book.OrderSlab;
 import io.everbook.engine.book.SpecialTerms;
 import io.everbook.protocol.MassQuoteDecoder;
@@ -70,6 +72,8 @@ public final class OrderTerms {
     public int execInst;
     public long selfTrade;
     public int pegPrice;
+    /** The value of its {@link PositionTie}. */
+    public int tie;
 
     /** Creates terms for plain orders only, whose other fields never change. */
     public static OrderTerms plain() {
@@ -91,9 +95,14 @@ public final class OrderTerms {
         execInst = command.byteAt(NewOrderDecoder.execInstEncodingOffset());
     }
 
-    /** Decodes a NewSpecialOrder. If it has no self-trade prevention mode, the session's mode applies. */
-    public void decode(final NewSpecialOrderDecoder decoder) {
+    /**
+     * Decodes a NewSpecialOrder. If it has no self-trade prevention mode, the session's mode applies. The tie is
+     * padding in a logic version without ties.
+     */
+    public void decode(final NewSpecialOrderDecoder decoder, final boolean hasTies) {
         ahead = 0;
+        replaced = OrderSlab.NONE;
+        tie = hasTies ? NamedFields.tie(decoder) : 0;
         clientIdHigh = decoder.clientOrderId().high();
         clientIdLow = decoder.clientOrderId().low();
         price = decoder.price();
@@ -110,7 +119,7 @@ public final class OrderTerms {
         side = decoder.sideRaw();
         type = decoder.orderTypeRaw();
         timeInForce = decoder.timeInForceRaw();
-        execInst = decoder.execInst().getRaw() | SPECIAL;
+        execInst = decoder.execInst().getRaw() | SPECIAL | (isTied() ? REDUCE_ONLY : 0);
         selfTrade = FieldCheck.isSelfTrade(decoder.selfTradePreventionRaw()) ? decoder.selfTradePreventionRaw() : NONE;
         pegPrice = decoder.pegPriceRaw();
     }
@@ -152,8 +161,16 @@ public final class OrderTerms {
         execInst = QUOTE;
     }
 
+    /** Makes a leg the exit of a bracket, with the quantity of its working order (TPS-5). */
+    public void exitOf(final OrderTerms working) {
+        tie = PositionTie.QUANTITY.value();
+        execInst |= REDUCE_ONLY;
+        quantity = working.quantity;
+    }
+
     private void clear() {
         ahead = 0;
+        tie = 0;
         quoteAmount = NONE;
         stopPrice = NONE;
         displayQuantity = NONE;
@@ -194,6 +211,16 @@ public final class OrderTerms {
     /** Whether it may only make a position smaller (RED-1). */
     public boolean isReduceOnly() {
         return (execInst & REDUCE_ONLY) != 0;
+    }
+
+    /** Whether it ends with its position (TPS-1). */
+    public boolean isTied() {
+        return tie != 0;
+    }
+
+    /** Whether its quantity is the whole position (TPS-2). */
+    public boolean isWhole() {
+        return tie == PositionTie.WHOLE.value();
     }
 
     /** Whether its price moves with the market (PEG-2). */

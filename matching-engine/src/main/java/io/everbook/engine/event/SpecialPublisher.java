@@ -1,5 +1,6 @@
 package io.everbook.engine.event;
 
+import io.everbook.api.internal.NamedFields;
 import io.everbook.engine.book.Instrument;
 import io.everbook.engine.book.OrderSlab;
 import io.everbook.engine.book.SpecialTerms;
@@ -66,8 +67,8 @@ public final class SpecialPublisher {
             .linkedOrderId(next == NONE ? 0 : state.orderId((int) next))
             .trailing((int) specials.get(order, SpecialTerms.TRAILING))
             .contingency(contingency)
-            .selfTradePrevention(mode == NONE ? SelfTradePrevention.NULL_VAL : SelfTradePrevention.get((short) mode))
-            .pad1(0);
+            .selfTradePrevention(mode == NONE ? SelfTradePrevention.NULL_VAL : SelfTradePrevention.get((short) mode));
+        NamedFields.tie(instructions, specials.tie(order).value());
         frame.event(instructions.header(), state.ownerOf(order));
     }
 

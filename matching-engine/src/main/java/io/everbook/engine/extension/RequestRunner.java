@@ -13,6 +13,7 @@ import io.everbook.engine.trade.BulkCancellations;
 import io.everbook.engine.trade.Scheduler;
 import io.everbook.engine.work.Frame;
 import io.everbook.engine.work.Step;
+import io.everbook.protocol.EndReason;
 
 /** Carries out the requests of a committed call in order (EXT-7, EXT-8). */
 public final class RequestRunner {
@@ -70,7 +71,9 @@ public final class RequestRunner {
     private void cancel(final Request request) {
         final int key = state.accounts().keyOf(request.account);
         if (key != Accounts.NONE) {
-            bulkCancels.sweepAccount(key, request.instrument, request.reason, 0);
+            // Tied orders need no margin, and protect whatever a liquidation leaves of the position (TPS-4).
+            final int kept = request.reason == EndReason.LIQUIDATION ? SpecialTerms.TIED : 0;
+            bulkCancels.sweepAccount(key, request.instrument, request.reason, kept);
             bulkCancels.notifyOwners();
         }
     }

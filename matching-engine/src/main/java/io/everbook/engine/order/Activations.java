@@ -15,6 +15,7 @@ import io.everbook.engine.trade.OrderRun;
 import io.everbook.engine.trade.ReduceOnlyOrders;
 import io.everbook.engine.trade.Scheduler;
 import io.everbook.engine.trade.StateTransitions;
+import io.everbook.engine.trade.TiedOrders;
 import io.everbook.engine.work.Frame;
 import io.everbook.engine.work.PendingWork;
 import io.everbook.engine.work.Step;
@@ -51,6 +52,7 @@ public final class Activations {
     private final StateTransitions transitions;
     private final PreTradeRiskCheck riskCheck;
     private final ReduceOnlyOrders reductions;
+    private final TiedOrders ties;
 
     /** Creates the component, which runs triggered orders like any other. */
     public Activations(
@@ -73,6 +75,7 @@ public final class Activations {
         this.transitions = transitions;
         this.riskCheck = riskCheck;
         this.reductions = reductions;
+        this.ties = closer.ties();
         scheduler.on(Step.ACTIVATE, this::advance);
     }
 
@@ -136,11 +139,30 @@ public final class Activations {
 
     private void activateNext(final Instrument instrument, final Frame frame, final TriggeredOrderQueue triggered) {
         final long price = triggered.nextPrice();
+        final boolean isParkedAgain = triggered.isNextParkedAgain();
         final int order = state.findOrder(triggered.next());
         state.budget().spend(Budget.EVENT);
         if (order == OrderSlab.NONE || slab.isAnyOf(order, OrderSlab.WITHDRAWN)) {
             return;
         }
+        if (isParkedAgain) {
+            instrument.stops().add(order);
+        } else if (price == NONE && closer.lists().role(order) != OrderLists.PENDING) {
+            grow(instrument, order);
+        } else {
+            activateWithinLimit(instrument, frame, order, price);
+        }
+    }
+
+    /** Follows a further fill of a bracket's working order (TPS-5). */
+    private void grow(final Instrument instrument, final int exit) {
+        if (ties.resize(instrument, exit) && !riskCheck.admits(instrument, exit, NONE)) {
+            closer.cancel(exit, riskCheck.refusal(instrument));
+        }
+    }
+
+    private void activateWithinLimit(
+        final Instrument instrument, final Frame frame, final int order, final long price) {
         if (frame.get(ACTIVATED) >= instrument.rules().electionCap() && mayStartAuction(instrument)) {
             frame.set(IS_CASCADE, true);
             transitions.open(instrument, StateReason.STOP_CASCADE);
@@ -159,11 +181,13 @@ public final class Activations {
     }
 
     private void activate(final Instrument instrument, final int order, final long price) {
+        ties.resize(instrument, order);
         limitAtProtection(instrument, order, price);
         events.triggered(order, price);
         final int type = (int) specials.get(order, SpecialTerms.TYPE);
         if (price == NONE) {
-            closer.lists().role(order, closer.lists().isInList(order) ? OrderLists.OCO : OrderLists.NO_ROLE);
+            final boolean isOfPair = closer.lists().isInList(order) && !specials.has(order, SpecialTerms.EXIT);
+            closer.lists().role(order, isOfPair ? OrderLists.OCO : OrderLists.NO_ROLE);
             if (OrderTerms.isStop(type)) {
                 arm(instrument, order);
                 return;
@@ -205,6 +229,7 @@ public final class Activations {
     /** Adds a stop that the auction price has triggered to the auction. */
     public void join(final Instrument instrument, final int order, final long price) {
         if (slab.isAnyOf(order, OrderSlab.PARKED)) {
+            ties.resize(instrument, order);
             limitAtProtection(instrument, order, price);
             events.triggered(order, price);
             closer.endPartner(order);
@@ -213,7 +238,7 @@ public final class Activations {
                 run.rest(instrument, order);
                 reductions.trim();
             } else {
-                closer.cancel(order, riskCheck.refusal(instrument));
+                closer.refuse(order, riskCheck.refusal(instrument));
             }
         }
     }
@@ -226,9 +251,9 @@ public final class Activations {
 
     private void enter(final Instrument instrument, final int order, final long trigger) {
         if (!instrument.isCollecting() && isRefused(instrument, order)) {
-            closer.cancel(order, EndReason.WRONG_STATE);
+            closer.refuse(order, EndReason.WRONG_STATE);
         } else if (!riskCheck.admits(instrument, order, trigger)) {
-            closer.cancel(order, riskCheck.refusal(instrument));
+            closer.refuse(order, riskCheck.refusal(instrument));
         } else if (instrument.isCollecting()) {
             run.rest(instrument, order);
         } else {

@@ -88,7 +88,7 @@ final class AmendCheck {
         if (!valid) {
             return Reason.INVALID_FIELD;
         }
-        final boolean fits = pricesFit(order, to) && timeFits(order, to)
+        final boolean fits = pricesFit(order, to) && timeFits(order, to) && tieFits(order, to)
             && (!to.displayGiven || isSpecial(order) && isIceberg(order));
         return fits ? Reason.NONE : Reason.INVALID_COMBINATION;
     }
@@ -105,6 +105,12 @@ final class AmendCheck {
         return (!to.expiryGiven || to.timeInForce == GTD)
             && (!to.timeGiven || OrderTerms.isLasting(to.timeInForce) && OrderTerms.isLasting(slab.timeInForce(order)))
             && (to.timeInForce != GTD || isSpecial(order));
+    }
+
+    /** The engine sizes whole orders and exits, and their types say which one is the take-profit (TPS-2, TPS-5). */
+    private boolean tieFits(final int order, final Amendment to) {
+        return !orders.specials().has(order, SpecialTerms.WHOLE | SpecialTerms.EXIT)
+            || !to.quantityChanges && to.type == orders.specials().get(order, SpecialTerms.TYPE);
     }
 
     private boolean isParkedStop(final int order) {

@@ -1,6 +1,8 @@
 package io.everbook.engine.order;
 
 import io.everbook.engine.book.Instrument;
+import io.everbook.engine.book.Stops;
+import io.everbook.engine.command.FieldCheck;
 import io.everbook.engine.command.IncomingCommand;
 import io.everbook.engine.command.OrderTerms;
 import io.everbook.engine.event.EventPublisher;
@@ -16,7 +18,7 @@ import io.everbook.protocol.Reason;
 import io.everbook.protocol.TimeInForce;
 
 /**
- * Enters order lists (OCO-1, OTO-1). Either all legs are accepted or none is.
+ * Enters order lists (OCO-1, OTO-1, TPS-5). Either all legs are accepted or none is.
  */
 public final class ListEntry {
     private static final int MOST = 3;
@@ -60,7 +62,7 @@ public final class ListEntry {
     public Reason enter(final IncomingCommand command) {
         decoder.wrap(command.buffer(), command.bodyOffset(), NewOrderListDecoder.BLOCK_LENGTH, command.version());
         final Contingency contingency = decoder.contingency();
-        count = contingency == Contingency.OTOCO ? MOST : MOST - 1;
+        count = FieldCheck.hasThirdLeg(decoder) ? MOST : MOST - 1;
         legs[0].decode(decoder.leg1(), decoder.account());
         legs[1].decode(decoder.leg2(), decoder.account());
         legs[2].decode(decoder.leg3(), decoder.account());
@@ -89,6 +91,9 @@ public final class ListEntry {
         }
         for (int i = 0; i < count; i++) {
             legs[i].ahead = i;
+            if (i > 0 && contingency == Contingency.BRACKET) {
+                legs[i].exitOf(legs[0]);
+            }
             final boolean waits = i > 0 && contingency != Contingency.OCO;
             final Reason reason = waits
                 ? check.pendingFault(session, instrument, legs[i])
@@ -113,12 +118,19 @@ public final class ListEntry {
             case OCO -> isPair(legs[0], legs[1]) && isBlank(decoder.leg3());
             case OTO -> works(legs[0]) && !legs[1].isTrailing() && legs[1].type != OrderTerms.PEGGED
                 && isBlank(decoder.leg3());
+            case BRACKET -> works(legs[0]) && isExit(legs[1]) && (count < MOST ? isBlank(decoder.leg3())
+                : isExit(legs[2]) && Stops.takesProfit(legs[1].type) && !Stops.takesProfit(legs[2].type));
             default -> works(legs[0]) && isPair(legs[1], legs[2]);
         };
     }
 
     private static boolean works(final OrderTerms leg) {
         return leg.type == OrderTerms.LIMIT || leg.type == OrderTerms.MARKET;
+    }
+
+    private boolean isExit(final OrderTerms leg) {
+        return leg.isStop() && !leg.isTrailing() && leg.side != legs[0].side
+            && (leg.quantity == 0 || leg.quantity == legs[0].quantity);
     }
 
     private static boolean isPair(final OrderTerms limit, final OrderTerms stop) {

@@ -13,6 +13,7 @@ import io.everbook.engine.partition.EngineState;
 import io.everbook.engine.session.Session;
 import io.everbook.engine.trade.OrderRun;
 import io.everbook.engine.trade.Reserves;
+import io.everbook.engine.trade.TiedOrders;
 import io.everbook.protocol.Contingency;
 import io.everbook.protocol.NewSpecialOrderDecoder;
 import io.everbook.protocol.Reason;
@@ -30,6 +31,7 @@ public final class OrderEntry {
     private final AmountQuantity amounts;
     private final OrderRun run;
     private final Activations activations;
+    private final TiedOrders ties;
     private final Reserves reserves;
     private final EventPublisher publisher;
     private final SpecialPublisher specialEvents;
@@ -44,6 +46,7 @@ public final class OrderEntry {
         final AmountQuantity amounts,
         final OrderRun run,
         final Activations activations,
+        final TiedOrders ties,
         final Reserves reserves,
         final EventPublisher publisher,
         final SpecialPublisher specialEvents) {
@@ -55,6 +58,7 @@ public final class OrderEntry {
         this.amounts = amounts;
         this.run = run;
         this.activations = activations;
+        this.ties = ties;
         this.reserves = reserves;
         this.publisher = publisher;
         this.specialEvents = specialEvents;
@@ -95,7 +99,7 @@ public final class OrderEntry {
     /** Enters a NewSpecialOrder, on the same code path with additional terms. */
     public Reason enterSpecial(final IncomingCommand command) {
         special.wrap(command.buffer(), command.bodyOffset(), NewSpecialOrderDecoder.BLOCK_LENGTH, command.version());
-        terms.decode(special);
+        terms.decode(special, state.has(Feature.POSITION_ORDERS));
         return enterTerms(command, terms);
     }
 
@@ -119,6 +123,8 @@ public final class OrderEntry {
     void accept(final IncomingCommand command, final Instrument instrument, final OrderTerms terms) {
         if (terms.isByAmount()) {
             terms.quantity = amounts.quantity(command.session(), instrument, terms);
+        } else if (terms.isWhole()) {
+            ties.cancelPredecessor(instrument, terms);
         }
         final int order = create(command.session(), instrument, terms);
         reserves.update(order);
@@ -169,7 +175,7 @@ public final class OrderEntry {
             specials.set(order, SpecialTerms.ENTRY, state.takeEntryNumber());
         }
         if (entered.isReduceOnly()) {
-            specials.flag(order, SpecialTerms.REDUCES);
+            specials.flag(order, SpecialTerms.REDUCES | TiedOrders.flags(entered));
         }
         if (entered.follows()) {
             specials.flag(order, SpecialTerms.FOLLOWS);

@@ -1,5 +1,6 @@
 package io.everbook.engine.order;
 
+import io.everbook.api.internal.Feature;
 import io.everbook.engine.book.Instrument;
 import io.everbook.engine.book.OrderSlab;
 import io.everbook.engine.command.IncomingCommand;
@@ -49,7 +50,7 @@ public final class OrderReplace {
     public Reason replace(final IncomingCommand command) {
         decoder.wrap(command.buffer(), command.bodyOffset(), CancelReplaceDecoder.BLOCK_LENGTH, command.version());
         order.wrap(command.buffer(), command.bodyOffset(), NewSpecialOrderDecoder.BLOCK_LENGTH, command.version());
-        terms.decode(order);
+        terms.decode(order, state.has(Feature.POSITION_ORDERS));
         if (check.publishIfRepeat(command, terms)) {
             return Reason.DUPLICATE_CLIENT_ORDER_ID;
         }

@@ -44,6 +44,9 @@ final class SizeCheck {
         if (terms.isByAmount()) {
             return state.has(Feature.SIZE_LIMITS) ? amountFault(session, instrument, terms) : Reason.NONE;
         }
+        if (terms.isWhole()) {
+            return terms.price == NONE ? Reason.NONE : instrument.notionalFault(terms.price, terms.quantity);
+        }
         final boolean exempt = terms.isReduceOnly() && closes(instrument, terms.accountKey, terms.side, terms.quantity);
         Reason reason = quantityFault(instrument, terms.quantity, exempt);
         if (reason == Reason.NONE && terms.price != NONE) {
@@ -108,7 +111,8 @@ final class SizeCheck {
 
     private boolean hasMinimum(final Instrument instrument, final int order, final long quantity) {
         return instrument.rules().minNotional() > 0 && options.has(instrument, OrderLimits.MIN_NOTIONAL_ON_AMEND)
-            && quantity > slab.executed(order) && !closes(instrument, order, quantity);
+            && quantity > slab.executed(order) && !closes(instrument, order, quantity)
+            && !specials.has(order, SpecialTerms.WHOLE | SpecialTerms.EXIT);
     }
 
     private static Reason quantityFault(final Instrument instrument, final long quantity, final boolean exempt) {

@@ -24,7 +24,7 @@ final class SpecialFields {
             return Reason.INVALID_FIELD;
         }
         final boolean fits = pricesFit(terms) && amountFits(terms) && timeFits(terms)
-            && displayFits(terms) && minimumFits(terms) && instructionsFit(terms)
+            && displayFits(terms) && minimumFits(terms) && instructionsFit(terms) && tieFits(terms)
             && (hasVenueRules || !needsVenueRules(terms));
         return fits ? Reason.NONE : Reason.INVALID_COMBINATION;
     }
@@ -34,13 +34,13 @@ final class SpecialFields {
     }
 
     private static boolean areValuesValid(final OrderTerms terms, final long timeNs) {
-        final boolean byAmount = terms.isByAmount();
-        return (byAmount ? terms.quoteAmount >= 1 : terms.quantity >= 1)
+        final boolean isDerived = terms.isByAmount() || terms.isWhole();
+        return (terms.isByAmount() ? terms.quoteAmount >= 1 : isDerived || terms.quantity >= 1)
             && (!terms.hasLimit() || terms.price != NONE)
             && (!terms.isStop() || terms.isTrailing() || terms.stopPrice != NONE)
             && (!terms.isTrailing() || terms.trailing >= 1 && terms.trailing <= MAX_TRAILING)
             && (terms.displayQuantity == NONE || terms.displayQuantity >= 0)
-            && terms.minQuantity >= 0 && (byAmount || terms.minQuantity <= terms.quantity)
+            && terms.minQuantity >= 0 && (isDerived || terms.minQuantity <= terms.quantity)
             && (terms.protection == NONE || terms.protection >= 0)
             && (terms.type != OrderTerms.PEGGED || terms.pegPrice != FieldCheck.NO_ENUM)
             && (terms.timeInForce != GTD || terms.expireTimeNs >= timeNs);
@@ -86,6 +86,13 @@ final class SpecialFields {
             && (!terms.isSlide() || terms.isPostOnly())
             && (!terms.restsAtProtection() || mayRest) && !(terms.isReduceOnly() && terms.isByAmount())
             && (!terms.follows() || terms.type == OrderTerms.PEGGED && terms.isLasting());
+    }
+
+    /** A whole order with protection could be triggered and parked again by every trade, without ever filling. */
+    private static boolean tieFits(final OrderTerms terms) {
+        return (!terms.isTied() || terms.isStop())
+            && (!terms.isWhole() || terms.quantity == NONE && terms.displayQuantity == NONE
+                && terms.protection == NONE);
     }
 
     private static boolean isImmediate(final OrderTerms terms) {

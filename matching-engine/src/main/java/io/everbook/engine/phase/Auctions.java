@@ -140,7 +140,7 @@ public final class Auctions {
         if (order == OrderSlab.NONE) {
             work.task().pop();
         } else {
-            closer.cancel(order, EndReason.OUTSIDE_BAND);
+            closer.refuse(order, EndReason.OUTSIDE_BAND);
         }
     }
 

@@ -120,7 +120,7 @@ public final class Uncross {
     private boolean tradeOrCancel(
         final Instrument instrument, final Frame frame, final int buy, final int sell, final long price) {
         if (!isInBand(frame, price)) {
-            closer.cancel(price > frame.get(HIGHEST) ? buy : sell, EndReason.OUTSIDE_BAND);
+            closer.refuse(price > frame.get(HIGHEST) ? buy : sell, EndReason.OUTSIDE_BAND);
             return true;
         }
         final Verdict verdict = extension.checkAuction(instrument, buy, sell, price, quantity(buy, sell), 0, 0, 0);
@@ -130,7 +130,7 @@ public final class Uncross {
         if (extension.hasFailed(instrument)) {
             return false;
         }
-        closer.cancel(verdict.cancelsMaker() ? sell : buy, verdict.reason());
+        closer.refuse(verdict.cancelsMaker() ? sell : buy, verdict.reason());
         frame.set(REFUSALS, frame.get(REFUSALS) + 1).set(IS_SEARCHING, frame.get(REFUSALS) <= MAX_SEARCHES);
         if (instrument.reference() != NO_PRICE) {
             frame.set(PRICE, instrument.passiveInRange(SELL, instrument.reference()));

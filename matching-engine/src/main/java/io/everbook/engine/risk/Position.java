@@ -109,7 +109,7 @@ public final class Position {
     }
 
     /**
-     * {@return the slot of one of the position's orders, which are unordered}
+     * {@return the slot of one of the position's orders} The reduce-only ones come first, in any order.
      *
      * @param place an index below the count.
      */
@@ -117,17 +117,24 @@ public final class Position {
         return orders.get(place);
     }
 
-    /** Adds an order and returns its index. */
-    int add(final int order, final boolean reduces) {
-        reducing += reduces ? 1 : 0;
-        orders.set(count, order);
-        return count++;
+    /** Adds an order. The table has the index of every order by its slot. */
+    void add(final int order, final boolean reduces, final IntTable places) {
+        final int place = reduces ? move(reducing++, count++, places) : count++;
+        orders.set(place, order);
+        places.set(order, place);
     }
 
-    /** Removes the order at an index, and returns the order that moves there. */
-    int remove(final int place, final boolean reduces) {
-        reducing -= reduces ? 1 : 0;
-        orders.set(place, orders.get(--count));
-        return orders.get(place);
+    void remove(final int order, final boolean reduces, final IntTable places) {
+        final int place = places.get(order);
+        move(--count, reduces ? move(--reducing, place, places) : place, places);
+    }
+
+    /** Moves an order to a free index, and returns the index that is free afterwards. */
+    private int move(final int from, final int to, final IntTable places) {
+        if (from != to) {
+            orders.set(to, orders.get(from));
+            places.set(orders.get(to), to);
+        }
+        return from;
     }
 }

@@ -132,7 +132,7 @@ public final class Positions {
      * @param reduces  whether the order may only reduce.
      */
     public void enter(final Position position, final int order, final boolean reduces) {
-        places.set(order, position.add(order, reduces));
+        position.add(order, reduces, places);
     }
 
     /**
@@ -143,7 +143,7 @@ public final class Positions {
      * @param reduces whether the order may only reduce.
      */
     public void leave(final Position position, final int order, final boolean reduces) {
-        places.set(position.remove(places.get(order), reduces), places.get(order));
+        position.remove(order, reduces, places);
     }
 
     /**

@@ -60,7 +60,7 @@ public final class AuctionTrial {
             final int order = state.findOrder(refused.take());
             final EndReason reason = EndReason.get((short) refused.take());
             if (order != OrderSlab.NONE) {
-                closer.cancel(order, reason);
+                closer.refuse(order, reason);
             }
         }
         return isAnyRefused;

@@ -214,7 +214,8 @@ public final class BulkCancellations {
         while (order != NONE && !budget.isSpent()) {
             final int next = BookWalk.after(instrument.book(), slab, order);
             budget.spend(1);
-            if (SweepRules.ends(reason, instrument, orders, order)) {
+            if (SweepRules.ends(reason, instrument, orders, order)
+                && !(reason == EndReason.AUCTION_REMAINDER && closer.ties().parkAgain(order))) {
                 add(order, reason);
             }
             order = next;

@@ -161,14 +161,15 @@ public final class ExtensionClearing {
         return WideSums.fits(positions.quantity(trade.account(side), trade.instrument()), change);
     }
 
+    /** A self-trade must not take its position through 0. */
     private void movePositions() {
-        move(positions.of(trade.account(Side.BUY), trade.instrument()), trade.quantity());
-        move(positions.of(trade.account(Side.SELL), trade.instrument()), -trade.quantity());
+        final long moved = trade.account(Side.BUY) == trade.account(Side.SELL) ? 0 : trade.quantity();
+        move(positions.of(trade.account(Side.BUY), trade.instrument()), moved);
+        move(positions.of(trade.account(Side.SELL), trade.instrument()), -moved);
     }
 
     private void move(final Position position, final long change) {
-        positions.set(position, position.quantity() + change);
-        positions.changed(position);
+        TiedOrders.movePosition(state, position, position.quantity() + change);
     }
 
     /** Notes the fee that one side of the settled trade has paid, with the trade and with its order. */

@@ -185,7 +185,7 @@ public final class MatchGuard implements Guard, Owners {
             return checkByExtension(instrument, aggressor, maker);
         }
         if (isRefused(aggressor, maker)) {
-            closer.cancel(aggressor, EndReason.INSUFFICIENT_BALANCE);
+            closer.refuse(aggressor, EndReason.INSUFFICIENT_BALANCE);
             return Verdict.GONE;
         }
         return checkBreaker(instrument, maker);
@@ -196,12 +196,12 @@ public final class MatchGuard implements Guard, Owners {
         final io.everbook.api.extension.Verdict result =
             extension.check(instrument, aggressor, maker, quantityBetween(aggressor, maker), 0, 0, 0);
         if (result != io.everbook.api.extension.Verdict.TRADE) {
-            closer.cancel(result.cancelsMaker() ? maker : aggressor, result.reason());
+            closer.refuse(result.cancelsMaker() ? maker : aggressor, result.reason());
             return result.cancelsMaker() ? Verdict.AGAIN : Verdict.GONE;
         }
         final Verdict verdict = checkBreaker(instrument, maker);
         if (verdict == Verdict.TRADE && !extension.settle(instrument)) {
-            closer.cancel(aggressor, EndReason.EXTENSION);
+            closer.refuse(aggressor, EndReason.EXTENSION);
             return Verdict.GONE;
         }
         return verdict;

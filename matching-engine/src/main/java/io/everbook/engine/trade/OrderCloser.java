@@ -23,6 +23,7 @@ public final class OrderCloser {
     private final EventPublisher publisher;
     private final SpecialPublisher specialEvents;
     private final OrderLists lists;
+    private final TiedOrders ties;
     private final PendingWork work;
     private final Reserves reserves;
     private final ClientIds clientIds;
@@ -45,6 +46,7 @@ public final class OrderCloser {
         this.work = state.work();
         this.reserves = reserves;
         this.clientIds = clientIds;
+        this.ties = new TiedOrders(state, this, reserves, specialEvents);
     }
 
     /** Notifies the owner, removes the order, and cancels the orders that depend on it. */
@@ -60,9 +62,18 @@ public final class OrderCloser {
         leave(order, reason);
     }
 
+    /** Cancels a live order that may not trade now, unless it is a whole market order, which waits again (TPS-6). */
+    public void refuse(final int order, final EndReason reason) {
+        if (!ties.parkAgain(order)) {
+            cancel(order, reason);
+        }
+    }
+
     void expire(final int order, final EndReason reason) {
-        publisher.expired(order, reason);
-        leave(order, reason);
+        if (!ties.parkAgain(order)) {
+            publisher.expired(order, reason);
+            leave(order, reason);
+        }
     }
 
     /** Closes an order that has no open quantity and whose owner has been notified. */
@@ -129,10 +140,18 @@ public final class OrderCloser {
 
     private void leaveList(final int order) {
         final int role = lists.role(order);
+        final boolean isExit = ties.isExit(order);
         final int rest = lists.leave(order);
         vacate(order);
-        if (rest != OrderSlab.NONE && role != OrderLists.NO_ROLE) {
-            endDependants(rest, role);
+        if (rest != OrderSlab.NONE && role != OrderLists.NO_ROLE && !isExit) {
+            endUnlessTied(rest, role);
+        }
+    }
+
+    /** The exits of a bracket outlive their working order once they are tied to the position. */
+    private void endUnlessTied(final int first, final int role) {
+        if (!orders.specials().has(first, SpecialTerms.TIED)) {
+            endDependants(first, role);
         }
     }
 
@@ -155,15 +174,22 @@ public final class OrderCloser {
             final int role = lists.role(order);
             if (role == OrderLists.OCO) {
                 endPartner(order);
+            } else if (role == OrderLists.WORKING && ties.isExit(lists.after(order))) {
+                ties.filled(order);
+                if (slab.leaves(order) == 0) {
+                    endUnlessTied(lists.leave(order), role);
+                }
             } else if (role == OrderLists.WORKING && slab.leaves(order) == 0) {
                 release(lists.leave(order));
             }
         }
     }
 
-    /** Cancels the other order of a pair. */
+    /** Cancels the other order of a pair, or the other exit of a bracket. */
     public void endPartner(final int order) {
-        if (lists.isInList(order) && lists.role(order) == OrderLists.OCO) {
+        if (ties.isExit(order)) {
+            ties.leaveBracket(order);
+        } else if (lists.isInList(order) && lists.role(order) == OrderLists.OCO) {
             endDependants(lists.leave(order), OrderLists.OCO);
         }
     }
@@ -174,6 +200,11 @@ public final class OrderCloser {
             work.task().elections().release(state.orderId(order));
             order = lists.after(order);
         } while (order != first && order != OrderSlab.NONE);
+    }
+
+    /** {@return the rules of orders that are tied to a position} */
+    public TiedOrders ties() {
+        return ties;
     }
 
     /** {@return the rings of orders that depend on each other} */

@@ -69,9 +69,12 @@ public final class ReduceOnlyOrders {
         if (position != null && position.reducing() >= MOST) {
             return Reason.TOO_MANY_OPEN_ORDERS;
         }
+        if (terms.isTied()) {
+            return closer.ties().fault(instrument, position, terms);
+        }
         final long least = terms.timeInForce == TimeInForce.FOK.value() ? terms.quantity : terms.minQuantity;
         return terms.waits || terms.isStop()
-            || position != null && lots(instrument, held(position, terms.side)) >= Math.max(1, least)
+            || closable(instrument, position, terms.side) >= Math.max(1, least)
             ? Reason.NONE : Reason.WOULD_NOT_REDUCE;
     }
 
@@ -137,6 +140,7 @@ public final class ReduceOnlyOrders {
     private boolean trim(final Position position) {
         if (position != null && !state.instruments().ofId(position.instrument()).isFrozen()) {
             state.budget().spend(position.count());
+            closer.ties().cancelOrphans(position);
             trim(position, BUY);
             trim(position, Side.SELL.value());
         }
@@ -158,9 +162,9 @@ public final class ReduceOnlyOrders {
     /** Sorts the resting reduce-only orders of a side by price and then by entry, and returns their number. */
     private int sort(final Position position, final int side) {
         int count = 0;
-        for (int place = 0; place < position.count(); place++) {
+        for (int place = 0; place < position.reducing(); place++) {
             final int order = position.at(place);
-            if (rests(order, side) && specials.has(order, SpecialTerms.REDUCES)) {
+            if (rests(order, side)) {
                 int at = count++;
                 for (; at > 0 && isBefore(order, sorted[at - 1]); at--) {
                     sorted[at] = sorted[at - 1];
@@ -230,12 +234,17 @@ public final class ReduceOnlyOrders {
         }
     }
 
+    /** Returns the quantity in whole lots by which orders of a side can reduce a position, which may be null. */
+    static long closable(final Instrument instrument, final Position position, final int side) {
+        return position == null ? 0 : lots(instrument, held(position, side));
+    }
+
     /** Returns the quantity by which orders of a side can reduce a position. */
-    private static long held(final Position position, final int side) {
+    static long held(final Position position, final int side) {
         return Math.max(0, side == BUY ? -position.quantity() : position.quantity());
     }
 
-    private static long lots(final Instrument instrument, final long quantity) {
+    static long lots(final Instrument instrument, final long quantity) {
         return quantity - quantity % instrument.filters().lotSize();
     }
 }

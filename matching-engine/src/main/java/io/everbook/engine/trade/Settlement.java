@@ -150,8 +150,8 @@ final class Settlement {
     void hold(final int side, final long quantity) {
         if (positions != null) {
             final Position position = positions.of(account(side), instrument.id());
-            positions.set(position, OrderTerms.sum(position.quantity(), side == 0 ? quantity : -quantity));
-            positions.changed(position);
+            TiedOrders.movePosition(
+                state, position, OrderTerms.sum(position.quantity(), side == 0 ? quantity : -quantity));
         }
     }
 

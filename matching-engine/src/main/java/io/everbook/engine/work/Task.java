@@ -18,8 +18,8 @@ public final class Task {
     /** The variable of a {@link Step#MATCH} that holds how far the taker may trade, as a key of the opposite side. */
     public static final int LIMIT_KEY = 3;
 
-    /** A change of state pushes at most seven steps, and four more can be appended. */
-    private static final int MAX_DEPTH = 12;
+    /** A change of state pushes at most seven steps, and five more can be appended. */
+    private static final int MAX_DEPTH = 13;
 
     private final Frame[] frames = new Frame[MAX_DEPTH];
     private final TriggeredOrderQueue triggered = new TriggeredOrderQueue();

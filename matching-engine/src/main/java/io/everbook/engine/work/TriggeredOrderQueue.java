@@ -14,6 +14,8 @@ public final class TriggeredOrderQueue {
     private static final long NONE = SpecialTerms.NONE;
     /** Twice the number of earlier trades, plus 1 for a stop. */
     private static final int RANK = 0;
+    /** The rank after all others, because ranks are compared without a sign. */
+    private static final long LAST = -1;
     private static final int DISTANCE = 1;
     private static final int ENTRY = 2;
     private static final int ORDER_ID = 3;
@@ -42,12 +44,26 @@ public final class TriggeredOrderQueue {
     }
 
     /**
-     * Queues a leg whose working order has filled.
+     * Queues a leg whose working order has filled, or the exit of a bracket after any fill.
      *
      * @param orderId the order's id.
      */
     public void release(final long orderId) {
         add(2 * tested + untested.size(), 0, releases++, orderId, NONE);
+    }
+
+    /**
+     * Queues an order that has been parked again. It comes last, so that no trade of this queue triggers it (TPS-6).
+     *
+     * @param orderId the order's id.
+     */
+    public void parkedAgain(final long orderId) {
+        add(LAST, 0, releases++, orderId, NONE);
+    }
+
+    /** {@return whether the next order has been parked again, and only has to be armed} */
+    public boolean isNextParkedAgain() {
+        return queue.get(0, RANK) == LAST;
     }
 
     /** {@return whether a trade still has to be tested against the stops} */

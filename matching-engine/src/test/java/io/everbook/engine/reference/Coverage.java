@@ -92,6 +92,7 @@ final class Coverage {
     private static List<String> ofVenues() {
         final List<String> expected = new ArrayList<>(List.of("end WOULD_NOT_REDUCE", "end NO_REFERENCE",
             "following PEGGED", "moved PEGGED", "restated LIMIT", "restated STOP", "restated TRAILING_STOP"));
+        expected.addAll(ReferenceTies.CASES);
         Kinds.PROTECTABLE.forEach(type -> expected.add("resting " + type));
         Kinds.RESTING.forEach(time -> expected.add("accepted following PEGGED " + time));
         Stream.of(InstrumentState.values()).map(Terms::legalIn).flatMap(List::stream).distinct().forEach(terms ->

@@ -7,6 +7,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.stream.LongStream;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -67,6 +68,20 @@ class DifferentialTest {
         }
 
         assertThat(campaign.tally().of("reason NO_SPACE")).isPositive();
+    }
+
+    @Test
+    void shouldEqualTheReferenceWithOrdersThatAreTiedToPositions() {
+        final Campaign campaign = new Campaign(ReferenceEngine::new);
+        LongStream.iterate(Long.getLong("everbook.seed", 1), seed -> seed + 1)
+            .filter(seed -> CommandGenerator.limitsOf(seed).positions())
+            .filter(seed -> CommandGenerator.limitsOf(seed).maxOrders() > 100)
+            .limit(Integer.getInteger("everbook.seeds", 4)).forEach(seed -> {
+                assertThat(campaign.run(seed, COMMANDS)).isNull();
+                assertThat(SlicedRun.failure(seed, COMMANDS / 2, new Tally())).isNull();
+            });
+
+        assertThat(ReferenceTies.CASES).filteredOn(what -> campaign.tally().of(what) == 0).isEmpty();
     }
 
     private static List<Long> seeds() {

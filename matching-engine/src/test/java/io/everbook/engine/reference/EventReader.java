@@ -68,7 +68,7 @@ final class EventReader {
         Map.entry(124, "LogicVersionChanged commandNumber:8 logicVersion:4 -:4"),
         Map.entry(130, "OrderInstructions orderId:8 stopPrice:8 displayQuantity:8 minQuantity:8 expireTimeNs:8 "
             + "quoteAmount:8 protection:8 linkedOrderId:8 trailing:4 contingency:Contingency "
-            + "selfTradePrevention:SelfTrade -:2"),
+            + "selfTradePrevention:SelfTrade tie:2"),
         Map.entry(132, "MassQuoteAccepted commandNumber:8 quoteId:8 entered:4 unprocessed:4"),
         Map.entry(133, "MarketMakerProtectionTriggered quantity:8 instrument:4 -:4"),
         Map.entry(134, "DeadMansSwitchSet commandNumber:8 dueNs:8"),

@@ -146,7 +146,7 @@ final class Ledger {
         require("I13", order != null && order.isSpecial(), "instructions of no special order", event);
         order.displaysNothing = event.number("displayQuantity") == 0;
         if (order == accepted) {
-            order.pending &= event.text("contingency").startsWith("OTO");
+            order.pending &= Set.of("OTO", "OTOCO", "BRACKET").contains(event.text("contingency"));
             order.place = order.pending ? LedgerOrder.Place.PARKED : order.place;
             accepted = null;
         }
@@ -308,6 +308,11 @@ final class Ledger {
     private void amended(final Event event) {
         final LedgerOrder order = order(event);
         final boolean kept = event.flag("priorityKept");
+        if (!kept && event.number("commandNumber") == 0 && order.isMarket()) {
+            require("I19 reasons", order.isStop() && order.place != LedgerOrder.Place.PARKED, "parked again", event);
+            bookOf(order).remove(order);
+            order.place = LedgerOrder.Place.PARKED;
+        }
         final boolean keeps = event.number("price") == order.price
             && event.number("quantity") <= order.original - order.prevented;
         // Logs of earlier rules must give what they gave: there the unchanged leg of a pair went to the tail.

@@ -104,7 +104,8 @@ final class ReferenceAmend {
     }
 
     boolean isInvalidCombination() {
-        return impossible || Kinds.WITH_LIMIT.contains(next.type) && next.price == NULL;
+        return impossible || Kinds.WITH_LIMIT.contains(next.type) && next.price == NULL
+            || ReferenceTies.isSizedByEngine(order) && (next.quantity != order.quantity || next.type != order.type);
     }
 
     boolean isMoreThanADecrease() {

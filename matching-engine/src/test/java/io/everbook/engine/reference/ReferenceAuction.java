@@ -52,7 +52,7 @@ final class ReferenceAuction {
                 continue;
             }
             final List<ReferenceOrder> fired = call.price() == NULL ? List.of() : instrument.parked.stream()
-                .filter(order -> !order.pending && !Kinds.TRAILING.contains(order.type))
+                .filter(order -> !order.pending && !order.sleeps && !Kinds.TRAILING.contains(order.type))
                 .filter(order -> Trigger.fires(order, call.price()))
                 .sorted(Comparator.comparingLong(order -> order.entryNumber)).toList();
             if (fired.isEmpty()) {
@@ -68,7 +68,7 @@ final class ReferenceAuction {
             .toList();
         List.copyOf(limits.isEmpty() ? isTooHigh ? i.marketBids : i.marketAsks : limits).forEach(order -> {
             if (order.live) {
-                endings.cancel(order, EndReason.OUTSIDE_BAND);
+                parts.ties.refuse(order, EndReason.OUTSIDE_BAND);
             }
         });
     }
@@ -86,15 +86,17 @@ final class ReferenceAuction {
     }
 
     private void join(final ReferenceOrder order, final long price) {
+        parts.ties.resize(order);
         final boolean isCovered = parts.stops.limitAtProtection(order, price);
         events.triggered(order, price);
         endings.endPartner(order);
+        parts.ties.triggered(order);
         if (isCovered && money.canGoLive(order)) {
             order.instrument.parked.remove(order);
             books.join(order);
             parts.positions.trim(order.instrument);
         } else {
-            endings.cancel(order, EndReason.INSUFFICIENT_BALANCE);
+            parts.ties.refuse(order, EndReason.INSUFFICIENT_BALANCE);
         }
     }
 
@@ -138,13 +140,15 @@ final class ReferenceAuction {
         filled.forEach(endings::withdraw);
         both.stream().filter(order -> quotes.hasTriggered(order, quantity))
             .forEach(order -> triggered.add(order.session));
-        both.forEach(endings::endPartner);
+        final List<ReferenceOrder> released = parts.ties.released(both);
+        both.forEach(endings::traded);
         filled.forEach(endings::free);
-        return new ReferenceTrade(price, previous, filled);
+        return new ReferenceTrade(price, previous, released);
     }
 
     /** Ends what was meant for auctions alone: market orders, and those of the given times in force. */
     void expireRest(final ReferenceInstrument i, final Set<TimeInForce> ended) {
+        Stream.of(i.marketBids, i.marketAsks).flatMap(List::stream).toList().forEach(parts.ties::parkAgain);
         endings.expireAll(Stream.of(i.bids, i.asks, i.marketBids, i.marketAsks).flatMap(List::stream)
             .filter(order -> order.isMarket() || ended.contains(order.timeInForce)).toList(),
             EndReason.AUCTION_REMAINDER);

@@ -78,6 +78,7 @@ final class ReferenceChecks {
             () -> when(!state.hasVenueRules() && (order.type == OrderType.PEGGED && order.price != NULL
                 || order.has(REST_AT_PROTECTION) && order.type != OrderType.MARKET), Reason.INVALID_COMBINATION),
             () -> order.has(ReferenceOrder.REDUCE_ONLY) ? ReferencePositions.reason(state, order) : Reason.NONE,
+            () -> order.tie == 0 ? Reason.NONE : ReferenceTies.reason(order, before),
             () -> order.type == OrderType.PEGGED ? ReferencePegs.price(order) : Reason.NONE,
             () -> slide(order),
             () -> ReferenceFilters.ofNew(order),
@@ -138,13 +139,14 @@ final class ReferenceChecks {
 
     static boolean hasInvalidField(final ReferenceOrder o, final long timeNs) {
         final boolean byAmount = o.quoteAmount != NULL;
-        return !byAmount && o.quantity < 1
+        final boolean hasQuantity = !byAmount && o.tie != ReferenceOrder.WHOLE;
+        return hasQuantity && o.quantity < 1
             || byAmount && o.quoteAmount < 1
             || Kinds.WITH_LIMIT.contains(o.type) && o.price == NULL
             || Kinds.STOPS.contains(o.type) && o.stopPrice == NULL
             || Kinds.TRAILING.contains(o.type) && (o.trailing < 1 || o.trailing > 9_999)
             || o.displayQuantity != NULL && o.displayQuantity < 0
-            || o.minQuantity < 0 || !byAmount && o.minQuantity > o.quantity
+            || o.minQuantity < 0 || hasQuantity && o.minQuantity > o.quantity
             || o.protection != NULL && o.protection < 0
             || o.type == OrderType.PEGGED && o.pegPrice == PegPrice.NULL_VAL
             || o.timeInForce == TimeInForce.GTD && o.expireTimeNs < timeNs;
@@ -174,6 +176,9 @@ final class ReferenceChecks {
             || o.has(SLIDE) && !o.has(POST_ONLY)
             || o.has(REST_AT_PROTECTION) && (o.protection == NULL || atOnce)
             || o.has(ReferenceOrder.REDUCE_ONLY) && o.quoteAmount != NULL
+            || o.tie != 0 && !Kinds.isParked(o.type)
+            || o.tie == ReferenceOrder.WHOLE
+                && (o.quantity != NULL || o.displayQuantity != NULL || o.protection != NULL)
             || o.has(ReferenceOrder.ON_MARK_OR_INDEX)
             || o.has(ReferenceOrder.FOLLOWS) && !(pegged && resting);
     }

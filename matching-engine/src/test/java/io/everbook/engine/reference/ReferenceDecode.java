@@ -22,6 +22,7 @@ final class ReferenceDecode {
     private static final Set<Integer> PLAIN_TIMES = Set.of(0, 1, 2, 3, 4, 7);
     private static final Set<Integer> PEGS = Set.of(4, 5);
     private static final int OTOCO = 3;
+    private static final int BRACKET = 4;
     private static final int MOST_MODE = 4;
     private static final int MOST_STATE = 9;
 
@@ -74,12 +75,13 @@ final class ReferenceDecode {
         return switch (row) {
             case NEW_ORDER -> SIDES.contains(c.u8(80)) && Set.of(1, 2).contains(c.u8(81))
                 && PLAIN_TIMES.contains(c.u8(82)) && c.u8(83) <= 1;
-            case NEW_SPECIAL_ORDER -> isOrder(c, 144) && (c.u8(148) <= MOST_MODE || c.u8(148) == NULL_ENUM)
+            case NEW_SPECIAL_ORDER -> isOrder(c, 144) && ReferenceTies.tieOf(state, c) <= ReferenceOrder.WHOLE
+                && (c.u8(148) <= MOST_MODE || c.u8(148) == NULL_ENUM)
                 && (isOptional(PEGS, c.u8(149)) || c.u8(149) == MID && state.hasVenueRules());
             case CANCEL_REPLACE -> areValuesKnown(CommandTable.NEW_SPECIAL_ORDER, c) && isWithin(c.u8(176), 1, 2);
             case CHANGE_INSTRUMENT_TERMS -> c.u8(402) <= 1 && c.u8(403) <= 1;
-            case NEW_ORDER_LIST -> isWithin(c.u8(48), 1, 3) && isOrder(c, 96) && isOrder(c, 144)
-                && (c.u8(48) != OTOCO || isOrder(c, 192));
+            case NEW_ORDER_LIST -> isWithin(c.u8(48), 1, state.logicVersion >= 8 ? BRACKET : OTOCO)
+                && isOrder(c, 96) && isOrder(c, 144) && (legsOf(c) == 2 || isOrder(c, 192));
             case AMEND_SPECIAL_ORDER -> isOptional(TYPES, c.u8(128)) && isOptional(TIMES, c.u8(129));
             case MASS_CANCEL -> isOptional(SIDES, c.u8(52));
             case DEFINE_SESSION -> c.u8(60) <= (state.isBounded() ? ALL_ROLES : FIRST_ROLES);
@@ -93,6 +95,10 @@ final class ReferenceDecode {
             case SITE_DECREE -> isWithin(c.u8(72), 1, 5);
             default -> true;
         };
+    }
+
+    static int legsOf(final CommandBytes list) {
+        return list.u8(48) == OTOCO || list.u8(48) == BRACKET && list.u8(192) != 0 ? 3 : 2;
     }
 
     private boolean isOrder(final CommandBytes c, final int at) {

@@ -53,7 +53,7 @@ final class ReferenceEntry {
         if (!outcome.isAccepted()) {
             return outcome;
         }
-        if (order.replaced == null) {
+        if (failure != Reason.NONE) {
             state.event("CancelFailed", sender).with("commandNumber", c.number()).with("orderId", c.i64(152))
                 .with("clientOrderId", c.clientId(160)).with("instrument", c.instrument()).with("reason", failure);
         } else {
@@ -80,13 +80,14 @@ final class ReferenceEntry {
         terms(order, c, 144);
         order.selfTradePrevention = SelfTradePrevention.get((short) c.u8(148));
         order.pegPrice = PegPrice.get((short) c.u8(149));
-        order.execInst |= ReferenceOrder.SPECIAL;
+        order.tie = ReferenceTies.tieOf(state, c);
+        order.execInst |= ReferenceOrder.SPECIAL | (order.tie == 0 ? 0 : ReferenceOrder.REDUCE_ONLY);
         return order;
     }
 
     Outcome list(final ReferenceSession sender, final CommandBytes c) {
         final Contingency contingency = Contingency.get((short) c.u8(48));
-        final int length = contingency == Contingency.OTOCO ? 3 : 2;
+        final int length = ReferenceDecode.legsOf(c);
         final List<ReferenceOrder> legs = new ArrayList<>();
         for (int leg = 0; leg < length; leg++) {
             legs.add(leg(sender, c, FIRST_LEG + leg * LEG_LENGTH));
@@ -96,7 +97,11 @@ final class ReferenceEntry {
         legs.forEach(leg -> leg.list = list);
         final boolean isRestEmpty = IntStream.range(FIRST_LEG + length * LEG_LENGTH, c.length())
             .allMatch(at -> c.u8(at) == 0);
-        return enter(legs, ReferenceChecks.when(!isRestEmpty || !isSound(list), Reason.INVALID_COMBINATION));
+        final Reason ofWhole = ReferenceChecks.when(!isRestEmpty || !isSound(list), Reason.INVALID_COMBINATION);
+        if (contingency == Contingency.BRACKET) {
+            ReferenceTies.makeExits(legs);
+        }
+        return enter(legs, ofWhole);
     }
 
     private ReferenceOrder leg(final ReferenceSession sender, final CommandBytes c, final int at) {
@@ -154,6 +159,7 @@ final class ReferenceEntry {
 
     /** Takes orders that were judged, and sets the first of them going. */
     void accept(final List<ReferenceOrder> orders, final boolean answers) {
+        orders.forEach(parts.ties::accept);
         orders.forEach(this::place);
         for (final ReferenceOrder order : orders) {
             parts.events.accepted(order, answers && order == orders.get(0));
@@ -192,6 +198,7 @@ final class ReferenceEntry {
             case OCO -> isPair(legs.get(0), legs.get(1));
             case OTO -> works
                 && (second == OrderType.MARKET || second == OrderType.LIMIT || Kinds.STOPS.contains(second));
+            case BRACKET -> works && ReferenceTies.isBracket(legs);
             default -> works && isPair(legs.get(1), legs.get(2));
         };
     }

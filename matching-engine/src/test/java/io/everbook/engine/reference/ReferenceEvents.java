@@ -40,7 +40,7 @@ final class ReferenceEvents {
                 .with("protection", order.protection)
                 .with("linkedOrderId", order.list == null ? 0 : order.list.after(order))
                 .with("trailing", order.trailing)
-                .with("contingency", contingency)
+                .with("contingency", contingency).with("tie", order.tie)
                 .with("selfTradePrevention", order.selfTradePrevention);
         }
     }

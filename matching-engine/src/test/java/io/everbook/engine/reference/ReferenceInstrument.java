@@ -30,6 +30,8 @@ final class ReferenceInstrument {
     ReferenceRules rules = ReferenceRules.none();
     ReferenceTerms terms = ReferenceTerms.NONE;
     /** By account. */
+    /** By account, how often its position has changed its sign. */
+    final Map<Integer, Integer> endedPositions = new HashMap<>();
     final Map<Integer, Long> positions = new HashMap<>();
     /** A trade for the generator to aim a bust at; 0: none. */
     long tradeOfClosedAccount;

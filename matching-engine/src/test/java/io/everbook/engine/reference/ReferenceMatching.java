@@ -27,6 +27,7 @@ final class ReferenceMatching {
     private final ReferenceBalances balances;
     private final ReferenceQuotes quotes;
     private final ReferencePositions positions;
+    private final ReferenceTies ties;
 
     ReferenceMatching(final ReferenceParts parts) {
         this.state = parts.state;
@@ -39,6 +40,7 @@ final class ReferenceMatching {
         this.balances = parts.balances;
         this.quotes = parts.quotes;
         this.positions = parts.positions;
+        this.ties = parts.ties;
     }
 
     /** A new order's run: all or nothing first, where it asks for that. */
@@ -107,7 +109,7 @@ final class ReferenceMatching {
         if (!taker.isMarket() && Kinds.RESTING.contains(taker.timeInForce)) {
             books.rest(taker);
         } else {
-            endings.expire(taker, EndReason.CIRCUIT_BREAKER);
+            ties.expire(taker, EndReason.CIRCUIT_BREAKER);
         }
         run.end();
         return true;
@@ -124,8 +126,7 @@ final class ReferenceMatching {
         maker.tip -= maker.tip == 0 ? 0 : quantity;
         balances.trade(List.of(taker, maker), List.of(Liquidity.TAKER, Liquidity.MAKER), maker.price, quantity);
         ReferenceBands.traded(i, state.timeNs, maker.price);
-        run.trades.add(new ReferenceTrade(maker.price, previous,
-            Stream.of(taker, maker).filter(order -> order.leaves() == 0).toList()));
+        run.trades.add(new ReferenceTrade(maker.price, previous, ties.released(List.of(taker, maker))));
         if (maker.leaves() == 0) {
             endings.withdraw(maker);
         }
@@ -147,8 +148,8 @@ final class ReferenceMatching {
     private void follow(final ReferenceRun run, final ReferenceOrder maker, final long quantity) {
         quotes.traded(run.taker, quantity);
         quotes.traded(maker, quantity);
-        endings.endPartner(run.taker);
-        endings.endPartner(maker);
+        endings.traded(run.taker);
+        endings.traded(maker);
         if (!run.taker.live) {
             run.end();
         }
@@ -262,7 +263,7 @@ final class ReferenceMatching {
         final ReferenceOrder taker = run.taker;
         final boolean stoppedByBand = run.next() != null && run.wants(run.next().price);
         if (stoppedByBand) {
-            endings.expire(taker, EndReason.EXECUTION_BAND);
+            ties.expire(taker, EndReason.EXECUTION_BAND);
         } else if (taker.isMarket()) {
             restMarket(run);
         } else if (taker.timeInForce == TimeInForce.IOC) {
@@ -278,7 +279,7 @@ final class ReferenceMatching {
         final ReferenceOrder taker = run.taker;
         if (taker.protection == NULL
             || !state.hasVenueRules() && taker.isBuy() && run.protectionPrice == Long.MAX_VALUE) {
-            endings.expire(taker, EndReason.MARKET_REMAINDER);
+            ties.expire(taker, EndReason.MARKET_REMAINDER);
         } else if (taker.has(ReferenceOrder.REST_AT_PROTECTION)) {
             taker.price = state.hasVenueRules()
                 ? taker.instrument.restingPrice(taker.isBuy(), run.protectionPrice) : run.protectionPrice;

@@ -23,6 +23,7 @@ final class ReferenceOrder implements Cloneable {
     static final int REDUCE_ONLY = 16;
     static final int FOLLOWS = 32;
     static final int ON_MARK_OR_INDEX = 64 | 128;
+    static final int WHOLE = 2;
 
     long id;
     int slot;
@@ -55,6 +56,16 @@ final class ReferenceOrder implements Cloneable {
     boolean quote;
     /** Waits for the working order of its list to fill. */
     boolean pending;
+    /** 0: none, 1: with a quantity, 2: whole. */
+    int tie;
+    /** Is an exit of a bracket, and has not been triggered. */
+    boolean exit;
+    /** The position whose end it does not outlive, counted by {@link ReferenceInstrument#endedPositions}. */
+    Integer tiedTo;
+    /** The working order's filled quantity, for an exit. */
+    long toProtect;
+    /** Has been parked again, and ignores the trades of the current queue. */
+    boolean sleeps;
     long entryNumber;
     /** What shows of it while it rests; 0: it is hidden. */
     long tip;

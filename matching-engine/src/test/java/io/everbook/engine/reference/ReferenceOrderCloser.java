@@ -68,6 +68,14 @@ final class ReferenceOrderCloser {
         }
     }
 
+    /** The exits of a bracket that has filled without tying them have nothing left to wait for. */
+    void traded(final ReferenceOrder order) {
+        endPartner(order);
+        if (order.list != null && order.leaves() == 0) {
+            order.list.waitingFor(order).stream().filter(leg -> leg.exit).forEach(this::follow);
+        }
+    }
+
     private void follow(final ReferenceOrder order) {
         events.cancelled(order, EndReason.CONTINGENCY);
         free(order);

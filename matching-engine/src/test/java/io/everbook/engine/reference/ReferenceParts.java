@@ -24,6 +24,7 @@ class ReferenceParts {
     final ReferenceWithdrawals withdrawals;
     final ReferenceSafety safety;
     final ReferencePositions positions = new ReferencePositions(this);
+    final ReferenceTies ties = new ReferenceTies(this);
     final ReferenceAssets assets = new ReferenceAssets(this);
     final ReferenceDirectory directory = new ReferenceDirectory(this);
     final ReferenceSizes sizes = new ReferenceSizes(this);

@@ -76,6 +76,7 @@ final class ReferencePhases {
     }
 
     private void extend(final ReferenceInstrument instrument, final InstrumentState target) {
+        ReferenceTies.wake(instrument);
         schedule(instrument, Sums.plus(state.timeNs, Math.max(instrument.rules.callNs(), SECOND_NS)), target);
         if (state.logicVersion >= 8 && instrument.extendedUntil == NEVER) {
             final long once = Math.max(length(instrument), SECOND_NS);
@@ -127,6 +128,7 @@ final class ReferencePhases {
         if (plan != null) {
             parts.stops.afterUncross(instrument, trades);
         }
+        ReferenceTies.wake(instrument);
     }
 
     /** ScheduleInstrumentState. */

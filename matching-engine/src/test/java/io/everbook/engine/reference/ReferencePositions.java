@@ -40,7 +40,11 @@ final class ReferencePositions {
     }
 
     static void hold(final ReferenceOrder order, final long quantity) {
-        order.instrument.positions.put(order.account, Sums.capped(after(order, quantity)));
+        final BigInteger after = after(order, quantity);
+        if (after.signum() != after(order, 0).signum()) {
+            order.instrument.endedPositions.merge(order.account, 1, Integer::sum);
+        }
+        order.instrument.positions.put(order.account, Sums.capped(after));
     }
 
     static BigInteger after(final ReferenceOrder order, final long quantity) {
@@ -56,7 +60,7 @@ final class ReferencePositions {
         return lots(order, reducible(order));
     }
 
-    private static long reducible(final ReferenceOrder order) {
+    static long reducible(final ReferenceOrder order) {
         return Math.max(0, order.instrument.positions.getOrDefault(order.account, 0L) * (order.isBuy() ? -1 : 1));
     }
 
@@ -72,12 +76,18 @@ final class ReferencePositions {
 
     void trim(final ReferenceInstrument instrument) {
         if (parts.state.limits.positions()) {
-            trim(ReferenceAuction.ordersOf(instrument).stream().sorted(
-                Comparator.comparing((ReferenceOrder order) -> order.account).thenComparing(order -> order.side)
-                    .thenComparing(order -> order.isMarket() ? -Long.MAX_VALUE : order.price * (order.isBuy() ? -1 : 1))
-                    .thenComparing(order -> order.has(ReferenceOrder.REDUCE_ONLY))
-                    .thenComparing(order -> order.entryNumber)).toList());
+            instrument.orders().stream().filter(order -> order.has(ReferenceOrder.REDUCE_ONLY))
+                .map(order -> order.account).distinct().sorted().forEach(account -> trim(instrument, account));
         }
+    }
+
+    private void trim(final ReferenceInstrument instrument, final int account) {
+        parts.ties.endWithPosition(instrument, account);
+        trim(ReferenceAuction.ordersOf(instrument).stream().filter(order -> order.account == account).sorted(
+            Comparator.comparing((ReferenceOrder order) -> order.side)
+                .thenComparing(order -> order.isMarket() ? -Long.MAX_VALUE : order.price * (order.isBuy() ? -1 : 1))
+                .thenComparing(order -> order.has(ReferenceOrder.REDUCE_ONLY))
+                .thenComparing(order -> order.entryNumber)).toList());
     }
 
     private void trim(final List<ReferenceOrder> orders) {

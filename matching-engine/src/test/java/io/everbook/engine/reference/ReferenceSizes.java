@@ -49,7 +49,8 @@ final class ReferenceSizes {
         if (order.quoteAmount != NULL) {
             return parts.state.isBounded() ? ofAmount(order) : Reason.NONE;
         }
-        return first(() -> of(order, true, true), () -> room(order, order.quantity));
+        final boolean isSized = order.tie != ReferenceOrder.WHOLE;
+        return first(() -> of(order, isSized, isSized), () -> room(order, order.quantity));
     }
 
     private Reason ofAmount(final ReferenceOrder order) {
@@ -82,7 +83,8 @@ final class ReferenceSizes {
     }
 
     private Reason amended(final ReferenceOrder next, final boolean resized, final boolean revalued) {
-        final Reason reason = of(next, resized, revalued && has(next, ON_AMEND) && next.leaves() > 0);
+        final Reason reason = of(next, resized,
+            revalued && has(next, ON_AMEND) && next.leaves() > 0 && !ReferenceTies.isSizedByEngine(next));
         parts.state.meets("SIZ-3", reason == Reason.NOTIONAL_BELOW_MINIMUM);
         return reason;
     }

@@ -19,6 +19,7 @@ final class ReferenceStops {
 
     private final ReferenceState state;
     private final ReferencePositions positions;
+    private final ReferenceTies ties;
     private final ReferenceEvents events;
     private final ReferenceBooks books;
     private final ReferenceOrderCloser endings;
@@ -29,6 +30,7 @@ final class ReferenceStops {
     ReferenceStops(final ReferenceParts parts) {
         this.state = parts.state;
         this.positions = parts.positions;
+        this.ties = parts.ties;
         this.events = parts.events;
         this.books = parts.books;
         this.endings = parts.endings;
@@ -55,8 +57,8 @@ final class ReferenceStops {
 
     private void elect(
         final ReferenceInstrument instrument, final ReferenceTrade trade, final List<Activation> queue) {
-        final List<ReferenceOrder> waiting = instrument.parked.stream().filter(order -> !order.pending
-            && queue.stream().noneMatch(queued -> queued.order == order)).toList();
+        final List<ReferenceOrder> waiting = instrument.parked.stream().filter(order -> !order.pending && !order.sleeps
+            && queue.stream().noneMatch(queued -> queued.order == order && queued.price != NULL)).toList();
         waiting.forEach(order -> order.extreme = Trigger.moved(order, trade.price()));
         waiting.stream().filter(order -> Trigger.elects(order, trade.price(), state.hasVenueRules()))
             .sorted(Comparator.comparing((ReferenceOrder order) -> Trigger.distance(order, trade))
@@ -66,39 +68,47 @@ final class ReferenceStops {
     }
 
     private static void releaseLegs(final ReferenceTrade trade, final List<Activation> queue) {
-        trade.filled().stream().filter(order -> order.list != null)
-            .flatMap(order -> order.list.waitingFor(order).stream())
-            .forEach(leg -> queue.add(new Activation(leg, NULL)));
+        trade.released().forEach(leg -> queue.add(new Activation(leg, NULL)));
     }
 
     private void workOff(final ReferenceInstrument instrument, final List<Activation> queue) {
         final int usualCap = state.logicVersion >= 8 ? Integer.MAX_VALUE : USUAL_CAP;
         final int cap = instrument.rules.maxElections() == 0 ? usualCap : instrument.rules.maxElections();
         positions.trim(instrument);
-        queue.removeIf(left -> !left.order.live);
-        for (int done = 0; !queue.isEmpty(); done++) {
+        for (int done = 0; hasNext(queue); done++) {
             if (done >= cap && instrument.matches() && !instrument.restsAt(state.timeNs)) {
                 phases.openCall(instrument, StateReason.STOP_CASCADE);
-                queue.removeIf(left -> !left.order.pending);
-                if (queue.isEmpty()) {
-                    return;
+                queue.removeIf(left -> left.price != NULL);
+                if (!hasNext(queue)) {
+                    break;
                 }
             }
             final Activation next = queue.remove(0);
             activate(next).forEach(trade -> elect(instrument, trade, queue));
             positions.trim(instrument);
-            queue.removeIf(left -> !left.order.live);
         }
+        ReferenceTies.wake(instrument);
+    }
+
+    /** Works off the head of the queue up to the next activation. Exits that are parked already only grow. */
+    private boolean hasNext(final List<Activation> queue) {
+        queue.removeIf(left -> !left.order.live);
+        while (!queue.isEmpty() && queue.get(0).price == NULL && !queue.get(0).order.pending) {
+            ties.resize(queue.remove(0).order);
+        }
+        return !queue.isEmpty();
     }
 
     private List<ReferenceTrade> activate(final Activation next) {
         final ReferenceOrder order = next.order;
+        ties.resize(order);
         final boolean isCovered = limitAtProtection(order, next.price);
         events.triggered(order, next.price);
         if (order.pending) {
             return release(order);
         }
         endings.endPartner(order);
+        ties.triggered(order);
         if (!isCovered && !isRefused(order)) {
             endings.cancel(order, EndReason.INSUFFICIENT_BALANCE);
             return List.of();
@@ -138,9 +148,9 @@ final class ReferenceStops {
         order.instrument.parked.remove(order);
         order.electedLimit = protectionPrice(order, electedAt);
         if (isRefused(order)) {
-            endings.cancel(order, EndReason.WRONG_STATE);
+            ties.refuse(order, EndReason.WRONG_STATE);
         } else if (!money.canGoLive(order)) {
-            endings.cancel(order, EndReason.INSUFFICIENT_BALANCE);
+            ties.refuse(order, EndReason.INSUFFICIENT_BALANCE);
         } else if (order.instrument.collects()) {
             books.join(order);
         } else {

@@ -107,6 +107,9 @@ final class SpecialGenerator {
     }
 
     CommandBytes list(final ReferenceSession session, final int instrument, final long until) {
+        if (state.limits.positions() && chance.percent(state.logicVersion >= 8 ? 50 : 2)) {
+            return bracket(session, instrument, until);
+        }
         final int contingency = chance.between(1, 3);
         final CommandBytes c = CommandBytes.of(CommandBytes.NEW_ORDER_LIST, session.id, instrument, until)
             .putU8(48, contingency).putI32(52, orders.account(session));
@@ -125,6 +128,22 @@ final class SpecialGenerator {
             leg(c, 152, session, stop(), 3 - side, quantity);
         }
         return chance.percent(4) ? c.putU8(chance.between(48, 199), chance.below(256)) : c;
+    }
+
+    private CommandBytes bracket(final ReferenceSession session, final int instrument, final long until) {
+        final CommandBytes c = CommandBytes.of(CommandBytes.NEW_ORDER_LIST, session.id, instrument, until)
+            .putU8(48, 4).putI32(52, orders.account(session));
+        final int side = chance.between(1, 2);
+        final long quantity = orders.quantity(instrument);
+        leg(c, 56, session, chance.percent(80) ? OrderType.LIMIT : OrderType.MARKET, side, quantity);
+        if (chance.percent(30)) {
+            leg(c, 104, session, stop(), 3 - side, chance.percent(50) ? 0 : quantity);
+        } else {
+            leg(c, 104, session, chance.oneOf(List.of(OrderType.MARKET_IF_TOUCHED, OrderType.LIMIT_IF_TOUCHED)),
+                3 - side, 0);
+            leg(c, 152, session, chance.oneOf(List.of(OrderType.STOP, OrderType.STOP_LIMIT)), 3 - side, 0);
+        }
+        return chance.percent(6) ? c.putU8(chance.between(48, 199), chance.oneOf(0, 1, 2, 3, 4, 11)) : c;
     }
 
     private OrderType stop() {

@@ -98,7 +98,27 @@ final class VenueGenerator {
         if (c.i32(136) != 0 && c.i64(88) != NULL && chance.percent(50)) {
             c.putI64(88, orders.price(c.instrument()));
         }
-        return againstPosition(reducing(c, 147));
+        return tied(againstPosition(reducing(c, 147)));
+    }
+
+    /** Ties most stops that could close a position. Before logic version 8 the field is padding. */
+    private CommandBytes tied(final CommandBytes c) {
+        final ReferenceInstrument i = state.instruments.get(c.instrument());
+        if (!state.limits.positions() || i == null) {
+            return c;
+        }
+        final int account = c.i32(140) == 0 ? state.sessions.get(c.session()).account : c.i32(140);
+        final boolean fits = (c.i64(88) != NULL || c.i32(136) != 0)
+            && Long.signum(i.positions.getOrDefault(account, 0L)) == (c.u8(144) == 1 ? -1 : 1);
+        if (!chance.percent(fits ? 80 : 2)) {
+            return c;
+        }
+        c.putU8(chance.percent(98) ? 150 : 151, chance.percent(98) ? chance.oneOf(1, 2, 2) : 3);
+        if (c.u8(150) == ReferenceOrder.WHOLE && chance.percent(95)) {
+            c.putI64(72, NULL).putI64(96, NULL).putI64(120, NULL)
+                .putU8(147, c.u8(147) & ~ReferenceOrder.REST_AT_PROTECTION);
+        }
+        return c;
     }
 
     private boolean matches(final CommandBytes c) {
