@@ -1,10 +1,12 @@
 package io.everbook.perpetuals.rules;
 
+import io.everbook.api.Balances;
 import io.everbook.api.BustTrade;
 import io.everbook.api.ChangeInstrumentRules;
 import io.everbook.api.ChangeInstrumentState;
 import io.everbook.api.ChangeInstrumentTerms;
 import io.everbook.api.DefineInstrument;
+import io.everbook.api.SetFees;
 import io.everbook.api.Transfer;
 import io.everbook.perpetuals.FundStatus;
 import io.everbook.perpetuals.MarginMode;
@@ -46,7 +48,7 @@ class FundSafeguardsTest extends UpgradedVenue {
     /** Bob's orders move the mark to 900, and his bid waits for the liquidation. */
     @ParameterizedTest
     @CsvSource({"7, 400", "8, 0"})
-    @Rule("LIQ-4")
+    @Rule("LIQ-6")
     void shouldPayNothingWhileTheIndexStandsStill(final int version, final long fundLoss) {
         use(version);
         change(settings().markMode(MarkMode.BASIS).maxBasis(100_000));
@@ -63,7 +65,7 @@ class FundSafeguardsTest extends UpgradedVenue {
     }
 
     @Test
-    @Rule({"LIQ-5", "LIQ-4"})
+    @Rule({"LIQ-5", "LIQ-6"})
     void shouldAllowWhatTheIndexHasMovedInTwoPeriodsUpToTheDefaultLimit() {
         use(8);
         change(settings().maxPosition(100));
@@ -82,7 +84,7 @@ class FundSafeguardsTest extends UpgradedVenue {
 
     @ParameterizedTest
     @ValueSource(ints = {7, 8})
-    @Rule("LIQ-4")
+    @Rule("LIQ-6")
     void shouldPayForAGapDuringALongHaltThatBeganAtEitherVersion(final int version) {
         use(version);
         open(ALICE, 1_000, 10);
@@ -147,6 +149,21 @@ class FundSafeguardsTest extends UpgradedVenue {
 
         assertThat(position(ALICE).size()).isEqualTo(left);
         assertThat(exchange.engine().position(ALICE, ETH)).isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"7, -9", "8, 0"})
+    @Rule("LIQ-4")
+    void shouldPayNoRebateForALiquidation(final int version, final long income) {
+        use(version);
+        open(ALICE, 1_000, 10);
+        operator(new SetFees().instrument(BTC).rates(-1_000, 2_000));
+        deposit(Balances.FEE_ACCOUNT, 100);
+        rest(MAKER, 10, 940);
+        mark(940);
+
+        assertThat(position(ALICE).size()).isZero();
+        assertThat(balance(Balances.FEE_ACCOUNT)).isEqualTo(100 + income);
     }
 
     @Test

@@ -24,7 +24,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 class MarginTest extends Venue {
     @Test
-    @Rule({"POS-1", "POS-2", "POS-3", "MGN-1", "MGN-2", "MGN-5"})
+    @Rule({"POS-1", "POS-2", "POS-3", "MGN-1", "MGN-2", "MGN-9"})
     void shouldPayFeesFromAnIsolatedWalletAndReturnItAsThePositionShrinks() {
         account(ALICE, 5_000);
         isolate(ALICE);
