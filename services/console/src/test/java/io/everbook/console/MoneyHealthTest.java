@@ -6,6 +6,7 @@ import io.everbook.site.SiteConfig;
 import io.everbook.site.TestCluster;
 import io.everbook.site.protocol.Beacon;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import io.prometheus.metrics.model.snapshots.CounterSnapshot;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
 import org.junit.jupiter.api.Test;
 
@@ -40,7 +41,8 @@ class MoneyHealthTest {
 
     static List<Double> values(final PrometheusRegistry registry, final String name) {
         return registry.scrape().stream().filter(metric -> metric.getMetadata().getName().equals(name))
-            .flatMap(metric -> ((GaugeSnapshot) metric).getDataPoints().stream())
-            .map(GaugeSnapshot.GaugeDataPointSnapshot::getValue).toList();
+            .flatMap(metric -> metric.getDataPoints().stream())
+            .map(point -> point instanceof CounterSnapshot.CounterDataPointSnapshot counter
+                ? counter.getValue() : ((GaugeSnapshot.GaugeDataPointSnapshot) point).getValue()).toList();
     }
 }

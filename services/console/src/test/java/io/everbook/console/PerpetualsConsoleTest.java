@@ -2,6 +2,7 @@ package io.everbook.console;
 
 import io.everbook.api.AdjustBalance;
 import io.everbook.api.ChangeInstrumentRules;
+import io.everbook.api.ChangeInstrumentState;
 import io.everbook.api.ChangeInstrumentTerms;
 import io.everbook.api.ChangeLogicVersion;
 import io.everbook.api.ChangePolicy;
@@ -14,6 +15,7 @@ import io.everbook.api.EventListener;
 import io.everbook.api.NewOrder;
 import io.everbook.api.SetName;
 import io.everbook.api.TradingSession;
+import io.everbook.api.Transfer;
 import io.everbook.embedded.EmbeddedConfig;
 import io.everbook.embedded.EmbeddedExchange;
 import io.everbook.engine.Genesis;
@@ -24,6 +26,7 @@ import io.everbook.perpetuals.PerpetualSettings;
 import io.everbook.perpetuals.Perpetuals;
 import io.everbook.perpetuals.PriceEntry;
 import io.everbook.protocol.CommandRejectedDecoder;
+import io.everbook.protocol.InstrumentState;
 import io.everbook.protocol.NameKind;
 import io.everbook.protocol.Side;
 import io.everbook.site.PeerStatus;
@@ -37,7 +40,9 @@ import org.junit.jupiter.api.Test;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -56,6 +61,8 @@ class PerpetualsConsoleTest {
     private final SiteConfig site = SiteConfig.load(sites.set("engine.extensions", Perpetuals.NAME).writeConfig(0));
     private final PrometheusRegistry registry = new PrometheusRegistry();
     private long timeNs = NOW_NS;
+    private TradingSession trader;
+    private TradingSession prices;
 
     @AfterEach
     void close() {
@@ -112,6 +119,34 @@ class PerpetualsConsoleTest {
     }
 
     @Test
+    void shouldReportADeficitUntilTheFundHasPaidIt() {
+        final ClusterView cluster = cluster(Map.of("extensionFailed1", 0L));
+        try (EmbeddedExchange exchange = open();
+            PerpetualsFollower follower = follower(cluster, PerpetualsDetail.MARKETS)) {
+            new PerpetualMetrics(registry, follower::panel).register();
+            final TradingSession operator = openPositions(exchange);
+            operator.submit(new Transfer().requestId(new UUID(1, 1)).fromAccount(13)
+                .toAccount(Perpetuals.FUND_ACCOUNT).asset(1).amount(100_000));
+            operator.submit(new ChangeInstrumentState().instrument(1).state(InstrumentState.CANCEL_ONLY));
+            lowerIndex(exchange, 8_000);
+            sites.await(() -> follower.panel().toString(), () -> follower.panel().sequence() == exchange.sequence());
+
+            assertThat(values("negative_equity", "withdrawals_suspended", "fund_paid_total"))
+                .containsExactly(9.0, 1.0, 0.0);
+            assertThat(follower.panel().concerns().toList().toString())
+                .contains("negative equity of 9.000", "are suspended");
+
+            operator.submit(new ChangeInstrumentState().instrument(1).state(InstrumentState.CONTINUOUS));
+            lowerIndex(exchange, 8_000);
+            sites.await(() -> follower.panel().toString(), () -> follower.panel().sequence() == exchange.sequence());
+
+            assertThat(values("negative_equity", "withdrawals_suspended", "fund_paid_total", "fund_limit"))
+                .containsExactly(0.0, 0.0, 9.0, 500.0);
+            assertThat(follower.panel().concerns()).isEmpty();
+        }
+    }
+
+    @Test
     void shouldFollowAnExtensionThatWasRegisteredAfterTheConsoleStarted() {
         try (EmbeddedExchange exchange = open()) {
             liquidate(exchange);
@@ -126,19 +161,34 @@ class PerpetualsConsoleTest {
             .engine(site.engine()).blockSize(1 << 20).clock(() -> timeNs).conclude());
     }
 
+    private List<Double> values(final String... metrics) {
+        return Stream.of(metrics).map(metric -> "everbook_perpetual_" + metric.replace("_total", ""))
+            .flatMap(name -> MoneyHealthTest.values(registry, name).stream()).toList();
+    }
+
     private void liquidate(final EmbeddedExchange exchange) {
+        openPositions(exchange);
+        trader.submit(order(13, Side.BUY, 9_200));
+        exchange.snapshot().join();
+        lowerIndex(exchange, 9_200);
+    }
+
+    private TradingSession openPositions(final EmbeddedExchange exchange) {
         final TradingSession operator = exchange.logon(Genesis.OPERATOR_SESSION, STRICT);
         for (int version = site.engine().logicVersion() + 1; version <= MatchingEngine.LOGIC_VERSION; version++) {
             operator.submit(new ChangeLogicVersion().logicVersion(version));
         }
         definitions().forEach(operator::submit);
-        final TradingSession trader = exchange.logon(2, STRICT);
-        final TradingSession prices = exchange.logon(3, STRICT);
+        trader = exchange.logon(2, STRICT);
+        prices = exchange.logon(3, STRICT);
         prices.submit(PerpetualCommands.setPrices(0, new PriceEntry(1, 10_000, 0, timeNs)));
         orders().forEach(trader::submit);
-        exchange.snapshot().join();
+        return operator;
+    }
+
+    private void lowerIndex(final EmbeddedExchange exchange, final long index) {
         timeNs += TimeUnit.SECONDS.toNanos(2);
-        prices.submit(PerpetualCommands.setPrices(0, new PriceEntry(1, 9_200, 0, timeNs)));
+        prices.submit(PerpetualCommands.setPrices(0, new PriceEntry(1, index, 0, timeNs)));
         for (int records = 0; records < 10; records++) {
             exchange.poll();
         }
@@ -165,7 +215,7 @@ class PerpetualsConsoleTest {
 
     private static List<Command<?>> orders() {
         return List.of(PerpetualCommands.setLeverage(11, 1, 10), order(11, Side.BUY, 10_000),
-            order(12, Side.SELL, 10_000), order(13, Side.BUY, 9_200));
+            order(12, Side.SELL, 10_000));
     }
 
     private static NewOrder order(final int account, final Side side, final long price) {
