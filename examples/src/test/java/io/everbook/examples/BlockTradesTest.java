@@ -63,12 +63,12 @@ class BlockTradesTest implements EventListener {
         exchange.snapshot().join();
         exchange.close();
         open();
-        send(OPERATOR, new AdjustBalance().account(ALICE).asset(BlockTradeExchange.USD).deposit(500));
+        send(OPERATOR, new AdjustBalance().account(ALICE).asset(BlockTradeExchange.USD).deposit(2_000));
 
         assertThat(accept(ALICE)).isEqualTo(Reason.NONE);
         clock.addAndGet(BlockTrades.LIFETIME_NS);
         assertThat(accept(ALICE)).isEqualTo(Reason.UNKNOWN_ORDER);
-        assertThat(exchange.balance(BOB, BlockTradeExchange.USD)).isEqualTo(1_000_500);
+        assertThat(exchange.balance(BOB, BlockTradeExchange.USD)).isEqualTo(1_000_500 - 1_001);
         assertThat(exchange.balance(ALICE, BlockTradeExchange.GOLD)).isEqualTo(500);
     }
 

@@ -51,7 +51,7 @@ class ExamplesTest {
     void shouldCheckTheExtensionAndBookABlockTrade() throws Exception {
         assertQuoted("integrate/extensions.md", Output.of(BlockTradeExchange::main, directory),
             "proposed: account 2 buys 500 at 1002", "accepted: account 2 buys 500 at 1002",
-            "account 2 has 500 gold and 499000 USD");
+            "account 2 has 500 gold and 498499 USD");
     }
 
     @Test

@@ -112,7 +112,6 @@ abstract class TradingAssembly {
         final AmountQuantity amounts = new AmountQuantity(state, guard, run.liquidity());
         final PreTradeRiskCheck riskCheck =
             new PreTradeRiskCheck(state, reserves, guard, run.liquidity(), amounts, extensions);
-        extensions.requests().checkFundsWith(riskCheck::requestFault);
         run.register(scheduler, riskCheck::holdCost);
         activations = new Activations(state, scheduler, run, closer, specialEvents, transitions, riskCheck, reductions);
         pegs = new Pegs(state, run, closer, riskCheck, scheduler, specialEvents);
@@ -129,7 +128,9 @@ abstract class TradingAssembly {
         orderAmend = new OrderAmend(state, finder, riskCheck, closer, run, tradeHandler, activations, orderEvents,
             specialEvents);
         orderReplace = new OrderReplace(state, finder, check, orderEntry, closer, specialEvents);
-        requestedOrders = new RequestedOrders(state, orderEntry, riskCheck, activations, clearing, closer, orderEvents);
+        requestedOrders =
+            new RequestedOrders(state, check, orderEntry, riskCheck, activations, clearing, closer, orderEvents);
+        extensions.requests().checkWith(requestedOrders);
         massCancelling = new MassCancelling(state, closer, pendingCancels, definitionEvents);
     }
 }

@@ -28,7 +28,7 @@ final class IncomingOrder {
         side = change.side();
         price = change.price();
         leaves = change.leavesOr(0);
-        isRequested = change.kind() == ExecType.NEW && change.isRequested();
+        isRequested = change.kind() == ExecType.NEW && change.commandNumber() == 0;
         if (isRequested && change.accepted().timeInForce() == TimeInForce.IOC) {
             clear();
         }

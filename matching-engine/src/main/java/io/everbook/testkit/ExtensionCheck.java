@@ -18,9 +18,9 @@ import java.util.random.RandomGenerator;
  * any framework, or from a main method.
  *
  * <p>A real engine in memory defines the market, activates the extension and applies the setup commands. It then runs a
- * seeded flow of your commands among orders, time steps, busts, outages and auctions. A second engine repeats the flow
- * on another thread, and engines that are restored from snapshots continue it. All must have the same events and the
- * same state after every record. The check finds only faults that the flow reaches.
+ * seeded flow of your commands among orders, time steps, busts, kill switches, outages and auctions. A second engine
+ * repeats the flow on another thread, and engines that are restored from snapshots continue it. All must have the same
+ * events and the same state after every record. The check finds only faults that the flow reaches.
  *
  * <p>Not thread safe.
  */

@@ -1,6 +1,7 @@
 package io.everbook.testkit;
 
 import io.everbook.api.BustTrade;
+import io.everbook.api.ChangeAccount;
 import io.everbook.api.ChangeInstrumentState;
 import io.everbook.api.ChangeSession;
 import io.everbook.api.Command;
@@ -20,12 +21,14 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 
-/** Mixes an integrator's commands with orders, time steps, busts, outages and auctions. One thread. */
+/** Mixes an integrator's commands with orders, time steps, busts, kill switches, outages and auctions. One thread. */
 final class ExtensionFlow {
     /** The state is hashed after every record, so the windows of trades and commands are kept small. */
     private static final int WINDOW = 8;
     private static final int CYCLE = 250;
     private static final int AUCTION_LENGTH = 30;
+    private static final int KILL_STEP = 100;
+    private static final int KILL_LENGTH = 40;
     /** The number of powers of 2 that the time steps range over. */
     private static final int TIME_SCALES = 12;
     private static final int SESSIONS_PER_ROLE = 100;
@@ -38,6 +41,7 @@ final class ExtensionFlow {
     private final List<Source> sources;
     private final List<Map<Reason, Integer>> results = new ArrayList<>();
     private int step;
+    private int disabled;
 
     record Source(Role role, ExtensionCheck.Generator generator) {
     }
@@ -76,6 +80,9 @@ final class ExtensionFlow {
                 operate(new ChangeInstrumentState().state(InstrumentState.OPENING_AUCTION));
             } else if (step == 0) {
                 operate(new ChangeInstrumentState().state(InstrumentState.CONTINUOUS));
+            } else if (step == KILL_STEP || step == KILL_STEP + KILL_LENGTH) {
+                disabled = step == KILL_STEP ? 1 + disabled % RandomFlow.ACCOUNTS : disabled;
+                run.submit(Genesis.OPERATOR_SESSION, new ChangeAccount().account(disabled).enabled(step != KILL_STEP));
             } else if (percent == 0) {
                 operate(new BustTrade().bust(run.executions() / 2));
             } else if (percent <= 10) {

@@ -71,7 +71,7 @@ class EmbeddedExtensionTest {
         }
         timer = market.timerKey(host -> {
             if (host.listing(INSTRUMENT).displayed(Side.BUY).next()) {
-                host.enterOrder(SELLER, INSTRUMENT, Side.SELL, 100, 200_000, TimeInForce.IOC, 1);
+                host.forceOrder(SELLER, INSTRUMENT, Side.SELL, 100, 200_000, TimeInForce.IOC, 1);
                 host.schedule(timer, 0);
                 host.yieldRecord();
             }

@@ -192,7 +192,7 @@ public final class ExtendedExchange implements AutoCloseable, ExtensionFactory {
             host.publish(Audience.ACCOUNT, 1, SELLER, INSTRUMENT).add(42);
             host.publish(Audience.OPERATOR, 2, 0, INSTRUMENT).add(43);
             host.cancelOrders(SELLER, INSTRUMENT, EndReason.LIQUIDATION);
-            host.enterOrder(SELLER, INSTRUMENT, Side.SELL, 90, 3, TimeInForce.IOC, 1);
+            host.forceOrder(SELLER, INSTRUMENT, Side.SELL, 90, 3, TimeInForce.IOC, 1);
         });
         run(host -> host.bookTrade(SELLER, UNFUNDED, INSTRUMENT, 5_000, 2, 2));
     }

@@ -81,7 +81,7 @@ class ExtensionDropCopyTest implements DropCopyExtensionListener {
 
     @Test
     void shouldTakeTheHolderOfARestingOrderFromASnapshot() {
-        market.run(host -> host.enterOrder(SELLER, INSTRUMENT, Side.SELL, 300, 1, TimeInForce.GTC, 1));
+        market.run(host -> host.forceOrder(SELLER, INSTRUMENT, Side.SELL, 300, 1, TimeInForce.GTC, 1));
         final long entered = market.exchange().sequence();
         for (int day = 0; day < 3; day++) {
             market.passNs(TimeUnit.DAYS.toNanos(1));

@@ -105,7 +105,7 @@ class ExtensionMarketDataTest implements MarketDataListener {
             .callNs(1L << 40));
         market.send(BUYER, market.limit(Side.BUY, 100, 1));
         market.send(BUYER, market.limit(Side.BUY, 90, 2));
-        market.runNext(host -> host.enterOrder(SELLER, INSTRUMENT, Side.SELL, 90, 7, TimeInForce.GTC, 1));
+        market.runNext(host -> host.forceOrder(SELLER, INSTRUMENT, Side.SELL, 90, 7, TimeInForce.GTC, 1));
 
         market.operate(new ChangeInstrumentState().instrument(INSTRUMENT).state(InstrumentState.CONTINUOUS));
 
@@ -140,6 +140,8 @@ class ExtensionMarketDataTest implements MarketDataListener {
             case 1 -> host -> host.setPrices(INSTRUMENT, price, price);
             case 2, 3 -> host -> host.bookTrade(account, account == BUYER ? SELLER : BUYER, INSTRUMENT, price, 2, 2);
             case 4 -> host -> host.enterOrder(account, INSTRUMENT, side, price, 9, TimeInForce.IOC, 1);
+            case 5 -> host -> host.forceOrder(account, INSTRUMENT, side, price, 9, TimeInForce.IOC, 1);
+            case 6, 7 -> host -> host.forceOrder(account, INSTRUMENT, side, price, 4, TimeInForce.GTC, 1);
             default -> host -> host.enterOrder(account, INSTRUMENT, side, price, 4, TimeInForce.GTC, 1);
         };
     }

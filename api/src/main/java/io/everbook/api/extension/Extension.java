@@ -14,7 +14,9 @@ import io.everbook.protocol.Reason;
  * during the call.
  *
  * <p>The calls about orders and trades are made for the instruments that the extension {@linkplain ExtensionHost#own
- * clears}.
+ * clears}. Those with an {@link OrderReport} concern its own ordinary orders in any instrument, from logic version 8.
+ * They are made in the order of the events, at the end of the record or later if its budget is spent, and before any
+ * further timer. They cannot make requests, but can set a timer that is due at once.
  */
 public interface Extension {
     /**
@@ -114,6 +116,38 @@ public interface Extension {
      */
     default Reason checkCorrection(final TradeView trade) {
         return Reason.NONE;
+    }
+
+    /**
+     * Is called when a requested order has been accepted.
+     *
+     * @param report the order, with its id.
+     */
+    default void onOrderEntered(final OrderReport report) {
+    }
+
+    /**
+     * Is called instead if the order failed a check after the requesting call had returned.
+     *
+     * @param report the request, with the reason.
+     */
+    default void onOrderRejected(final OrderReport report) {
+    }
+
+    /**
+     * Is called for each fill of a requested order. A later bust is not reported.
+     *
+     * @param report the fill.
+     */
+    default void onOrderFilled(final OrderReport report) {
+    }
+
+    /**
+     * Is called last for a requested order, whether it has filled, expired or been cancelled.
+     *
+     * @param report the order, with its end reason.
+     */
+    default void onOrderClosed(final OrderReport report) {
     }
 
     /**

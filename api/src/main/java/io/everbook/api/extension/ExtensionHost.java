@@ -70,6 +70,16 @@ public interface ExtensionHost {
     boolean isAccount(int account);
 
     /**
+     * Checks whether a customer's account may trade.
+     *
+     * @param account the account id.
+     * @return true if it exists and its kill switch is not set.
+     */
+    default boolean isEnabled(final int account) {
+        return isAccount(account);
+    }
+
+    /**
      * Reads a balance, less what is reserved for spot orders and held for withdrawals.
      *
      * @param account the account id.
@@ -169,8 +179,12 @@ public interface ExtensionHost {
     void cancelOrders(int account, int instrument, EndReason reason);
 
     /**
-     * Requests a limit order in CONTINUOUS or LIMIT_ONLY. It belongs to the operator session and pays no fees. The kill
-     * switch, throttles, the entry band, size limits and {@link Extension#checkOrder} do not apply to it.
+     * Requests an ordinary limit order of an account (rule EXT-7). It passes all checks of a customer's order except
+     * throttles, pays fees, and belongs to a session of the account, which can cancel it. The checks are repeated when
+     * the call has returned, then with {@link Extension#checkOrder}. The result arrives in
+     * {@link Extension#onOrderEntered} or {@link Extension#onOrderRejected}.
+     *
+     * <p>Before logic version 8, it does the same as {@link #forceOrder}.
      *
      * @param account the account id.
      * @param instrument one of the extension's instruments.
@@ -179,7 +193,7 @@ public interface ExtensionHost {
      * @param quantity the quantity, in whole lots.
      * @param timeInForce IOC or GTC.
      * @param tag a number above 0 that {@link TradeView#tag} and the client order id carry.
-     * @return NONE, or why the request was not made, such as BUSY, WRONG_STATE or TOO_MANY.
+     * @return NONE, or why the request was not made, such as BUSY, ACCOUNT_DISABLED or INSUFFICIENT_BALANCE.
      */
     Reason enterOrder(
         int account, int instrument, Side side, long price, long quantity, TimeInForce timeInForce, int tag);
@@ -210,9 +224,15 @@ public interface ExtensionHost {
     }
 
     /**
-     * Requests a trade outside the book, in any trading state. It is reported as two orders of the operator session
-     * that fill with the liquidity OFF_BOOK. It has no fees, sets no last price and triggers no stop. Where the risk
-     * policy clears the instrument, both accounts must be enabled and able to pay.
+     * Requests a trade outside the book, in any trading state. It is reported as two orders that fill with the
+     * liquidity OFF_BOOK. It sets no last price and triggers no stop.
+     *
+     * <p>Where the risk policy clears the instrument, both accounts must be enabled and able to pay. From logic version
+     * 8, both orders are ordinary ones there, and pay the taker fee.
+     *
+     * <p>Where the extension clears, the trade is forced, as deleveraging must be: the orders belong to the operator
+     * session, and the engine checks and charges nothing. For a voluntary trade, ask {@link #isEnabled} first, and
+     * {@linkplain #post post} any fee.
      *
      * @param buyer the buyer's account.
      * @param seller the seller's account.

@@ -57,7 +57,8 @@ public final class ExtensionWork {
         for (int place = 0; place < hosts.count(); place++) {
             final ExtensionState stored = hosts.at(place).stored();
             if (!stored.hasFailed()) {
-                nextNs = Math.min(nextNs, stored.endedOrders().isEmpty() ? stored.timers().firstNs() : state.timeNs());
+                final boolean isInformed = stored.endedOrders().isEmpty() && stored.reports().queue().isEmpty();
+                nextNs = Math.min(nextNs, isInformed ? stored.timers().firstNs() : state.timeNs());
             }
         }
         return nextNs;
@@ -89,7 +90,7 @@ public final class ExtensionWork {
     }
 
     private boolean advance(final Host host) {
-        if (reportEndedOrders(host)) {
+        if (report(host)) {
             return true;
         }
         if (!host.hasDueTimer()) {
@@ -101,13 +102,22 @@ public final class ExtensionWork {
         return true;
     }
 
-    /** Tells extensions of the accounts whose last order has ended, and reports this record's faults. */
+    /** Reports to extensions what has happened to orders, and reports this record's faults. */
     public void endRecord() {
         int place = 0;
         while (place < hosts.count() && !budget.isSpent()) {
-            place += reportEndedOrders(hosts.at(place)) ? 0 : 1;
+            place += report(hosts.at(place)) ? 0 : 1;
         }
         reportFailures();
+    }
+
+    private boolean report(final Host host) {
+        if (host.stored().reports().queue().isEmpty() || host.hasFailed()) {
+            return reportEndedOrders(host);
+        }
+        budget.spend(Budget.EVENT);
+        calls.onOrderReport(host);
+        return true;
     }
 
     private boolean reportEndedOrders(final Host host) {

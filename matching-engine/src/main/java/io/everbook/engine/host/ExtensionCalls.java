@@ -65,6 +65,7 @@ public final class ExtensionCalls {
     /** Decides a command. If it is accepted, the caller responds, flushes the events and runs the requests. */
     public Reason onCommand(final Host host, final CommandView command) {
         transaction.begin();
+        requests.sentBy(command.session(), command.account());
         final Reason reason = checked(host, transaction.call(host, Access.REQUESTS, Extension::onCommand, command));
         if (reason == Reason.NONE) {
             transaction.commit();
@@ -77,6 +78,7 @@ public final class ExtensionCalls {
 
     /** Runs the first timer, which stays set if the call fails. The caller runs the requests. */
     public void onTimer(final Host host) {
+        requests.sentBy(0, 0);
         transaction.begin();
         transaction.end(transaction.call(host, Access.REQUESTS, (extension, own) -> {
             final long key = own.stored().timers().firstKey();
@@ -122,6 +124,21 @@ public final class ExtensionCalls {
             extension.onTrade(view);
             return view;
         }, trade) != null;
+    }
+
+    /** Delivers the oldest report about the extension's orders. */
+    public void onOrderReport(final Host host) {
+        host.stored().reports().take();
+        transaction.begin();
+        transaction.end(transaction.call(host, Access.EFFECTS, (extension, report) -> {
+            switch (report.kind()) {
+                case ENTERED -> extension.onOrderEntered(report);
+                case REJECTED -> extension.onOrderRejected(report);
+                case FILLED -> extension.onOrderFilled(report);
+                default -> extension.onOrderClosed(report);
+            }
+            return report;
+        }, host.stored().reports()) != null);
     }
 
     /** Reports that an account has no order left. */

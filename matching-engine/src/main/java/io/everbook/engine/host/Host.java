@@ -151,6 +151,11 @@ public final class Host implements ExtensionHost {
     }
 
     @Override
+    public boolean isEnabled(final int account) {
+        return isAccount(account) && state.accounts().isEnabled(state.accounts().keyOf(account));
+    }
+
+    @Override
     public long available(final int account, final int asset) {
         return asset > 0 ? state.ledger().balances().available(account, asset) : 0;
     }
@@ -237,6 +242,18 @@ public final class Host implements ExtensionHost {
         final TimeInForce timeInForce,
         final int tag) {
         return requests().enterOrder(owned(instrument), account, side, price, quantity, timeInForce, tag);
+    }
+
+    @Override
+    public Reason forceOrder(
+        final int account,
+        final int instrument,
+        final Side side,
+        final long price,
+        final long quantity,
+        final TimeInForce timeInForce,
+        final int tag) {
+        return requests().forceOrder(owned(instrument), account, side, price, quantity, timeInForce, tag);
     }
 
     @Override

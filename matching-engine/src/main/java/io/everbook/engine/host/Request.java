@@ -21,6 +21,11 @@ public final class Request {
     public TimeInForce timeInForce;
     public EndReason reason;
     public boolean clears;
+    /** Whether its orders are treated like a customer's. Otherwise they are forced. */
+    public boolean isOrdinary;
+    /** The session and the account of the command that made the request, or 0 for a timer. */
+    public int sender;
+    public int senderAccount;
 
     Request() {
     }

@@ -1,6 +1,7 @@
 package io.everbook.engine.host;
 
 import io.everbook.api.extension.ExtensionHost;
+import io.everbook.api.internal.Feature;
 import io.everbook.engine.book.Instrument;
 import io.everbook.engine.book.InstrumentRules;
 import io.everbook.engine.host.Request.Kind;
@@ -23,7 +24,10 @@ import java.util.Arrays;
 public final class Requests {
     private final EngineState state;
     private final Request[] all = new Request[ExtensionHost.MAX_REQUESTS];
-    private FundsCheck funds;
+    private final Request candidate = new Request();
+    private Checks checks;
+    private int sender;
+    private int senderAccount;
     private int count;
 
     Requests(final EngineState state) {
@@ -31,16 +35,23 @@ public final class Requests {
         Arrays.setAll(all, place -> new Request());
     }
 
-    /** Checks a limit order without fees against the risk policy. */
-    @FunctionalInterface
-    public interface FundsCheck {
-        /** {@return NONE, or why the account cannot have such an order} */
-        Reason fault(Instrument instrument, int account, int side, long price, long quantity);
+    /** The checks of the order path, which change nothing. */
+    public interface Checks {
+        /** {@return NONE, or why the risk policy does not let the account have such a limit order} */
+        Reason fundsFault(Instrument instrument, int account, int side, long price, long quantity, boolean paysFees);
+
+        /** {@return NONE, or why a customer could not enter the order, as far as that is known during a call} */
+        Reason entryFault(Request order);
     }
 
-    /** Sets the check for instruments that the risk policy clears. */
-    public void checkFundsWith(final FundsCheck check) {
-        funds = check;
+    /** Sets the checks. */
+    public void checkWith(final Checks given) {
+        checks = given;
+    }
+
+    void sentBy(final int session, final int account) {
+        sender = session;
+        senderAccount = account;
     }
 
     /** Empties the queue and returns its former length. The requests stay readable until the next one is made. */
@@ -115,7 +126,35 @@ public final class Requests {
         final long quantity,
         final TimeInForce timeInForce,
         final int tag) {
-        if (side != Side.BUY && side != Side.SELL || timeInForce != TimeInForce.IOC && timeInForce != TimeInForce.GTC) {
+        if (!state.has(Feature.ORDINARY_EXTENSION_ORDERS)) {
+            return forceOrder(instrument, account, side, price, quantity, timeInForce, tag);
+        }
+        Reason reason =
+            isOrder(side, timeInForce) ? termsFault(instrument, price, quantity, tag) : Reason.INVALID_FIELD;
+        if (reason == Reason.NONE) {
+            candidate.instrument = instrument;
+            reason = checks.entryFault(order(terms(candidate, account, price, quantity, tag, true), side, timeInForce));
+        }
+        if (reason == Reason.NONE) {
+            order(terms(add(Kind.ORDER, instrument), account, price, quantity, tag, true), side, timeInForce);
+        }
+        return reason;
+    }
+
+    private static boolean isOrder(final Side side, final TimeInForce timeInForce) {
+        return (side == Side.BUY || side == Side.SELL)
+            && (timeInForce == TimeInForce.IOC || timeInForce == TimeInForce.GTC);
+    }
+
+    Reason forceOrder(
+        final Instrument instrument,
+        final int account,
+        final Side side,
+        final long price,
+        final long quantity,
+        final TimeInForce timeInForce,
+        final int tag) {
+        if (!isOrder(side, timeInForce)) {
             return Reason.INVALID_FIELD;
         }
         Reason reason = termsFault(instrument, price, quantity, tag);
@@ -123,15 +162,13 @@ public final class Requests {
             reason = bookFault(instrument, price);
         }
         if (reason == Reason.NONE) {
-            reason = accountFault(instrument, account, side, price, quantity);
+            reason = accountFault(instrument, account, side, price, quantity, false);
         }
         if (reason == Reason.NONE && timeInForce == TimeInForce.GTC) {
             reason = restingFault(instrument, account);
         }
         if (reason == Reason.NONE) {
-            final Request request = add(Kind.ORDER, instrument, account, price, quantity, tag);
-            request.side = side;
-            request.timeInForce = timeInForce;
+            order(terms(add(Kind.ORDER, instrument), account, price, quantity, tag, false), side, timeInForce);
         }
         return reason;
     }
@@ -158,18 +195,22 @@ public final class Requests {
     Reason bookTrade(
         final Instrument instrument, final int buyer, final int seller, final long price, final long quantity,
         final int tag) {
+        final boolean isOrdinary = state.has(Feature.ORDINARY_EXTENSION_ORDERS) && !instrument.isCleared();
         Reason reason = price < 1 ? Reason.INVALID_FIELD : termsFault(instrument, price, quantity, tag);
         if (reason == Reason.NONE) {
-            reason = accountFault(instrument, buyer, Side.BUY, price, quantity);
+            reason = accountFault(instrument, buyer, Side.BUY, price, quantity, isOrdinary);
         }
         if (reason == Reason.NONE) {
-            reason = accountFault(instrument, seller, Side.SELL, price, quantity);
+            reason = accountFault(instrument, seller, Side.SELL, price, quantity, isOrdinary);
         }
         if (reason == Reason.NONE && !instrument.isCleared() && !(isEnabled(buyer) && isEnabled(seller))) {
             reason = Reason.ACCOUNT_DISABLED;
         }
+        if (reason == Reason.NONE && isOrdinary && state.siteVersions().disks().refusesOrders()) {
+            reason = Reason.NO_SPACE;
+        }
         if (reason == Reason.NONE) {
-            add(Kind.TRADE, instrument, buyer, price, quantity, tag).seller = seller;
+            terms(add(Kind.TRADE, instrument), buyer, price, quantity, tag, isOrdinary).seller = seller;
         }
         return reason;
     }
@@ -200,14 +241,15 @@ public final class Requests {
     }
 
     private Reason accountFault(
-        final Instrument instrument, final int account, final Side side, final long price, final long quantity) {
+        final Instrument instrument, final int account, final Side side, final long price, final long quantity,
+        final boolean paysFees) {
         if (state.accounts().keyOf(account) == Accounts.NONE) {
             return Reason.UNKNOWN_ACCOUNT;
         }
         if (instrument.isCleared()) {
             return Reason.NONE;
         }
-        final Reason reason = funds.fault(instrument, account, side.value(), price, quantity);
+        final Reason reason = checks.fundsFault(instrument, account, side.value(), price, quantity, paysFees);
         final boolean fits = fits(account, instrument.rules().baseAsset(), instrument.terms().base().units(1, quantity))
             && fits(account, instrument.rules().quoteAsset(), instrument.terms().quote().units(price, quantity));
         return reason != Reason.NONE || fits ? reason : Reason.AMOUNT_OVERFLOW;
@@ -237,10 +279,18 @@ public final class Requests {
         return found;
     }
 
-    private Request add(
-        final Kind kind, final Instrument instrument, final int account, final long price, final long quantity,
-        final int tag) {
-        final Request request = add(kind, instrument);
+    private static Request order(final Request request, final Side side, final TimeInForce timeInForce) {
+        request.side = side;
+        request.timeInForce = timeInForce;
+        return request;
+    }
+
+    private Request terms(
+        final Request request, final int account, final long price, final long quantity, final int tag,
+        final boolean isOrdinary) {
+        request.isOrdinary = isOrdinary;
+        request.sender = sender;
+        request.senderAccount = senderAccount;
         request.account = account;
         request.price = price;
         request.quantity = quantity;

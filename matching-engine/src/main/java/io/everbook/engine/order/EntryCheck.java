@@ -93,6 +93,32 @@ public final class EntryCheck {
     }
 
     Reason fault(final Session session, final Instrument instrument, final OrderTerms terms) {
+        Reason reason = stateFault(instrument, terms);
+        if (reason == Reason.NONE) {
+            reason = termsFault(session, instrument, terms);
+        }
+        return reason == Reason.NONE ? bookFault(instrument, terms) : reason;
+    }
+
+    /**
+     * Checks an extension's order for an account that is known, without the throttle. The clearing extension cannot be
+     * asked during its own call.
+     */
+    Reason requestFault(
+        final Session session, final Instrument instrument, final OrderTerms terms, final boolean isInCall) {
+        Reason reason = stateFault(instrument, terms);
+        if (reason == Reason.NONE) {
+            reason = state.accounts().isEnabled(terms.accountKey)
+                ? fieldsFault(session, instrument, terms) : Reason.ACCOUNT_DISABLED;
+        }
+        if (reason == Reason.NONE) {
+            reason = bookFault(instrument, terms);
+        }
+        return reason == Reason.NONE && (instrument.isCleared() ? !isInCall : riskChecked)
+            ? riskFault(session, instrument, terms) : reason;
+    }
+
+    private Reason stateFault(final Instrument instrument, final OrderTerms terms) {
         terms.waits = false;
         if (state.work().blocks(instrument)) {
             return Reason.BUSY;
@@ -100,11 +126,7 @@ public final class EntryCheck {
         if (!InstrumentStates.takes(instrument.state(), terms)) {
             return Reason.WRONG_STATE;
         }
-        if (disks.refusesOrders()) {
-            return Reason.NO_SPACE;
-        }
-        final Reason reason = termsFault(session, instrument, terms);
-        return reason == Reason.NONE ? bookFault(instrument, terms) : reason;
+        return disks.refusesOrders() ? Reason.NO_SPACE : Reason.NONE;
     }
 
     /** Checks a pending leg, omitting the checks that depend on the trading state and the opposite side. */
@@ -118,8 +140,17 @@ public final class EntryCheck {
     private Reason termsFault(final Session session, final Instrument instrument, final OrderTerms terms) {
         Reason reason = accountFault(session, terms);
         if (reason == Reason.NONE) {
-            reason = clientIdFault(session, instrument, terms);
+            reason = fieldsFault(session, instrument, terms);
         }
+        if (reason == Reason.NONE && session.isThrottled()) {
+            reason = throttleFault(session, terms);
+        }
+        return reason == Reason.NONE && (riskChecked || instrument.isCleared())
+            ? riskFault(session, instrument, terms) : reason;
+    }
+
+    private Reason fieldsFault(final Session session, final Instrument instrument, final OrderTerms terms) {
+        Reason reason = clientIdFault(session, instrument, terms);
         if (reason == Reason.NONE) {
             reason = terms.isSpecial() ? specialFault(instrument, terms) : plainFault(terms);
         }
@@ -129,14 +160,8 @@ public final class EntryCheck {
         if (reason == Reason.NONE) {
             reason = filtersFault(session, instrument, terms);
         }
-        if (reason == Reason.NONE && instrument.rules().entryBand() > 0) {
-            reason = bandFault(instrument, terms.price);
-        }
-        if (reason == Reason.NONE && session.isThrottled()) {
-            reason = throttleFault(session, terms);
-        }
-        return reason == Reason.NONE && (riskChecked || instrument.isCleared())
-            ? riskFault(session, instrument, terms) : reason;
+        return reason == Reason.NONE && instrument.rules().entryBand() > 0
+            ? bandFault(instrument, terms.price) : reason;
     }
 
     private Reason riskFault(final Session session, final Instrument instrument, final OrderTerms terms) {

@@ -124,7 +124,7 @@ final class ExtensionOrderCheck {
             return Reason.RISK_REFUSED;
         }
         final Reason reason = calls.checkOrder(instrument, facts, isFinal);
-        if (!isFinal && !facts.isParked && calls.hadChanges()) {
+        if (reason == Reason.NONE && !isFinal && !facts.isParked && calls.hadChanges()) {
             unconfirmedAt = state.sequence();
         }
         return reason;

@@ -194,12 +194,14 @@ public final class PreTradeRiskCheck {
     }
 
     /** Checks an order that an extension requests in an instrument of the risk policy. */
-    public Reason requestFault(
-        final Instrument instrument, final int account, final int side, final long price, final long quantity) {
+    Reason requestFault(
+        final Instrument instrument, final int account, final int side, final long price, final long quantity,
+        final boolean paysFees) {
         if (policy == null) {
             return Reason.NONE;
         }
-        final Reason reason = policy.judge(exposure.of(account, instrument, side, quantity).at(price, 0));
+        final long rates = paysFees ? OrderRates.of(state.ledger(), state.orderLimits(), account, instrument, side) : 0;
+        final Reason reason = policy.judge(exposure.of(account, instrument, side, quantity).at(price, rates));
         return reason == Reason.NONE ? availableFault(0, 0) : reason;
     }
 

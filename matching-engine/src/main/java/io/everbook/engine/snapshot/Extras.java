@@ -52,6 +52,8 @@ final class Extras {
     private static final int AUCTION_BOUNDS = 27;
     private static final int DISK_SHORTAGE = 30;
     private static final int KEY_RECOVERY = 31;
+    private static final int ORDER_TAG = 40;
+    private static final int ORDER_REPORTS = 41;
     private static final int ANY_FLAG = -1;
     private static final int BUY = Side.BUY.value();
     private static final int SELL = Side.SELL.value();
@@ -90,6 +92,11 @@ final class Extras {
         if (state.ledger().positions() == null) {
             out.accept(EXTENSION_POSITIONS);
             state.ledger().allPositions().write(out);
+        }
+        for (int place = 0; place < state.extensions().count(); place++) {
+            if (!state.extensions().at(place).reports().queue().isEmpty()) {
+                state.extensions().at(place).reports().queue().write(begin(ORDER_REPORTS, place, out));
+            }
         }
     }
 
@@ -149,6 +156,9 @@ final class Extras {
             for (int word = SpecialTerms.WORDS; word < SpecialTerms.ROW; word++) {
                 out.accept(specials.get(order, word));
             }
+        }
+        if (state.extensions().tagOf(order) != 0) {
+            begin(ORDER_TAG, order, out).accept(state.extensions().tagOf(order));
         }
         if (funds.get(order, OrderFunds.CREDIT) != 0) {
             begin(CREDIT, order, out).accept(funds.get(order, OrderFunds.CREDIT));
@@ -239,6 +249,9 @@ final class Extras {
                 case TIED_SWITCH -> state.sessions().leases().read(session(in), in);
                 case EXTENSIONS -> state.extensions().read(in, state.instruments());
                 case EXTENSION_POSITIONS -> state.ledger().allPositions().read(in);
+                case ORDER_TAG -> state.extensions().tag(order(in), Words.within("a tag", in, 1, Integer.MAX_VALUE));
+                case ORDER_REPORTS -> state.extensions()
+                    .at(Words.within("an extension", in, 0, state.extensions().count() - 1)).reports().queue().read(in);
                 case CUSTODY -> readCustody(in);
                 case SAFE_MARK -> state.ledger().custody().safeMark().read(state.sessions().count(), in);
                 default -> Invariant.that(false, "the kind of an extra", kind);

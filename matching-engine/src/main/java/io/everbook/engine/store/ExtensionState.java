@@ -19,6 +19,7 @@ public final class ExtensionState {
     private final Tables tables;
     private final ExtensionTimers timers;
     private final LongQueue endedOrders = new LongQueue();
+    private final OrderReports reports = new OrderReports();
     private final List<Instrument> instruments = new ArrayList<>();
     private final IdIndex assets = new IdIndex();
     private String name = "";
@@ -71,6 +72,11 @@ public final class ExtensionState {
      */
     public LongQueue endedOrders() {
         return endedOrders;
+    }
+
+    /** {@return the pending reports about its orders, which a snapshot holds as an extra} */
+    public OrderReports reports() {
+        return reports;
     }
 
     /** {@return its instruments; callers must not change the list} */

@@ -3,6 +3,7 @@ package io.everbook.engine.store;
 import io.everbook.api.extension.ExtensionIds;
 import io.everbook.engine.book.Instrument;
 import io.everbook.engine.book.Instruments;
+import io.everbook.engine.state.LongTable;
 import io.everbook.engine.state.Words;
 import io.everbook.protocol.ExtensionEventDecoder;
 
@@ -18,6 +19,7 @@ public final class ExtensionStates {
 
     private final ExtensionState[] all = new ExtensionState[MAX];
     private final UndoLog log = new UndoLog();
+    private final LongTable tags = new LongTable();
     private int count;
 
     /** {@return how many there are} */
@@ -64,6 +66,16 @@ public final class ExtensionStates {
     /** Removes the newest extension, whose first activation has failed. */
     public void removeLast() {
         count--;
+    }
+
+    /** {@return the tag of an ordinary order that an extension has requested, or 0 for any other order} */
+    public int tagOf(final int order) {
+        return count == 0 ? 0 : (int) tags.get(order);
+    }
+
+    /** Sets that tag. The client order id cannot serve, because a customer can choose and change it. */
+    public void tag(final int order, final int tag) {
+        tags.set(order, tag);
     }
 
     /** {@return the log of the current transaction} */

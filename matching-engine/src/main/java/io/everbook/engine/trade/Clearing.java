@@ -41,6 +41,7 @@ public final class Clearing {
     private final LedgerPublisher ledgerEvents;
     private final Settlement settlement;
     private final OrderFees orderFees;
+    private final OrderReporter reporter;
 
     /** Creates the component, with one publisher for fills and one for fees. */
     public Clearing(
@@ -62,6 +63,7 @@ public final class Clearing {
         this.ledgerEvents = ledgerEvents;
         this.settlement = new Settlement(state, false);
         this.orderFees = new OrderFees(state);
+        this.reporter = new OrderReporter(state);
     }
 
     /** Clears a trade between a taker and a resting order. */
@@ -116,6 +118,8 @@ public final class Clearing {
         final int row = trades.add(instrument.slot(), tradeId, price, quantity);
         remember(row, one);
         remember(row, other);
+        reporter.filled(one, price, quantity);
+        reporter.filled(other, price, quantity);
         return row;
     }
 

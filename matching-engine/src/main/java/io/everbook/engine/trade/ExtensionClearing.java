@@ -99,7 +99,7 @@ public final class ExtensionClearing {
         }
         final boolean isRequested = state.ownerOf(order).id() == Operator.SESSION;
         trade.party(slab.side(order) - BUY, state.accounts().idOf(slab.account(order)), fee,
-            isRequested ? ExtensionIds.tagOfOrder(slab.clientIdHigh(order)) : 0);
+            isRequested ? ExtensionIds.tagOfOrder(slab.clientIdHigh(order)) : state.extensions().tagOf(order));
     }
 
     private long rates(final int order) {

@@ -27,6 +27,7 @@ public final class OrderCloser {
     private final PendingWork work;
     private final Reserves reserves;
     private final ClientIds clientIds;
+    private final OrderReporter reporter;
 
     /** Creates the component. Its events carry the command number if the order's owner sent the command. */
     public OrderCloser(
@@ -46,6 +47,7 @@ public final class OrderCloser {
         this.work = state.work();
         this.reserves = reserves;
         this.clientIds = clientIds;
+        this.reporter = new OrderReporter(state);
         this.ties = new TiedOrders(state, this, reserves, specialEvents);
     }
 
@@ -79,6 +81,7 @@ public final class OrderCloser {
     /** Closes an order that has no open quantity and whose owner has been notified. */
     void leave(final int order, final EndReason reason) {
         clientIds.keep(order, reason);
+        reporter.closed(order, reason);
         takeOut(order);
         if (slab.isAnyOf(order, OrderSlab.SPECIAL)) {
             leaveList(order);
@@ -90,6 +93,7 @@ public final class OrderCloser {
     /** Frees a filled order that is neither in the book nor parked. */
     public void free(final int order) {
         clientIds.keep(order, EndReason.NULL_VAL);
+        reporter.closed(order, EndReason.NULL_VAL);
         vacate(order);
     }
 

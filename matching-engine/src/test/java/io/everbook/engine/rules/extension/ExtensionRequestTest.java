@@ -56,7 +56,7 @@ class ExtensionRequestTest extends ExtensionFixture {
         accept(BOB, limit(BUY, 100, 10));
         request(() -> {
             host.cancelOrders(ALICE, FUTURE, EndReason.LIQUIDATION);
-            return host.enterOrder(ALICE, FUTURE, SELL, 100, 10, TimeInForce.IOC, 1);
+            return host.forceOrder(ALICE, FUTURE, SELL, 100, 10, TimeInForce.IOC, 1);
         });
 
         assertThat(only("OrderCancelled", "session", "price", "reason"))
@@ -66,7 +66,7 @@ class ExtensionRequestTest extends ExtensionFixture {
 
     @Test
     @Rule("EXT-7")
-    void shouldEnterAnOrderWithoutFeesOrEntryChecks() {
+    void shouldForceAnOrderWithoutFeesOrEntryChecks() {
         accept(new SetFees().rates(1_000, 2_000));
         accept(rules(FUTURE).staticPrice(100).bands(500, 0));
         accept(BOB, limit(SELL, 100, 10));
@@ -78,11 +78,11 @@ class ExtensionRequestTest extends ExtensionFixture {
             }
         };
         during("checkOrder", ExtensionFixture::fail);
-        request(() -> host.enterOrder(ALICE, FUTURE, BUY, 500, 5_000, TimeInForce.GTC, 9));
+        request(() -> host.forceOrder(ALICE, FUTURE, BUY, 500, 5_000, TimeInForce.GTC, 9));
 
         assertThat(only("OrderAccepted", "session", "commandNumber", "terminal", "account", "high"))
             .containsExactly("1 0 false 2 " + ExtensionIds.clientIdHigh(ID, 9));
-        request(() -> host.enterOrder(BOB, FUTURE, SELL, 500, 10, TimeInForce.IOC, 4));
+        request(() -> host.forceOrder(BOB, FUTURE, SELL, 500, 10, TimeInForce.IOC, 4));
         assertThat(seen).containsExactly("BUY 9 0 0 1", "SELL 9 4 0 0");
         assertThat(host.listing(FUTURE).openQuantity(ALICE, BUY)).isEqualTo(4_980);
     }
@@ -94,9 +94,9 @@ class ExtensionRequestTest extends ExtensionFixture {
         IntStream.range(0, 6).forEach(i -> accept(BOB, limit(BUY, 100, 20)));
 
         assertThat(send(BOB, limit(BUY, 100, 10).instrument(SPOT))).isEqualTo(Reason.TOO_MANY);
-        assertThat(decide(() -> host.enterOrder(ALICE, FUTURE, BUY, 95, 10, TimeInForce.GTC, 1)))
+        assertThat(decide(() -> host.forceOrder(ALICE, FUTURE, BUY, 95, 10, TimeInForce.GTC, 1)))
             .isEqualTo(Reason.TOO_MANY);
-        request(() -> host.enterOrder(ALICE, FUTURE, SELL, 100, 10, TimeInForce.IOC, 1));
+        request(() -> host.forceOrder(ALICE, FUTURE, SELL, 100, 10, TimeInForce.IOC, 1));
         request(() -> host.bookTrade(CAROL, ALICE, FUTURE, 100, 10, 1));
         assertThat(engine().position(ALICE, FUTURE)).isEqualTo(-20);
     }
@@ -138,7 +138,7 @@ class ExtensionRequestTest extends ExtensionFixture {
         accept(new ChangeAccount().account(CAROL).enabled(false));
         note(decide(() -> host.bookTrade(ALICE, CAROL, OWNED, 100, 10, 1)));
         note(decide(() -> host.bookTrade(ALICE, BOB, OWNED, 100_001, 10, 1)));
-        note(decide(() -> host.enterOrder(ALICE, OWNED, BUY, 10_000, 110, TimeInForce.GTC, 1)));
+        note(decide(() -> host.forceOrder(ALICE, OWNED, BUY, 10_000, 110, TimeInForce.GTC, 1)));
         assertThat(seen).containsExactly("ACCOUNT_DISABLED", "INSUFFICIENT_BALANCE", "INSUFFICIENT_BALANCE");
 
         request(() -> host.bookTrade(ALICE, BOB, OWNED, 100_000, 10, 1));
@@ -181,11 +181,11 @@ class ExtensionRequestTest extends ExtensionFixture {
     void shouldMakeNoInvalidRequest() {
         accept(state(InstrumentState.POST_ONLY).instrument(OWNED));
         for (final Supplier<Reason> invalid : List.<Supplier<Reason>>of(
-            () -> host.enterOrder(ALICE, OWNED, BUY, 100, 10, TimeInForce.GTC, 1),
-            () -> host.enterOrder(ALICE, FUTURE, BUY, 101, 10, TimeInForce.GTC, 1),
-            () -> host.enterOrder(ALICE, FUTURE, BUY, 10_005, 10, TimeInForce.GTC, 1),
-            () -> host.enterOrder(ALICE, FUTURE, BUY, 100, 11, TimeInForce.GTC, 1),
-            () -> host.enterOrder(ALICE, FUTURE, BUY, 100, 10, TimeInForce.FOK, 1),
+            () -> host.forceOrder(ALICE, OWNED, BUY, 100, 10, TimeInForce.GTC, 1),
+            () -> host.forceOrder(ALICE, FUTURE, BUY, 101, 10, TimeInForce.GTC, 1),
+            () -> host.forceOrder(ALICE, FUTURE, BUY, 10_005, 10, TimeInForce.GTC, 1),
+            () -> host.forceOrder(ALICE, FUTURE, BUY, 100, 11, TimeInForce.GTC, 1),
+            () -> host.forceOrder(ALICE, FUTURE, BUY, 100, 10, TimeInForce.FOK, 1),
             () -> host.bookTrade(ALICE, BOB, FUTURE, 100, 10, 0),
             () -> host.bookTrade(ALICE, 99, FUTURE, 100, 10, 1), () -> host.bookTrade(ALICE, BOB, FUTURE, 100, 11, 1),
             () -> host.bookTrade(ALICE, BOB, FUTURE, Long.MAX_VALUE, 10, 1))) {
@@ -195,7 +195,7 @@ class ExtensionRequestTest extends ExtensionFixture {
         assertThrowing(() -> host.cancelOrders(ALICE, SPOT, EndReason.EXTENSION),
             () -> host.cancelOrders(ALICE, FUTURE, EndReason.REQUESTED),
             () -> host.bookTrade(ALICE, BOB, FOREIGN, 100, 10, 1),
-            () -> host.enterOrder(ALICE, SPOT, BUY, 100, 10, TimeInForce.GTC, 1));
+            () -> host.forceOrder(ALICE, SPOT, BUY, 100, 10, TimeInForce.GTC, 1));
     }
 
     @Test
@@ -216,9 +216,9 @@ class ExtensionRequestTest extends ExtensionFixture {
     void shouldRefuseOrdersAndTradesWhileTheInstrumentIsBusy() {
         open(config().conclude(), 4);
         IntStream.range(0, 8).forEach(i -> accept(BOB, limit(SELL, 100, 10)));
-        request(() -> host.enterOrder(ALICE, FUTURE, BUY, 100, 80, TimeInForce.IOC, 1));
+        request(() -> host.forceOrder(ALICE, FUTURE, BUY, 100, 80, TimeInForce.IOC, 1));
         call(() -> note(host.listing(FUTURE).isBusy(), host.bookTrade(ALICE, BOB, FUTURE, 100, 10, 1),
-            host.enterOrder(ALICE, FUTURE, BUY, 100, 10, TimeInForce.IOC, 1)));
+            host.forceOrder(ALICE, FUTURE, BUY, 100, 10, TimeInForce.IOC, 1)));
         IntStream.range(0, 12).forEach(i -> advanceTo(1_000));
 
         assertThat(seen).containsExactly("true BUSY BUSY");

@@ -8,6 +8,7 @@ import io.everbook.api.extension.Extension;
 import io.everbook.api.extension.ExtensionHost;
 import io.everbook.api.extension.ExtensionIds;
 import io.everbook.api.extension.Listing;
+import io.everbook.api.extension.OrderReport;
 import io.everbook.api.extension.OrderView;
 import io.everbook.api.extension.Purpose;
 import io.everbook.api.extension.Role;
@@ -176,6 +177,33 @@ final class HostileExtension implements Extension {
         return reason();
     }
 
+    @Override
+    public void onOrderEntered(final OrderReport report) {
+        onReport(17, report);
+    }
+
+    @Override
+    public void onOrderRejected(final OrderReport report) {
+        onReport(18, report);
+    }
+
+    @Override
+    public void onOrderFilled(final OrderReport report) {
+        onReport(19, report);
+    }
+
+    @Override
+    public void onOrderClosed(final OrderReport report) {
+        onReport(20, report);
+    }
+
+    private void onReport(final int call, final OrderReport report) {
+        final long hash = Objects.hash(report.orderId(), report.account(), report.instrument(), report.tag(),
+            report.price(), report.quantity(), report.rejectReason().value(), report.endReason().value());
+        remember(hash);
+        misbehave(call, hash);
+    }
+
     private void misbehave(final int call, final long argument) {
         random = new SplittableRandom(Objects.hash(seed, host.timeNs(), call, argument));
         if (oneIn(8)) {
@@ -211,7 +239,9 @@ final class HostileExtension implements Extension {
 
     private void request(final int kind) {
         switch (kind) {
-            case 0, 1 -> host.enterOrder(account(), instrument(), side(), 5 * number(16, 25), 2 * number(1, 20),
+            case 0 -> host.enterOrder(account(), instrument(), side(), 5 * number(16, 25), 2 * number(1, 20),
+                usually(oneIn(2) ? TimeInForce.IOC : TimeInForce.GTC, TimeInForce.values()), (int) number(1, 4));
+            case 1 -> host.forceOrder(account(), instrument(), side(), 5 * number(16, 25), 2 * number(1, 20),
                 usually(oneIn(2) ? TimeInForce.IOC : TimeInForce.GTC, TimeInForce.values()), (int) number(1, 4));
             case 2 -> host.bookTrade(
                 account(), account(), instrument(), number(80, 120), 2 * number(1, 20), (int) number(1, 4));

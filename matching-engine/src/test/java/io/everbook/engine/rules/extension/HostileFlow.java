@@ -108,6 +108,8 @@ final class HostileFlow {
             operator.accept(new AdjustBalance().account(account).asset(BASE).deposit(100L << account));
             driver.logon(account + 1, FIRM);
         }
+        // It owns the ordinary orders of accounts without a session, so all orders of the operator are forced.
+        operator.accept(new DefineSession().newSession(WALLET + 100).participant(FIRM).window(4));
         operator.accept(new DefineSession().newSession(WALLET).participant(FIRM).trader(false).custody(true).window(4));
         operator.accept(new DefineChannel().channel(1).custodySession(WALLET));
         driver.logon(WALLET, FIRM);

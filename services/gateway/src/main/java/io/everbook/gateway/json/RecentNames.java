@@ -114,7 +114,7 @@ final class RecentNames {
         onResult(decision.result());
         for (final Execution each : decision.executions()) {
             final Order order = each.order();
-            if (each.kind() == Execution.Kind.ACCEPTED || !each.before().equals(order.terms().name())) {
+            if (each.isEntry() || !each.before().equals(order.terms().name())) {
                 onNamed(each, decision.result());
             } else if (!order.isLive() && of(order.session()).size() > 0) {
                 of(order.session())

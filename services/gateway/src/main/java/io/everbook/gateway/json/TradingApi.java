@@ -426,7 +426,8 @@ final class TradingApi {
 
     private static Stream<Execution> own(final Decision decision, final Execution.Kind kind) {
         return decision.executions().stream()
-            .filter(each -> each.kind() == kind && each.order().session() == decision.result().session());
+            .filter(each -> each.kind() == kind && each.order().session() == decision.result().session())
+            .filter(each -> kind != Execution.Kind.ACCEPTED || each.isEntry());
     }
 
     private static Order entered(final Decision decision) {

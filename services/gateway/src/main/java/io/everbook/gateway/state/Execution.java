@@ -14,4 +14,9 @@ public record Execution(long id, Kind kind, Order order, String before, Fill fil
     public enum Kind {
         ACCEPTED, TRADED, AMENDED, TRIGGERED, DECREMENTED, ENDED, BUSTED, CORRECTED
     }
+
+    /** Whether it accepts the order or a leg of the record's command. An extension can enter others for the session. */
+    public boolean isEntry() {
+        return kind == Kind.ACCEPTED && (isAnswer || order.terms().listId() != 0);
+    }
 }

@@ -106,9 +106,10 @@ final class Executions extends OrderTracker {
             : event.execInst().onIndex() ? StopTrigger.INDEX : StopTrigger.LAST;
         final Instructions instructions = Instructions.of(event.account(), event.execInst().reduceOnly(),
             type == OrderType.PEGGED ? peg(!event.execInst().follows()) : null, trigger);
-        final OrderTerms terms = new OrderTerms(memo.nameOf(clientId), clientId, event.side(), type,
+        final Memo own = change.commandNumber() == 0 ? new Memo() : memo;
+        final OrderTerms terms = new OrderTerms(own.nameOf(clientId), clientId, event.side(), type,
             event.timeInForce(), event.execInst().postOnly(), event.price(), NONE, NONE, event.quantity(), 0, 0,
-            instructions, memo.attributes(""));
+            instructions, own.attributes(""));
         return new Order(event.orderId(), event.header().session(),
             exchange.symbols().of(event.instrument()), terms, Order.Stage.of(type), event.header().timeNs())
             .withOrigin(change.holder());

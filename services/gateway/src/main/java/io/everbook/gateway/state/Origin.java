@@ -5,7 +5,7 @@ import io.everbook.perpetuals.Perpetuals;
 
 import java.util.UUID;
 
-/** Who has caused an order. All but a customer's are requested by an extension and belong to the operator session. */
+/** Who has caused an order. An extension's order counts as the customer's unless the operator session owns it. */
 public enum Origin {
     CUSTOMER, LIQUIDATION, DELEVERAGING, SETTLEMENT, EXTENSION;
 

@@ -32,8 +32,7 @@ final class PausedEntry implements HeldDecision {
         sequence = first.sequence();
         timeNs = first.timeNs();
         for (final Execution each : first.executions()) {
-            if (each.kind() == Execution.Kind.ACCEPTED && !each.order().isRequested()
-                || latest.containsKey(each.order().id())) {
+            if (each.isEntry() || latest.containsKey(each.order().id())) {
                 latest.put(each.order().id(), each);
                 executions.add(each);
             } else if (each.order().ended() == EndReason.REPLACED) {

@@ -153,8 +153,7 @@ public final class RequestCorrelator implements ExchangeViewListener {
     private HeldDecision hold(final RequestCallback callback, final Decision decision) {
         final HeldDecision cancel = HeldCancel.of(callback, decision, exchange);
         return cancel == null && callback.awaitsMatching() && exchange.isPaused(decision.result().instrument())
-            && decision.executions().stream()
-                .anyMatch(each -> each.kind() == Execution.Kind.ACCEPTED && !each.order().isRequested())
+            && decision.executions().stream().anyMatch(Execution::isEntry)
             ? new PausedEntry(callback, decision) : cancel;
     }
 

@@ -25,6 +25,7 @@ import io.everbook.protocol.Audience;
 import io.everbook.protocol.EndReason;
 import io.everbook.protocol.Reason;
 import io.everbook.protocol.Side;
+import io.everbook.protocol.TimeInForce;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -55,7 +56,7 @@ class RequestedOrdersTest {
     private long nowNs = TimeUnit.DAYS.toNanos(20_000);
     private long beforeBust;
 
-    /** Takes an instrument, and then books a trade in it of which it tells only the buyer. */
+    /** Takes an instrument, books a trade in it that it reports only to the buyer, and enters ordinary orders. */
     private record Cross(ExtensionHost host) implements ExtensionFactory, Extension {
         @Override
         public int id() {
@@ -76,6 +77,10 @@ class RequestedOrdersTest {
         public Reason onCommand(final CommandView command) {
             if (command.type() == 1) {
                 return host.own(command.instrument(), true);
+            }
+            if (command.type() == 3) {
+                final Side side = command.account() == SHORT ? Side.BUY : Side.SELL;
+                return host.enterOrder(command.account(), command.instrument(), side, 6, 1, TimeInForce.GTC, 1);
             }
             host.publish(Audience.ACCOUNT, 1, SHORT, command.instrument());
             return host.bookTrade(SHORT, ISOLATED, command.instrument(), 5, 1, 1);
@@ -98,7 +103,10 @@ class RequestedOrdersTest {
                 new DefineInstrument().instrument(1).priceRange(1, 9),
                 new ChangeInstrumentRules().instrument(1).assets(1, 2),
                 ExtensionCommand.administrative(100, 1).instrument(1),
-                ExtensionCommand.administrative(100, 2).instrument(1)).forEach(sessions.get(1)::submit);
+                ExtensionCommand.administrative(100, 2).instrument(1),
+                ExtensionCommand.administrative(100, 3).instrument(1).account(SHORT),
+                ExtensionCommand.administrative(100, 3).instrument(1).account(ISOLATED))
+                .forEach(sessions.get(1)::submit);
             exchange.snapshot().join();
         }
     }
@@ -153,6 +161,17 @@ class RequestedOrdersTest {
         assertThat(decisions.stream().flatMap(decision -> decision.forwarded().values().stream()))
             .map(each -> each.participant() + " " + each.copies().stream().map(copy -> copy.order().origin()).toList())
             .endsWith("12 [EXTENSION]", "13 []", "12 [EXTENSION]", "13 []");
+    }
+
+    @Test
+    void shouldTreatAnOrdinaryOrderAsTheSessionsOwnButNotAsItsCommand() {
+        final ExchangeView view = read(1);
+
+        assertThat(decisions.stream().flatMap(decision -> decision.executions().stream())
+            .filter(each -> each.order().symbol().id() == 1 && each.order().origin() == Origin.CUSTOMER))
+            .map(each -> each.kind() + " " + each.order().session() + " " + each.isEntry())
+            .containsExactly("ACCEPTED 12 false", "ACCEPTED 13 false", "TRADED 13 false", "TRADED 12 false");
+        assertThat(view.orderCache(SHORT).trades()).last().matches(each -> each.fill().price() == 6);
     }
 
     private List<String> recipients() {
