@@ -147,6 +147,7 @@ final class Coverage {
         final List<String> expected = new ArrayList<>(List.of("end GOOD_TILL_DATE", "end MINIMUM_QUANTITY",
             "end SELF_TRADE", "end EXECUTION_BAND", "end PROTECTION", "end CIRCUIT_BREAKER", "end AUCTION_REMAINDER",
             "end DAY_END", "end INSTRUMENT_CHANGED", "end INSTRUMENT_REMOVED", "end WRONG_STATE",
+            "end OUTSIDE_BAND", "rule AUC-6",
             "check ICE-1", "check SMP-1", "check STP-2", "check I17 auctions"));
         Stream.concat(Kinds.STOPS.stream(), Kinds.TRAILING.stream()).sorted()
             .forEach(type -> expected.add("triggered " + type + " by a price"));

@@ -12,6 +12,7 @@ import static io.everbook.engine.reference.CommandBytes.NULL;
  * orders trade.
  */
 final class InstrumentGenerator {
+    private static final int NARROW_BAND = 50;
     private static final int STATES = 9;
     private static final int LASTING = 3;
     private static final Set<InstrumentState> LONG_CALLS = Set.of(
@@ -34,6 +35,9 @@ final class InstrumentGenerator {
                 until);
         }
         final boolean changes = state.limits.has(Family.INSTRUMENTS);
+        if (changes && state.logicVersion >= 8 && dice < 60 && lacksNarrowBand(state.instruments.get(instrument))) {
+            return rules(sender, instrument, until).putI32(96, NARROW_BAND);
+        }
         if (changes && dice < 22) {
             return rules(sender, instrument, until);
         }
@@ -51,6 +55,12 @@ final class InstrumentGenerator {
         }
         return CommandBytes.of(CommandBytes.CHANGE_INSTRUMENT_STATE, sender.id, instrument, until)
             .putU8(48, target(instrument));
+    }
+
+    /** Orders enter within the band, so only a new one puts the price of a crossed call outside it. */
+    private static boolean lacksNarrowBand(final ReferenceInstrument i) {
+        return i != null && i.collects() && i.rules.entryBand() != NARROW_BAND && !i.bids.isEmpty()
+            && !i.asks.isEmpty() && i.bids.get(0).price >= i.asks.get(0).price;
     }
 
     /** Rather one that takes no orders, or is in a call of the day's middle, so that it soon trades again. */
