@@ -129,11 +129,6 @@ final class PerpetualsExtension implements Extension {
     }
 
     @Override
-    public boolean hasCheckedAuctions() {
-        return true;
-    }
-
-    @Override
     public void onTrade(final TradeView trade) {
         clearing.book(markets.find(trade.instrument()), trade);
     }

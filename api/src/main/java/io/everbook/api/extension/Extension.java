@@ -87,18 +87,6 @@ public interface Extension {
     }
 
     /**
-     * Switches on the auction rules of logic version 8 in the instruments that the extension clears: the calls of
-     * {@link #checkTrade} in an uncross (AUC-7), the cancellations with OUTSIDE_BAND (AUC-5), and the rest of the
-     * circuit breaker after three auctions in a row (AUC-6). Read-only. This method is temporary: it is removed once
-     * every extension of this repository returns true.
-     *
-     * @return whether they apply.
-     */
-    default boolean hasCheckedAuctions() {
-        return false;
-    }
-
-    /**
      * Settles a trade. The engine has charged the fees to both accounts, and moves no other money. The trade happens
      * only if this call returns. For a fill-or-kill, a minimum quantity or an uncross, the engine first tries the
      * trades and rolls them back.

@@ -185,12 +185,6 @@ public final class ExtensionCalls {
             ask(instrument, Access.READ, (extension, given) -> extension.mayOpen(given.instrument)));
     }
 
-    /** {@return whether the auction rules of logic version 8 may apply to any instrument} */
-    public boolean hasCheckedAuctions(final Instrument instrument) {
-        return !instrument.isCleared() || Boolean.TRUE.equals(
-            ask(instrument, Access.READ, (extension, given) -> extension.hasCheckedAuctions()));
-    }
-
     /** {@return whether an account keeps its orders for an uncross; a fault cancels none} */
     public boolean mayJoinUncross(final Instrument instrument, final int account) {
         arguments.account = account;

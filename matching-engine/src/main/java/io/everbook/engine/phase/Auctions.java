@@ -194,7 +194,7 @@ public final class Auctions {
     /** Returns whether the price just found is within the band. If it is not, that counts as an extension. */
     boolean checkBand(final Instrument instrument, final int band) {
         final boolean isWithin = isWithin(instrument, band);
-        if (!isWithin && state.has(Feature.BOUNDED_AUCTIONS) && extensions.hasCheckedAuctions(instrument)) {
+        if (!isWithin && state.has(Feature.BOUNDED_AUCTIONS)) {
             instrument.auctionBounds().extended(instrument.rules(), state.timeNs());
         }
         return isWithin;

@@ -72,8 +72,7 @@ public final class Uncross {
 
     /** Whether an extension checks the trades of an instrument's auctions. */
     boolean isChecked(final Instrument instrument) {
-        return instrument.isCleared() && state.has(Feature.CHECKED_AUCTIONS)
-            && extension.hasCheckedAuctions(instrument);
+        return instrument.isCleared() && state.has(Feature.CHECKED_AUCTIONS);
     }
 
     /** Pushes the step. The band is fixed now, because the trades may move the reference price. */

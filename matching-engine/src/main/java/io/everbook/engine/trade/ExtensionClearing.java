@@ -80,11 +80,6 @@ public final class ExtensionClearing {
         return calls.checkTrade(instrument, trade);
     }
 
-    /** {@return whether the extension checks the trades of an uncross} */
-    public boolean hasCheckedAuctions(final Instrument instrument) {
-        return calls.hasCheckedAuctions(instrument);
-    }
-
     /** {@return whether the extension that clears an instrument has failed} */
     public boolean hasFailed(final Instrument instrument) {
         return calls.hosts().of(instrument).hasFailed();

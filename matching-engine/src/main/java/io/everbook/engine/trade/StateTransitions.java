@@ -37,7 +37,7 @@ public final class StateTransitions {
         enter(instrument, InstrumentState.OPENING_AUCTION);
         state.unplannedAuctions().set(instrument, true);
         final boolean isBounded = state.has(Feature.BOUNDED_AUCTIONS);
-        if (isBounded && extensions.hasCheckedAuctions(instrument)) {
+        if (isBounded) {
             instrument.auctionBounds().started(state.taskTimeNs());
         }
         if (isBounded || instrument.rules().callNs() > 0) {

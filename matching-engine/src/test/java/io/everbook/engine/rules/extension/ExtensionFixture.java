@@ -82,11 +82,6 @@ abstract class ExtensionFixture {
     /** Command types are the ordinals of their roles. */
     class Script implements Extension {
         @Override
-        public boolean hasCheckedAuctions() {
-            return true;
-        }
-
-        @Override
         public Role roleFor(final int commandType) {
             return commandType < Role.values().length ? Role.values()[commandType] : null;
         }

@@ -25,11 +25,6 @@ record HonestExtension(ExtensionHost host) implements Extension {
     private static final long MAX_POSITION = 150;
 
     @Override
-    public boolean hasCheckedAuctions() {
-        return true;
-    }
-
-    @Override
     public Role roleFor(final int commandType) {
         return Role.MARKET_OPS;
     }

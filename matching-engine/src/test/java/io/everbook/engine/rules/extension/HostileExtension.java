@@ -66,11 +66,6 @@ final class HostileExtension implements Extension {
     }
 
     @Override
-    public boolean hasCheckedAuctions() {
-        return true;
-    }
-
-    @Override
     public Role roleFor(final int commandType) {
         if (commandType == OWN) {
             return Role.MARKET_OPS;
