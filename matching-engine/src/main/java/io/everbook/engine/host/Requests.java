@@ -37,8 +37,8 @@ public final class Requests {
 
     /** The checks of the order path, which change nothing. */
     public interface Checks {
-        /** {@return NONE, or why the risk policy does not let the account have such a limit order} */
-        Reason fundsFault(Instrument instrument, int account, int side, long price, long quantity, boolean paysFees);
+        /** {@return NONE, or why the account cannot have such an order; an ordinary one needs fees and disk space} */
+        Reason fundsFault(Instrument instrument, int account, int side, long price, long quantity, boolean isOrdinary);
 
         /** {@return NONE, or why a customer could not enter the order, as far as that is known during a call} */
         Reason entryFault(Request order);
@@ -206,9 +206,6 @@ public final class Requests {
         if (reason == Reason.NONE && !instrument.isCleared() && !(isEnabled(buyer) && isEnabled(seller))) {
             reason = Reason.ACCOUNT_DISABLED;
         }
-        if (reason == Reason.NONE && isOrdinary && state.siteVersions().disks().refusesOrders()) {
-            reason = Reason.NO_SPACE;
-        }
         if (reason == Reason.NONE) {
             terms(add(Kind.TRADE, instrument), buyer, price, quantity, tag, isOrdinary).seller = seller;
         }
@@ -242,14 +239,14 @@ public final class Requests {
 
     private Reason accountFault(
         final Instrument instrument, final int account, final Side side, final long price, final long quantity,
-        final boolean paysFees) {
+        final boolean isOrdinary) {
         if (state.accounts().keyOf(account) == Accounts.NONE) {
             return Reason.UNKNOWN_ACCOUNT;
         }
         if (instrument.isCleared()) {
             return Reason.NONE;
         }
-        final Reason reason = checks.fundsFault(instrument, account, side.value(), price, quantity, paysFees);
+        final Reason reason = checks.fundsFault(instrument, account, side.value(), price, quantity, isOrdinary);
         final boolean fits = fits(account, instrument.rules().baseAsset(), instrument.terms().base().units(1, quantity))
             && fits(account, instrument.rules().quoteAsset(), instrument.terms().quote().units(price, quantity));
         return reason != Reason.NONE || fits ? reason : Reason.AMOUNT_OVERFLOW;

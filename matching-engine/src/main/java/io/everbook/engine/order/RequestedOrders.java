@@ -68,8 +68,9 @@ public final class RequestedOrders implements Requests.Checks {
     @Override
     public Reason fundsFault(
         final Instrument instrument, final int account, final int side, final long price, final long quantity,
-        final boolean paysFees) {
-        return riskCheck.requestFault(instrument, account, side, price, quantity, paysFees);
+        final boolean isOrdinary) {
+        return isOrdinary && state.siteVersions().disks().refusesOrders()
+            ? Reason.NO_SPACE : riskCheck.requestFault(instrument, account, side, price, quantity, isOrdinary);
     }
 
     @Override
