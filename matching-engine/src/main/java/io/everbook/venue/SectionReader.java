@@ -8,6 +8,7 @@ import io.everbook.venue.VenueState.Listing;
 import io.everbook.venue.VenueState.Section;
 
 import java.math.BigInteger;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -73,7 +74,11 @@ final class SectionReader {
         }
         where.checked(() -> {
             code.check(section.array(), listing.filters().lotSize(), lotValue(listing), listing.filters().maxPrice());
-            return section.command(code, !target.live.sections.containsKey(instrument));
+            final Section live = target.live.sections.get(instrument);
+            final long[] values = code.resolve(section.array(), live == null ? null : live.array());
+            final Section resolved = new Section(section.extension(), Arrays.stream(values).boxed().toList());
+            target.wanted.sections.put(instrument, resolved);
+            return resolved.command(code, live == null);
         });
         if (!fields.has(extension.key())) {
             target.notes.add(target.wanted.title(Kind.INSTRUMENT.of(instrument)) + " keeps its section '"

@@ -22,6 +22,7 @@ import static io.everbook.perpetuals.wire.Setting.IMPACT_VALUE;
 import static io.everbook.perpetuals.wire.Setting.INTEREST;
 import static io.everbook.perpetuals.wire.Setting.INTERVAL_MS;
 import static io.everbook.perpetuals.wire.Setting.LENGTH;
+import static io.everbook.perpetuals.wire.Setting.MARK_MODE;
 import static io.everbook.perpetuals.wire.Setting.MAX_AGE_MS;
 import static io.everbook.perpetuals.wire.Setting.MAX_BASIS;
 import static io.everbook.perpetuals.wire.Setting.MAX_OPEN_INTEREST;
@@ -42,9 +43,14 @@ final class PerpetualSection implements InstrumentSection {
     private static final int FIRST_TIER = TIER_COUNT.ordinal() + 1;
     private static final int TIER_LENGTH = 3;
     private static final int WHOLE = 1_000_000;
-    private static final PerpetualSettings DEFAULTS = PerpetualSettings.builder().tier(0, 1, 1).maxPosition(1)
-        .maxBasis(SafeSettings.MAX_BASIS).cap(SafeSettings.CAP).slippage(SafeSettings.SLIPPAGE)
-        .penalty(SafeSettings.PENALTY).fundLimit(PerpetualSettings.NO_LIMIT).build();
+    /** Stands for a default that follows from the other settings. */
+    private static final long DERIVED = -1;
+    /** The indices of the settings with such a default, and the fixed default that release 0.2.0 gave each. */
+    private static final Map<Integer, Long> RELEASED_DEFAULTS = Map.of(
+        MAX_BASIS.ordinal(), SafeSettings.MAX_BASIS, CAP.ordinal(), SafeSettings.CAP,
+        SLIPPAGE.ordinal(), SafeSettings.SLIPPAGE, PENALTY.ordinal(), SafeSettings.PENALTY,
+        FUND_LIMIT.ordinal(), PerpetualSettings.NO_LIMIT);
+    private static final PerpetualSettings DEFAULTS = PerpetualSettings.builder().tier(0, 1, 1).maxPosition(1).build();
     private static final List<Setting> SETTINGS = List.of(
         Setting.of("max-position", Kind.QUANTITY, 1, Long.MAX_VALUE),
         optional("max-open-interest", Kind.QUANTITY, MAX_OPEN_INTEREST),
@@ -52,19 +58,19 @@ final class PerpetualSection implements InstrumentSection {
         optional("max-age", Kind.DURATION, MAX_AGE_MS),
         Setting.choice("mark-mode", DEFAULTS.markMode()),
         optional("basis-time", Kind.DURATION, BASIS_TIME_MS),
-        optional("max-basis", Kind.RATE, MAX_BASIS),
+        optional("max-basis", Kind.RATE, MAX_BASIS).orElse(DERIVED),
         optional("impact-value", Kind.MONEY, IMPACT_VALUE),
         Setting.choice("premium-mode", DEFAULTS.premiumMode()),
         optional("interval", Kind.DURATION, INTERVAL_MS),
         optional("rate-period", Kind.DURATION, RATE_PERIOD_MS),
         optional("interest", Kind.RATE, INTEREST),
         optional("damper", Kind.RATE, DAMPER),
-        optional("cap", Kind.RATE, CAP),
-        optional("slippage", Kind.RATE, SLIPPAGE),
-        optional("penalty", Kind.RATE, PENALTY),
+        optional("cap", Kind.RATE, CAP).orElse(DERIVED),
+        optional("slippage", Kind.RATE, SLIPPAGE).orElse(DERIVED),
+        optional("penalty", Kind.RATE, PENALTY).orElse(DERIVED),
         optional("slice-above", Kind.MONEY, SLICE_ABOVE),
         optional("slice", Kind.RATE, SLICE),
-        optional("fund-limit", Kind.MONEY, FUND_LIMIT),
+        optional("fund-limit", Kind.MONEY, FUND_LIMIT).orElse(DERIVED),
         optional("grace", Kind.DURATION, GRACE_MS),
         Setting.table("tiers", (int) TIER_COUNT.max(),
             Setting.of("floor", Kind.MONEY, 0, Long.MAX_VALUE),
@@ -94,8 +100,38 @@ final class PerpetualSection implements InstrumentSection {
     @Override
     public long[] values(final Extension extension, final int instrument) {
         final PerpetualSettings settings = Perpetuals.view(extension).market(instrument).settings();
-        return LongStream.concat(Arrays.stream(settings.encode(), 0, FIRST_TIER), settings.tiers().stream()
-            .flatMapToLong(tier -> LongStream.of(tier.floor(), tier.maintenanceRate(), tier.maxLeverage()))).toArray();
+        final LongStream tiers = settings.tiers().stream()
+            .flatMapToLong(tier -> LongStream.of(tier.floor(), tier.maintenanceRate(), tier.maxLeverage()));
+        return markDefaults(LongStream.concat(Arrays.stream(settings.encode(), 0, FIRST_TIER), tiers).toArray());
+    }
+
+    /** An instrument keeps a released default that the file leaves out, so that applying the file changes nothing. */
+    @Override
+    public long[] resolve(final long[] values, final long[] current) {
+        final long[] resolved = values.clone();
+        if (current == null) {
+            final List<String> unsafe = decode(values).unsafeCombinations();
+            if (!unsafe.isEmpty()) {
+                throw new EverbookException(String.join(". ", unsafe));
+            }
+        } else {
+            RELEASED_DEFAULTS.forEach((index, released) -> {
+                if (values[index] == DERIVED && current[index] == released) {
+                    resolved[index] = released;
+                }
+            });
+        }
+        return markDefaults(resolved);
+    }
+
+    /** Replaces each value that equals its derived default, so that equal settings have equal values. */
+    private static long[] markDefaults(final long[] values) {
+        final long[] marked = values.clone();
+        RELEASED_DEFAULTS.keySet().forEach(index -> marked[index] = DERIVED);
+        final long[] defaults = decode(marked).encode();
+        RELEASED_DEFAULTS.keySet().stream().filter(index -> values[index] != defaults[index])
+            .forEach(index -> marked[index] = values[index]);
+        return marked;
     }
 
     @Override
@@ -124,7 +160,19 @@ final class PerpetualSection implements InstrumentSection {
             packed[floorIndex(tier)] = values[at];
             packed[termsIndex(tier)] = terms((int) values[at + 1], (int) values[at + 2]);
         }
+        final long rate = values[FIRST_TIER + 1];
+        derive(packed, MAX_BASIS, SafeSettings.maxBasis(rate, MarkMode.values()[(int) values[MARK_MODE.ordinal()]]));
+        derive(packed, CAP, SafeSettings.cap(rate, values[INTERVAL_MS.ordinal()], values[RATE_PERIOD_MS.ordinal()]));
+        derive(packed, SLIPPAGE, SafeSettings.slippage(rate));
+        derive(packed, PENALTY, SafeSettings.penalty(rate));
+        derive(packed, FUND_LIMIT, PerpetualSettings.DERIVED_FUND_LIMIT);
         return PerpetualSettings.decode(index -> packed[index]);
+    }
+
+    private static void derive(final long[] values, final Enum<?> setting, final long value) {
+        if (values[setting.ordinal()] == DERIVED) {
+            values[setting.ordinal()] = value;
+        }
     }
 
     /** The messages of {@link PerpetualSettings} quote integer units, which the file does not show. */

@@ -13,6 +13,7 @@ import io.everbook.perpetuals.liquidation.FinalSettlement;
 import io.everbook.perpetuals.liquidation.Sweeps;
 import io.everbook.perpetuals.margin.Collateral;
 import io.everbook.perpetuals.margin.OrderCheck;
+import io.everbook.perpetuals.margin.Positions;
 import io.everbook.perpetuals.margin.TradeCheck;
 import io.everbook.perpetuals.market.Definitions;
 import io.everbook.perpetuals.market.MarketClock;
@@ -34,6 +35,7 @@ final class PerpetualsExtension implements Extension {
     private final OrderCheck orders;
     private final TradeCheck trades;
     private final Collateral collateral;
+    private final Positions positions;
     private final Clearing clearing;
     private final Sweeps sweeps;
     private final FinalSettlement settlement;
@@ -48,6 +50,7 @@ final class PerpetualsExtension implements Extension {
         orders = new OrderCheck(store);
         trades = new TradeCheck(store);
         collateral = new Collateral(store);
+        positions = new Positions(store);
         clearing = new Clearing(store);
         sweeps = new Sweeps(store);
         settlement = new FinalSettlement(store);
@@ -141,6 +144,11 @@ final class PerpetualsExtension implements Extension {
     @Override
     public void onOrdersEnded(final int account, final int instrument) {
         clearing.release(store.holdings().find(account, markets.find(instrument)));
+    }
+
+    @Override
+    public void onOrdersChanged(final int account, final int instrument) {
+        positions.releaseMargin(store.holdings().find(account, markets.find(instrument)));
     }
 
     @Override

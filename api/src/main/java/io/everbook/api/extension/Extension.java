@@ -149,6 +149,16 @@ public interface Extension {
     }
 
     /**
+     * Is called in place of {@link #onOrdersEnded} when an order has ended or been amended, and the account still has
+     * orders in the instrument. It needs logic version 8.
+     *
+     * @param account the account id.
+     * @param instrument the instrument id.
+     */
+    default void onOrdersChanged(final int account, final int instrument) {
+    }
+
+    /**
      * Decides whether an auction may end, and whether a reopening may start matching. Read-only. The engine asks
      * again without limit, so the result must not depend on anything that a customer controls.
      *

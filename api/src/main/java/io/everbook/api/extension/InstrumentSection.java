@@ -59,6 +59,18 @@ public interface InstrumentSection {
     }
 
     /**
+     * Decides which values a file asks for, where that depends on the values in force.
+     *
+     * @param values the values in the file, which {@link #check} has accepted.
+     * @param current the values in force, or null for a new instrument.
+     * @return the values to put in force.
+     * @throws io.everbook.api.EverbookException with a message for the author of the file.
+     */
+    default long[] resolve(final long[] values, final long[] current) {
+        return values;
+    }
+
+    /**
      * Reports the current state to an operator.
      *
      * @param extension the running instance.

@@ -86,6 +86,10 @@ public enum Feature {
     CHECKED_AUCTIONS(8),
     /** An order that an extension enters is treated like the account's own. */
     ORDINARY_EXTENSION_ORDERS(8),
+    /** An extension learns that an order has ended or been amended while the account has others. */
+    REDUCED_ORDERS(8),
+    /** A maker gets no rebate from a forced order, which pays no fee. */
+    FUNDED_REBATES(8),
     /** A take-profit or stop-loss can be tied to a position. */
     POSITION_ORDERS(8);
 

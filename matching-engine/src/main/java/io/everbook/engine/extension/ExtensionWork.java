@@ -1,6 +1,7 @@
 package io.everbook.engine.extension;
 
 import io.everbook.api.EverbookException;
+import io.everbook.api.internal.Feature;
 import io.everbook.engine.book.Instrument;
 import io.everbook.engine.command.IncomingCommand;
 import io.everbook.engine.event.MarketPublisher;
@@ -129,6 +130,8 @@ public final class ExtensionWork {
         budget.spend(Budget.EVENT);
         if (position != null && position.count() == 0) {
             calls.onOrdersEnded(state.instruments().ofId(position.instrument()), position.account());
+        } else if (position != null && state.has(Feature.REDUCED_ORDERS)) {
+            calls.onOrdersChanged(state.instruments().ofId(position.instrument()), position.account());
         }
         return true;
     }

@@ -150,6 +150,15 @@ public final class ExtensionCalls {
         });
     }
 
+    /** Reports that one of an account's orders has ended or been amended, and that it has orders left. */
+    public void onOrdersChanged(final Instrument instrument, final int account) {
+        arguments.account = account;
+        report(instrument, (extension, given) -> {
+            extension.onOrdersChanged(given.account, given.instrument);
+            return given;
+        });
+    }
+
     /** Reports a new trading state to the instrument's owner, if it has one. */
     public void onStateChange(final Instrument instrument) {
         report(instrument, (extension, given) -> {

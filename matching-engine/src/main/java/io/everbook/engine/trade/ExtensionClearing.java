@@ -4,6 +4,7 @@ import io.everbook.api.Balances;
 import io.everbook.api.extension.ExtensionIds;
 import io.everbook.api.extension.TradeView.Kind;
 import io.everbook.api.extension.Verdict;
+import io.everbook.api.internal.Feature;
 import io.everbook.engine.book.Instrument;
 import io.everbook.engine.book.OrderSlab;
 import io.everbook.engine.command.OrderTerms;
@@ -37,6 +38,8 @@ public final class ExtensionClearing {
     private final ExtensionCalls calls;
     private final Transaction transaction;
     private final TradeFacts trade = new TradeFacts();
+    /** Whether the taker of the current match is a forced order, which pays no fee. */
+    private boolean isTakerForced;
 
     /** Creates the component. */
     public ExtensionClearing(final EngineState state, final ExtensionCalls calls) {
@@ -65,6 +68,7 @@ public final class ExtensionClearing {
         trade.describe(Kind.MATCH, instrument.id(), instrument.lastTradeId() + earlierTrades + 1, slab.price(maker),
             quantity, slab.side(taker) == BUY ? Side.BUY : Side.SELL);
         describeSide(instrument, taker, false, takerNotional);
+        isTakerForced = trade.tag(trade.takerSide()) != 0 && state.ownerOf(taker).id() == Operator.SESSION;
         describeSide(instrument, maker, true, makerNotional);
         return calls.checkTrade(instrument, trade);
     }
@@ -87,7 +91,8 @@ public final class ExtensionClearing {
 
     private void describeSide(final Instrument instrument, final int order, final boolean made, final long earlier) {
         final int raised = state.policyFaults().raised();
-        final long fee = rates(order) == 0 ? 0 : fees.due(state.fees(), instrument, order,
+        final boolean isFree = rates(order) == 0 || made && waivesRebate(order);
+        final long fee = isFree ? 0 : fees.due(state.fees(), instrument, order,
             OrderFees.rate(rates(order), made), OrderTerms.sum(fees.notional(order, made), earlier), value(instrument));
         if (state.policyFaults().raised() != raised) {
             state.policyFaults().halt(instrument.id());
@@ -95,6 +100,10 @@ public final class ExtensionClearing {
         final boolean isRequested = state.ownerOf(order).id() == Operator.SESSION;
         trade.party(slab.side(order) - BUY, state.accounts().idOf(slab.account(order)), fee,
             isRequested ? ExtensionIds.tagOfOrder(slab.clientIdHigh(order)) : state.extensions().tagOf(order));
+    }
+
+    private boolean waivesRebate(final int maker) {
+        return isTakerForced && OrderFees.rate(rates(maker), true) < 0 && state.has(Feature.FUNDED_REBATES);
     }
 
     private long rates(final int order) {
@@ -170,7 +179,7 @@ public final class ExtensionClearing {
     /** Notes the fee that one side of the settled trade has paid, with the trade and with its order. */
     void noteFee(final Instrument instrument, final int row, final int order, final boolean made) {
         trades.charge(row, slab.side(order) - BUY, trade.fee(slab.side(order) == BUY ? Side.BUY : Side.SELL),
-            OrderFees.rate(rates(order), made));
+            made && waivesRebate(order) ? 0 : OrderFees.rate(rates(order), made));
         fees.add(order, made, value(instrument));
     }
 

@@ -1,5 +1,6 @@
 package io.everbook.engine.trade;
 
+import io.everbook.api.internal.Feature;
 import io.everbook.engine.book.Instrument;
 import io.everbook.engine.book.InstrumentRules;
 import io.everbook.engine.book.OrderSlab;
@@ -7,6 +8,7 @@ import io.everbook.engine.partition.EngineState;
 import io.everbook.engine.risk.OrderFunds;
 import io.everbook.engine.risk.Position;
 import io.everbook.engine.state.LongTable;
+import io.everbook.engine.work.LongQueue;
 import io.everbook.protocol.Side;
 
 /**
@@ -61,12 +63,18 @@ public final class OpenOrderSums {
         counted.set(2L * order + 1, value);
     }
 
-    /** Removes an order that has left its position, and queues a call of the extension if it was the last. */
+    /** Removes an order that has left its position. */
     void ended(final Position position, final int order) {
         update(position, order, false);
-        if (position.count() == 0) {
-            state.extensions().ownerOf(state.instrumentOf(order)).endedOrders()
-                .add((long) position.account() << Integer.SIZE | position.instrument());
+        report(position, order);
+    }
+
+    /** Queues a call of the extension. Before logic version 8, only the end of the last order has one. */
+    void report(final Position position, final int order) {
+        final LongQueue queue = state.extensions().ownerOf(state.instrumentOf(order)).endedOrders();
+        final long entry = (long) position.account() << Integer.SIZE | position.instrument();
+        if (state.has(Feature.REDUCED_ORDERS) ? !queue.endsWith(entry) : position.count() == 0) {
+            queue.add(entry);
         }
     }
 }

@@ -123,6 +123,9 @@ public final class Reserves {
                 price(order);
             }
             update(order);
+            if (isCleared(order)) {
+                sums.report(position(order), order);
+            }
         }
     }
 

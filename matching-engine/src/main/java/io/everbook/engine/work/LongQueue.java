@@ -42,6 +42,15 @@ public final class LongQueue {
         return value;
     }
 
+    /**
+     * {@return whether a number is the newest}
+     *
+     * @param value the value.
+     */
+    public boolean endsWith(final long value) {
+        return tail > 0 && values.get(tail - 1) == value;
+    }
+
     /** Removes all numbers. */
     public void clear() {
         head = 0;

@@ -156,6 +156,8 @@ final class Invariants {
                 position.checkpoint = market.funding.index;
                 require(position.unit == position.cross || !position.isEmpty() || position.unit.wallet <= 0,
                     "MGN-9 a wallet was not returned", position);
+                require(!position.orderMargin.isDue || position.orderMargin.releasable() == 0,
+                    "MGN-9 margin was not returned", position);
             }
             position.orderMargin.amount = position.isEmpty() && position.unit.wallet <= 0
                 ? 0 : position.orderMargin.amount;

@@ -88,7 +88,7 @@ final class Order implements Cloneable {
 
     /** FEE-1: a maker gets no rebate from a liquidation. */
     boolean allowsRebate() {
-        return true;
+        return tag == 0 || !position.market.hasSafeguards;
     }
 
     /** FEE-1. */

@@ -45,7 +45,7 @@ class ReferenceModelTest {
         run: after a trial, refreshes an iceberg
         trade: TAKER, AUCTION, OFF_BOOK, with oneself
         RED-1: trimmed, WOULD_NOT_REDUCE
-        FEE-1: fee, rebate
+        FEE-1: fee, rebate, no rebate
         CROSS: TRADE, LIQUIDATION, DELEVERAGING, FINAL_SETTLEMENT, BUST, CORRECTION
         ISOLATED: TRADE, LIQUIDATION, DELEVERAGING, FINAL_SETTLEMENT, BUST, CORRECTION
         MGN-5: isolated wallet funded, market order in a call

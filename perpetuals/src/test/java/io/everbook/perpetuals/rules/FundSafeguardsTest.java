@@ -1,10 +1,12 @@
 package io.everbook.perpetuals.rules;
 
+import io.everbook.api.Balances;
 import io.everbook.api.BustTrade;
 import io.everbook.api.ChangeInstrumentRules;
 import io.everbook.api.ChangeInstrumentState;
 import io.everbook.api.ChangeInstrumentTerms;
 import io.everbook.api.DefineInstrument;
+import io.everbook.api.SetFees;
 import io.everbook.api.Transfer;
 import io.everbook.perpetuals.FundStatus;
 import io.everbook.perpetuals.MarginMode;
@@ -147,6 +149,21 @@ class FundSafeguardsTest extends UpgradedVenue {
 
         assertThat(position(ALICE).size()).isEqualTo(left);
         assertThat(exchange.engine().position(ALICE, ETH)).isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"7, -9", "8, 0"})
+    @Rule("LIQ-4")
+    void shouldPayNoRebateForALiquidation(final int version, final long income) {
+        use(version);
+        open(ALICE, 1_000, 10);
+        operator(new SetFees().instrument(BTC).rates(-1_000, 2_000));
+        deposit(Balances.FEE_ACCOUNT, 100);
+        rest(MAKER, 10, 940);
+        mark(940);
+
+        assertThat(position(ALICE).size()).isZero();
+        assertThat(balance(Balances.FEE_ACCOUNT)).isEqualTo(100 + income);
     }
 
     @Test

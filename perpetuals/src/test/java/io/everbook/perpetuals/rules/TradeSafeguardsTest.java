@@ -93,6 +93,30 @@ class TradeSafeguardsTest extends UpgradedVenue {
         assertThat(view().unit(ALICE, BTC).withdrawable()).isEqualTo(11_900 - margin);
     }
 
+    @ParameterizedTest
+    @CsvSource({"7, 9980, 9980, 9980", "8, 5949, 1909, 1010"})
+    @Rule("MGN-9")
+    void shouldReturnTheIsolatedMarginOfOrdersAsTheyShrinkAndEnd(
+        final int version, final long amended, final long oneLeft, final long noneLeft) {
+        use(version);
+        operator(new SetFees().instrument(BTC).rates(1_000, 1_000));
+        account(ALICE, 20_000);
+        isolate(ALICE);
+        exchange.trade(ALICE, MAKER, BTC, 10, 1_000);
+        trader(PerpetualCommands.moveMargin(ALICE, BTC, 10));
+        trader(order(ALICE, -10, 0).stop(500).triggerOn(StopTrigger.MARK).reduceOnly());
+        final long small = rest(ALICE, 10, 900);
+        final long large = rest(ALICE, 80, 1_000);
+
+        trader(new AmendOrder().instrument(BTC).orderId(large).quantity(40));
+        assertThat(position(ALICE).isolatedWallet()).isEqualTo(amended);
+        trader(new CancelOrder().instrument(BTC).orderId(large));
+        assertThat(position(ALICE).isolatedWallet()).isEqualTo(oneLeft);
+        exchange.restart();
+        trader(new CancelOrder().instrument(BTC).orderId(small));
+        assertThat(position(ALICE).isolatedWallet()).isEqualTo(noneLeft);
+    }
+
     @Test
     @Rule("MGN-9")
     void shouldKeepEnoughForTheRemainingOrderAndNeverMakeTheUnitUnsafe() {

@@ -289,6 +289,20 @@ class ExtensionTradeTest extends ExtensionFixture {
         assertThat(seen).containsOnly("3 7", "2 7");
     }
 
+    @Test
+    @Rule("EXT-6")
+    void shouldReportWhenAnOrderEndsWhileTheAccountHasAnother() {
+        script = new Script() {
+            @Override
+            public void onOrdersChanged(final int account, final int instrument) {
+                note(account, instrument);
+            }
+        };
+        accept(ALICE, special(BUY, 10).stopLimit(200, 200));
+        trade(10);
+        assertThat(seen).containsOnly("2 7");
+    }
+
     private String sums(final int account, final Side side) {
         return host.listing(FUTURE).openQuantity(account, side) + " " + host.listing(FUTURE).openValue(account, side);
     }

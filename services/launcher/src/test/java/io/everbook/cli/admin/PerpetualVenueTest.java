@@ -65,9 +65,10 @@ class PerpetualVenueTest {
             "max-open-interest: 1e4", "quorum: 2", "mark-mode: GIVEN", "basis-time: 5min", "max-basis: 300bps",
             "premium-mode: mark", "rate-period: 24h", "interest: -0.03%", "damper: 0", "cap: 150%", "slippage: 4%",
             "penalty: 1 %", "slice-above: 100_000.5", "slice: 20%", "fund-limit: 7", "grace: 0"));
+        apply(file);
         apply(full);
 
-        assertThat(Perpetuals.view(EngineAccess.engine(exchange).extensions().find(Perpetuals.ID)).market(1).settings())
+        assertThat(settings())
             .isEqualTo(PerpetualSettings.builder().tier(0, 5_000, 50).tier(250_000_000_000L, 25_000, 20)
                 .maxPosition(50_000_000_000L).impactValue(10_000_000_000L).intervalMs(14_400_000).maxAgeMs(2_500)
                 .maxOpenInterest(1_000_000_000_000L).quorum(2).markMode(MarkMode.GIVEN).basisTimeMs(300_000)
@@ -96,6 +97,34 @@ class PerpetualVenueTest {
         refuses("lot: 0.001", "lot: 0.01", 9, "the lot cannot change from 0.001 to 0.01");
         apply("instruments: {BTCUSDT-PERP: removed}");
         assertThat(Venue.of(exchange).export()).doesNotContain("perpetual");
+    }
+
+    @Test
+    void shouldDeriveDefaultsFromTheTiersAndRefuseUnsafeValuesOnlyForANewInstrument() {
+        for (final String unsafe : List.of("slippage: 5%", "penalty: 0.5%", "cap: 0.75%", "max-basis: 2%",
+            "fund-limit: none")) {
+            refuses("impact-value: 10_000", unsafe, 12, unsafe.replace(":", " is"));
+        }
+        apply(file);
+        assertThat(settings().slippage()).isEqualTo(5_000);
+        assertThat(plan(file.replace("impact-value", "slippage: 0.5%\n      impact-value"))).isEmpty();
+
+        apply(file.replace("0.5%", "1%"));
+        assertThat(settings().slippage()).isEqualTo(10_000);
+        apply(file.replace("impact-value: 10_000", "slippage: 4%"));
+        assertThat(settings().unsafeCombinations()).singleElement().asString().startsWith("slippage is 4%");
+    }
+
+    @Test
+    void shouldPlanNoChangeForAnInstrumentThatHasTheDefaultsOfAnEarlierRelease() {
+        apply(file);
+        apply(file.replace("impact-value", String.join("\n      ",
+            "max-basis: 2%", "cap: 0.75%", "slippage: 5%", "penalty: 1.5%", "fund-limit: none", "impact-value")));
+
+        assertThat(plan(file)).isEmpty();
+        assertThat(plan(Venue.of(exchange).export())).isEmpty();
+        assertThat(plan(file.replace("impact-value", "slippage: 0.5%\n      impact-value")))
+            .containsExactly("~ instrument BTCUSDT-PERP: perpetual.slippage 5% -> unset");
     }
 
     @Test
@@ -145,6 +174,10 @@ class PerpetualVenueTest {
             assertThat(venue.plan(oddLot).commands()).isEqualTo(left - 1);
         }
         assertThat(submit(70, new NewOrder().instrument(1).limit(500_000).quantity(2))).isEqualTo(Reason.NO_REFERENCE);
+    }
+
+    private PerpetualSettings settings() {
+        return Perpetuals.view(EngineAccess.engine(exchange).extensions().find(Perpetuals.ID)).market(1).settings();
     }
 
     private Reason submit(final int session, final Command<?> command) {
