@@ -126,8 +126,13 @@ public final class Phases {
             transitions.extend(instrument, next, takeUnanswered());
             return;
         }
-        transitions.enter(instrument, next);
-        events.stateChanged(instrument, StateReason.get((short) frame.get(REASON)), takeUnanswered());
+        final StateReason reason = StateReason.get((short) frame.get(REASON));
+        if (reason == StateReason.OPERATOR) {
+            transitions.enterByCommand(instrument, next);
+        } else {
+            transitions.enter(instrument, next);
+        }
+        events.stateChanged(instrument, reason, takeUnanswered());
         task.push(Step.ACTIVATE);
         if (next == InstrumentState.CLOSED) {
             task.push(Step.NOTIFY);

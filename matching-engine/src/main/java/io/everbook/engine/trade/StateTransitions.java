@@ -46,6 +46,16 @@ public final class StateTransitions {
         events.stateChanged(instrument, reason, null);
     }
 
+    /** Enters a state for an operator. An auction that interrupts trading has the length that the rules state. */
+    public void enterByCommand(final Instrument instrument, final InstrumentState next) {
+        final boolean interrupts =
+            instrument.state() == InstrumentState.CONTINUOUS && next == InstrumentState.OPENING_AUCTION;
+        enter(instrument, next);
+        if (interrupts && instrument.rules().callNs() > 0 && state.has(Feature.BOUNDED_AUCTIONS)) {
+            scheduleEnd(instrument);
+        }
+    }
+
     private void scheduleEnd(final Instrument instrument) {
         schedule(instrument, later(instrument.rules().auctionLengthNs()), InstrumentState.CONTINUOUS);
     }

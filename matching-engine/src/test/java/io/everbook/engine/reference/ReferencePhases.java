@@ -69,7 +69,11 @@ final class ReferencePhases {
             extend(instrument, target);
             return Outcome.accepted(0);
         }
+        final boolean interrupts = instrument.state == CONTINUOUS && target == OPENING_AUCTION;
         enter(instrument, target);
+        if (interrupts && state.logicVersion >= 8 && instrument.rules.callNs() > 0) {
+            schedule(instrument, Sums.plus(state.timeNs, instrument.rules.callNs()), CONTINUOUS);
+        }
         parts.events.stateAnswered(instrument, StateReason.OPERATOR);
         arrive(instrument, plan);
         return Outcome.accepted(0);

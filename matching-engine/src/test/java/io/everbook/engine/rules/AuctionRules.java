@@ -6,6 +6,7 @@ import io.everbook.api.MassCancel;
 import io.everbook.api.NewOrder;
 import io.everbook.engine.reference.CommandBytes;
 import io.everbook.engine.reference.Exchange;
+import io.everbook.protocol.InstrumentState;
 import io.everbook.protocol.OrderType;
 import io.everbook.protocol.Side;
 import io.everbook.protocol.TimeInForce;
@@ -238,6 +239,20 @@ public abstract class AuctionRules extends Scenario {
 
         exchange.upgradeTo(8);
         assertThat(time(130 * SECOND).contains("1 CONTINUOUS by SCHEDULED")).isEqualTo(ends);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"8, CONTINUOUS, 5, true", "8, CONTINUOUS, 0, false", "8, HALTED, 5, false", "7, CONTINUOUS, 5, false"})
+    @Rule("AUC-6")
+    void shouldEndAnOperatorsInterruptionAfterTheAuctionLengthIfThatIsSet(
+        final int version, final InstrumentState from, final long seconds, final boolean ends) {
+        exchange.upgradeTo(version);
+        rules(new Market().callNs(seconds * SECOND));
+        state(from);
+        state(OPENING_AUCTION);
+
+        assertThat(time(999 + 5 * SECOND)).isEmpty();
+        assertThat(time(1_000 + 60 * SECOND).contains("1 CONTINUOUS by SCHEDULED")).isEqualTo(ends);
     }
 
     private List<String> cross(final long price) {
