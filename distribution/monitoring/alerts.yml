@@ -284,7 +284,7 @@ groups:
           severity: critical
         annotations:
           summary: >-
-            Withdrawals of {{ $labels.asset }} are suspended, because a loss in a perpetual may be uncovered.
+            Withdrawals of new gains in {{ $labels.asset }} are suspended, because a loss in a perpetual may be uncovered.
           action: >-
             Run 'everbook perpetual show', and look for negative equity, a pause or a final settlement.
           runbook: docs/operate/troubleshooting.md#equity-is-negative-or-withdrawals-are-suspended

@@ -23,7 +23,8 @@ final class PerpetualMetrics {
             to -> to.add(panel.get().sequence()));
         add("priced", "1 if enough price sources are fresh.", market -> market.priced() ? 1 : 0);
         add("paused", "1 if liquidations are paused.", market -> market.paused() ? 1 : 0);
-        add("withdrawals_suspended", "1 if the asset cannot leave.", market -> market.withdrawalsSuspended() ? 1 : 0);
+        add("withdrawals_suspended", "1 if a shortfall in the asset restricts withdrawals.",
+            market -> market.withdrawalsSuspended() ? 1 : 0);
         add("next_funding_timestamp_seconds", "Next funding time.", market -> market.nextFundingMs() / 1e3);
         decimal("index_price", "Last index price.", Market::index);
         decimal("mark_price", "Last mark price.", Market::mark);

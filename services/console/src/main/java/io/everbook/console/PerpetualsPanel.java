@@ -34,7 +34,7 @@ record PerpetualsPanel(
                 "Check that their perpetuals are priced and trading, and that the insurance fund can pay."));
         }
         if (market.withdrawalsSuspended()) {
-            to.accept(new HealthWarnings.Concern("Withdrawals of " + market.asset() + " are suspended.",
+            to.accept(new HealthWarnings.Concern("Withdrawals of new gains in " + market.asset() + " are suspended.",
                 "This is normal until the pause after an outage has ended. Check the negative equity and the"
                     + " insurance fund."));
         }
