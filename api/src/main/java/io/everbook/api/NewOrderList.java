@@ -1,6 +1,5 @@
 package io.everbook.api;
 
-import io.everbook.api.internal.Internal;
 import io.everbook.protocol.CommandHeaderEncoder;
 import io.everbook.protocol.Contingency;
 import io.everbook.protocol.MessageHeaderEncoder;
@@ -73,7 +72,6 @@ public final class NewOrderList extends Command<NewOrderList> {
      * @param stopLoss a stop or stop-limit order on the opposite side, which needs no quantity.
      * @return this.
      */
-    @Internal
     public NewOrderList bracket(final OrderLeg working, final OrderLeg takeProfit, final OrderLeg stopLoss) {
         return legs(Contingency.BRACKET, working, takeProfit, stopLoss);
     }
@@ -85,7 +83,6 @@ public final class NewOrderList extends Command<NewOrderList> {
      * @param exit a take-profit or a stop-loss.
      * @return this.
      */
-    @Internal
     public NewOrderList bracket(final OrderLeg working, final OrderLeg exit) {
         return legs(Contingency.BRACKET, working, exit, null);
     }

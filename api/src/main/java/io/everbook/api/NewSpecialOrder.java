@@ -1,6 +1,5 @@
 package io.everbook.api;
 
-import io.everbook.api.internal.Internal;
 import io.everbook.api.internal.NamedFields;
 import io.everbook.protocol.CommandHeaderEncoder;
 import io.everbook.protocol.MessageHeaderEncoder;
@@ -325,7 +324,6 @@ public final class NewSpecialOrder extends Command<NewSpecialOrder> {
      *
      * @return this.
      */
-    @Internal
     public NewSpecialOrder tiedToPosition() {
         this.tie = PositionTie.QUANTITY;
         return reduceOnly();
@@ -337,7 +335,6 @@ public final class NewSpecialOrder extends Command<NewSpecialOrder> {
      *
      * @return this.
      */
-    @Internal
     public NewSpecialOrder wholePosition() {
         this.tie = PositionTie.WHOLE;
         return quantity(NewSpecialOrderEncoder.quantityNullValue()).reduceOnly();

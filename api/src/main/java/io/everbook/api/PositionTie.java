@@ -1,11 +1,9 @@
 package io.everbook.api;
 
-import io.everbook.api.internal.Internal;
 import io.everbook.api.internal.NamedFields;
 import io.everbook.protocol.OrderInstructionsDecoder;
 
 /** How a stop or take-profit order depends on its account's position (TPS-1, TPS-2). */
-@Internal
 public enum PositionTie {
     /** The order is independent of the position. */
     NONE,

@@ -170,7 +170,8 @@ public interface ExtensionHost {
     void setPrices(int instrument, long mark, long index);
 
     /**
-     * Requests to cancel all orders of an account in an instrument, including parked ones.
+     * Requests to cancel all orders of an account in an instrument, including parked ones. With the reason
+     * LIQUIDATION, the orders that are tied to the position stay until it ends (TPS-4).
      *
      * @param account the account id.
      * @param instrument one of the extension's instruments.
