@@ -1534,6 +1534,7 @@ paths:
           schema: {type: string, enum: [BOTH]}
         - name: closePosition
           in: query
+          description: Only a conditional order can close the position.
           schema: {type: boolean, const: false}
         - name: priceProtect
           in: query
@@ -1691,11 +1692,12 @@ paths:
       parameters:
         - $ref: '#/components/parameters/symbolRequired'
         - $ref: '#/components/parameters/side'
-        - $ref: '#/components/parameters/quantityRequired'
+        - $ref: '#/components/parameters/quantity'
         - $ref: '#/components/parameters/price'
         - name: timeInForce
           in: query
-          schema: {type: string, enum: [GTC, IOC, FOK, GTX]}
+          description: GTE_GTC is a reduce-only GTC order that ends with its position.
+          schema: {type: string, enum: [GTC, IOC, FOK, GTX, GTE_GTC]}
         - $ref: '#/components/parameters/reduceOnly'
         - name: workingType
           in: query
@@ -1705,7 +1707,10 @@ paths:
           schema: {type: string, enum: [BOTH]}
         - name: closePosition
           in: query
-          schema: {type: boolean, const: false}
+          description: >-
+            Closes the whole position when the order triggers. It needs the type STOP_MARKET or TAKE_PROFIT_MARKET, and
+            takes the place of quantity, which is otherwise required.
+          schema: {type: boolean}
         - name: priceProtect
           in: query
           schema: {type: boolean, const: false}

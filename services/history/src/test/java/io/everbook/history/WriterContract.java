@@ -189,7 +189,7 @@ abstract class WriterContract extends PerpetualsContract {
 
         assertThatThrownBy(this::write).hasMessageContaining("belongs to another exchange");
         rows("INSERT INTO history_schema VALUES (99)");
-        assertThatThrownBy(this::write).hasMessageContaining("schema version 99, but this build uses version 2");
+        assertThatThrownBy(this::write).hasMessageContaining("schema version 99, but this build uses version 3");
         assertThat(contents(database)).isEqualTo(before);
         assertThat(rows("SELECT writer FROM history_position")).containsExactly("1");
     }

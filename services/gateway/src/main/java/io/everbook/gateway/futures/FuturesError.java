@@ -26,6 +26,7 @@ enum FuturesError {
     AMOUNT_NOT_POSITIVE(-4055),
     HEDGE_MODE(-4061),
     NEEDS_ALGO_ROUTE(-4120),
+    CANNOT_CLOSE_POSITION(-4136),
     WOULD_TAKE(-5022);
 
     private final int code;

@@ -1,6 +1,7 @@
 package io.everbook.gateway.futures;
 
 import com.google.gson.JsonObject;
+import io.everbook.api.PositionTie;
 import io.everbook.gateway.json.Json;
 import io.everbook.gateway.state.Execution;
 import io.everbook.gateway.state.Fill;
@@ -29,7 +30,7 @@ final class FuturesJson {
         final OrderTerms terms = order.terms();
         return Json.with(common(order), "orderId", order.id(), "clientOrderId", terms.name(),
             "status", "PENDING_NEW".equals(status) ? "NEW" : status, "type", type(terms), "origType", type(terms),
-            "origQty", order.symbol().quantity().of(terms.quantity()), "stopPrice", price(order, terms.stopPrice()),
+            "origQty", quantity(order), "stopPrice", price(order, terms.stopPrice()),
             "time", Json.time(order.enteredNs()));
     }
 
@@ -37,7 +38,7 @@ final class FuturesJson {
         final OrderTerms terms = order.terms();
         return Json.with(common(order), "algoId", order.id(), "clientAlgoId", terms.name(), "algoType", "CONDITIONAL",
             "algoStatus", algoStatus(order, status), "orderType", type(terms),
-            "quantity", order.symbol().quantity().of(terms.quantity()), "triggerPrice", price(order, terms.stopPrice()),
+            "quantity", quantity(order), "triggerPrice", price(order, terms.stopPrice()),
             "actualOrderId", order.isWorking() ? Long.toString(order.id()) : "",
             "createTime", Json.time(order.enteredNs()));
     }
@@ -62,8 +63,18 @@ final class FuturesJson {
             "price", price(order, terms.price()), "avgPrice", order.averagePrice(),
             "executedQty", order.symbol().quantity().of(order.executed()), "cumQuote", order.notional(),
             "timeInForce", terms.isPostOnly() ? "GTX" : terms.timeInForce().name(),
-            "reduceOnly", terms.instructions().isReduceOnly(), "closePosition", false, "priceProtect", false,
-            "workingType", trigger, "updateTime", Json.time(order.changedNs()));
+            "reduceOnly", terms.instructions().isReduceOnly(), "closePosition", isWhole(order),
+            "priceProtect", false, "workingType", trigger, "updateTime", Json.time(order.changedNs()));
+    }
+
+    private static boolean isWhole(final Order order) {
+        return order.terms().instructions().tie() == PositionTie.WHOLE;
+    }
+
+    /** As at Binance, an order that closes the position has no quantity before it triggers. */
+    private static BigDecimal quantity(final Order order) {
+        final boolean isUnsized = isWhole(order) && !order.isWorking() && order.executed() == 0;
+        return order.symbol().quantity().of(isUnsized ? 0 : order.terms().quantity());
     }
 
     private static String type(final OrderTerms terms) {

@@ -36,7 +36,8 @@ final class FuturesOrderApi {
     void place(final ApiRequest call, final OrderKind kind) {
         call.translateErrors(FuturesError::ofOrder);
         shared.place(call, call.params.name(kind.newNameParameter, () -> null),
-            FuturesOrderParser.parse(call.params, call.params.symbol(exchange), kind), kind.format);
+            FuturesOrderParser.parse(call.params, call.params.symbol(exchange), kind, exchange.engine().logicVersion()),
+            kind.format);
     }
 
     void amend(final ApiRequest call) {

@@ -179,7 +179,8 @@ final class Executions extends OrderTracker {
             terms = retyped(terms).renamed(terms.clientId().equals(clientId) ? terms.name() : memo.nameOf(clientId),
                 clientId, memo.attributes(terms.attributes()));
         }
-        return order.with(terms, change.leavesOr(0), order.stage(), change.header().timeNs());
+        final Order.Stage stage = change.isParkedAgain() ? Order.Stage.AWAITING_TRIGGER : order.stage();
+        return order.with(terms, change.leavesOr(0), stage, change.header().timeNs());
     }
 
     private static Order decremented(final Order order, final OrderChange change) {

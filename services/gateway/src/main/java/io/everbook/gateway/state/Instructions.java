@@ -1,5 +1,6 @@
 package io.everbook.gateway.state;
 
+import io.everbook.api.PositionTie;
 import io.everbook.api.StopTrigger;
 import io.everbook.protocol.Contingency;
 import io.everbook.protocol.OrderInstructionsDecoder;
@@ -23,12 +24,13 @@ import java.util.Objects;
 public record Instructions(
     int account, boolean isReduceOnly, long minQuantity, long quoteAmount, int trailingDelta, Peg peg,
     SelfTradePrevention selfTradePrevention, Contingency contingency, StopTrigger trigger, Origin origin,
-    int participant) {
+    int participant, PositionTie tie) {
 
     /** Supplies the values that an older checkpoint lacks. */
     public Instructions {
         trigger = Objects.requireNonNullElse(trigger, StopTrigger.LAST);
         origin = Objects.requireNonNullElse(origin, Origin.CUSTOMER);
+        tie = Objects.requireNonNullElse(tie, PositionTie.NONE);
     }
 
     /**
@@ -43,16 +45,16 @@ public record Instructions(
 
     static Instructions of(final int account, final boolean isReduceOnly, final Peg peg, final StopTrigger trigger) {
         return new Instructions(account, isReduceOnly, 0, OrderTerms.NONE, 0, peg, SelfTradePrevention.NULL_VAL,
-            Contingency.NULL_VAL, trigger, Origin.CUSTOMER, 0);
+            Contingency.NULL_VAL, trigger, Origin.CUSTOMER, 0, PositionTie.NONE);
     }
 
     Instructions with(final OrderInstructionsDecoder event) {
         return new Instructions(account, isReduceOnly, event.minQuantity(), event.quoteAmount(), event.trailing(), peg,
-            event.selfTradePrevention(), event.contingency(), trigger, origin, participant);
+            event.selfTradePrevention(), event.contingency(), trigger, origin, participant, PositionTie.of(event));
     }
 
     Instructions requested(final Origin by, final int holder) {
         return new Instructions(account, isReduceOnly, minQuantity, quoteAmount, trailingDelta, peg,
-            selfTradePrevention, contingency, trigger, by, holder);
+            selfTradePrevention, contingency, trigger, by, holder, tie);
     }
 }

@@ -1,6 +1,7 @@
 package io.everbook.gateway.state;
 
 import io.everbook.api.ClientOrderId;
+import io.everbook.api.PositionTie;
 import io.everbook.engine.VenueView;
 import io.everbook.protocol.OrderType;
 import io.everbook.protocol.PegPrice;
@@ -23,7 +24,7 @@ final class SnapshotOrders {
      */
     static Order of(final VenueView view, final Symbol symbol, final VenueView.LiveOrder live, final Order earlier) {
         final VenueView.OrderDetails details = view.details(live.orderId());
-        final OrderTerms terms = terms(live, details);
+        final OrderTerms terms = terms(live, details, view.tie(live.orderId()));
         final Order.Stage stage = details.isPendingLeg() ? Order.Stage.PENDING_LEG : Order.Stage.of(live.type());
         final boolean isSame = earlier != null && earlier.id() == live.orderId() && earlier.session() == live.session()
             && earlier.terms().clientId().equals(terms.clientId());
@@ -45,7 +46,8 @@ final class SnapshotOrders {
             .retyped(stage == Order.Stage.WORKING ? known.type() : terms.type(), terms.timeInForce());
     }
 
-    private static OrderTerms terms(final VenueView.LiveOrder live, final VenueView.OrderDetails details) {
+    private static OrderTerms terms(
+        final VenueView.LiveOrder live, final VenueView.OrderDetails details, final PositionTie tie) {
         final UUID clientId = new UUID(live.clientIdHigh(), live.clientIdLow());
         final Instructions.Peg peg = details.type() != OrderType.PEGGED ? null : new Instructions.Peg(
             details.pegPrice(), details.pegOffset(), details.pegLimit(), details.pegPrice() == PegPrice.NULL_VAL);
@@ -53,6 +55,6 @@ final class SnapshotOrders {
             details.isPostOnly(), live.price(), details.stopPrice(), details.displayQuantity(), live.quantity(),
             details.listId(), details.expireTimeNs(), new Instructions(details.account(), details.isReduceOnly(),
                 details.minQuantity(), details.quoteAmount(), details.trailing(), peg, details.selfTradePrevention(),
-                details.contingency(), details.trigger(), Origin.CUSTOMER, 0), "");
+                details.contingency(), details.trigger(), Origin.CUSTOMER, 0, tie), "");
     }
 }

@@ -30,6 +30,8 @@ class FuturesApiTest extends FuturesFixture {
     private static final String BID = "POST v1/order side=BUY&type=LIMIT&price=99&quantity=1";
     private static final String STOP =
         "POST v1/algoOrder algoType=CONDITIONAL&type=STOP&side=SELL&quantity=1&price=120&triggerPrice=95";
+    private static final String CLOSE = "POST v1/algoOrder algoType=CONDITIONAL&type=STOP_MARKET&side=SELL"
+        + "&triggerPrice=95&workingType=MARK_PRICE&closePosition=true";
 
     @Test
     void shouldKeepPerpetualsAndSpotSymbolsApart() {
@@ -102,6 +104,35 @@ class FuturesApiTest extends FuturesFixture {
     }
 
     @Test
+    void shouldCloseTheWholePositionOverSeveralPricesAndExpireTheTakeProfit() {
+        accepted(BOB, "POST v1/order side=SELL&type=LIMIT&price=100&quantity=3");
+        accepted(ANN, "POST v1/order side=BUY&type=MARKET&quantity=1");
+        accepted(ANN, CLOSE + "&clientAlgoId=old");
+        assertThat(accepted(ANN, CLOSE + "&clientAlgoId=loss&timeInForce=GTE_GTC"))
+            .contains("'clientAlgoId':'loss'", "'closePosition':true", "'reduceOnly':true", "'quantity':'0.00000000'");
+        accepted(ANN, CLOSE.replace("STOP", "TAKE_PROFIT").replace("95", "110") + "&clientAlgoId=profit");
+        accepted(ANN, "POST v1/order side=BUY&type=MARKET&quantity=2");
+        accepted(BOB, "POST v1/order side=BUY&type=LIMIT&price=95&quantity=1");
+
+        mark(95);
+        for (final String gateway : List.of("gateway", "other")) {
+            assertThat(futures(ANN, "GET v1/algoOrder clientAlgoId=loss")).contains("'algoStatus':'NEW'",
+                "'closePosition':true", "'quantity':'3.00000000'", "'executedQty':'1.00000000'");
+            assertThat(values("clientAlgoId", futures(ANN, "GET v1/openAlgoOrders"))).containsExactly("loss", "profit");
+            assertThat(futures(ANN, "GET v1/openOrders")).isEqualTo("200 []");
+            restart(gatewayConfig().directory(directory.resolve(gateway)));
+        }
+        accepted(BOB, "POST v1/order side=BUY&type=LIMIT&price=94&quantity=5");
+        mark(94);
+
+        assertThat(values("algoStatus", futures(ANN, "GET v1/allAlgoOrders")))
+            .containsExactly("CANCELED", "FINISHED", "EXPIRED");
+        assertThat(futures(ANN, "GET v1/order origClientOrderId=loss"))
+            .contains("'closePosition':true", "'status':'FILLED'", "'origQty':'3.00000000'");
+        assertThat(futures(ANN, "GET v3/positionRisk")).isEqualTo("200 []");
+    }
+
+    @Test
     void shouldRefuseOrdersWithBinancesCodes() {
         accepted(BOB, "POST v1/order side=SELL&type=LIMIT&price=99&quantity=1");
         refused(BID + "&timeInForce=GTX", "-5022");
@@ -111,7 +142,11 @@ class FuturesApiTest extends FuturesFixture {
         refused(BID.replace("quantity=1", "quantity=20"), "-2019");
         refused(BID.replace("quantity=1", "quantity=2000"), "-2027");
         refused(BID.replace("LIMIT", "STOP"), "-4120");
-        refused(STOP + "&closePosition=true", "send a quantity with reduceOnly");
+        refused(STOP + "&closePosition=true", "-4136");
+        refused(BID + "&closePosition=true", "-4136");
+        refused(CLOSE + "&quantity=1", "must not be sent with closePosition");
+        refused(STOP + "&timeInForce=GTE_GTC", "ReduceOnly Order is rejected");
+        refused(CLOSE, "ReduceOnly Order is rejected");
         refused(STOP.replace("SELL", "BUY") + "&workingType=MARK_PRICE", "-2021");
         assertThat(call(ANN, "POST", "/fapi/v1/positionSide/dual", "dualSidePosition=true")).contains("Hedge mode");
         assertThat(futures(ANN, "GET v1/allOrders")).isEqualTo("200 []");

@@ -9,7 +9,6 @@ import io.everbook.api.DefineInstrument;
 import io.everbook.api.DefineParticipant;
 import io.everbook.api.DefineSession;
 import io.everbook.api.SetName;
-import io.everbook.embedded.Submitter;
 import io.everbook.engine.EngineConfig;
 import io.everbook.gateway.GatewayConfig;
 import io.everbook.perpetuals.MarkMode;
@@ -39,7 +38,6 @@ public abstract class FuturesFixture extends GatewayFixture {
     private static final int FEED = 9;
     private static final long DOLLAR = 1_000_000;
 
-    private Submitter feed;
     private long observedMs = System.currentTimeMillis();
 
     protected FuturesFixture() {
@@ -69,7 +67,6 @@ public abstract class FuturesFixture extends GatewayFixture {
             new DefineParticipant().participant(FEED),
             new DefineSession().newSession(FEED).participant(FEED).trader(false).prices(true))
             .forEach(served::administer);
-        feed = served.exchange().submitter(FEED);
         mark(100);
     }
 
@@ -83,7 +80,7 @@ public abstract class FuturesFixture extends GatewayFixture {
     protected void mark(final long price) {
         final Command<?> prices = PerpetualCommands.setPrices(0,
             new PriceEntry(INSTRUMENT, price * 100, 0, TimeUnit.MILLISECONDS.toNanos(++observedMs)));
-        SandboxMarket.require(prices, feed.submit(prices).join().reason());
+        SandboxMarket.require(prices, served.exchange().submitter(FEED).submit(prices).join().reason());
         await(() -> get("/fapi/v1/premiumIndex"), "'markPrice':'" + price + ".00'");
     }
 

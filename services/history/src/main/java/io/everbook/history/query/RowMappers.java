@@ -1,5 +1,6 @@
 package io.everbook.history.query;
 
+import io.everbook.api.PositionTie;
 import io.everbook.api.StopTrigger;
 import io.everbook.gateway.history.HistoryReader;
 import io.everbook.gateway.state.Candles;
@@ -53,7 +54,8 @@ final class RowMappers {
             units(row, "quote_order_quantity", symbol.quoteUnits()), row.getInt("trailing_delta"),
             peg == PegPrice.NULL_VAL ? null : new Instructions.Peg(peg, 0, OrderTerms.NONE, false),
             word(row, "self_trade_prevention", SelfTradePrevention.NULL_VAL), Contingency.NULL_VAL,
-            word(row, "stop_trigger", StopTrigger.LAST), word(row, "origin", Origin.CUSTOMER), 0);
+            word(row, "stop_trigger", StopTrigger.LAST), word(row, "origin", Origin.CUSTOMER), 0,
+            word(row, "position_tie", PositionTie.NONE));
         final OrderTerms terms = new OrderTerms(name, ClientIds.of(name), word(row, "side", Side.NULL_VAL), type(type),
             word(row, "time_in_force", TimeInForce.NULL_VAL), "LIMIT_MAKER".equals(type),
             units(row, "price", symbol.price()), units(row, "stop_price", symbol.price()),

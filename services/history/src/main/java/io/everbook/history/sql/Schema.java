@@ -16,7 +16,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 /** Creates, migrates and checks the tables. The resource {@code schema-N.sql} leads from version N - 1 to N. */
 public final class Schema {
     /** The version that this build reads and writes. */
-    public static final int VERSION = 2;
+    public static final int VERSION = 3;
 
     private Schema() {
     }

@@ -7,7 +7,7 @@ public enum Table {
     GAPS("first_sequence, last_sequence, from_ns, until_ns, missing"),
     ORDERS("sequence, ordinal, time_ns, order_id, participant, session, account, instrument, side,"
         + " quote_order_quantity, trailing_delta, self_trade_prevention, list_id, list_client_order_id, contingency,"
-        + " peg, peg_offset, attributes, origin, is_reduce_only, stop_trigger", "order_id",
+        + " peg, peg_offset, attributes, origin, is_reduce_only, stop_trigger, position_tie", "order_id",
         "updated_ns, " + Table.ORDER_STATE),
     EXECUTIONS("sequence, ordinal, time_ns, order_id, execution_id, kind, trade_id, previous_client_order_id, "
         + Table.ORDER_STATE),

@@ -1,5 +1,6 @@
 package io.everbook.history.write;
 
+import io.everbook.api.PositionTie;
 import io.everbook.api.StopTrigger;
 import io.everbook.engine.VenueView;
 import io.everbook.gateway.json.OrderDescriptions;
@@ -121,7 +122,8 @@ final class OrderRows {
             peg == null ? null : OrderColumns.text(peg.kind()), peg == null ? null : peg.offset(),
             terms.attributes().isEmpty() ? null : terms.attributes(),
             order.isRequested() ? order.origin().name() : null, instructions.isReduceOnly(),
-            instructions.trigger() == StopTrigger.LAST ? null : instructions.trigger().name()}, owner, 0, null);
+            instructions.trigger() == StopTrigger.LAST ? null : instructions.trigger().name(),
+            instructions.tie() == PositionTie.NONE ? null : instructions.tie().name()}, owner, 0, null);
     }
 
     private Row find(final long id) {
@@ -134,8 +136,8 @@ final class OrderRows {
         for (int i = 0; i < fixed.length; i++) {
             fixed[i] = row.getObject(i + 1);
         }
-        final Object[] added =
-            {row.getObject("origin"), row.getObject("is_reduce_only"), row.getObject("stop_trigger")};
+        final Object[] added = {row.getObject("origin"), row.getObject("is_reduce_only"),
+            row.getObject("stop_trigger"), row.getObject("position_tie")};
         return new Row(RowBatch.join(fixed, added),
             new Owner(row.getInt("participant"), row.getInt("session"), row.getInt("account"),
             RowBatch.unlessZero(row.getLong("list_id"))), row.getLong("updated_ns"), OrderColumns.read(row));

@@ -112,6 +112,28 @@ class FuturesHistoryTest extends FuturesFixture {
     }
 
     @Test
+    void shouldStoreOrdersThatTheEngineSizesAndParksAgain() {
+        accepted(BOB, "POST v1/order side=SELL&type=LIMIT&price=100&quantity=3");
+        final NewOrderList bracket = new NewOrderList().instrument(INSTRUMENT).bracket(
+            new OrderLeg().clientOrderId("entry").side(Side.BUY).limit(10_000).quantity(500_000_000),
+            new OrderLeg().clientOrderId("exit").side(Side.SELL).marketIfTouched(11_000));
+        SandboxMarket.require(bracket, served.exchange().submitter(ANN).submit(bracket).join().reason());
+        accepted(ANN, "POST v1/algoOrder algoType=CONDITIONAL&type=STOP_MARKET&side=SELL&triggerPrice=95"
+            + "&workingType=MARK_PRICE&closePosition=true");
+        accepted(BOB, "POST v1/order side=SELL&type=MARKET&quantity=1");
+        accepted(ANN, "DELETE v1/order origClientOrderId=entry");
+        accepted(BOB, "POST v1/order side=BUY&type=LIMIT&price=95&quantity=1");
+        mark(95);
+        accepted(ANN, "DELETE v1/algoOpenOrders");
+        final String orders = futures(ANN, "GET v1/allAlgoOrders");
+
+        assertThat(values("closePosition", orders)).containsExactly("false", "true");
+        assertThat(values("quantity", orders)).containsExactly("4.00000000", "4.00000000");
+        assertThat(values("executedQty", orders)).containsExactly("0.00000000", "1.00000000");
+        withDatabase(() -> assertThat(futures(ANN, "GET v1/allAlgoOrders")).isEqualTo(orders));
+    }
+
+    @Test
     void shouldLeaveListsOfPerpetualsOutOfTheSpotApi() {
         enterList(1, "spot");
         enterList(INSTRUMENT, "future");
