@@ -45,6 +45,7 @@ import io.everbook.protocol.OrderInstructionsDecoder;
 import io.everbook.protocol.OrderRepeatedDecoder;
 import io.everbook.protocol.OrderTriggeredDecoder;
 import io.everbook.protocol.ParticipantDefinedDecoder;
+import io.everbook.protocol.PolicyChangedDecoder;
 import io.everbook.protocol.SafeReachedDecoder;
 import io.everbook.protocol.SessionChangedDecoder;
 import io.everbook.protocol.SessionDefinedDecoder;
@@ -242,6 +243,11 @@ public abstract class EventTap implements EventListener {
 
     @Override
     public void onTradeBusted(final TradeBustedDecoder event) {
+        see(event.header(), event.commandNumber(), 0, 0);
+    }
+
+    @Override
+    public void onPolicyChanged(final PolicyChangedDecoder event) {
         see(event.header(), event.commandNumber(), 0, 0);
     }
 
