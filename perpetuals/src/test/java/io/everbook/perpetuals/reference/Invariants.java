@@ -157,10 +157,9 @@ final class Invariants {
                 require(position.unit == position.cross || !position.isEmpty() || position.unit.wallet <= 0,
                     "MGN-9 a wallet was not returned", position);
                 require(!position.orderMargin.isDue || position.orderMargin.releasable() == 0,
-                    "MGN-9 margin was not returned", position);
+                    "MGN-9 margin was not returned", position.orderMargin);
             }
-            position.orderMargin.amount = position.isEmpty() && position.unit.wallet <= 0
-                ? 0 : position.orderMargin.amount;
+            position.orderMargin.forgetIfUnused();
         }
         equal("F1", 0, sum);
         if (isIdle) {

@@ -45,6 +45,18 @@ final class OrderMargin {
         }
     }
 
+    void forgetIfUnused() {
+        if (position.isEmpty() && position.unit.wallet <= 0) {
+            amount = 0;
+            feeRate = 0;
+        }
+    }
+
+    @Override
+    public String toString() {
+        return amount + " at a fee rate of " + feeRate + ", " + releasable() + " free, with " + position.orders;
+    }
+
     long releasable() {
         final Unit unit = position.unit;
         final long cash = unit.wallet - position.owed();
