@@ -46,7 +46,7 @@ final class OrderMargin {
     }
 
     void forgetIfUnused() {
-        if (position.isEmpty() && position.unit.wallet <= 0) {
+        if (position.unit == position.cross || position.isEmpty() && position.unit.wallet <= 0) {
             amount = 0;
             feeRate = 0;
         }
