@@ -29,9 +29,9 @@ final class ReferenceInstrument {
     final List<long[]> window = new ArrayList<>();
     ReferenceRules rules = ReferenceRules.none();
     ReferenceTerms terms = ReferenceTerms.NONE;
-    /** By account. */
     /** By account, how often its position has changed its sign. */
     final Map<Integer, Integer> endedPositions = new HashMap<>();
+    /** By account. */
     final Map<Integer, Long> positions = new HashMap<>();
     /** A trade for the generator to aim a bust at; 0: none. */
     long tradeOfClosedAccount;
