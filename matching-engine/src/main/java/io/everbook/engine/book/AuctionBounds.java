@@ -22,6 +22,10 @@ public final class AuctionBounds {
     /** An auction that starts before this time continues the row. It is NEVER while one of the row runs. */
     private long rowEndNs;
 
+    /** Creates the bounds of an instrument that has had no auction. */
+    public AuctionBounds() {
+    }
+
     /**
      * Notes an extension for the band. The first one sets the deadline.
      *
