@@ -4,6 +4,9 @@ import io.everbook.api.ChangeSession;
 import io.everbook.api.Command;
 import io.everbook.api.DefineSession;
 import io.everbook.api.Epoch;
+import io.everbook.api.NewOrderList;
+import io.everbook.api.NewSpecialOrder;
+import io.everbook.api.OrderLeg;
 import io.everbook.embedded.EmbeddedConfig;
 import io.everbook.embedded.EmbeddedExchange;
 import io.everbook.embedded.Submitter;
@@ -35,6 +38,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
 import static io.everbook.gateway.sandbox.GatewayFixture.expect;
+import static io.everbook.gateway.sandbox.PerpetualScript.INSTRUMENT;
+import static io.everbook.gateway.sandbox.PerpetualScript.ISOLATED;
 import static io.everbook.gateway.sandbox.PerpetualScript.LONG;
 import static io.everbook.gateway.sandbox.PerpetualScript.SHORT;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -156,6 +161,54 @@ class FixPerpetualsTest {
         expect(line, "150=D|11=e|636=Y");
         expect(line, "150=4|11=e|58=LIQUIDATION");
         expect(logOn(SESSION, "EVERBOOK-MD", 1, "|141=Y").send("x", "320=a|559=0|55=SOL-PERP"), "35=y|167=FUT");
+    }
+
+    @Test
+    void shouldRestateAWholeOrderAndCancelTheOtherTiedOrdersWithThePosition() {
+        script.order(SHORT, Side.SELL, 100, 3);
+        script.order(LONG, Side.BUY, 100, 1);
+        final FixClient line = logOn(SESSION, "EVERBOOK", 1, "");
+        send(SESSION, exit("whole").stop(9_900).wholePosition());
+        expect(line, "150=0|11=whole|38=1.000|151=1.000|40=3|99=99.00|18=E|636=N");
+        send(SESSION, exit("part").marketIfTouched(11_000).quantity(1_000).tiedToPosition());
+        expect(line, "150=0|11=part|38=1.000|40=J|18=E|636=N");
+        final String replace = "11=loss|41=whole|55=SOL-PERP|54=2|40=3|18=E|99=98|60=" + FixClient.now();
+        expect(line.send("G", replace + "|38=2"), "35=9|39=0|58=INVALID_COMBINATION");
+        expect(line.send("G", replace + "|38=1"), "150=5|11=loss|99=98.00|636=N");
+        script.order(LONG, Side.BUY, 100, 2);
+
+        script.order(ISOLATED, Side.BUY, 98, 2);
+        script.order(SHORT, Side.SELL, 98, 1);
+        Stream.of("150=D|378=8|39=0|38=3.000|151=3.000|636=N", "150=D|39=0|38=3.000|636=Y",
+            "150=F|39=1|32=1.000|151=2.000", "150=D|39=1|38=3.000|14=1.000|151=2.000|636=N")
+            .forEach(fields -> assertThat(expect(line, fields + "|11=loss|40=3|99=98.00")).doesNotContain("|44="));
+
+        script.order(SHORT, Side.BUY, 99, 2);
+        script.order(LONG, Side.SELL, 99, 2);
+        expect(line, "150=4|39=4|11=part|38=1.000|14=0.000|151=0.000|58=POSITION_CLOSED");
+        expect(line, "150=4|39=4|11=loss|38=3.000|14=1.000|151=0.000|58=POSITION_CLOSED");
+        expect(line.send("AF", "584=all|585=7"), "150=I|911=0");
+    }
+
+    @Test
+    void shouldRestateTheExitOfABracketWithEachFill() {
+        final FixClient line = logOn(SESSION, "EVERBOOK", 1, "");
+        send(SESSION, new NewOrderList().instrument(INSTRUMENT).bracket(
+            new OrderLeg().clientOrderId("entry").side(Side.BUY).limit(10_000).quantity(3_000),
+            new OrderLeg().clientOrderId("exit").side(Side.SELL).stop(9_500)));
+        script.order(SHORT, Side.SELL, 100, 1);
+        script.order(ISOLATED, Side.SELL, 100, 2);
+        script.order(SHORT, Side.BUY, 99, 3);
+        script.order(LONG, Side.SELL, 99, 3);
+
+        Stream.of("150=0|11=entry", "150=0|11=exit|39=0|38=3.000|636=N", "150=F|11=entry|39=1",
+            "150=D|11=exit|38=1.000|151=1.000|636=N", "150=D|11=exit|38=1.000|636=N", "150=F|11=entry|39=2",
+            "150=D|11=exit|38=3.000|151=3.000|636=N", "150=4|11=exit|151=0.000|58=POSITION_CLOSED")
+            .forEach(fields -> expect(line, fields));
+    }
+
+    private static NewSpecialOrder exit(final String name) {
+        return new NewSpecialOrder().instrument(INSTRUMENT).clientOrderId(name).side(Side.SELL);
     }
 
     private void start(final String name) {

@@ -1,18 +1,29 @@
 package io.everbook.history.query;
 
 import io.everbook.api.BustTrade;
+import io.everbook.api.ChangeAccount;
+import io.everbook.api.ChangePolicy;
 import io.everbook.api.ExchangeListener;
+import io.everbook.api.ExtensionCommand;
 import io.everbook.api.NewOrder;
 import io.everbook.api.SetFees;
 import io.everbook.api.SetOrderLimits;
 import io.everbook.api.TradingSession;
+import io.everbook.api.extension.CommandView;
+import io.everbook.api.extension.Extension;
+import io.everbook.api.extension.ExtensionFactory;
+import io.everbook.api.extension.ExtensionHost;
+import io.everbook.api.extension.Role;
 import io.everbook.embedded.EmbeddedConfig;
 import io.everbook.embedded.EmbeddedExchange;
 import io.everbook.embedded.Retention;
 import io.everbook.embedded.Submitter;
+import io.everbook.engine.EngineConfig;
 import io.everbook.gateway.GatewayConfig;
 import io.everbook.gateway.HistorySettings;
+import io.everbook.gateway.sandbox.FixClient;
 import io.everbook.gateway.sandbox.GatewayFixture;
+import io.everbook.gateway.sandbox.JsonClient;
 import io.everbook.gateway.sandbox.SandboxMarket;
 import io.everbook.gateway.sandbox.Signer;
 import io.everbook.gateway.state.Candles;
@@ -20,7 +31,9 @@ import io.everbook.gateway.state.ClientIds;
 import io.everbook.history.HistoryConfig;
 import io.everbook.history.HistoryDatabase;
 import io.everbook.history.HistoryWriter;
+import io.everbook.protocol.Reason;
 import io.everbook.protocol.Side;
+import io.everbook.protocol.TimeInForce;
 import io.everbook.site.access.NewKey;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
@@ -60,6 +73,34 @@ class GatewayHistoryTest extends GatewayFixture {
     private HistoryWriter writer;
     private long clockMs;
 
+    /** Takes an instrument, and bids for 3 at 100 for the command's account. */
+    private record Bidder(ExtensionHost host) implements ExtensionFactory, Extension {
+        private static final int ID = 100;
+        private static final int OWN = 1;
+        private static final int BID = 2;
+
+        @Override
+        public int id() {
+            return ID;
+        }
+
+        @Override
+        public Extension create(final ExtensionHost engine) {
+            return new Bidder(engine);
+        }
+
+        @Override
+        public Role roleFor(final int commandType) {
+            return Role.SYSTEM;
+        }
+
+        @Override
+        public Reason onCommand(final CommandView command) {
+            return command.type() == OWN ? host.own(command.instrument(), false) : host.enterOrder(
+                command.account(), command.instrument(), Side.BUY, 10_000, 300_000_000, TimeInForce.GTC, 1);
+        }
+    }
+
     String newDatabase() {
         return "jdbc:sqlite:" + directory.resolve("history.db");
     }
@@ -72,6 +113,11 @@ class GatewayHistoryTest extends GatewayFixture {
     @AfterEach
     void stopWriter() {
         CloseHelper.close(writer);
+    }
+
+    @Override
+    protected EngineConfig engineConfig() {
+        return EngineConfig.builder().spotRisk().extension("BIDDER", new Bidder(null)).conclude().amongSites();
     }
 
     @Override
@@ -139,6 +185,54 @@ class GatewayHistoryTest extends GatewayFixture {
             .contains("EXPIRE_MAKER", "'makerPreventedQuantity':'5.00000000'").doesNotContain("takerPrevented");
         assertThat(Stream.of(byId, "myPreventedMatches?" + order, "order/amendments?" + order,
             "order/amendments?" + BTC + "orderId=0").map(path -> own(BOB, path))).containsOnly("200 []");
+    }
+
+    @Test
+    void shouldGiveAnExtensionsOrdersToTheOwnerInBothProtocolsAndInTheHistory() {
+        Stream.of(new SetFees().rates(1_000, 2_000), new ChangePolicy().extension("BIDDER"),
+            ExtensionCommand.administrative(Bidder.ID, Bidder.OWN).instrument(1)).forEach(served::administer);
+        final JsonClient stream = closedLater(JsonClient.loggedOn(served.gateway().jsonPort(), ANN, signers.get(ANN)));
+        stream.send("{\"id\":1,\"method\":\"userDataStream.subscribe\"}", true);
+        assertThat(next(stream)).contains("'subscriptionId':0");
+        final FixClient fix = trader(ANN);
+        place(BOB, "side=SELL&type=LIMIT&price=100&quantity=1");
+
+        final String first = bidForAnn(fix);
+        expect(fix, "150=F|11=" + first + "|14=1.00000000|151=2.00000000|851=2|12=0.200000");
+        place(BOB, "side=SELL&type=LIMIT&price=100&quantity=1");
+        expect(fix, "150=F|11=" + first + "|14=2.00000000|151=1.00000000|851=1|12=0.100000");
+        expect(fix.send("AF", "584=all|585=7"), "150=I|11=" + first + "|39=1|911=1");
+        expect(fix.send("F", "11=end|41=" + first + "|55=BTC/USDT|54=1|60=" + FixClient.now()),
+            "150=4|11=end|41=" + first);
+        final String second = bidForAnn(fix);
+        assertThat(own(ANN, "openOrders?symbol=BTCUSDT")).containsOnlyOnce("'orderId'").contains(second);
+        assertThat(own(BOB, "openOrders?symbol=BTCUSDT")).isEqualTo("200 []");
+        assertThat(signed(BOB, "DELETE", "order?" + BTC + "origClientOrderId=" + second)).contains("-2011");
+        assertThat(signed(ANN, "DELETE", "order?" + BTC + "origClientOrderId=" + second)).contains("'CANCELED'");
+        expect(fix, "150=4|41=" + second);
+        final String third = bidForAnn(fix);
+        served.administer(new ChangeAccount().account(ANN).enabled(false));
+        expect(fix, "150=4|11=" + third + "|58=KILL_SWITCH");
+
+        assertThat(Stream.generate(() -> next(stream)).filter(event -> event.contains("executionReport")).limit(8))
+            .zipSatisfy(List.of("'x':'NEW'", "'n':'0.200000'", "'n':'0.100000'", "'C':'" + first, "'c':'" + second,
+                "'C':'" + second, "'c':'" + third, "KILL_SWITCH"), (event, text) -> assertThat(event).contains(text));
+        final Supplier<List<String>> responses = () -> Stream.of("allOrders?", "myTrades?")
+            .map(route -> ok(own(ANN, route + BTC + "startTime=0"))).toList();
+        final List<String> expected = responses.get();
+        assertThat(expected.get(0)).containsSubsequence(first, "CANCELED", second, "CANCELED", third, "CANCELED");
+        assertThat(expected.get(1)).containsSubsequence("'commission':'0.200000'", "'commission':'0.100000'");
+        useDatabase();
+        assertThat(responses.get()).containsExactlyElementsOf(expected);
+        assertThat(own(BOB, "allOrders?symbol=BTCUSDT")).doesNotContain(first, second, third);
+    }
+
+    /** Returns the ClOrdID. */
+    private String bidForAnn(final FixClient fix) {
+        served.administer(ExtensionCommand.administrative(Bidder.ID, Bidder.BID).instrument(1).account(ANN));
+        final String report = expect(fix, "150=0|1=2|54=1|38=3.00000000|40=2|44=100.00|59=1");
+        assertThat(report).doesNotContain("|58=");
+        return FixClient.field(report, 11);
     }
 
     @Test
@@ -245,7 +339,7 @@ class GatewayHistoryTest extends GatewayFixture {
         clockMs = (System.currentTimeMillis() / Candles.DAY - 3) * Candles.DAY - 9 * Candles.HOUR;
         final Random random = new Random(1);
         try (EmbeddedExchange exchange = EmbeddedExchange.open(EmbeddedConfig.builder().directory(directory)
-            .engine(SandboxMarket.engine()).clock(() -> TimeUnit.MILLISECONDS.toNanos(clockMs)).conclude())) {
+            .engine(engineConfig()).clock(() -> TimeUnit.MILLISECONDS.toNanos(clockMs)).conclude())) {
             Stream.of(SandboxMarket.market(), SandboxMarket.trader(ANN), SandboxMarket.trader(BOB))
                 .flatMap(List::stream)
                 .forEach(exchange.logon(SandboxMarket.OPERATOR, new ExchangeListener() { })::submit);
@@ -269,7 +363,7 @@ class GatewayHistoryTest extends GatewayFixture {
         stopWriter();
         served.close();
         try (EmbeddedExchange exchange = EmbeddedExchange.open(EmbeddedConfig.builder().directory(directory)
-            .engine(SandboxMarket.engine()).retention(new Retention(TimeUnit.HOURS.toNanos(1), 1, true)).conclude())) {
+            .engine(engineConfig()).retention(new Retention(TimeUnit.HOURS.toNanos(1), 1, true)).conclude())) {
             exchange.snapshot().join();
         }
     }
