@@ -1,8 +1,10 @@
 package io.everbook.engine;
 
 import io.everbook.api.ChangeAccount;
+import io.everbook.api.ChangeInstrumentRules;
 import io.everbook.api.ChangeLogicVersion;
 import io.everbook.api.Command;
+import io.everbook.api.DefineInstrument;
 import io.everbook.api.MassCancel;
 import io.everbook.api.MassQuote;
 import io.everbook.api.NewOrderList;
@@ -108,6 +110,30 @@ class PendingCancelTest {
         assertThat(outline(finish())).map(event -> event.split(" ")[1])
             .containsExactly("REPLACED", "MASS_CANCEL", "MASS_CANCEL", "MASS_CANCEL");
         assertThat(rig.levels(SELL)).isEmpty();
+    }
+
+    @Test
+    @Rule("WRK-2")
+    void shouldEndMoreThanTenThousandOrdersOfOneMassCancelAndReachAnotherInstrument() {
+        final int many = 10_050;
+        rig.send(OPERATOR, new DefineInstrument().instrument(8));
+        rig.send(OPERATOR, new ChangeInstrumentRules().instrument(8).assets(BASE, QUOTE));
+        for (int id = 4; id <= many; id++) {
+            rig.send(SELLER, limit(id, SELL, 200, 10));
+        }
+        rig.send(SELLER, limit(many + 1, SELL, 200, 10).instrument(8));
+        rig.send(SELLER, limit(many + 2, BUY, 50, 10));
+        send(BUYER, market(1, BUY, 1_500));
+
+        assertThat(outline(send(SELLER, new MassCancel().side(SELL))))
+            .containsExactly("c" + (many + 1) + " MASS_CANCEL", "1 remaining " + many);
+
+        rig.engine(SnapshotCopy.of(rig.engine(), config));
+        while (rig.engine().nextDueNs() <= rig.engine().timeNs()) {
+            rig.timeAdvanced(rig.engine().timeNs());
+        }
+        assertThat(rig.levels(SELL)).isEmpty();
+        assertThat(rig.levels(BUY)).hasSize(1);
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.everbook.engine.order;
 
 import io.everbook.api.internal.Feature;
+import io.everbook.engine.book.Instrument;
 import io.everbook.engine.book.OrderSelection;
 import io.everbook.engine.book.OrderSlab;
 import io.everbook.engine.command.IncomingCommand;
@@ -30,6 +31,9 @@ public final class MassCancelling {
     private final PendingCancels pending;
     private final DefinitionPublisher totals;
     private final MassCancelDecoder decoder = new MassCancelDecoder();
+    /** The progress of the current command. */
+    private long firstEvent;
+    private int cancelled;
 
     /** Creates the handler. */
     public MassCancelling(
@@ -65,31 +69,61 @@ public final class MassCancelling {
     }
 
     private void sweep(final IncomingCommand command, final Session target) {
-        final OrderSelection selection = select(command, target);
-        final long firstEvent = state.nextExecutionId();
-        int cancelled = 0;
+        final int instrument =
+            command.instrument() == 0 ? OrderSelection.ANY : state.instruments().find(command.instrument()).slot();
+        firstEvent = state.nextExecutionId();
+        cancelled = 0;
+        if (cancelOldest(select(target, instrument)) == MOST && state.has(Feature.PENDING_CANCELS)) {
+            final int end = instrument == OrderSelection.ANY ? state.instruments().count() : instrument + 1;
+            for (int slot = Math.max(0, instrument); slot < end; slot++) {
+                sweepRest(target, state.instruments().at(slot));
+            }
+        }
+        totals.massCancelled(command, cancelled, select(target, instrument).count());
+    }
+
+    /** Returns the number of orders that must wait. */
+    private int cancelOldest(final OrderSelection selection) {
         int frozen = 0;
-        for (int order = selection.next(); order != OrderSlab.NONE; order = selection.next()) {
+        while (frozen < MOST && !isAtLimit()) {
+            final int order = selection.next();
+            if (order == OrderSlab.NONE) {
+                break;
+            }
             if (pending.defers(order, EndReason.MASS_CANCEL)) {
                 frozen++;
             } else {
                 cancelled++;
                 closer.cancel(order, EndReason.MASS_CANCEL);
             }
-            final long done = state.has(Feature.BOUNDED_WORK) ? state.nextExecutionId() - firstEvent : cancelled;
-            if (done >= MOST || frozen == MOST) {
-                break;
-            }
         }
-        totals.massCancelled(command, cancelled, selection.count());
+        return frozen;
     }
 
-    private OrderSelection select(final IncomingCommand command, final Session target) {
-        return state.orders().select(
-            target.slot(),
-            isEveryAccount(decoder.account()) ? OrderSelection.ANY : accountKey(decoder.account()),
-            command.instrument() == 0 ? OrderSelection.ANY : state.instruments().find(command.instrument()).slot(),
-            decoder.sideRaw() == BOTH_SIDES ? OrderSelection.ANY : decoder.sideRaw());
+    private boolean isAtLimit() {
+        return (state.has(Feature.BOUNDED_WORK) ? state.nextExecutionId() - firstEvent : cancelled) >= MOST;
+    }
+
+    /** A repetition would find the same waiting orders again, so those behind them are reached by instrument. */
+    private void sweepRest(final Session target, final Instrument instrument) {
+        final OrderSelection selection = select(target, instrument.slot());
+        if (!instrument.isFrozen()) {
+            cancelOldest(selection);
+        } else if (selection.count() > 0) {
+            pending.deferAll(instrument, target.slot(), account(), side());
+        }
+    }
+
+    private OrderSelection select(final Session target, final int instrument) {
+        return state.orders().select(target.slot(), account(), instrument, side());
+    }
+
+    private int account() {
+        return isEveryAccount(decoder.account()) ? OrderSelection.ANY : accountKey(decoder.account());
+    }
+
+    private int side() {
+        return decoder.sideRaw() == BOTH_SIDES ? OrderSelection.ANY : decoder.sideRaw();
     }
 
     private int accountKey(final int id) {

@@ -44,6 +44,11 @@ public final class PendingCancels {
         return work.isPending() && (state.has(Feature.PENDING_CANCELS) ? defer(order, reason) : work.isFrozen(order));
     }
 
+    /** Ends all orders of a frozen instrument that match a filter with its work, without visiting them now. */
+    void deferAll(final Instrument instrument, final int session, final int account, final int side) {
+        bulkCancels.deferMassCancel(instrument, session, account, side);
+    }
+
     private boolean defer(final int order, final EndReason reason) {
         final long orderId = state.orderId(order);
         if (work.isCancelPending(orderId) || work.isFrozen(order) && isNeeded(state.instrumentOf(order), order)) {

@@ -28,6 +28,9 @@ public final class BulkCancellations {
     private static final int OWNER = 1;
     private static final int IS_STARTED = 2;
     private static final int ORDER = 3;
+    /** A deferred mass cancel is the complement of its session slot, its account key + 1 and its side + 1. */
+    private static final int SIDE_BITS = 2;
+    private static final int SESSION_SHIFT = SIDE_BITS + Integer.SIZE;
 
     private final EngineState state;
     private final Orders orders;
@@ -52,7 +55,7 @@ public final class BulkCancellations {
         this.closer = closer;
         this.reserves = reserves;
         scheduler.on(Step.SWEEP_BOOK, this::sweepBook);
-        scheduler.on(Step.SWEEP_DEFERRED, (instrument, frame) -> sweepDeferred());
+        scheduler.on(Step.SWEEP_DEFERRED, (instrument, frame) -> sweepDeferred(instrument));
         scheduler.on(Step.SWEEP_SESSION, (none, job) -> sweepOwner(job));
         scheduler.on(Step.SWEEP_ACCOUNT, (none, job) -> sweepOwner(job));
         scheduler.on(Step.NOTIFY, (instrument, frame) -> {
@@ -226,11 +229,33 @@ public final class BulkCancellations {
         }
     }
 
-    private void sweepDeferred() {
+    /** Has all matching orders of a frozen instrument cancelled when its work is done. No order can join them. */
+    public void deferMassCancel(final Instrument instrument, final int session, final int account, final int side) {
+        work.deferAll(instrument, ~((long) session << SESSION_SHIFT | account + 1L << SIDE_BITS | side + 1));
+    }
+
+    private void cancelNext(final Instrument instrument, final long filter) {
+        final int order = orders.select((int) (filter >>> SESSION_SHIFT), (int) (filter >>> SIDE_BITS) - 1,
+            instrument.slot(), (int) (filter & (1 << SIDE_BITS) - 1) - 1).next();
+        budget.spend(1);
+        if (order == NONE) {
+            work.takeDeferred();
+        } else {
+            closer.cancel(order, EndReason.MASS_CANCEL);
+        }
+    }
+
+    private void sweepDeferred(final Instrument instrument) {
         if (work.nextDeferred() == 0) {
             work.task().pop();
-            return;
+        } else if (work.nextDeferred() < 0) {
+            cancelNext(instrument, ~work.nextDeferred());
+        } else {
+            endDeferred();
         }
+    }
+
+    private void endDeferred() {
         final int order = state.findOrder(work.nextDeferred());
         final EndReason reason = EndReason.get((short) work.takeDeferred());
         budget.spend(1);

@@ -198,6 +198,17 @@ public final class PendingWork {
         }
     }
 
+    /**
+     * Defers a mass cancel to the end of a frozen instrument's task, where it takes the place of an order id.
+     *
+     * @param instrument the instrument.
+     * @param filter a negative number that describes the orders.
+     */
+    public void deferAll(final Instrument instrument, final long filter) {
+        taskOf(instrument).deferred().add(filter);
+        taskOf(instrument).append(Step.SWEEP_DEFERRED);
+    }
+
     /** {@return whether any order is deferred} */
     public boolean hasDeferred() {
         return deferred.size() != 0;
@@ -216,7 +227,7 @@ public final class PendingWork {
         return deferred.find(orderId) != LongIndex.MISSING;
     }
 
-    /** {@return the id of the running task's next deferred order, or 0} */
+    /** {@return the id of the running task's next deferred order, a negative filter, or 0} */
     public long nextDeferred() {
         return current.deferred().isEmpty() ? 0 : current.deferred().get(0);
     }
@@ -315,7 +326,9 @@ public final class PendingWork {
         out.accept(instrument.slot());
         task.write(out);
         for (long place = 0; place < task.deferred().size(); place++) {
-            out.accept(deferred.find(task.deferred().get(place)));
+            if (task.deferred().get(place) > 0) {
+                out.accept(deferred.find(task.deferred().get(place)));
+            }
         }
         instrument.followers().write(out);
         out.accept(startTimes.get(instrument.slot()));
@@ -348,8 +361,10 @@ public final class PendingWork {
     private void readTask(final Instrument instrument, final LongSupplier in, final DueTimes expiries) {
         current.read(in, instrument);
         for (long place = 0; place < current.deferred().size(); place++) {
-            deferred.put(current.deferred().get(place), Words.within("an end reason", in, 1, Byte.MAX_VALUE));
-            expiries.remove(current.deferred().get(place));
+            if (current.deferred().get(place) >= 0) {
+                deferred.put(current.deferred().get(place), Words.within("an end reason", in, 1, Byte.MAX_VALUE));
+                expiries.remove(current.deferred().get(place));
+            }
         }
         instrument.followers().read(in);
         pause(instrument, in.getAsLong());

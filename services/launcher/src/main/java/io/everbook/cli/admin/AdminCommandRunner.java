@@ -120,11 +120,14 @@ public final class AdminCommandRunner {
 
     private Reason send(final OperatorSession session, final String what, final Command<?> command) {
         final long before = session.cancelled();
+        final long laterBefore = session.closedLater();
         final Reason outcome = command instanceof MassCancel cancel ? session.cancelAll(cancel) : session.send(command);
         String result = explanations.getOrDefault(outcome, OperatorSession.explain(outcome));
         if (command instanceof MassCancel) {
-            report.field("cancelled", session.cancelled());
-            result += "; " + (session.cancelled() - before) + " cancelled";
+            final long later = session.closedLater() - laterBefore;
+            report.field("cancelled", session.cancelled()).field("closedLater", session.closedLater());
+            result += "; " + (session.cancelled() - before) + " cancelled"
+                + (later == 0 ? "" : ", and " + later + " more were cancelled or filled while the command waited");
         } else if (command instanceof Transfer && outcome == Reason.NONE) {
             report.field("repeated", session.isRepeat());
             result = session.isRepeat() ? "already booked with this id; nothing has changed" : result;

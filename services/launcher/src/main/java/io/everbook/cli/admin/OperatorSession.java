@@ -51,6 +51,7 @@ public final class OperatorSession implements AutoCloseable, EventListener, Clie
     private String refusal;
     private Reason outcome;
     private long cancelled;
+    private long closedLater;
     private int remaining;
     private boolean isRepeat;
 
@@ -104,6 +105,7 @@ public final class OperatorSession implements AutoCloseable, EventListener, Clie
     Reason cancelAll(final MassCancel command) {
         long progressNs = System.nanoTime();
         int fewest = Integer.MAX_VALUE;
+        remaining = 0;
         while (send(command) == Reason.NONE && remaining > 0) {
             if (remaining < fewest) {
                 fewest = remaining;
@@ -121,6 +123,11 @@ public final class OperatorSession implements AutoCloseable, EventListener, Clie
     /** The number of orders that all mass cancels have cancelled at once, without pending cancels. */
     long cancelled() {
         return cancelled;
+    }
+
+    /** The number of orders that closed between two mass cancels, because their cancel was pending or they traded. */
+    long closedLater() {
+        return closedLater;
     }
 
     /** Whether the last transfer had been booked before. */
@@ -228,6 +235,7 @@ public final class OperatorSession implements AutoCloseable, EventListener, Clie
     @Override
     public void onMassCancelled(final MassCancelledDecoder event) {
         cancelled += event.cancelled();
+        closedLater += Math.max(0, remaining - event.cancelled() - event.remaining());
         remaining = event.remaining();
     }
 
