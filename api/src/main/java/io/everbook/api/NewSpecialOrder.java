@@ -320,7 +320,7 @@ public final class NewSpecialOrder extends Command<NewSpecialOrder> {
 
     /**
      * Ties a stop or take-profit order to the account's current position (TPS-1). The order is reduce-only, and is
-     * cancelled when the position closes or reverses. Before logic version 8, it is only reduce-only.
+     * cancelled when the position closes or reverses. Before logic version 8, it is rejected with INVALID_FIELD.
      *
      * @return this.
      */
@@ -495,6 +495,8 @@ public final class NewSpecialOrder extends Command<NewSpecialOrder> {
             .pegPrice(pegPrice);
         encoder.execInst().postOnly(postOnly).slide(slide).restAtProtection(restAtProtection).reduceOnly(reduceOnly)
             .follows(follows).onMark(source == StopTrigger.MARK).onIndex(source == StopTrigger.INDEX);
+        // Earlier logic versions read the tie as padding, but they reject this instruction.
+        encoder.execInst().special(tie != PositionTie.NONE);
         NamedFields.tie(encoder, tie.value());
         encoder.clientOrderId().high(clientOrderIdHigh).low(clientOrderIdLow);
         return encoder.header();

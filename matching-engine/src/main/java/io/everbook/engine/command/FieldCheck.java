@@ -144,11 +144,12 @@ public final class FieldCheck {
     private boolean isValidSpecialOrder(final IncomingCommand command) {
         specialOrder.wrap(
             command.buffer(), command.bodyOffset(), NewSpecialOrderDecoder.BLOCK_LENGTH, command.version());
+        final int tie = inForce.test(Feature.POSITION_ORDERS) ? NamedFields.tie(specialOrder) : 0;
         return isSide(specialOrder.sideRaw())
             && isOneOf(TYPES, specialOrder.orderTypeRaw())
             && isOneOf(TIMES, specialOrder.timeInForceRaw())
-            && areInstructions(specialOrder.execInst().getRaw())
-            && (NamedFields.tie(specialOrder) <= PositionTie.WHOLE.value() || !inForce.test(Feature.POSITION_ORDERS))
+            && areInstructions(specialOrder.execInst().getRaw() & ~(tie == 0 ? 0 : OrderTerms.SPECIAL))
+            && tie <= PositionTie.WHOLE.value()
             && (isSelfTrade(specialOrder.selfTradePreventionRaw()) || specialOrder.selfTradePreventionRaw() == NO_ENUM)
             && (isPeg(specialOrder.pegPriceRaw()) || specialOrder.pegPriceRaw() == NO_ENUM);
     }

@@ -75,7 +75,8 @@ final class ReferenceDecode {
         return switch (row) {
             case NEW_ORDER -> SIDES.contains(c.u8(80)) && Set.of(1, 2).contains(c.u8(81))
                 && PLAIN_TIMES.contains(c.u8(82)) && c.u8(83) <= 1;
-            case NEW_SPECIAL_ORDER -> isOrder(c, 144) && ReferenceTies.tieOf(state, c) <= ReferenceOrder.WHOLE
+            case NEW_SPECIAL_ORDER -> isOrder(c, 144, ReferenceTies.tieOf(state, c) == 0 ? 0 : ReferenceOrder.SPECIAL)
+                && ReferenceTies.tieOf(state, c) <= ReferenceOrder.WHOLE
                 && (c.u8(148) <= MOST_MODE || c.u8(148) == NULL_ENUM)
                 && (isOptional(PEGS, c.u8(149)) || c.u8(149) == MID && state.hasVenueRules());
             case CANCEL_REPLACE -> areValuesKnown(CommandTable.NEW_SPECIAL_ORDER, c) && isWithin(c.u8(176), 1, 2);
@@ -102,8 +103,12 @@ final class ReferenceDecode {
     }
 
     private boolean isOrder(final CommandBytes c, final int at) {
+        return isOrder(c, at, 0);
+    }
+
+    private boolean isOrder(final CommandBytes c, final int at, final int otherFlags) {
         return SIDES.contains(c.u8(at)) && TYPES.contains(c.u8(at + 1)) && TIMES.contains(c.u8(at + 2))
-            && (c.u8(at + 3) & ~(state.hasVenueRules() ? VENUE_FLAGS : 0)
+            && (c.u8(at + 3) & ~otherFlags & ~(state.hasVenueRules() ? VENUE_FLAGS : 0)
                 & ~(state.isBounded() ? ReferenceOrder.ON_MARK_OR_INDEX : 0)) <= SPECIAL_FLAGS;
     }
 

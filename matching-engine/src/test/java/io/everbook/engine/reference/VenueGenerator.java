@@ -113,7 +113,8 @@ final class VenueGenerator {
         if (!chance.percent(fits ? 80 : 2)) {
             return c;
         }
-        c.putU8(chance.percent(98) ? 150 : 151, chance.percent(98) ? chance.oneOf(1, 2, 2) : 3);
+        c.putU8(chance.percent(98) ? 150 : 151, chance.percent(98) ? chance.oneOf(1, 2, 2) : 3)
+            .putU8(147, c.u8(147) | chance.oneOf(0, ReferenceOrder.SPECIAL));
         if (c.u8(150) == ReferenceOrder.WHOLE && chance.percent(95)) {
             c.putI64(72, NULL).putI64(96, NULL).putI64(120, NULL)
                 .putU8(147, c.u8(147) & ~ReferenceOrder.REST_AT_PROTECTION);

@@ -308,12 +308,13 @@ public abstract class TieRules extends Venue {
 
     @Test
     @Rule("TPS-1")
-    void shouldBeOnlyReduceOnlyBeforeVersion8AndTieToAnOlderPositionAfterwards() {
+    void shouldRejectATieBeforeVersion8AndTieToAnOlderPositionAfterwards() {
         openAt(7);
         buy(5, 100);
         assertThat(mine("x", whole().stop(90))).isEqualTo("INVALID_FIELD");
         assertThat(bracket(1)).isEqualTo("INVALID_FIELD");
-        mine("old", ask(5).stop(90).tiedToPosition());
+        assertThat(mine("x", ask(5).stop(90).tiedToPosition())).isEqualTo("INVALID_FIELD");
+        mine("old", ask(5).stop(90).reduceOnly());
         exchange.upgradeTo(8);
         mine("new", ask(5).stop(90).tiedToPosition());
 
