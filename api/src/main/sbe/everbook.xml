@@ -634,7 +634,7 @@
     <field name="execInst" id="17" type="ExecInst"/>
     <field name="selfTradePrevention" id="18" type="SelfTradePrevention" presence="optional" description="The order's mode; null for the session's mode."/>
     <field name="pegPrice" id="19" type="PegPrice" presence="optional" description="The peg of a pegged order; otherwise null."/>
-    <field name="pad1" id="20" type="pad16" description="The tie to the account's position: 0 for none, 1 for a quantity, 2 for the whole position (TPS-1, TPS-2). Since logic version 8. The field was padding in an earlier release and keeps that name."/>
+    <field name="pad1" id="20" type="pad16" description="The tie to the account's position: 0 for none, 1 for a quantity, 2 for the whole position (TPS-1, TPS-2). Since logic version 8. Set execInst.special with a tie, so that earlier versions reject the order. The field was padding in an earlier release and keeps that name."/>
   </sbe:message>
   <sbe:message name="NewOrderList" id="15" semanticType="TRADER" sinceVersion="2" description="Enters two or three linked orders in one instrument (OCO-1, OTO-1, TPS-5).">
     <?everbook logicVersion=1?>
@@ -1731,7 +1731,7 @@
     <field name="instrument" id="3" type="id32"/>
     <field name="pad1" id="4" type="pad32"/>
   </sbe:message>
-  <sbe:message name="SettlementFailed" id="161" sinceVersion="2" description="Reports to the operator session that a trade stands but has moved no balance, fee or position. The instrument is halted (AST-3).">
+  <sbe:message name="SettlementFailed" id="161" sinceVersion="2" description="Reports to the operator session that a trade stands but has moved no balance, fee or position. The instrument is halted, or the account that overflowed is disabled (AST-3).">
     <?everbook logicVersion=7?>
     <field name="header" id="1" type="eventHeader"/>
     <field name="tradeId" id="2" type="id64"/>

@@ -380,7 +380,7 @@ public interface EventListener {
 
     /**
      * Called on the operator's session when a trade could not be settled. No funds have moved, and the instrument is
-     * being halted (rule AST-3).
+     * being halted, or the account that overflowed is being disabled (rule AST-3).
      * @param event the event, valid only during the call.
      */
     default void onSettlementFailed(final SettlementFailedDecoder event) {

@@ -82,7 +82,7 @@ final class Assembly extends TradingAssembly {
         accounts = new AccountCommands(state, bulkCancels, directory, accountEvents, accessEvents, extensions);
         ledger = new LedgerCommands(
             state, reductions, ledgerEvents, new BalancePublisher(state, frame), extensions, extensionClearing);
-        policies = new PolicyCommands(state, scheduler, transitions, reserves, marketEvents, extensions);
+        policies = new PolicyCommands(state, scheduler, bulkCancels, transitions, reserves, marketEvents, extensions);
         siteCommands = new SiteCommands(state, definitionEvents, transitions);
         limits = new LimitCommands(state, accessEvents);
 

@@ -91,7 +91,9 @@ public enum Feature {
     /** A maker gets no rebate from a forced order, which pays no fee. */
     FUNDED_REBATES(8),
     /** A take-profit or stop-loss can be tied to a position. */
-    POSITION_ORDERS(8);
+    POSITION_ORDERS(8),
+    /** Under position risk, a trade that overflows disables an account instead of halting the instrument. */
+    CONTAINED_OVERFLOWS(8);
 
     /** The newest logic version that this build supports. */
     public static final int NEWEST_VERSION = 8;

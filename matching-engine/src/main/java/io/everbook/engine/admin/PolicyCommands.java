@@ -9,6 +9,7 @@ import io.everbook.engine.partition.EngineState;
 import io.everbook.engine.policy.PolicyFaults;
 import io.everbook.engine.policy.RegisteredPolicies;
 import io.everbook.engine.state.Budget;
+import io.everbook.engine.trade.BulkCancellations;
 import io.everbook.engine.trade.Reserves;
 import io.everbook.engine.trade.Scheduler;
 import io.everbook.engine.trade.StateTransitions;
@@ -36,18 +37,21 @@ public final class PolicyCommands {
     private final MarketPublisher events;
     private final Reserves reserves;
     private final Scheduler scheduler;
+    private final BulkCancellations bulkCancels;
     private final ChangePolicyDecoder change = new ChangePolicyDecoder();
 
     /** Creates the handler. */
     public PolicyCommands(
         final EngineState state,
         final Scheduler scheduler,
+        final BulkCancellations bulkCancels,
         final StateTransitions transitions,
         final Reserves reserves,
         final MarketPublisher events,
         final ExtensionCalls extensions) {
         this.extensions = extensions;
         this.scheduler = scheduler;
+        this.bulkCancels = bulkCancels;
         this.reserves = reserves;
         this.state = state;
         this.faults = state.policyFaults();
@@ -104,7 +108,7 @@ public final class PolicyCommands {
         return Reason.NONE;
     }
 
-    /** Publishes each policy failure to the operator session, and halts the instruments with unsettled trades. */
+    /** Publishes each policy failure to the operator session, and stops what has left trades unsettled. */
     public void publishFailures() {
         for (int row = 0; row < faults.count(); row++) {
             for (final PolicyKind kind : KINDS) {
@@ -115,6 +119,14 @@ public final class PolicyCommands {
             if (faults.halts(row)) {
                 halt(state.instruments().find(faults.instrument(row)));
             }
+        }
+        for (int place = 0; place < faults.overflows(); place++) {
+            final int account = faults.overflowingAccount(place);
+            if (state.accounts().isEnabled(account)) {
+                bulkCancels.sweepAccount(account);
+                bulkCancels.notifyOwners();
+            }
+            state.accounts().switchOff(account, true);
         }
     }
 

@@ -2,6 +2,7 @@ package io.everbook.engine.book;
 
 import io.everbook.engine.state.DueTimes;
 import io.everbook.engine.state.Words;
+import io.everbook.protocol.InstrumentState;
 
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
@@ -21,6 +22,9 @@ public final class AuctionBounds {
     private int inARow;
     /** An auction that starts before this time continues the row. It is NEVER while one of the row runs. */
     private long rowEndNs;
+    /** The operator's scheduled transition, which waits for the end of the engine's auction. A time of 0 means none. */
+    private long keptNs;
+    private InstrumentState kept = InstrumentState.NULL_VAL;
 
     /** Creates the bounds of an instrument that has had no auction. */
     public AuctionBounds() {
@@ -70,7 +74,8 @@ public final class AuctionBounds {
      */
     public void ended(final InstrumentRules rules, final long nowNs) {
         forgetExtensions();
-        if (rowEndNs == DueTimes.NEVER) {
+        keep(0, InstrumentState.NULL_VAL);
+        if (isStartedByEngine()) {
             rowEndNs = DueTimes.after(nowNs, periodNs(rules));
         }
     }
@@ -84,9 +89,35 @@ public final class AuctionBounds {
         return inARow < MAX_IN_A_ROW || nowNs >= rowEndNs;
     }
 
+    /**
+     * Keeps an operator's scheduled transition while the schedule holds the end of the auction.
+     *
+     * @param atNs engine time, or 0 to keep none.
+     * @param next the state.
+     */
+    public void keep(final long atNs, final InstrumentState next) {
+        keptNs = atNs;
+        kept = atNs == 0 ? InstrumentState.NULL_VAL : next;
+    }
+
+    /** {@return the time of the kept transition, or 0} */
+    public long keptNs() {
+        return keptNs;
+    }
+
+    /** {@return the state of the kept transition, or NULL_VAL} */
+    public InstrumentState kept() {
+        return kept;
+    }
+
+    /** {@return whether the engine has started the current auction} */
+    public boolean isStartedByEngine() {
+        return rowEndNs == DueTimes.NEVER;
+    }
+
     /** {@return whether the engine has started the current auction, or has extended it for the band} */
     public boolean isRunning() {
-        return rowEndNs == DueTimes.NEVER || deadlineNs != 0;
+        return isStartedByEngine() || deadlineNs != 0;
     }
 
     private static long periodNs(final InstrumentRules rules) {
@@ -107,6 +138,10 @@ public final class AuctionBounds {
         out.accept(deadlineNs);
         out.accept(inARow);
         out.accept(rowEndNs);
+        out.accept(keptNs);
+        if (keptNs != 0) {
+            out.accept(kept.value());
+        }
     }
 
     /**
@@ -118,5 +153,10 @@ public final class AuctionBounds {
         deadlineNs = Words.atLeast("the deadline of an auction", in, 0);
         inARow = Words.within("the auctions in a row", in, 0, MAX_IN_A_ROW);
         rowEndNs = Words.atLeast("the end of a row of auctions", in, 0);
+        keptNs = Words.atLeast("the time of a kept transition", in, 0);
+        if (keptNs != 0) {
+            kept = InstrumentState.get((short) Words.within(
+                "a kept state", in, InstrumentState.PRE_OPEN.value(), InstrumentState.CLOSED.value()));
+        }
     }
 }

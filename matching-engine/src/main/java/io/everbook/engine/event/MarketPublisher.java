@@ -62,11 +62,12 @@ public final class MarketPublisher {
     }
 
     /** Publishes InstrumentStateScheduled. A time of 0 means that the schedule was cleared. */
-    public void scheduled(final IncomingCommand command, final Instrument instrument, final InstrumentState next) {
+    public void scheduled(
+        final IncomingCommand command, final Instrument instrument, final long atNs, final InstrumentState next) {
         scheduled.wrapAndApplyHeader(frame.buffer(), frame.claim(InstrumentStateScheduledEncoder.BLOCK_LENGTH),
                 messageHeader)
             .commandNumber(command.number())
-            .atNs(instrument.scheduledNs())
+            .atNs(atNs)
             .instrument(instrument.id())
             .state(next)
             .pad1((short) 0)

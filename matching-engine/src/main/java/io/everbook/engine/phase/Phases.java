@@ -92,9 +92,8 @@ public final class Phases {
         if (atNs != 0 && atNs <= state.timeNs()) {
             return Reason.INVALID_FIELD;
         }
-        transitions.schedule(instrument, atNs, atNs == 0 ? InstrumentState.NULL_VAL : schedule.state());
-        instrument.auctionBounds().forgetExtensions();
-        events.scheduled(command, instrument, schedule.state());
+        transitions.scheduleByCommand(instrument, atNs, atNs == 0 ? InstrumentState.NULL_VAL : schedule.state());
+        events.scheduled(command, instrument, atNs, schedule.state());
         return Reason.NONE;
     }
 

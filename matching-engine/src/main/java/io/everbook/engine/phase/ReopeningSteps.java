@@ -231,12 +231,7 @@ public final class ReopeningSteps {
 
     /** Enters a step. A scheduled close is kept, and the last step ends the plan. */
     private void enter(final Instrument instrument, final InstrumentState next, final Reopening at) {
-        final InstrumentState scheduled = instrument.scheduled();
-        final long scheduledNs = instrument.scheduledNs();
-        transitions.enter(instrument, next);
-        if (scheduled == InstrumentState.CLOSING_AUCTION || scheduled == InstrumentState.CLOSED) {
-            transitions.schedule(instrument, scheduledNs, scheduled);
-        }
+        transitions.enterBeforeClose(instrument, next);
         final boolean isOutage = at.step() == Reopening.OUTAGE;
         state.reopening(instrument, !isOutage && at.step() == at.plan().size() - 1 ? null : at);
         transitions.planIndicative(instrument);

@@ -1,6 +1,7 @@
 package io.everbook.engine.policy;
 
 import io.everbook.api.internal.Feature;
+import io.everbook.engine.state.IntTable;
 import io.everbook.engine.state.LongIndex;
 import io.everbook.protocol.PolicyKind;
 
@@ -16,6 +17,9 @@ public final class PolicyFaults {
 
     /** The row of each instrument; entries of earlier commands are stale. */
     private final LongIndex index = new LongIndex();
+    /** The keys of the accounts that have made a trade overflow. */
+    private final IntTable overflowing = new IntTable();
+    private int overflows;
     private int[] instruments = new int[4];
     private int[] bits = new int[4];
     private int rows;
@@ -62,6 +66,22 @@ public final class PolicyFaults {
         mark(instrument, HALTS);
     }
 
+    /** Marks an account, by its key, for the kill switch, because it has made a trade of the instrument overflow. */
+    public void disable(final int instrument, final int accountKey) {
+        mark(instrument, 0);
+        overflowing.set(overflows++, accountKey);
+    }
+
+    /** {@return how often an account has been marked in this command} */
+    public int overflows() {
+        return overflows;
+    }
+
+    /** {@return the key of a marked account} */
+    public int overflowingAccount(final int place) {
+        return overflowing.get(place);
+    }
+
     /** {@return how many instruments have a row: those where a policy failed in this command} */
     public int count() {
         return rows;
@@ -91,6 +111,7 @@ public final class PolicyFaults {
     public void begin() {
         if (rows > 0) {
             rows = 0;
+            overflows = 0;
             raised = 0;
             cause = null;
         }

@@ -40,6 +40,7 @@ public final class Clearing {
     private final EventPublisher publisher;
     private final LedgerPublisher ledgerEvents;
     private final Settlement settlement;
+    private final Overflows overflows;
     private final OrderFees orderFees;
     private final OrderReporter reporter;
 
@@ -62,6 +63,7 @@ public final class Clearing {
         this.publisher = publisher;
         this.ledgerEvents = ledgerEvents;
         this.settlement = new Settlement(state, false);
+        this.overflows = new Overflows(state);
         this.orderFees = new OrderFees(state);
         this.reporter = new OrderReporter(state);
     }
@@ -151,7 +153,7 @@ public final class Clearing {
         } else if (state.has(Feature.CHECKED_AMOUNTS)) {
             charge(instrument, row, first, false);
             charge(instrument, row, second, ofSecond == Liquidity.MAKER);
-            failure = settleBothSides(row, first, second);
+            failure = settleBothSides(instrument, row, first, second);
         } else {
             settleSide(instrument, row, first, false);
             settleSide(instrument, row, second, ofSecond == Liquidity.MAKER);
@@ -162,22 +164,32 @@ public final class Clearing {
         if (failure != Reason.NONE) {
             ledgerEvents.unsettled(instrument, tradeId, failure);
         }
-        if (failure != Reason.NONE || faults.raised() != raised) {
+        if (failure != Reason.NONE && !overflows.areContained() || faults.raised() != raised) {
             faults.halt(instrument.id());
         }
     }
 
-    private Reason settleBothSides(final int row, final int first, final int second) {
-        final Reason failure = settlement.post(sideOf(first), Settlement.NO_PRICE, trades.get(row, RecentTrades.PRICE),
-            trades.fee(row, 0), trades.fee(row, 1));
+    private Reason settleBothSides(final Instrument instrument, final int row, final int first, final int second) {
+        Reason failure = post(row, first);
         if (failure != Reason.NONE) {
-            trades.settled(row, false);
             trades.charge(row, 0, 0, trades.rate(row, 0));
             trades.charge(row, 1, 0, trades.rate(row, 1));
+            // All customers share the fee account, so a fee that does not fit must not keep their trades unsettled.
+            failure = overflows.areContained() ? post(row, first) : failure;
+            trades.settled(row, failure == Reason.NONE);
+            if (failure != Reason.NONE && overflows.areContained()) {
+                overflows.blame(instrument, row, first);
+                overflows.blame(instrument, row, second);
+            }
         }
         reserves.update(first);
         reserves.update(second);
         return failure;
+    }
+
+    private Reason post(final int row, final int first) {
+        return settlement.post(sideOf(first), Settlement.NO_PRICE, trades.get(row, RecentTrades.PRICE),
+            trades.fee(row, 0), trades.fee(row, 1));
     }
 
     /** Before logic version 7 each side is settled on its own, and sums wrap. */

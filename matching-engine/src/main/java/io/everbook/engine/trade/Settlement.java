@@ -58,7 +58,7 @@ final class Settlement {
     }
 
     /** Whether the exact value of a trade is known to fit a balance. */
-    private static boolean isCountable(final Instrument instrument, final long price, final long quantity) {
+    static boolean isCountable(final Instrument instrument, final long price, final long quantity) {
         return price == NO_PRICE || instrument.notionalFault(price, quantity) == Reason.NONE
             && Math.abs(instrument.terms().quote().units(price, quantity)) != Long.MAX_VALUE;
     }

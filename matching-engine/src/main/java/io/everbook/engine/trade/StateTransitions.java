@@ -34,6 +34,8 @@ public final class StateTransitions {
 
     /** Stops continuous trading for an auction, and schedules its end. */
     public void open(final Instrument instrument, final StateReason reason) {
+        final long scheduledNs = instrument.scheduledNs();
+        final InstrumentState scheduled = instrument.scheduled();
         enter(instrument, InstrumentState.OPENING_AUCTION);
         state.unplannedAuctions().set(instrument, true);
         final boolean isBounded = state.has(Feature.BOUNDED_AUCTIONS);
@@ -43,7 +45,45 @@ public final class StateTransitions {
         if (isBounded || instrument.rules().callNs() > 0) {
             scheduleEnd(instrument);
         }
+        if (isBounded && scheduledNs != 0) {
+            keep(instrument, scheduledNs, scheduled);
+        }
         events.stateChanged(instrument, reason, null);
+    }
+
+    /** Has an operator's transition follow the engine's auction, which ends early if the transition is due first. */
+    private void keep(final Instrument instrument, final long atNs, final InstrumentState next) {
+        instrument.auctionBounds().keep(atNs, next);
+        schedule(instrument, Math.min(atNs, instrument.scheduledNs()), InstrumentState.CONTINUOUS);
+    }
+
+    /** Schedules a transition for an operator. A close does not replace the end of the engine's auction. */
+    public void scheduleByCommand(final Instrument instrument, final long atNs, final InstrumentState next) {
+        final AuctionBounds bounds = instrument.auctionBounds();
+        bounds.forgetExtensions();
+        if (isClose(next) && bounds.isStartedByEngine() && instrument.scheduled() == InstrumentState.CONTINUOUS) {
+            keep(instrument, atNs, next);
+            return;
+        }
+        if (next != InstrumentState.CONTINUOUS) {
+            bounds.keep(0, InstrumentState.NULL_VAL);
+        }
+        schedule(instrument, atNs, next);
+    }
+
+    /** Enters a state like {@link #enter}, but keeps a scheduled close. */
+    public void enterBeforeClose(final Instrument instrument, final InstrumentState next) {
+        final AuctionBounds bounds = instrument.auctionBounds();
+        final InstrumentState scheduled = bounds.keptNs() == 0 ? instrument.scheduled() : bounds.kept();
+        final long scheduledNs = bounds.keptNs() == 0 ? instrument.scheduledNs() : bounds.keptNs();
+        enter(instrument, next);
+        if (isClose(scheduled)) {
+            schedule(instrument, scheduledNs, scheduled);
+        }
+    }
+
+    private static boolean isClose(final InstrumentState next) {
+        return next == InstrumentState.CLOSING_AUCTION || next == InstrumentState.CLOSED;
     }
 
     /** Enters a state for an operator. An auction that interrupts trading has the length that the rules state. */
@@ -97,15 +137,21 @@ public final class StateTransitions {
         events.stateChanged(instrument, StateReason.BAND, command);
     }
 
-    /** Enters a state, clears any schedule and reopening plan, and starts an auction's indicative prices. */
+    /**
+     * Enters a state, clears any schedule and reopening plan, and starts an auction's indicative prices. When trading
+     * resumes after the engine's auction, the operator's schedule applies again.
+     */
     public void enter(final Instrument instrument, final InstrumentState next) {
+        final long keptNs = instrument.auctionBounds().keptNs();
+        final InstrumentState kept = instrument.auctionBounds().kept();
         instrument.state(next);
         instrument.auctionBounds().ended(instrument.rules(), state.timeNs());
         state.unplannedAuctions().set(instrument, false);
         state.work().moved(instrument);
         state.directory().calendars().entered(instrument, state.timeNs());
         state.reopening(instrument, null);
-        schedule(instrument, 0, InstrumentState.NULL_VAL);
+        final boolean resumes = next == InstrumentState.CONTINUOUS;
+        schedule(instrument, resumes ? keptNs : 0, resumes ? kept : InstrumentState.NULL_VAL);
         planIndicative(instrument);
         extensions.onStateChange(instrument);
     }

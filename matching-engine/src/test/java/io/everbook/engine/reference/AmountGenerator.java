@@ -26,17 +26,27 @@ final class AmountGenerator {
             && chance.below(isRecovering() ? 8 : state.isBounded() ? 50 : 2_000) == 0;
     }
 
-    /** After an overflow the operator tries to settle the trade, and soon reopens the instrument. */
+    /** After an overflow the operator tries to settle the trade, and soon lets trading continue. */
     private boolean isRecovering() {
         final ReferenceInstrument i = state.instruments.get(UNBOUNDED);
         return i != null && i.lastUnsettledTrade != 0
-            && (i.state == InstrumentState.HALTED || i.state == InstrumentState.OPENING_AUCTION);
+            && (i.state == InstrumentState.HALTED || i.state == InstrumentState.OPENING_AUCTION || hasDisabled(i));
+    }
+
+    private boolean hasDisabled(final ReferenceInstrument i) {
+        return state.accounts.containsKey(i.lastDisabledAccount) && !state.accounts.get(i.lastDisabledAccount).enabled;
     }
 
     private CommandBytes recovery(final ReferenceSession sender, final long until) {
-        return chance.percent(45) ? correction(sender, UNBOUNDED, until)
+        final ReferenceInstrument i = state.instruments.get(UNBOUNDED);
+        if (chance.percent(45)) {
+            return correction(sender, UNBOUNDED, until);
+        }
+        return hasDisabled(i)
+            ? CommandBytes.of(CommandBytes.CHANGE_ACCOUNT, sender.id, 0, until).putI32(48, i.lastDisabledAccount)
+                .putU8(52, 1)
             : CommandBytes.of(CommandBytes.CHANGE_INSTRUMENT_STATE, sender.id, UNBOUNDED, until)
-                .putU8(48, state.instruments.get(UNBOUNDED).collects() ? 3 : 2);
+                .putU8(48, i.collects() ? 3 : 2);
     }
 
     /** Under a risk policy, a session without an enabled account is only ever rejected. */

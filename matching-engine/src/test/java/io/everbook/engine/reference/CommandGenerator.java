@@ -28,6 +28,7 @@ final class CommandGenerator {
     private final SpecialGenerator specials;
     private final VenueGenerator venues;
     private final AmountGenerator amounts;
+    private final TieGenerator ties;
     private final InstrumentGenerator instruments;
     private final DefinitionGenerator definitions;
     private final WalletGenerator wallets;
@@ -52,6 +53,7 @@ final class CommandGenerator {
         this.specials = new SpecialGenerator(chance, state, orders);
         this.venues = new VenueGenerator(chance, state, orders);
         this.amounts = new AmountGenerator(chance, state, orders);
+        this.ties = new TieGenerator(chance, state, orders);
         this.instruments = new InstrumentGenerator(chance, state);
         this.definitions = new DefinitionGenerator(chance, state);
         final BiConsumer<CommandBytes, Long> add = (command, connection) ->
@@ -272,6 +274,10 @@ final class CommandGenerator {
             return other;
         }
         final int instrument = orders.openInstrument();
+        final CommandBytes aimed = ties.order(session, instrument, until);
+        if (aimed != null) {
+            return aimed;
+        }
         if (state.limits.has(Family.LISTS) && chance.percent(10)) {
             return venues.list(specials.list(session, instrument, until));
         }

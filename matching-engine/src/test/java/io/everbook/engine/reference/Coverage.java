@@ -132,7 +132,8 @@ final class Coverage {
         if (families.contains(Family.AMOUNTS)) {
             expected.addAll(List.of("done DefineAsset", "done SetOrderLimits", "done SetBustWindow", "rule SIZ-1",
                 "rule SIZ-2", "rule SIZ-3", "rule SIZ-4", "rule SIZ-5", "rule AST-2", "rule AST-3 at entry",
-                "rule AST-3 in a correction", "rule AST-3 above 2^62", "done CloseAccount", "rule FEE-2"));
+                "rule AST-3 in a correction", "rule AST-3 above 2^62", "done CloseAccount", "rule FEE-2",
+                "rule AST-3 disables", "rule ICE-3 in an amend"));
         }
         if (families.contains(Family.CUSTODY)) {
             expected.addAll(CustodyCoverage.expected());
@@ -147,7 +148,7 @@ final class Coverage {
         final List<String> expected = new ArrayList<>(List.of("end GOOD_TILL_DATE", "end MINIMUM_QUANTITY",
             "end SELF_TRADE", "end EXECUTION_BAND", "end PROTECTION", "end CIRCUIT_BREAKER", "end AUCTION_REMAINDER",
             "end DAY_END", "end INSTRUMENT_CHANGED", "end INSTRUMENT_REMOVED", "end WRONG_STATE",
-            "end OUTSIDE_BAND", "rule AUC-6",
+            "end OUTSIDE_BAND", "rule AUC-6", "rule AUC-6 keeps a schedule",
             "check ICE-1", "check SMP-1", "check STP-2", "check I17 auctions"));
         Stream.concat(Kinds.STOPS.stream(), Kinds.TRAILING.stream()).sorted()
             .forEach(type -> expected.add("triggered " + type + " by a price"));

@@ -38,6 +38,11 @@ final class InstrumentGenerator {
         if (changes && state.logicVersion >= 8 && dice < 60 && lacksNarrowBand(state.instruments.get(instrument))) {
             return rules(sender, instrument, until).putI32(96, NARROW_BAND);
         }
+        if (state.instruments.containsKey(instrument) && state.instruments.get(instrument).isInOwnAuction
+            && chance.percent(25)) {
+            return CommandBytes.of(CommandBytes.SCHEDULE_INSTRUMENT_STATE, sender.id, instrument, until)
+                .putI64(48, state.timeNs + chance.between(1, 60_000)).putU8(56, chance.oneOf(8, 9));
+        }
         if (changes && dice < 22) {
             return rules(sender, instrument, until);
         }

@@ -55,13 +55,26 @@ final class ReferenceAccounts {
         account.enabled = enabled == 1;
         account.offByExchange = !account.enabled
             && (account.offByExchange || isExchange(sender));
+        final ReferenceOrderCloser.Bulk bulk = endOrdersIfDisabled(account);
+        state.answer("AccountChanged").with("account", account.id).with("cancelled", bulk.told())
+            .with("remaining", bulk.untold()).with("enabled", enabled);
+        return Outcome.accepted(0);
+    }
+
+    /** The engine's own kill switch (AST-3). */
+    void disable(final int id) {
+        final ReferenceAccount account = state.accounts.get(id);
+        account.enabled = false;
+        account.offByExchange = true;
+        endOrdersIfDisabled(account);
+    }
+
+    private ReferenceOrderCloser.Bulk endOrdersIfDisabled(final ReferenceAccount account) {
         final List<ReferenceOrder> orders = account.enabled ? List.of() : state.sessions.values().stream()
             .flatMap(session -> session.orders.stream()).filter(order -> order.account == account.id).toList();
         final ReferenceOrderCloser.Bulk bulk = endings.cancelAll(orders, EndReason.KILL_SWITCH);
         endings.tell();
-        state.answer("AccountChanged").with("account", account.id).with("cancelled", bulk.told())
-            .with("remaining", bulk.untold()).with("enabled", enabled);
-        return Outcome.accepted(0);
+        return bulk;
     }
 
     Outcome changeSession(final ReferenceSession sender, final CommandBytes c) {

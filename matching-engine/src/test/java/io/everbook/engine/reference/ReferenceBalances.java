@@ -10,6 +10,7 @@ import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.LongPredicate;
 
 import static io.everbook.engine.reference.CommandBytes.NULL;
 import static io.everbook.engine.reference.ReferenceChecks.first;
@@ -139,12 +140,34 @@ final class ReferenceBalances {
             events.settled(orders.get(i), fill.feesOfBoth[side(orders.get(i))], fill.settled ? fill.baseFee : 0);
         }
         if (!fill.settled) {
-            state.unsettled.add(fill.buyer.instrument);
+            if (containsOverflows()) {
+                orders.stream().filter(order -> state.meets("AST-3 disables", overflows(order, price, quantity)))
+                    .forEach(order -> {
+                        state.overflowing.add(order.account);
+                        order.instrument.lastDisabledAccount = order.account;
+                    });
+            } else {
+                state.unsettled.add(fill.buyer.instrument);
+            }
             state.event("SettlementFailed", state.operator()).with("tradeId", fill.tradeId)
                 .with("instrument", fill.buyer.instrument.id).with("reason", Reason.AMOUNT_OVERFLOW);
         }
         fills.add(fill);
         keep(window);
+    }
+
+    private boolean containsOverflows() {
+        return state.logicVersion >= 8 && state.limits.positions();
+    }
+
+    private boolean overflows(final ReferenceOrder order, final long price, final long quantity) {
+        final ReferenceTerms terms = order.instrument.terms;
+        final LongPredicate isTooLarge =
+            at -> terms.overflows(at, quantity) || Sums.isCapped(terms.worth(at, quantity));
+        final BigInteger balance = Sums.big(money.balance(order.account, order.instrument.rules.quoteAsset()))
+            .add(terms.worth(price, order.isBuy() ? -quantity : quantity));
+        return !Sums.fits(ReferencePositions.after(order, quantity))
+            || (isTooLarge.test(price) ? !order.isMarket() && isTooLarge.test(order.price) : !Sums.fits(balance));
     }
 
     private static int side(final ReferenceOrder order) {
@@ -159,9 +182,11 @@ final class ReferenceBalances {
                 ReferencePositions.hold(order, fill.quantity);
             }
         } else if (!postings(fill).post(orders, fill.quantity, NULL, fill.price, fill.feesOfBoth)) {
-            fill.settled = false;
-            fill.buyer.instrument.lastUnsettledTrade = fill.tradeId;
             Arrays.fill(fill.feesOfBoth, 0);
+            fill.settled = containsOverflows() && postings(fill).post(orders, fill.quantity, NULL, fill.price, 0, 0);
+            if (!fill.settled) {
+                fill.buyer.instrument.lastUnsettledTrade = fill.tradeId;
+            }
         }
     }
 

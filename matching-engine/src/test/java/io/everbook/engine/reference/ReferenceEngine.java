@@ -57,6 +57,10 @@ class ReferenceEngine {
 
     private List<Event> end() {
         state.unsettled.forEach(phases::halt);
+        if (!state.overflowing.isEmpty()) {
+            state.overflowing.forEach(accounts::disable);
+            pegs.follow();
+        }
         return state.takeEvents();
     }
 

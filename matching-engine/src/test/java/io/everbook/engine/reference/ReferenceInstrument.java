@@ -42,6 +42,7 @@ final class ReferenceInstrument {
     int mostParked = Integer.MAX_VALUE;
     /** For the generator, which corrects it. */
     long lastUnsettledTrade;
+    int lastDisabledAccount;
     long tickSize;
     long lotSize;
     long minPrice;
@@ -61,6 +62,9 @@ final class ReferenceInstrument {
     int auctionsInARow;
     long rowLastsUntil;
     boolean isInOwnAuction;
+    /** The operator's transition that follows the engine's own auction, or null. */
+    InstrumentState afterAuction;
+    long afterAuctionAt;
 
     ReferenceInstrument(final int id) {
         this.id = id;

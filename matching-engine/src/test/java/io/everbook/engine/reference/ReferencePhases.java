@@ -110,6 +110,10 @@ final class ReferencePhases {
         }
         parts.directory.entered(instrument);
         instrument.scheduledAt = NEVER;
+        if (state.meets("AUC-6 keeps a schedule", instrument.afterAuction != null && target == CONTINUOUS)) {
+            schedule(instrument, instrument.afterAuctionAt, instrument.afterAuction);
+        }
+        instrument.afterAuction = null;
         restartIndicative(instrument);
     }
 
@@ -146,11 +150,23 @@ final class ReferencePhases {
             return Outcome.rejected(Reason.INVALID_FIELD);
         }
         final InstrumentState target = InstrumentState.get((short) c.u8(56));
-        schedule(instrument, atNs == 0 ? NEVER : atNs, target);
+        if (atNs != 0 && (target == CLOSED || target == CLOSING_AUCTION) && instrument.isInOwnAuction
+            && instrument.scheduledState == CONTINUOUS) {
+            followAuction(instrument, atNs, target);
+        } else {
+            instrument.afterAuction = atNs != 0 && target == CONTINUOUS ? instrument.afterAuction : null;
+            schedule(instrument, atNs == 0 ? NEVER : atNs, atNs == 0 ? null : target);
+        }
         instrument.extendedUntil = NEVER;
         state.answer("InstrumentStateScheduled").with("atNs", atNs).with("instrument", instrument.id)
             .with("state", target);
         return Outcome.accepted(0);
+    }
+
+    private static void followAuction(final ReferenceInstrument i, final long atNs, final InstrumentState target) {
+        i.afterAuction = target;
+        i.afterAuctionAt = atNs;
+        i.scheduledAt = Math.min(i.scheduledAt, atNs);
     }
 
     private static void schedule(
@@ -182,6 +198,8 @@ final class ReferencePhases {
 
     /** The engine itself stops matching and opens a call. */
     void openCall(final ReferenceInstrument instrument, final StateReason reason) {
+        final long plannedAt = instrument.scheduledAt;
+        final InstrumentState planned = instrument.scheduledState;
         enter(instrument, OPENING_AUCTION);
         parts.events.stateChanged(instrument, reason);
         if (state.logicVersion >= 8) {
@@ -191,6 +209,9 @@ final class ReferencePhases {
         }
         if (state.logicVersion >= 8 || instrument.rules.callNs() > 0) {
             schedule(instrument, Sums.plus(state.timeNs, length(instrument)), CONTINUOUS);
+        }
+        if (state.logicVersion >= 8 && plannedAt != NEVER) {
+            followAuction(instrument, plannedAt, planned);
         }
     }
 

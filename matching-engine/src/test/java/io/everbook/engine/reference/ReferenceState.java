@@ -34,6 +34,8 @@ final class ReferenceState {
     final Set<String> rulesMet = new TreeSet<>();
     /** The instruments in which a trade of this record could not be settled. */
     final Set<ReferenceInstrument> unsettled = new LinkedHashSet<>();
+    /** The accounts that have made a trade of this record overflow under position risk. */
+    final Set<Integer> overflowing = new LinkedHashSet<>();
     long sequence;
     long timeNs;
     long epoch;
@@ -70,6 +72,7 @@ final class ReferenceState {
         didDueWork = false;
         rulesMet.clear();
         unsettled.clear();
+        overflowing.clear();
     }
 
     int generation() {

@@ -173,7 +173,9 @@ final class SpecialGenerator {
         do {
             change(c, target);
         } while (chance.percent(30));
-        return c;
+        final ReferenceOrder order = target.order;
+        return state.logicVersion >= 8 && order != null && order.displayQuantity > 0 && chance.percent(20)
+            ? c.putI64(96, order.displayQuantity * (order.instrument.mostParts + chance.below(2))) : c;
     }
 
     private void change(final CommandBytes c, final OrderGenerator.Target target) {

@@ -158,6 +158,45 @@ public abstract class AssetRules extends AmountVenue {
     }
 
     @Test
+    @Rule("AST-3")
+    void shouldDisableAnAccountThatOverflowsInsteadOfHaltingTheInstrument() {
+        openWith(Limits.ORDINARY.withPositions());
+        List.of("first", "second", "third").forEach(name -> mine(name, bid(1).limit(FIVE)));
+        other("s", ask(1).limit(1));
+        other("b", bid(1).limit(0));
+        operator(new DefineAccount().account(32).participant(3));
+        exchange.upgradeTo(8);
+
+        assertThat(other("t", ask(1).limit(1).account(32)))
+            .endsWith("trade 2 unsettled: AMOUNT_OVERFLOW; third KILL_SWITCH");
+        assertThat(mine("again", bid(1).limit(1))).isEqualTo("ACCOUNT_DISABLED");
+        assertThat(other("u", ask(1).limit(0).account(32))).isEqualTo("u+b 1@0");
+    }
+
+    @Test
+    @Rule("AST-3")
+    void shouldDisableOnlyTheMakerOfATradeWhoseValueDoesNotFit() {
+        openWith(Limits.ORDINARY.withPositions());
+        exchange.upgradeTo(8);
+        mine("highest", bid(1).limit(Long.MAX_VALUE));
+
+        assertThat(other("s", ask(1).limit(1))).endsWith("trade 1 unsettled: AMOUNT_OVERFLOW");
+        assertThat(mine("again", bid(1).limit(1))).isEqualTo("ACCOUNT_DISABLED");
+        assertThat(print(1)).isEqualTo("b+s 1@1");
+    }
+
+    @Test
+    @Rule("AST-3")
+    void shouldWaiveFeesThatOverflow() {
+        openWith(Limits.ORDINARY.withPositions());
+        exchange.upgradeTo(8);
+        operator(new SetFees().rates(1_000_000, 1_000_000));
+
+        assertThat(buy(1, FIVE)).contains("pays 0 of").doesNotContain("unsettled", "HALTED");
+        assertThat(operator(new RemoveInstrument())).isEqualTo("OPEN_POSITIONS");
+    }
+
+    @Test
     @Rule({"AST-3", "FEE-1"})
     void shouldKeepChargingAnOrderWhoseTradesExceed63Bits() {
         openWith(Limits.ORDINARY);

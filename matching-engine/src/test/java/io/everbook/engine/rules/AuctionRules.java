@@ -4,6 +4,7 @@ import io.everbook.api.AmendOrder;
 import io.everbook.api.ChangeInstrument;
 import io.everbook.api.MassCancel;
 import io.everbook.api.NewOrder;
+import io.everbook.api.ScheduleInstrumentState;
 import io.everbook.engine.reference.CommandBytes;
 import io.everbook.engine.reference.Exchange;
 import io.everbook.protocol.InstrumentState;
@@ -253,6 +254,22 @@ public abstract class AuctionRules extends Scenario {
 
         assertThat(time(999 + 5 * SECOND)).isEmpty();
         assertThat(time(1_000 + 60 * SECOND).contains("1 CONTINUOUS by SCHEDULED")).isEqualTo(ends);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"8, 10, true", "8, 100, true", "8, 10, false", "8, 100, false", "7, 100, true"})
+    @Rule("AUC-6")
+    void shouldCloseOnScheduleDespiteTheCircuitBreaker(final int version, final long seconds, final boolean isEarlier) {
+        exchange.upgradeTo(version);
+        rules(new Market().breaker(500, 1, 3_600 * SECOND).callNs(30 * SECOND));
+        trade(100);
+        final Runnable schedule = () -> send(OPERATOR,
+            new ScheduleInstrumentState().instrument(INSTRUMENT).state(CLOSING_AUCTION).atNs(seconds * SECOND));
+        final Runnable trip = () -> assertThat(cross(200)).endsWith("1 OPENING_AUCTION by CIRCUIT_BREAKER");
+        (isEarlier ? List.of(schedule, trip) : List.of(trip, schedule)).forEach(Runnable::run);
+
+        assertThat(time(seconds * SECOND - 1).contains("1 CONTINUOUS by SCHEDULED")).isEqualTo(seconds > 30);
+        assertThat(time(seconds * SECOND).contains("1 CLOSING_AUCTION by SCHEDULED")).isEqualTo(version == 8);
     }
 
     private List<String> cross(final long price) {
