@@ -61,6 +61,7 @@ class ReferenceEngine {
             state.overflowing.forEach(accounts::disable);
             pegs.follow();
         }
+        state.deciding = null;
         return state.takeEvents();
     }
 
@@ -258,7 +259,6 @@ class ReferenceEngine {
             rejected(session, c, named, namedClientId(c, fault), outcome.reason());
         }
         pegs.follow();
-        state.deciding = null;
     }
 
     private void rejected(
