@@ -57,7 +57,7 @@ public interface PerpetualsView {
     List<PositionStatus> positions(int account);
 
     /**
-     * Reads the profit that an account cannot take out while the asset has a deficit (rule ADL-5).
+     * Reads the gains that an account cannot take out while the asset has a deficit (rule ADL-5).
      *
      * @param account the account id.
      * @param asset the id of the settlement asset.

@@ -111,7 +111,7 @@ final class StoreView implements PerpetualsView {
 
     @Override
     public long heldGain(final int account, final int asset) {
-        return store.gains().held(account, asset);
+        return unit.loadCross(account, asset).heldGain();
     }
 
     @Override

@@ -66,6 +66,8 @@ public final class Clearing {
             liquidation.afterFill(market, trade, toFund);
         } else if (tag == Ids.DELEVERAGING) {
             liquidation.afterDeleveragingFill(market, trade);
+        } else if (tag == Ids.FINAL_SETTLEMENT) {
+            liquidation.afterSettlementFill(market, trade);
         }
         afterFill(market, buyer, trade.kind());
         if (seller != buyer) {

@@ -2,6 +2,7 @@ package io.everbook.perpetuals.liquidation;
 
 import io.everbook.api.extension.Table;
 import io.everbook.perpetuals.margin.FundingPayments;
+import io.everbook.perpetuals.margin.Unit;
 import io.everbook.perpetuals.market.MarketClock;
 import io.everbook.perpetuals.state.Field;
 import io.everbook.perpetuals.state.Holdings;
@@ -22,6 +23,9 @@ public final class FinalSettlement {
     private final MarketClock clock;
     private final FundingPayments funding;
     private final Budget budget;
+    private final InsuranceFund fund;
+    private final Watchlist watchlist;
+    private final Unit unit;
 
     /** Creates the rules over a store. */
     public FinalSettlement(final Store store) {
@@ -30,6 +34,9 @@ public final class FinalSettlement {
         clock = new MarketClock(store);
         funding = new FundingPayments(store);
         budget = new Budget(store.host());
+        fund = new InsuranceFund(store);
+        watchlist = new Watchlist(store);
+        unit = new Unit(store);
     }
 
     /** Returns whether an instrument's final settlement has begun and not ended. */
@@ -83,6 +90,10 @@ public final class FinalSettlement {
 
     private void trade(final Market market, final int buyer, final int seller) {
         budget.spend(Budget.Work.UNITS, 2);
+        if (market.hasSafeguards()) {
+            isolateDeficit(market, buyer);
+            isolateDeficit(market, seller);
+        }
         final long quantity = market.quantity(Math.min(holdings.size(seller), -holdings.size(buyer)));
         final Reason refusal = store.host().bookTrade(holdings.account(buyer), holdings.account(seller), market.id(),
             market.get(Field.SETTLEMENT_PRICE), quantity, Ids.FINAL_SETTLEMENT);
@@ -90,6 +101,22 @@ public final class FinalSettlement {
             store.host().yieldRecord();
         } else if (refusal != Reason.NONE) {
             Timer.SETTLEMENT.setMs(store.host(), market.id(), store.nowMs() + RETRY_MS);
+        }
+    }
+
+    /** Takes a position and its part of a deficit out of a unit whose other positions would inherit that part. */
+    private void isolateDeficit(final Market market, final int holding) {
+        final int account = holdings.account(holding);
+        final long size = holdings.size(holding);
+        unit.load(account, market, holding);
+        final long share = unit.hasPositionOutside(market) ? fund.share(unit, market, size, Math.abs(size)) : 0;
+        if (share < 0) {
+            holdings.isolate(holding, true);
+            store.wallets().addMargin(market, holding, share - unit.load(account, market, holding).equity());
+            store.events().marginSettingsChanged(market, holding);
+            store.events().marginMoved(market, holding);
+            unit.loadCross(account, market.asset());
+            watchlist.afterTrade(unit, holdings.market(unit.first()));
         }
     }
 

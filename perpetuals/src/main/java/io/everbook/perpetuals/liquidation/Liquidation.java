@@ -137,6 +137,14 @@ final class Liquidation {
         deleveraging.afterFill(unit.load(state.get(Name.UNIT)), market, trade);
     }
 
+    /** If a settlement closes the last position during a visit, the debt belongs to the settled instrument. */
+    void afterSettlementFill(final Market market, final TradeView trade) {
+        if (isRunning() && market.hasSafeguards() && unit.load(state.get(Name.UNIT)).backs(market)
+            && (unit.account() == trade.account(Side.BUY) || unit.account() == trade.account(Side.SELL))) {
+            state.set(Name.ORIGIN, market.id());
+        }
+    }
+
     /** Asks every instrument, because parked orders leave no trace in the unit. */
     private boolean cancelNext(final Market last) {
         int skipped = 0;

@@ -100,7 +100,7 @@ public final class Collateral {
             return Reason.WITHDRAWALS_SUSPENDED;
         }
         if (debit == Debit.COMMIT
-            || holdings.firstCross(account, asset) == Table.NONE && store.gains().held(account, asset) == 0
+            || holdings.firstCross(account, asset) == Table.NONE && store.gains().held(account, asset, 0) == 0
             || amount <= unit.loadCross(account, asset).free()) {
             return Reason.NONE;
         }

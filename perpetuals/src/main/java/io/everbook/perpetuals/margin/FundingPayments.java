@@ -42,6 +42,7 @@ public final class FundingPayments {
         store.holdings().moveCheckpoint(holding, market.get(Field.FUNDING_INDEX, index));
         if (received != 0) {
             market.add(Field.POOL, -received);
+            store.gains().add(account, market, received);
             store.events().fundingSettled(market, holding, received);
         }
     }

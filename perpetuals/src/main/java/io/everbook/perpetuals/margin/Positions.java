@@ -17,6 +17,7 @@ public final class Positions {
     private final Holdings holdings;
     private final FundingPayments funding;
     private final OrderMargins orderMargins;
+    private final Unit unit;
 
     /** Creates the rules over a store. */
     public Positions(final Store store) {
@@ -24,6 +25,7 @@ public final class Positions {
         holdings = store.holdings();
         funding = new FundingPayments(store);
         orderMargins = new OrderMargins(store);
+        unit = new Unit(store);
     }
 
     /** Books one side of a trade, and returns the holding. */
@@ -45,7 +47,12 @@ public final class Positions {
         store.wallets().credit(Ids.CLEARING, account, market, holding, realised, Purpose.PROFIT);
         // The engine has charged the fee to the account's balance, which an isolated wallet must refund.
         store.wallets().addMargin(market, holding, -trade.fee(side));
-        store.gains().onProfit(account, market, realised);
+        if (store.gains().applies(market)) {
+            // A partner can also pay by taking over an unrealised loss, which frees as much money as a profit does.
+            final long after = unit.load(account, market, holding).unrealised();
+            final long before = after + realised - market.value(market.mark() - trade.price(), lots);
+            store.gains().add(account, market, realised - trade.fee(side) + Math.min(0, after) - Math.min(0, before));
+        }
         if (trade.tag(side) == 0 && trade.account(Side.BUY) != trade.account(Side.SELL)
             && (trade.kind() == TradeView.Kind.MATCH || trade.kind() == TradeView.Kind.AUCTION)) {
             orderMargins.onClosed(market, holding, wallet, size, closed);

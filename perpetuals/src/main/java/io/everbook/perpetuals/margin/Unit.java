@@ -140,6 +140,11 @@ public final class Unit {
         return maintenance > 0;
     }
 
+    /** Returns whether there is a position in any other instrument. */
+    public boolean hasPositionOutside(final Market market) {
+        return maintenance > margins.maintenance(market, holdings.size(holdings.find(account, market)));
+    }
+
     /** Returns whether the unit is unsafe (LIQ-1). */
     public boolean isUnsafe() {
         return equity() < maintenance;
@@ -178,7 +183,13 @@ public final class Unit {
 
     /** Computes what may leave the unit, less the gains that a deficit holds back (ADL-5). */
     public long free() {
-        return Math.max(0, withdrawable() - ((int) key < 0 ? store.gains().held(account, -(int) key) : 0));
+        return Math.max(0, withdrawable() - heldGain());
+    }
+
+    /** Returns the gains that a cross unit must keep. Funding can be spent before it is booked, so it counts too. */
+    public long heldGain() {
+        final long pending = owed < 0 && Store.hasSafeguards(store.host()) ? -owed : 0;
+        return (int) key < 0 ? store.gains().held(account, -(int) key, pending) : 0;
     }
 
     /** Returns whether a liquidation can close a position, or there is none. Before version 8, it needs all (LIQ-3). */

@@ -5,8 +5,8 @@ import io.everbook.api.extension.Table;
 import io.everbook.perpetuals.math.Exact;
 
 /**
- * The profit that accounts have realised while an asset had a shortfall (ADL-5). Each asset counts its shortfalls, so
- * one write releases all accounts: the count is odd while gains are held, and a gain with another count has lapsed.
+ * What accounts have gained while an asset had a shortfall (ADL-5). Each asset counts its shortfalls, so one write
+ * releases all accounts: the count is odd while gains are held, and a gain with another count has lapsed.
  */
 public final class HeldGains {
     private static final int COUNT = 0;
@@ -22,12 +22,17 @@ public final class HeldGains {
         counts = TableId.SHORTFALLS.open(host, COUNT + 1);
     }
 
-    /** Records the profit of a fill. Losses are not deducted, because a loss to a partner would free the gain. */
-    public void onProfit(final int account, final Market market, final long profit) {
-        final int asset = market.asset();
-        if (profit > 0 && market.hasSafeguards() && assets.shortfall(asset) > 0) {
+    /** Returns whether gains in an instrument are recorded now. */
+    public boolean applies(final Market market) {
+        return market.hasSafeguards() && assets.shortfall(market.asset()) > 0;
+    }
+
+    /** Records a gain. Losses are not deducted, so that an account cannot trade its way out of the hold. */
+    public void add(final int account, final Market market, final long gain) {
+        if (gain > 0 && applies(market)) {
+            final int asset = market.asset();
             counts.set(counts.findOrAdd(asset), COUNT, count(asset) | 1);
-            final long amount = Exact.sum(gain(account, asset), profit);
+            final long amount = Exact.sum(gain(account, asset), gain);
             final int row = table.findOrAdd(TableId.key(account, asset));
             table.set(row, COUNT, count(asset));
             table.set(row, AMOUNT, amount);
@@ -41,9 +46,9 @@ public final class HeldGains {
         }
     }
 
-    /** Returns the amount that an account cannot take out. */
-    public long held(final int account, final int asset) {
-        final long gain = gain(account, asset);
+    /** Returns the amount that an account cannot take out, given a further gain that has not been recorded yet. */
+    public long held(final int account, final int asset, final long pending) {
+        final long gain = Exact.sum(gain(account, asset), pending);
         return gain > 0 && assets.isSuspended(asset) ? Math.min(gain, assets.shortfall(asset)) : 0;
     }
 

@@ -122,7 +122,7 @@ public final class Holdings {
         return table.get(holding, ISOLATED) != 0;
     }
 
-    /** Sets the margin mode of a holding without position or order. */
+    /** Sets the margin mode, without moving money. */
     public void isolate(final int holding, final boolean isolated) {
         unlink(holding);
         table.set(holding, ISOLATED, isolated ? 1 : 0);

@@ -65,9 +65,10 @@ public final class IndexRanges {
         return row == Table.NONE ? market.priceBound() : higher(row, HIGH);
     }
 
-    /** Returns how far the index has moved against a position. */
+    /** Returns how far the index, or the settlement price, has moved against a position. */
     public long adverseMove(final Market market, final long size) {
-        return size > 0 ? high(market) - market.get(Field.INDEX) : market.get(Field.INDEX) - low(market);
+        final long price = market.get(market.is(Field.SETTLEMENT_PRICE) ? Field.SETTLEMENT_PRICE : Field.INDEX);
+        return size > 0 ? high(market) - price : price - low(market);
     }
 
     /** Returns the most that all positions together can have lost to the index. */

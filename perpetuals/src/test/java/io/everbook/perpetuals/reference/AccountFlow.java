@@ -109,10 +109,7 @@ final class AccountFlow {
                     model.moveMargin(position, -Math.max(0, position.unit.wallet));
                 }
                 if (mode != position.mode()) {
-                    final Unit cross = position.cross;
-                    position.unit.positions.remove(position);
-                    position.unit = mode == MarginMode.CROSS ? cross : new Unit(cross.account, cross.asset);
-                    position.unit.positions.add(position);
+                    position.mode(mode);
                 }
                 expectSettings(position);
             }

@@ -136,6 +136,8 @@ final class Follower {
             liquidations.onStarted(model.take(PerpetualEvent.LiquidationStarted.class));
         } else if (event instanceof PerpetualEvent.InsuranceSettled settled) {
             liquidations.onPayment(settled);
+        } else if (event instanceof PerpetualEvent.MarginSettingsChanged changed) {
+            liquidations.onIsolated(market.positions.get(changed.account()));
         } else if (event instanceof PerpetualEvent.PositionChanged changed) {
             final Position position = market.positions.get(changed.account());
             final long returned = position.isEmpty() ? position.unit.wallet : position.orderMargin.releasable();

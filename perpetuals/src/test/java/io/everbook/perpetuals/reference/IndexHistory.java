@@ -81,7 +81,8 @@ final class IndexHistory {
 
     /** The index's distance from its best value for a position. */
     long against(final long size) {
-        return size > 0 ? high() - market.index : market.index - (points.isEmpty() ? 1 : prices().getMin());
+        final long price = market.isSettling ? market.mark : market.index;
+        return size > 0 ? high() - price : price - (points.isEmpty() ? 1 : prices().getMin());
     }
 
     /** LIQ-6. */

@@ -75,7 +75,8 @@ final class Invariants {
         if (held > 0 || unit.certainGain > 0) {
             final MarketStatus found = view().market(unit.asset.markets.get(0).id);
             final boolean isUnknown = unit.asset.markets.stream().anyMatch(market -> market.awaitsSweep);
-            require(held <= unit.possibleGain && (isUnknown || held <= found.negativeEquity())
+            final long possible = unit.possibleGain + Math.max(0, -unit.sum(Position::owed));
+            require(held <= possible && (isUnknown || held <= found.negativeEquity())
                 && (found.withdrawalsSuspended() || held == 0), "ADL-5 too much is held", held);
             require(held >= unit.certainGain || unit.asset.isOverridden || !unit.asset.isSuspendedByOutage(),
                 "ADL-5 too little is held", held);

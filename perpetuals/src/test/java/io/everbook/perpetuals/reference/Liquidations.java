@@ -3,8 +3,10 @@ package io.everbook.perpetuals.reference;
 import static io.everbook.perpetuals.reference.Expect.equal;
 import static io.everbook.perpetuals.reference.Expect.require;
 
+import io.everbook.perpetuals.MarginMode;
 import io.everbook.perpetuals.PerpetualEvent;
 import io.everbook.perpetuals.Perpetuals;
+import io.everbook.perpetuals.PositionCause;
 import io.everbook.perpetuals.fixture.Event;
 import io.everbook.protocol.EndReason;
 import io.everbook.protocol.Liquidity;
@@ -124,7 +126,28 @@ final class Liquidations {
         final Position buyer = model.position(buy.account(), buy.instrument());
         final Position seller = model.position(((Event.Accepted) ahead.next()).account(), buy.instrument());
         require(buyer.market.isSettling, "FIN-1", buy);
+        require(!sharesDeficit(buyer) && !sharesDeficit(seller), "FIN-1 a deficit was not isolated", buy);
         book(buyer, seller, buyer.market.mark, Math.min(-buyer.size, seller.size), Perpetuals.TAG_FINAL_SETTLEMENT);
+    }
+
+    /** FIN-1: a position takes its part of the deficit into a unit of its own. */
+    void onIsolated(final Position position) {
+        interrupt();
+        require(position.market.isSettling && sharesDeficit(position), "FIN-1 isolated without cause", position.unit);
+        final long deficit = LiquidationRules.deficit(position);
+        position.mode(MarginMode.ISOLATED);
+        position.unit.wallet = -deficit - position.unit.equity();
+        position.cross.wallet -= position.unit.wallet;
+        model.expect("FIN-1", new PerpetualEvent.MarginSettingsChanged(
+            position.unit.account, position.market.id, position.leverage, MarginMode.ISOLATED));
+        model.expect("FIN-1", position.changed(PositionCause.MARGIN, 0, 0, 0, 0, 0));
+        model.deadlines.renew(position.cross);
+        model.tally.add("FIN-1", "deficit isolated");
+    }
+
+    private static boolean sharesDeficit(final Position position) {
+        return position.market.hasSafeguards && position.unit.holds(market -> market != position.market)
+            && LiquidationRules.deficit(position) > 0;
     }
 
     /** The second until the next visit counts from the end of this one, which may be in this record. */

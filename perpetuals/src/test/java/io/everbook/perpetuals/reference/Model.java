@@ -114,6 +114,7 @@ final class Model {
     void settleFunding(final Position position, final String occasion) {
         final Market market = position.market;
         final long owed = position.settleFunding();
+        position.gain(-owed);
         if (owed != 0) {
             expect("FND-4", new PerpetualEvent.FundingSettled(position.unit.account, market.id, -owed,
                 market.quantity(position.size), position.unit.wallet, market.funding.lastRate, market.mark));

@@ -83,6 +83,21 @@ final class Position {
         return realised;
     }
 
+    /** ADL-5. */
+    void gain(final long amount) {
+        if (amount > 0 && market.hasSafeguards) {
+            cross.possibleGain += amount;
+            cross.certainGain += market.asset.isSuspendedByOutage() ? amount : 0;
+        }
+    }
+
+    /** Moves the position to the cross unit, or to a new isolated one. */
+    void mode(final MarginMode mode) {
+        unit.positions.remove(this);
+        unit = mode == MarginMode.CROSS ? cross : new Unit(cross.account, cross.asset);
+        unit.positions.add(this);
+    }
+
     /** Returns an action that takes back later fills. */
     Runnable save() {
         final long oldSize = size;

@@ -117,6 +117,13 @@ class ReferenceModelTest {
         assertReached("ADL-5: suspended until an overdue visit");
     }
 
+    /** Every episode ends with the settlement of all instruments, so short ones reach its rules more often. */
+    @Test
+    void shouldAgreeWithTheModelOnTheDebtsOfFinalSettlements() {
+        play(Suite.seed(), Suite.size(60, 2_000), 400, 3, 5, 6, 8, 10);
+        assertReached("FIN-1: deficit isolated");
+    }
+
     /** Episodes share nothing, so the result does not depend on the threads. Returns the number of commands. */
     private long play(final long first, final int episodes, final int length, final int... accountCounts) {
         final AtomicLong commands = new AtomicLong();

@@ -112,14 +112,12 @@ final class Trades {
         position.cross.wallet += party.fee;
         final long size = position.size;
         final long wallet = position.unit.wallet;
+        final long cash = position.unit.cash();
         final long realised = position.fill(sign * trade.lots, trade.price, party.fee);
         if (cause == PositionCause.TRADE && trade.buyer.position != trade.seller.position) {
             position.orderMargin.onFill(size, wallet, trade.price);
         }
-        if (realised > 0 && position.market.hasSafeguards) {
-            position.cross.possibleGain += realised;
-            position.cross.certainGain += position.market.asset.isSuspendedByOutage() ? realised : 0;
-        }
+        position.gain(position.unit.cash() - cash);
         position.market.asset.fees += party.fee;
         model.expect("POS-2", position.changed(cause, realised, trade.id, trade.price, sign * trade.lots, party.fee));
         model.deadlines.renew(position.unit);

@@ -14,7 +14,7 @@ final class Unit {
     long wallet;
     /** Money of the account that a spot order or a withdrawal keeps out of the wallet. */
     long held;
-    /** ADL-5: the realised profit that may be held back, and the part of it that must be. */
+    /** ADL-5: the gains that may be held back, and the part of them that must be. */
     long possibleGain;
     long certainGain;
 
@@ -43,6 +43,11 @@ final class Unit {
     /** MGN-2. */
     long equity() {
         return wallet + sum(position -> position.unrealised() - position.owed());
+    }
+
+    /** ADL-5: the wallet less the net unrealised loss. */
+    long cash() {
+        return wallet + Math.min(0, sum(Position::unrealised));
     }
 
     long maintenance() {

@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -32,6 +33,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** What logic version 8 and the derived defaults change for liquidations and deficits. */
 class FundSafeguardsTest extends UpgradedVenue {
     private static final int CAROL = 4;
+    private static final int DAVE = 5;
     private static final int SPOT = 9;
 
     @ParameterizedTest
@@ -240,6 +242,121 @@ class FundSafeguardsTest extends UpgradedVenue {
         mark(700);
         assertThat(market().withdrawalsSuspended()).as("a new deficit").isTrue();
         assertThat(withdraw(BOB, 999)).isEqualTo(Reason.NONE);
+    }
+
+    /** Dave has an open loss of 2,000 at the mark of 700, and Bob takes his position over at 50 above the mark. */
+    @Test
+    @Rule("ADL-5")
+    void shouldHoldAGainThatAPartnerReceivesThroughATradeAwayFromTheMark() {
+        use(8);
+        realiseGainDuringADeficit();
+        mark(700);
+        account(DAVE, 5_000);
+        exchange.trade(DAVE, MAKER, BTC, 10, 900);
+        exchange.trade(BOB, DAVE, BTC, 10, 750);
+
+        assertThat(view().heldGain(DAVE, USD)).isEqualTo(500);
+        assertThat(withdraw(DAVE, 3_001)).isEqualTo(Reason.WITHDRAWALS_SUSPENDED);
+        assertThat(withdraw(DAVE, 3_000)).isEqualTo(Reason.NONE);
+    }
+
+    /** Dave's gain stays unrealised at first, and covers his loss in another instrument. */
+    @ParameterizedTest
+    @CsvSource({"1000, 0", "1030, 300", "1100, 500"})
+    @Rule("ADL-5")
+    void shouldHoldAnUnrealisedGainOnceAndAsFarAsItCoversALoss(final long entry, final long held) {
+        use(8);
+        realiseGainDuringADeficit();
+        list(ETH);
+        account(DAVE, 50_000);
+        exchange.trade(DAVE, MAKER, ETH, 10, entry);
+        exchange.trade(BOB, DAVE, BTC, 10, 850);
+        assertThat(view().heldGain(DAVE, USD)).isEqualTo(held);
+
+        exchange.trade(DAVE, MAKER, BTC, 10, 800);
+        assertThat(view().heldGain(DAVE, USD)).isEqualTo(500);
+    }
+
+    @Test
+    @Rule("ADL-5")
+    void shouldHoldARebateAndFundingThatAPartnerReceives() {
+        use(8);
+        realiseGainDuringADeficit();
+        operator(new SetFees().instrument(BTC).rates(-10_000, 10_000));
+        change(settings().graceMs(240 * HOUR_MS).cap(10_000).damper(10_000).interest(10_000).ratePeriodMs(HOUR_MS));
+        account(DAVE, 5_000);
+        rest(DAVE, -10, 800);
+        trader(order(BOB, 10, 800));
+        assertThat(view().heldGain(DAVE, USD)).isEqualTo(80);
+
+        exchange.advanceMs(2 * HOUR_MS);
+        assertThat(balance(DAVE)).isGreaterThan(5_160);
+        assertThat(view().heldGain(DAVE, USD)).isEqualTo(balance(DAVE) - 5_000);
+    }
+
+    /** The sweep needs more than one record to reach Dave. */
+    @Test
+    @Rule("ADL-5")
+    void shouldHoldFundingBeforeItIsBooked() {
+        use(8);
+        realiseGainDuringADeficit();
+        change(settings().graceMs(240 * HOUR_MS).cap(10_000).damper(10_000).interest(10_000).ratePeriodMs(HOUR_MS));
+        IntStream.range(100, 700).forEach(account -> open(account, 1_000, -1));
+        account(DAVE, 5_000);
+        exchange.trade(DAVE, MAKER, BTC, -10, 800);
+        exchange.skipNs(HOUR_MS * 1_000_000);
+        deposit(DAVE, 1);
+
+        assertThat(position(DAVE).fundingOwed()).isNegative();
+        assertThat(view().heldGain(DAVE, USD)).isEqualTo(-position(DAVE).fundingOwed());
+    }
+
+    /** The fills that close Alice's position in ETH just use up a record, so her visit outlasts the settlement. */
+    @Test
+    @Rule({"FIN-1", "LIQ-6"})
+    void shouldChargeTheSettledInstrumentAlthoughAnotherBeganTheVisit() {
+        final int lots = 869;
+        use(8);
+        list(ETH);
+        open(ALICE, 100L * lots + 1_000, -10);
+        trader(PerpetualCommands.setLeverage(ALICE, ETH, 10));
+        exchange.trade(ALICE, MAKER, ETH, lots, 1_000);
+        IntStream.range(0, lots).forEach(bid -> trader(exchange.order(MAKER, ETH, 1, 905)));
+        state(InstrumentState.HALTED);
+        report(0, ETH, 905, 0);
+        operator(PerpetualCommands.settleFinally(BTC, 10_000));
+        exchange.advanceMs(0);
+        exchange.advanceMs(1_000);
+
+        assertThat(view().fund(ETH).paid()).isZero();
+        assertThat(view().fund(BTC).paid()).isPositive();
+        assertThat(balance(ALICE)).isZero();
+    }
+
+    /** Alice has 3,000, and loses 5,000 in a settlement of two trades. ETH has moved in her favour. */
+    @ParameterizedTest
+    @CsvSource({"7, 0, 1980", "8, 100, 0"})
+    @Rule({"FIN-1", "LIQ-6"})
+    void shouldChargeTheDebtOfAFinalSettlementToItsOwnInstrument(final int version, final long own, final long other) {
+        use(version);
+        list(ETH);
+        change(settings().fundLimit(100));
+        open(ALICE, 3_000, 6);
+        account(BOB, 1_000);
+        exchange.trade(ALICE, BOB, BTC, 4, 1_000);
+        trader(PerpetualCommands.setLeverage(ALICE, ETH, 10));
+        exchange.trade(ALICE, MAKER, ETH, 20, 1_000);
+        report(0, ETH, 1_001, 0);
+        state(InstrumentState.HALTED);
+        operator(PerpetualCommands.settleFinally(BTC, 500));
+        exchange.advanceMs(0);
+        exchange.restart();
+        exchange.advanceMs(1_000);
+        exchange.advanceMs(1_000);
+
+        assertThat(view().fund(ETH).paid()).isEqualTo(other);
+        assertThat(view().fund(BTC).paid()).isEqualTo(own);
+        assertThat(market().negativeEquity()).isEqualTo(1_980 - own - other);
     }
 
     @Test
