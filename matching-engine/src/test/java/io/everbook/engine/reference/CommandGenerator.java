@@ -240,6 +240,10 @@ final class CommandGenerator {
 
     private Step ordinary(final ReferenceSession session, final int dice) {
         final long until = validUntil();
+        final CommandBytes close = instruments.closeAfterAuction(until);
+        if (close != null) {
+            return step(connectionOf(state.operator()), close);
+        }
         if (amounts.isDue()) {
             final ReferenceSession sender = chance.percent(5) ? session : state.operator();
             return step(connectionOf(sender), amounts.command(sender, until));

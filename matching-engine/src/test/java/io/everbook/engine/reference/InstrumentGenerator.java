@@ -38,11 +38,6 @@ final class InstrumentGenerator {
         if (changes && state.logicVersion >= 8 && dice < 60 && lacksNarrowBand(state.instruments.get(instrument))) {
             return rules(sender, instrument, until).putI32(96, NARROW_BAND);
         }
-        if (state.instruments.containsKey(instrument) && state.instruments.get(instrument).isInOwnAuction
-            && chance.percent(25)) {
-            return CommandBytes.of(CommandBytes.SCHEDULE_INSTRUMENT_STATE, sender.id, instrument, until)
-                .putI64(48, state.timeNs + chance.between(1, 60_000)).putU8(56, chance.oneOf(8, 9));
-        }
         if (changes && dice < 22) {
             return rules(sender, instrument, until);
         }
@@ -60,6 +55,16 @@ final class InstrumentGenerator {
         }
         return CommandBytes.of(CommandBytes.CHANGE_INSTRUMENT_STATE, sender.id, instrument, until)
             .putU8(48, target(instrument));
+    }
+
+    /** Returns a close that is to follow an auction which the engine has started, or mostly null. */
+    CommandBytes closeAfterAuction(final long until) {
+        return state.instruments.values().stream().filter(i -> i.isInOwnAuction && i.afterAuction == null).findFirst()
+            .filter(i -> chance.percent(15))
+            .map(i -> CommandBytes.of(CommandBytes.SCHEDULE_INSTRUMENT_STATE, state.operator().id, i.id, until)
+                .putI64(48, state.timeNs + chance.between(1, chance.oneOf(20_000, 2_000_000, 2_000_000)))
+                .putU8(56, chance.oneOf(8, 9)))
+            .orElse(null);
     }
 
     /** Orders enter within the band, so only a new one puts the price of a crossed call outside it. */
