@@ -16,6 +16,7 @@ import io.aeron.cluster.service.Cluster;
 public final class WakeupRules {
     private volatile Archive.Context archive;
     private volatile ConsensusModule.Context consensus;
+    private volatile int logReaders;
     private long decided;
 
     /** Remembers the archive's context, to read its counters, and returns it. */
@@ -25,7 +26,9 @@ public final class WakeupRules {
     }
 
     /** Remembers the consensus module's context, to read its counters, and returns it. */
-    public ConsensusModule.Context with(final ConsensusModule.Context context) {
+    public ConsensusModule.Context with(final ConsensusModule.Context context, final int members) {
+        // The driver wakes the archive when it sends the log, which it never does for a sole member.
+        logReaders = members == 1 ? ThreadWaker.DRIVER | ThreadWaker.ARCHIVE : ThreadWaker.DRIVER;
         consensus = context;
         return context;
     }
@@ -42,7 +45,7 @@ public final class WakeupRules {
         }
         final long before = decided;
         decided = consensus.commitPositionCounter().getPlain();
-        return decided == before ? ThreadWaker.DRIVER : ThreadWaker.DRIVER | ThreadWaker.SERVICE;
+        return decided == before ? logReaders : logReaders | ThreadWaker.SERVICE;
     }
 
     /** Followers send no responses. A leader with work due has set a timer, which the consensus module must fire. */

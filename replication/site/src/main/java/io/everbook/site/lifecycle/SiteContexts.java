@@ -164,7 +164,8 @@ public final class SiteContexts {
 
     private ConsensusModule.Context consensusModule(final SiteState state) {
         final SiteTimers timers = config.timers();
-        final ConsensusModule.Context context = wakeupRules.with(new ConsensusModule.Context());
+        final ConsensusModule.Context context =
+            wakeupRules.with(new ConsensusModule.Context(), resources.roster().members().size());
         final Aeron aeron = drivenClient("consensus module");
         final PartThreads threads = threads("consensus module");
         final IdleStrategy idle = resources.cpus.idle(CpuPlan.Role.CONSENSUS, waker.add(
