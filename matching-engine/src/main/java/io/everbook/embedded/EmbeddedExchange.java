@@ -134,6 +134,18 @@ public final class EmbeddedExchange implements AutoCloseable {
     }
 
     /**
+     * Creates an empty batch, which is faster than submitting its commands one by one. Create it once and reuse it.
+     *
+     * @param capacity the most commands that it holds, up to {@link CommandBatch#MAX_CAPACITY}. More than 64 are
+     *     hardly faster.
+     * @return the batch.
+     * @throws EverbookException if the capacity is out of range.
+     */
+    public CommandBatch newBatch(final int capacity) {
+        return new CommandBatch(operations, config.engine().partition(), capacity);
+    }
+
+    /**
      * Performs timed work: expires orders, ends auctions, triggers dead man's switches and syncs a group of commands
      * whose delay has passed. Call this method, or a session's {@code poll}, regularly while there are no commands. It
      * also continues a command that is too large for one record, so the remaining fills of such an order arrive after

@@ -33,6 +33,10 @@ final class EmbeddedSession implements TradingSession {
         this.lastCommandNumber = lastCommandNumber;
     }
 
+    boolean belongsTo(final ExchangeOperations exchange) {
+        return operations == exchange;
+    }
+
     EventListener listener() {
         return listener;
     }

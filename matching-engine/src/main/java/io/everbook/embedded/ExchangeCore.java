@@ -27,6 +27,7 @@ import java.util.concurrent.CompletableFuture;
 final class ExchangeCore implements AutoCloseable {
     /** An extension can keep creating work, so a command waits for no more records than this if one is active. */
     private static final int MAX_RECORDS_BEFORE_COMMAND = 16;
+    private static final int EXPECTED_ORDERS = 65_536;
 
     private final EmbeddedConfig config;
     private final MatchingEngine engine;
@@ -53,6 +54,7 @@ final class ExchangeCore implements AutoCloseable {
         final Recovery recovery = new Recovery(config, journal);
         pipeline = recovery.recover();
         engine = recovery.engine();
+        engine.expectOrders(EXPECTED_ORDERS);
         delivery = new EventDelivery(config.listener());
         commits = new GroupCommit(config, journal, delivery);
         syncs = new BackgroundSync(journal, commits);
@@ -87,7 +89,7 @@ final class ExchangeCore implements AutoCloseable {
         final long timeNs = config.clock().getAsLong();
         final int length =
             command.encode(buffer, 0, config.engine().partition(), session.session(), number, timeNs);
-        return decide(session, number, timeNs, length);
+        return decide(session, number, timeNs, buffer, 0, length);
     }
 
     /**
@@ -99,13 +101,13 @@ final class ExchangeCore implements AutoCloseable {
         prepare(command.templateId());
         final long number = session.nextCommandNumber();
         final long timeNs = config.clock().getAsLong();
-        return decide(session, number, timeNs, command.encode(buffer, number, timeNs));
+        return decide(session, number, timeNs, buffer, 0, command.encode(buffer, number, timeNs));
     }
 
     /**
      * A logic version or a policy needs the reports of all sites. Here this exchange is the only site.
      */
-    private void prepare(final int template) {
+    void prepare(final int template) {
         if (template == ChangeLogicVersionDecoder.TEMPLATE_ID && engine.logicVersion() < engine.maxLogicVersion()) {
             report(0);
         } else if (template == ChangePolicyDecoder.TEMPLATE_ID && config.engine().isAmongSites()) {
@@ -120,19 +122,22 @@ final class ExchangeCore implements AutoCloseable {
         decide(logCommands.closed(connection, CloseReason.CLIENT_ACTION));
     }
 
-    private long decide(final EmbeddedSession session, final long number, final long timeNs, final int length) {
-        if (header.wrap(buffer, 0).templateId() == ChangePolicyDecoder.TEMPLATE_ID) {
-            change.wrapAndApplyHeader(buffer, 0, header);
+    /** Decides a prepared command that is encoded with its number and time. */
+    long decide(
+        final EmbeddedSession session, final long number, final long timeNs, final UnsafeBuffer command,
+        final int offset, final int length) {
+        if (header.wrap(command, offset).templateId() == ChangePolicyDecoder.TEMPLATE_ID) {
+            change.wrapAndApplyHeader(command, offset, header);
             config.engine().requirePolicy(change.policy(), change.name());
         }
-        final int instrument = commandHeader.wrap(buffer, MessageHeaderDecoder.ENCODED_LENGTH).instrument();
+        final int instrument = commandHeader.wrap(command, offset + MessageHeaderDecoder.ENCODED_LENGTH).instrument();
         for (long records = 0; engine.mayBeBusy(timeNs, header.templateId(), instrument); records++) {
             if (records == MAX_RECORDS_BEFORE_COMMAND && !engine.extensions().list().isEmpty()) {
                 break;
             }
             process(timeNs, 0, timeAdvanced, timeAdvancedLength);
         }
-        pipeline.process(timeNs, 0, session.connection(), buffer, 0, length);
+        pipeline.process(timeNs, 0, session.connection(), command, offset, length);
         session.decided(number);
         complaints.look(engine);
         commits.add(timeNs, pipeline.events(), session);

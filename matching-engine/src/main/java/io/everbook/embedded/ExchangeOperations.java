@@ -4,6 +4,7 @@ import io.everbook.api.Command;
 import io.everbook.api.EventListener;
 import io.everbook.api.EverbookException;
 import io.everbook.api.TradingSession;
+import io.everbook.engine.Lookahead;
 import io.everbook.journal.JournalWriter;
 import io.everbook.logging.FatalErrors;
 import io.everbook.logging.Log;
@@ -92,6 +93,37 @@ final class ExchangeOperations {
         }
     }
 
+    int submit(final CommandBatch batch) {
+        guard.enter();
+        final int size = batch.begin();
+        requireOpen();
+        try {
+            int refused = 0;
+            for (int from = 0; from < size; from += Lookahead.COMMANDS) {
+                refused += decide(batch, from, Math.min(from + Lookahead.COMMANDS, size));
+            }
+            return (int) decided(refused);
+        } finally {
+            leave();
+        }
+    }
+
+    private int decide(final CommandBatch batch, final int from, final int to) {
+        batch.loadAhead(core.engine().lookahead(), from, to);
+        final long timeNs = config.clock().getAsLong();
+        int refused = 0;
+        for (int place = from; place < to; place++) {
+            final long refusal = refusal(batch.sender(place), batch.templateId(place));
+            batch.result(place, refusal < 0 ? refusal : batch.decide(place, core, timeNs));
+            refused += refusal < 0 ? 1 : 0;
+        }
+        return refused;
+    }
+
+    void requireOutside() {
+        guard.requireOutside();
+    }
+
     void remark(final UnsafeBuffer command) {
         enter();
         try {
@@ -131,6 +163,8 @@ final class ExchangeOperations {
                 requireSpace();
                 core.doWhatIsDue();
                 snapshotIfDue();
+            } else {
+                core.engine().useIdleTime();
             }
             final int commands = core.commitIfDue() + markSafe(false);
             delivery.throwIfAnyThrew();
@@ -186,6 +220,10 @@ final class ExchangeOperations {
 
     private void enter() {
         guard.enter();
+        requireOpen();
+    }
+
+    private void requireOpen() {
         if (closed) {
             guard.leave();
             throw stop == null ? new EverbookException("the exchange in " + config.directory() + " is closed") : stop;

@@ -63,6 +63,7 @@ public final class MatchingEngine {
     private final Dispatch dispatch;
     private final StateHash hash;
     private final AccessViews accessViews;
+    private final Lookahead lookahead;
     private Limits limitsOfState;
     private EngineLimits limits;
     private int taken;
@@ -98,6 +99,7 @@ public final class MatchingEngine {
         dispatch = new Dispatch(state, parts);
         hash = new StateHash(state);
         accessViews = new AccessViews(state);
+        lookahead = new Lookahead(state);
     }
 
     /**
@@ -199,6 +201,34 @@ public final class MatchingEngine {
      */
     public int templateTaken() {
         return taken;
+    }
+
+    /** {@return the means to load the data of several commands before they are applied} */
+    @Internal
+    public Lookahead lookahead() {
+        return lookahead;
+    }
+
+    /**
+     * Allocates the tables for a number of live orders now, so that no command has to wait while they grow. It changes
+     * no state.
+     *
+     * @param orders how many are expected; more than the limit count as the limit.
+     */
+    @Internal
+    public void expectOrders(final int orders) {
+        state.orders().expect(orders);
+    }
+
+    /**
+     * Does a few microseconds of the work that a mass cancel or a kill switch would otherwise have to do first. It
+     * changes no state. Call it while there is no command.
+     *
+     * @return whether there was any such work.
+     */
+    @Internal
+    public boolean useIdleTime() {
+        return state.orders().useIdleTime();
     }
 
     /**

@@ -19,6 +19,7 @@ import io.everbook.protocol.OrderAcceptedDecoder;
 import io.everbook.protocol.OrderExecutedDecoder;
 import io.everbook.protocol.Reason;
 import io.everbook.protocol.Side;
+import io.everbook.testing.Suite;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,6 +30,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -63,6 +66,78 @@ class EmbeddedExchangeTest {
             assertThat(exchange.book(1).quantity(Side.BUY, 0)).isEqualTo(7);
             assertThat(session.unanswered()).isZero();
             assertThat(session.poll()).isZero();
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(Durability.class)
+    void shouldWriteTheSameJournalForBatchesAsForSingleCommands(final Durability durability) {
+        final long seed = Suite.seed();
+        final long[] alone = play(durability, seed, 0);
+
+        assertThat(play(durability, seed, 7)).as("seed %d", seed).isEqualTo(alone);
+        assertThat(play(durability, seed, 150)).as("seed %d", seed).isEqualTo(alone);
+    }
+
+    /** Returns the chain and the state hash. A capacity of 0 submits each command alone. */
+    private long[] play(final Durability durability, final long seed, final int capacity) {
+        final OrderFlow flow = new OrderFlow(seed);
+        final Path own = directory.resolve("batches-of-" + capacity);
+        try (EmbeddedExchange exchange =
+            EmbeddedExchange.open(config().directory(own).durability(durability).clock(() -> 1L << 60).conclude())) {
+            define(exchange);
+            final List<TradingSession> sessions = Stream.of(11, 12, 13).map(id -> exchange.logon(id, NOBODY)).toList();
+            final CommandBatch batch = exchange.newBatch(Math.max(1, capacity));
+            for (int place = 0; place < 1_050; place++) {
+                if (capacity == 0) {
+                    sessions.get(place % OrderFlow.SESSIONS).submit(flow.command(place));
+                } else if (batch.add(sessions.get(place % OrderFlow.SESSIONS), flow.command(place)) == capacity - 1) {
+                    assertThat(batch.submit()).isZero();
+                }
+            }
+            return new long[] {exchange.chain(), exchange.fullHash()};
+        }
+    }
+
+    @Test
+    void shouldDecideTheRestOfABatchAfterARefusalAndAfterAListenerHasThrown() {
+        try (EmbeddedExchange exchange = EmbeddedExchange.open(config().conclude())) {
+            define(exchange);
+            final TradingSession fenced = exchange.logon(11, NOBODY);
+            final TradingSession maker = exchange.logon(11, story);
+            final TradingSession taker = exchange.logon(13, new EventListener() {
+                @Override
+                public void onOrderExecuted(final OrderExecutedDecoder event) {
+                    throw new IllegalStateException("from the listener");
+                }
+            });
+            final CommandBatch batch = exchange.newBatch(4);
+            batch.add(maker, buy(100, 7));
+            batch.add(fenced, buy(100, 1));
+            batch.add(taker, sell(100, 3));
+            assertThat(batch.add(maker, buy(99, 7))).isEqualTo(3);
+            assertThatThrownBy(() -> batch.add(maker, buy(98, 7))).hasMessageContaining("full with 4 commands");
+
+            assertThatThrownBy(batch::submit).hasMessage("from the listener");
+
+            assertThat(IntStream.range(0, 4).mapToLong(batch::result))
+                .containsExactly(1L, TradingSession.CLOSED, 1L, 2L);
+            assertThat(story.lines).containsExactly("logon 0/0", "accepted 1 #1", "executed 3 #2", "accepted 2 #3");
+            batch.add(fenced, buy(100, 1));
+            assertThat(batch.submit()).isEqualTo(1);
+            assertThat(batch.submit()).isZero();
+        }
+    }
+
+    @Test
+    void shouldRefuseABatchOfNoCapacityAndASessionOfAnotherExchange(@TempDir final Path other) {
+        try (EmbeddedExchange exchange = EmbeddedExchange.open(config().conclude());
+            EmbeddedExchange stranger = EmbeddedExchange.open(config().directory(other).conclude())) {
+            define(stranger);
+
+            assertThatThrownBy(() -> exchange.newBatch(0)).hasMessageContaining("from 1 to 65536, but is 0");
+            assertThatThrownBy(() -> exchange.newBatch(1).add(stranger.logon(11, NOBODY), buy(100, 7)))
+                .hasMessageContaining("its own exchange");
         }
     }
 

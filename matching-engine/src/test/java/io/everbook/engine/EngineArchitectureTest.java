@@ -137,7 +137,7 @@ class EngineArchitectureTest {
             .whereLayer("command").mayOnlyAccessLayers("book", "session", "state")
             .whereLayer("work").mayOnlyAccessLayers("match", "book", "state")
             .whereLayer("match").mayOnlyAccessLayers("book", "state")
-            .whereLayer("risk").mayOnlyAccessLayers("custody", "session", "state")
+            .whereLayer("risk").mayOnlyAccessLayers("custody", "book", "session", "state")
             .whereLayer("book").mayOnlyAccessLayers("state")
             .whereLayer("access").mayOnlyAccessLayers("session", "state")
             .whereLayer("session").mayOnlyAccessLayers("state")

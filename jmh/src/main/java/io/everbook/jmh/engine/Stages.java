@@ -30,7 +30,7 @@ final class Stages {
         CLASSES.put("digest", List.of("CommandDigest"));
         CLASSES.put("checks, self-trade included",
             List.of("EntryCheck", "AmendCheck", "InstrumentStates", "MatchGuard"));
-        CLASSES.put("client order ids", List.of("ClientOrderIndex", "SessionOrders", "OrderFinder"));
+        CLASSES.put("client order ids", List.of("ClientOrderIndex", "IndexBacklog", "OrderFinder"));
         CLASSES.put("books and matching", List.of(
             "Orders", "OrderSlab", "Book", "BookSide", "LevelSlab", "LevelTree", "Grid", "Matcher", "Instrument"));
         CLASSES.put("events", List.of("EventFrame", "EventPublisher", "EventMemory", "TradeHandler"));

@@ -24,7 +24,7 @@ final class AccountIndex {
     private final ScannedGroups scannedByInstrument;
     private final LinkedGroups bySide;
     private final LinkedGroups byInstrument;
-    /** The number of each account's live orders, indexed or not, plus LARGE if it is large. */
+    /** The number of each account's indexed orders, plus LARGE if it is large. */
     private final IntTable sizes = new IntTable();
     /** The number of open orders by large account and instrument. */
     private final LongIndex openOrders = new LongIndex();
@@ -42,17 +42,6 @@ final class AccountIndex {
         return all;
     }
 
-    /** Counts a new order, which is indexed later. */
-    void entered(final int account) {
-        final int size = sizes.get(account);
-        sizes.set(account, size + 1);
-        if (size == 0) {
-            all.reserve(account);
-        } else if (size == MANY) {
-            groupUnlessFew(account);
-        }
-    }
-
     private void groupUnlessFew(final int account) {
         if (!isLarge(account) && sizes.get(account) > FEW) {
             sizes.add(account, LARGE);
@@ -62,25 +51,29 @@ final class AccountIndex {
         }
     }
 
-    /** Counts the end of an order that is not indexed, or no longer. */
-    void ended(final int account) {
-        final int size = sizes.get(account) - 1;
-        sizes.set(account, size == LARGE ? 0 : size);
-    }
-
     void add(final int order) {
+        final int account = slab.account(order);
+        sizes.add(account, 1);
+        if (sizes.get(account) == MANY + 1) {
+            groupUnlessFew(account);
+        }
         addToGroups(all.addOrder(order), order);
     }
 
-    /** Must be called before an indexed order is marked as withdrawn. */
-    void withdraw(final int order) {
-        removeFromGroups(all.listOf(order), order);
+    /** Must be called before an order is marked as withdrawn, and before one that is not withdrawn is removed. */
+    void removeFromGroups(final int order) {
+        if (isGrouped(order)) {
+            final int list = all.listOf(order);
+            bySide.removeOrder(list, order);
+            byInstrument.removeOrder(list, order);
+            adjustCount(order, -1);
+        }
     }
 
     void remove(final int order) {
-        final int list = all.listOf(order);
-        removeFromGroups(list, order);
-        all.removeOrder(list, order);
+        final int size = sizes.get(slab.account(order)) - 1;
+        sizes.set(slab.account(order), size == LARGE ? 0 : size);
+        all.removeOrder(all.listOf(order), order);
     }
 
     OrderGroups groups(final int account, final boolean ofInstrument) {
@@ -101,14 +94,6 @@ final class AccountIndex {
             bySide.addOrder(list, order);
             byInstrument.addOrder(list, order);
             adjustCount(order, 1);
-        }
-    }
-
-    private void removeFromGroups(final int list, final int order) {
-        if (isGrouped(order)) {
-            bySide.removeOrder(list, order);
-            byInstrument.removeOrder(list, order);
-            adjustCount(order, -1);
         }
     }
 

@@ -31,11 +31,6 @@ final class AccountOrders extends SlotTrees {
         this.lists = lists;
     }
 
-    /** Allocates the page of an account's root, so that no query has to allocate many pages at once. */
-    void reserve(final int account) {
-        roots.add(account, 0);
-    }
-
     /** Returns the number of an account's list for a session, or NONE if it would be empty. */
     int list(final int session, final int account) {
         final int list = listFrom(session, account);

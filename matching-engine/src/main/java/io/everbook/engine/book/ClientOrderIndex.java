@@ -32,8 +32,21 @@ final class ClientOrderIndex {
         install(0, INITIAL_BUCKETS, 0);
     }
 
+    /** Splits segments until this many orders fit with a margin, because segments do not fill evenly. */
+    void expect(final int count) {
+        for (int entry = 0; entry < directory.length; entry++) {
+            while (((long) directory[entry].capacity() << directory[entry].depth()) < count + count / 8) {
+                replace(directory[entry], entry & (1 << directory[entry].depth()) - 1);
+            }
+        }
+    }
+
     int find(final int hash, final int session, final long high, final long low) {
         return segment(hash).find(hash, session, high, low);
+    }
+
+    int guess(final int hash) {
+        return segment(hash).guess(hash);
     }
 
     void add(final int hash, final int order) {

@@ -44,6 +44,10 @@ final class ClientOrderSegment {
         return depth;
     }
 
+    int capacity() {
+        return capacity;
+    }
+
     boolean isFull() {
         return size >= capacity;
     }
@@ -56,6 +60,12 @@ final class ClientOrderSegment {
         }
         final int first = alike == 0 ? OrderSlab.NONE : order(home, alike);
         return alike != 0 && isNamed(first, session, high, low) ? first : search(hash, session, high, low);
+    }
+
+    /** Returns the first order that may have the hash, or else slot 0. It has no branch on what it loads. */
+    int guess(final int hash) {
+        final long alike = alike(bucket(hash), hash);
+        return order(bucket(hash), alike | 1L << PASSED_SHIFT - 1) & (int) (-alike >> Long.SIZE - 1);
     }
 
     private int search(final int hash, final int session, final long high, final long low) {
@@ -154,6 +164,7 @@ final class ClientOrderSegment {
     }
 
     private boolean isNamed(final int order, final int session, final long high, final long low) {
+        orders.loadAhead(order);
         return orders.clientIdLow(order) == low && orders.clientIdHigh(order) == high
             && orders.session(order) == session;
     }

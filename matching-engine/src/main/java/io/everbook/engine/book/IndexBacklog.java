@@ -1,76 +1,104 @@
 package io.everbook.engine.book;
 
-import io.everbook.engine.state.IntTable;
+import io.everbook.engine.state.LongTable;
 
-import java.util.Arrays;
+import java.util.function.IntConsumer;
 
 /**
- * The orders that {@link OwnerIndex} has not indexed yet, which are the newest ones of each session. Sessions take
- * turns to hand over their oldest.
+ * The orders that an index by owner does not contain yet. It is a ring of the last {@link #SIZE} entries, in which each
+ * owner's entries form a chain. A query therefore pays only for its own owner's orders. An order that is still waiting
+ * when its place is reused is indexed then. Each owner's orders are always indexed oldest first.
+ *
+ * <p>Entering an order writes to consecutive addresses, and ending it clears one bit in 8 KiB, so neither misses the
+ * cache.
  */
 final class IndexBacklog {
-    private static final int NONE = OrderSlab.NONE;
+    static final int SIZE = 1 << Character.SIZE;
+    /** The first entry number. An owner that never had an entry then looks like one whose entry has left the ring. */
+    static final long FIRST_ENTRY = SIZE;
 
-    private final SessionOrders bySession;
-    /** Each session's newest indexed order plus one, so that an unset entry is NONE. */
-    private final IntTable newestIndexed = new IntTable();
-    /** A ring of the sessions that may have a backlog: the next one plus one, or 0 for a session outside the ring. */
-    private int[] nextSession = {};
-    private int lastSession = NONE;
-    private int steps;
+    private final IntConsumer index;
+    private final int[] orders = new int[SIZE];
+    /** The distance to the owner's previous entry, or 0 if that is too far back or indexed. */
+    private final char[] distances = new char[SIZE];
+    private final long[] waiting = new long[SIZE / Long.SIZE];
+    /** Each owner's newest entry since it was last caught up. */
+    private final LongTable newestOfOwner = new LongTable();
+    private long newest = FIRST_ENTRY;
 
-    IndexBacklog(final SessionOrders bySession) {
-        this.bySession = bySession;
+    IndexBacklog(final IntConsumer index) {
+        this.index = index;
     }
 
-    /** How many calls of {@link #step} empty the backlog: one for each order and one for each session in the ring. */
-    int steps() {
-        return steps;
+    /** Frees the place of the next entry. It must be called for every entry, including those without an owner. */
+    void advanceTo(final long entry) {
+        catchUp(entry - SIZE);
+        newest = entry;
     }
 
-    void entered(final int session) {
-        steps++;
-        if (session >= nextSession.length || nextSession[session] == 0) {
-            enqueue(session);
+    /** Puts an order at the place of the newest entry. */
+    void add(final int owner, final int order) {
+        final long distance = newest - newestOfOwner.get(owner);
+        final int place = place(newest);
+        newestOfOwner.set(owner, newest);
+        orders[place] = order;
+        distances[place] = (char) (distance < SIZE ? distance : 0);
+        waiting[place / Long.SIZE] |= 1L << place;
+    }
+
+    boolean isWaiting(final long entry) {
+        return isInRing(entry) && (waiting[place(entry) / Long.SIZE] & 1L << entry) != 0;
+    }
+
+    /** Returns false if the entry was not waiting. */
+    boolean remove(final long entry) {
+        final boolean wasWaiting = isWaiting(entry);
+        if (wasWaiting) {
+            waiting[place(entry) / Long.SIZE] &= ~(1L << entry);
+        }
+        return wasWaiting;
+    }
+
+    /** Indexes an entry if it is waiting. No older entry of its owner may be waiting. */
+    void catchUp(final long entry) {
+        if (remove(entry)) {
+            index.accept(orders[place(entry)]);
         }
     }
 
-    void endedUnindexed() {
-        steps--;
-    }
-
-    /** Must be called while the order is still among its session's. */
-    void endedIndexed(final int session, final int order) {
-        if (newestIndexed.get(session) - 1 == order) {
-            newestIndexed.set(session, bySession.before(session, order) + 1);
+    /** Indexes all waiting orders of an owner. */
+    void catchUpOwner(final int owner) {
+        if (isInRing(newestOfOwner.get(owner))) {
+            long entry = reverseChain(newestOfOwner.get(owner));
+            newestOfOwner.set(owner, 0);
+            catchUp(entry);
+            while (distances[place(entry)] != 0) {
+                entry += distances[place(entry)];
+                catchUp(entry);
+            }
         }
     }
 
-    /** Takes an order out of the backlog, or returns NONE if this step only dropped a session that has none left. */
-    int step() {
-        steps--;
-        final int session = nextSession[lastSession] - 1;
-        final int indexed = newestIndexed.get(session) - 1;
-        final int order = indexed == NONE ? bySession.oldest(session) : bySession.after(session, indexed);
-        if (order == NONE) {
-            nextSession[lastSession] = nextSession[session];
-            nextSession[session] = 0;
-            lastSession = session == lastSession ? NONE : lastSession;
-        } else {
-            newestIndexed.set(session, order + 1);
-            lastSession = session;
+    /** Makes the distances of a chain lead to the newer entries, and returns its oldest entry. */
+    private long reverseChain(final long last) {
+        long entry = last;
+        char toNewer = 0;
+        while (true) {
+            final char toOlder = distances[place(entry)];
+            distances[place(entry)] = toNewer;
+            if (toOlder == 0 || !isInRing(entry - toOlder)) {
+                return entry;
+            }
+            entry -= toOlder;
+            toNewer = toOlder;
         }
-        return order;
     }
 
-    private void enqueue(final int session) {
-        if (session >= nextSession.length) {
-            nextSession = Arrays.copyOf(nextSession, 2 * session + 1);
-        }
-        steps++;
-        final int previous = lastSession == NONE ? session : lastSession;
-        nextSession[session] = nextSession[previous];
-        nextSession[previous] = session + 1;
-        lastSession = session;
+    private boolean isInRing(final long entry) {
+        return newest - entry < SIZE;
+    }
+
+    private static int place(final long entry) {
+        return (int) entry & SIZE - 1;
     }
 }

@@ -1,5 +1,7 @@
 package io.everbook.engine.book;
 
+import org.agrona.BitUtil;
+
 /**
  * Stores the price levels of all books, one cache line per level:
  * <pre>
@@ -11,7 +13,7 @@ package io.everbook.engine.book;
  * The total open quantity can exceed 63 bits, so it has a carry field. The engine's state does not depend on which slot
  * a level has. The table allocates only when it grows by a page.
  */
-final class LevelSlab extends CacheLineTable {
+final class LevelSlab extends OffHeapTable {
     static final int NONE = -1;
 
     private static final int INITIAL = 256;
@@ -32,7 +34,7 @@ final class LevelSlab extends CacheLineTable {
     private int freeTop = NONE;
 
     LevelSlab(final OrderSlab orders) {
-        super(INITIAL);
+        super(INITIAL, BitUtil.CACHE_LINE_LENGTH);
         this.orders = orders;
     }
 

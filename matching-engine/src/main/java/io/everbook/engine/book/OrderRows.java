@@ -3,17 +3,21 @@ package io.everbook.engine.book;
 import org.agrona.UnsafeApi;
 
 /**
- * Stores the fields of orders, one cache line per order:
+ * Stores the fields of orders, in two adjacent cache lines per order. The first has everything that matching needs:
  * <pre>
  *   word 0  price            word 4  client order id, low
  *   word 1  open quantity    word 5  slots of session, instrument and account
- *   word 2  total quantity   word 6  next | previous of the level, or next of the free list
+ *   word 2  total quantity   word 6  entry number
  *   word 3  client id, high  word 7  generation 24, level 24, side 2, time in force 4, one bit for each trait
  * </pre>
- * Word 5 holds the session (20 bits), the instrument (20 bits) and the account (24 bits). The additional fields of
- * special orders are in {@link SpecialTerms}. {@link OrderSlab} tracks which rows are in use.
+ * Word 5 holds the session (20 bits), the instrument (20 bits) and the account (24 bits). The second line holds the
+ * order's funds. The additional fields of special orders are in {@link SpecialTerms}. {@link OrderSlab} tracks which
+ * rows are in use.
+ *
+ * <p>The links of an order to its neighbours in a level, or to the next free slot, are in a table of 8 bytes per order.
+ * That table mostly stays in the cache, whereas writing to the neighbours' rows would cost a cancel a second miss.
  */
-public abstract class OrderRows extends CacheLineTable {
+public abstract class OrderRows extends OffHeapTable {
     /** No slot. */
     public static final int NONE = -1;
 
@@ -42,9 +46,12 @@ public abstract class OrderRows extends CacheLineTable {
     private static final int CLIENT_HIGH = 24;
     private static final int CLIENT_LOW = 32;
     private static final int OWNER = 40;
-    private static final int NEXT = 48;
-    private static final int PREVIOUS = 52;
+    private static final int ENTRY = 48;
     static final int TRAITS = 56;
+    private static final int FUNDS = 64;
+    private static final int LENGTH = 128;
+    private static final int NEXT = 0;
+    private static final int PREVIOUS = 4;
     static final long MASK_24 = (1 << 24) - 1;
     private static final int LEVEL_SHIFT = 24;
     private static final int SIDE_SHIFT = 48;
@@ -54,8 +61,63 @@ public abstract class OrderRows extends CacheLineTable {
     private static final int SESSION_SHIFT = 44;
     private static final int INSTRUMENT_SHIFT = 24;
 
+    private final OffHeapTable links;
+
     OrderRows(final int rows) {
-        super(rows);
+        super(rows, LENGTH);
+        links = new OffHeapTable(rows, Long.BYTES);
+    }
+
+    final void growRows(final int rows) {
+        grow(rows);
+        links.grow(rows);
+    }
+
+    final void expectRows(final int rows) {
+        expect(rows);
+        links.expect(rows);
+    }
+
+    /**
+     * Reads a word of an order's funds.
+     *
+     * @param slot the slot of the order.
+     * @param word from 0 to 7.
+     * @return the value that was last written for this slot, or 0.
+     */
+    public final long funds(final int slot, final int word) {
+        return get(slot, FUNDS + word * Long.BYTES);
+    }
+
+    /**
+     * Writes a word of an order's funds.
+     *
+     * @param slot the slot of the order.
+     * @param word from 0 to 7.
+     * @param value the value to write.
+     */
+    public final void funds(final int slot, final int word, final long value) {
+        put(slot, FUNDS + word * Long.BYTES, value);
+    }
+
+    /**
+     * Starts to load all that closing an order reads, so that the cache misses overlap. It changes nothing.
+     *
+     * @param slot below {@link OrderSlab#used()}.
+     */
+    public final void loadAhead(final int slot) {
+        load(slot, TRAITS);
+        load(slot, FUNDS);
+        links.load(slot, NEXT);
+    }
+
+    /** Returns a number that is higher for an order that was entered later. It is not part of the state. */
+    final long entry(final int slot) {
+        return get(slot, ENTRY);
+    }
+
+    final void entry(final int slot, final long entry) {
+        put(slot, ENTRY, entry);
     }
 
     /**
@@ -340,11 +402,11 @@ public abstract class OrderRows extends CacheLineTable {
     }
 
     final int next(final int slot) {
-        return getInt(slot, NEXT);
+        return links.getInt(slot, NEXT);
     }
 
     final int previous(final int slot) {
-        return getInt(slot, PREVIOUS);
+        return links.getInt(slot, PREVIOUS);
     }
 
     final void links(final int slot, final int next, final int previous) {
@@ -353,10 +415,10 @@ public abstract class OrderRows extends CacheLineTable {
     }
 
     final void next(final int slot, final int next) {
-        putInt(slot, NEXT, next);
+        links.putInt(slot, NEXT, next);
     }
 
     final void previous(final int slot, final int previous) {
-        putInt(slot, PREVIOUS, previous);
+        links.putInt(slot, PREVIOUS, previous);
     }
 }

@@ -10,7 +10,7 @@ public final class OrderSelection {
 
     private static final int NONE = OrderSlab.NONE;
 
-    private final OrderRanks ranks;
+    private final OrderSlab slab;
     private OrderGroups groups;
     private int session;
     private int account;
@@ -20,13 +20,14 @@ public final class OrderSelection {
     private int nextBuy = NONE;
     private int nextSell = NONE;
 
-    OrderSelection(final OrderRanks ranks) {
-        this.ranks = ranks;
+    OrderSelection(final OrderSlab slab) {
+        this.slab = slab;
     }
 
     /** {@return the slot of the next order, or {@link OrderSlab#NONE} at the end} */
     public int next() {
-        final int order = ranks.older(nextBuy, nextSell);
+        final int order = nextSell == NONE || nextBuy != NONE && slab.entry(nextBuy) < slab.entry(nextSell)
+            ? nextBuy : nextSell;
         if (order != NONE) {
             skip(order);
         }

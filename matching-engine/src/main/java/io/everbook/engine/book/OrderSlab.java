@@ -82,7 +82,7 @@ public final class OrderSlab extends OrderRows {
      * @param slotsUsed how many slots were ever used.
      */
     public void restoreUsed(final int slotsUsed) {
-        grow(slotsUsed);
+        growRows(slotsUsed);
         used = slotsUsed;
         for (int slot = 0; slot < slotsUsed; slot++) {
             put(slot, TRAITS, maxGeneration);
@@ -184,6 +184,12 @@ public final class OrderSlab extends OrderRows {
         return slot < used && (get(slot, TRAITS) & (LIVE | MASK_24)) == (LIVE | generation);
     }
 
+    /** Allocates the rows of a number of orders, as far as the bound allows, and returns how many that is. */
+    int expectSlots(final int count) {
+        expectRows(Math.min(count, bound));
+        return Math.min(count, bound);
+    }
+
     private void pushFree(final int slot) {
         next(slot, freeTop);
         freeTop = slot;
@@ -199,7 +205,7 @@ public final class OrderSlab extends OrderRows {
 
     private int nextFresh() {
         Invariant.that(used < bound, "no fresh slot left", used);
-        grow(used + 1);
+        growRows(used + 1);
         return used++;
     }
 }

@@ -10,7 +10,6 @@ public final class Orders {
     private final OrderSlab slab;
     private final SpecialTerms specials;
     private final ClientOrderIndex byClientId;
-    private final SessionOrders bySession = new SessionOrders();
     private final OwnerIndex byOwner;
     private int reservedSlots;
     /** The ids that {@link #placesOf} has listed last, by session. */
@@ -26,7 +25,7 @@ public final class Orders {
         slab = new OrderSlab(bound, maxGeneration);
         specials = new SpecialTerms(slab);
         byClientId = new ClientOrderIndex(slab);
-        byOwner = new OwnerIndex(slab, bySession);
+        byOwner = new OwnerIndex(slab);
     }
 
     /**
@@ -97,6 +96,16 @@ public final class Orders {
     }
 
     /**
+     * Guesses which order has a client order id, without reading any order.
+     *
+     * @param nameHash as {@link #nameHash(int, long, long)} gives it.
+     * @return a slot that has a row, which is usually the order's if there is one.
+     */
+    public int guess(final int nameHash) {
+        return byClientId.guess(nameHash);
+    }
+
+    /**
      * Indexes an order as its session's newest. Its owner, side and client order id must be set.
      *
      * @param order the slot.
@@ -117,15 +126,33 @@ public final class Orders {
             reserve(order);
         }
         byClientId.add(nameHash, order);
-        bySession.append(session, order);
         byOwner.entered(session, order);
     }
 
     /** Tables by slot grow with the slab, so that their first use on a large book allocates nothing. */
     private void reserve(final int order) {
-        reservedSlots = bySession.reserve(order);
-        byOwner.reserve(reservedSlots - 1);
+        reservedSlots = byOwner.reserve(order);
         specials.reserve(reservedSlots - 1);
+    }
+
+    /**
+     * Allocates the tables for a number of live orders, so that they do not grow before there are more.
+     *
+     * @param count how many orders are expected; more than the bound count as the bound.
+     */
+    public void expect(final int count) {
+        final int slots = slab.expectSlots(count);
+        reserve(slots - 1);
+        byClientId.expect(slots);
+    }
+
+    /**
+     * Does a few microseconds of the work that a query by owner would otherwise have to do.
+     *
+     * @return whether there was any.
+     */
+    public boolean useIdleTime() {
+        return byOwner.useIdleTime();
     }
 
     /**
@@ -135,9 +162,7 @@ public final class Orders {
      */
     public void end(final int order) {
         byClientId.remove(order);
-        final int session = slab.session(order);
-        byOwner.ended(session, order);
-        bySession.remove(session, order);
+        byOwner.ended(order);
         if (slab.isAnyOf(order, OrderSlab.SPECIAL)) {
             specials.detach(order);
         }
@@ -172,7 +197,7 @@ public final class Orders {
      * @param session the session's slot.
      */
     public int firstOfSession(final int session) {
-        return bySession.oldest(session);
+        return byOwner.ofSession(session).oldest(session);
     }
 
     /**
@@ -181,7 +206,7 @@ public final class Orders {
      * @param order the order's slot.
      */
     public int nextOfSession(final int order) {
-        return bySession.after(slab.session(order), order);
+        return byOwner.ofSession(slab.session(order)).after(order);
     }
 
     /**
@@ -190,7 +215,7 @@ public final class Orders {
      * @param accountKey the account's key.
      */
     public int firstOfAccount(final int accountKey) {
-        return byOwner.firstOfAccount(accountKey);
+        return byOwner.ofAccount(accountKey).all().firstOfAccount(accountKey);
     }
 
     /**
@@ -199,7 +224,7 @@ public final class Orders {
      * @param order the order's slot.
      */
     public int nextOfAccount(final int order) {
-        return byOwner.nextOfAccount(order);
+        return byOwner.ofAccount(slab.account(order)).all().nextOfAccount(order);
     }
 
     /**
@@ -236,12 +261,12 @@ public final class Orders {
      * @return the order's slot; {@link OrderSlab#NONE} if the session has none.
      */
     public int firstOf(final int session) {
-        return bySession.first(session);
+        return byOwner.ofSession(session).first(session);
     }
 
     /** {@return the next order of the pass that is still live; {@link OrderSlab#NONE} at its end} */
     public int nextOfPass() {
-        return bySession.next();
+        return byOwner.nextOfPass();
     }
 
     /**

@@ -25,8 +25,8 @@ final class SlotRows {
         rowBytes = fields * FIELD_BYTES;
     }
 
-    /** Makes room for all rows up to the given one. */
-    void reserve(final int row) {
+    /** Makes room for all rows up to the given one, and returns the number of rows that have room. */
+    int reserve(final int row) {
         for (; capacity <= row; capacity += PAGE_ROWS) {
             final int page = capacity >>> PAGE_SHIFT;
             if (page == pages.length) {
@@ -34,6 +34,7 @@ final class SlotRows {
             }
             pages[page] = new byte[PAGE_ROWS * rowBytes];
         }
+        return capacity;
     }
 
     int get(final int row, final int field) {

@@ -41,6 +41,7 @@ public final class EntryCheck {
     private final PegPrices pegs;
     private final DiskShortage disks;
     private final boolean riskChecked;
+    private final boolean hasPositions;
 
     /** Creates the check. It uses the matcher only to test whether an order would trade. */
     public EntryCheck(
@@ -61,6 +62,7 @@ public final class EntryCheck {
         this.pegs = new PegPrices(orders);
         this.disks = state.siteVersions().disks();
         this.riskChecked = state.ledger().policy() != null;
+        this.hasPositions = state.ledger().positions() != null;
     }
 
     boolean publishIfRepeat(final IncomingCommand command, final OrderTerms terms) {
@@ -75,10 +77,10 @@ public final class EntryCheck {
         return slab.hasRoomFor(count + state.extensions().spareOrders());
     }
 
-    /** Whether a NewOrder is a valid limit order to which no optional check applies. If not, the full checks decide. */
+    /** Whether a NewOrder is a valid limit order that needs no other check than {@link #fundsFault}. */
     boolean passesAtOnce(final Session session, final Instrument instrument, final OrderTerms terms) {
         final InstrumentRules rules = instrument.rules();
-        return !riskChecked && !instrument.isCleared() && terms.type == OrderTerms.LIMIT && terms.price != NONE
+        return !hasPositions && !instrument.isCleared() && terms.type == OrderTerms.LIMIT && terms.price != NONE
             && (terms.execInst | rules.entryBand() | rules.maxOpenOrders() | rules.minNotional()) == 0
             && instrument.state() == InstrumentState.CONTINUOUS && !InstrumentStates.isForAuction(terms)
             && session.clientIds() == null && !session.isThrottled() && !state.work().blocks(instrument)
@@ -90,6 +92,11 @@ public final class EntryCheck {
             && accountFault(session, terms) == Reason.NONE
             && clientIdFault(session, instrument, terms) == Reason.NONE && hasRoomFor(1)
             && !disks.refusesOrders();
+    }
+
+    /** Makes the only check that is left for an order that passes at once. */
+    Reason fundsFault(final Session session, final Instrument instrument, final OrderTerms terms) {
+        return riskChecked ? riskCheck.entryFault(session, instrument, terms) : Reason.NONE;
     }
 
     Reason fault(final Session session, final Instrument instrument, final OrderTerms terms) {

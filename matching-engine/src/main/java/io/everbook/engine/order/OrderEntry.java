@@ -71,8 +71,13 @@ public final class OrderEntry {
         if (instrument == null || !check.passesAtOnce(command.session(), instrument, plain)) {
             return enterTerms(command, plain);
         }
+        final Reason reason = check.fundsFault(command.session(), instrument, plain);
+        if (reason != Reason.NONE) {
+            return reason;
+        }
         final int order = createPlain(command.session(), instrument, plain, 0);
         reserves.enter(order);
+        reserves.update(order);
         command.orderId(state.orderId(order));
         publisher.accepted(command, instrument, order, plain, true);
         if (run.restIfPassive(instrument, order, plain)) {

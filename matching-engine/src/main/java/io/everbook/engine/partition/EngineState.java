@@ -95,7 +95,7 @@ public class EngineState extends EngineCounters {
         work = new PendingWork(orders.slab(), instruments);
         accounts = new Accounts(bounds.maxAccounts());
         policies = new Policies(bounds.policies());
-        ledger = new Ledger(policies.risk());
+        ledger = new Ledger(orders.slab(), policies.risk());
         open = bounds.policies().risk().areIntegrators() ? new OpenQuantities() : null;
         logicVersion(bounds.logicVersion());
     }

@@ -14,6 +14,9 @@ import java.util.function.LongSupplier;
  * change that would overflow is not made (AST-3); earlier versions wrap around. It allocates only when it grows.
  */
 public final class BalanceTable implements Balances {
+    /** The row of a balance that has never changed. */
+    public static final int NO_ROW = AccountRows.NONE;
+
     private static final int WORDS = 2;
     private static final int BALANCE = 0;
     private static final int RESERVED = 1;
@@ -45,14 +48,32 @@ public final class BalanceTable implements Balances {
 
     @Override
     public long available(final int account, final int asset) {
-        final int row = rows.find(AccountRows.key(account, asset));
+        return availableIn(row(account, asset));
+    }
+
+    /**
+     * {@return the row of a balance, which stays the same until its account is closed, or {@link #NO_ROW}}
+     *
+     * @param account the account's id.
+     * @param asset   the asset's id.
+     */
+    public int row(final int account, final int asset) {
+        return rows.find(AccountRows.key(account, asset));
+    }
+
+    /**
+     * {@return the part of a balance that is not reserved}
+     *
+     * @param row the balance's row, or {@link #NO_ROW}.
+     */
+    public long availableIn(final int row) {
         final long balance = rows.get(row, BALANCE);
         final long rest = balance - rows.get(row, RESERVED);
         return rest <= balance ? rest : -Long.MAX_VALUE;
     }
 
     private long value(final int account, final int asset, final int word) {
-        return rows.get(rows.find(AccountRows.key(account, asset)), word);
+        return rows.get(row(account, asset), word);
     }
 
     @Override
@@ -90,23 +111,53 @@ public final class BalanceTable implements Balances {
         return amount == 0 || tryChange(account, asset, RESERVED, amount);
     }
 
+    /**
+     * {@return false, with nothing changed, if the reserved sum would overflow}
+     *
+     * @param row    the row of an existing balance.
+     * @param amount signed, in units of the asset.
+     */
+    public boolean tryReserveIn(final int row, final long amount) {
+        return tryChangeIn(row, RESERVED, amount);
+    }
+
     private boolean tryChange(final int account, final int asset, final int word, final long amount) {
-        final int found = rows.find(AccountRows.key(account, asset));
-        final long value = rows.get(found, word);
+        final int found = row(account, asset);
+        if (found == NO_ROW && checked && !WideSums.fits(0, amount)) {
+            return false;
+        }
+        final int row = found == NO_ROW ? addRow(account, asset) : found;
+        final boolean fits = tryChangeIn(row, word, amount);
+        if (fits && observer != null && word == BALANCE) {
+            observer.changed(account, asset, amount, rows.get(row, BALANCE));
+        }
+        return fits;
+    }
+
+    private int addRow(final int account, final int asset) {
+        final int row = rows.add(AccountRows.key(account, asset));
+        if (checked && isWatched()) {
+            log(row, NEW_ROW, 0);
+        }
+        return row;
+    }
+
+    private boolean tryChangeIn(final int row, final int word, final long amount) {
+        final long value = rows.get(row, word);
         if (checked && !WideSums.fits(value, amount)) {
             return false;
         }
-        final int row = found == AccountRows.NONE ? rows.add(AccountRows.key(account, asset)) : found;
-        if (changes != UNWATCHED) {
-            before.set(changes++, row);
-            before.set(changes++, checked && row != found ? NEW_ROW : word);
-            before.set(changes++, value);
+        if (isWatched()) {
+            log(row, word, value);
         }
         set(row, word, value + amount);
-        if (observer != null && word == BALANCE) {
-            observer.changed(account, asset, amount, value + amount);
-        }
         return true;
+    }
+
+    private void log(final int row, final int word, final long value) {
+        before.set(changes++, row);
+        before.set(changes++, word);
+        before.set(changes++, value);
     }
 
     private void set(final int row, final int word, final long value) {

@@ -2,6 +2,7 @@ package io.everbook.engine.risk;
 
 import io.everbook.api.Balances;
 import io.everbook.api.RiskPolicy;
+import io.everbook.engine.book.OrderSlab;
 import io.everbook.engine.custody.Custody;
 
 import java.util.function.Function;
@@ -15,7 +16,7 @@ import java.util.function.LongSupplier;
 public final class Ledger {
     private final BalanceTable balances = new BalanceTable();
     private final FeeRates rates = new FeeRates();
-    private final OrderFunds funds = new OrderFunds();
+    private final OrderFunds funds;
     private final RecentTrades trades = new RecentTrades();
     private final Custody custody = new Custody();
     private final Positions allPositions = new Positions();
@@ -26,9 +27,11 @@ public final class Ledger {
     /**
      * Creates an empty instance.
      *
+     * @param orders the rows in which orders keep their funds.
      * @param policy makes the risk policy; null: there is none.
      */
-    public Ledger(final Function<Balances, RiskPolicy> policy) {
+    public Ledger(final OrderSlab orders, final Function<Balances, RiskPolicy> policy) {
+        funds = new OrderFunds(orders);
         this.policy = policy == null ? null : policy.apply(balances);
         kept = policy != null;
         positions = this.policy != null && this.policy.hasPositions() ? allPositions : null;

@@ -1,13 +1,11 @@
 package io.everbook.engine.risk;
 
-import java.util.Arrays;
+import io.everbook.engine.book.OrderSlab;
+
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
-/**
- * Stores each order's reserve and fee data, in one row per slot. It is empty unless there are fees or a risk policy. It
- * allocates only when it grows.
- */
+/** Defines an order's reserve and fee data, which are the second half of its row. They are 0 without a ledger. */
 public final class OrderFunds {
     /** Word: the price at which the open quantity is reserved. */
     public static final int PRICE = 0;
@@ -27,14 +25,14 @@ public final class OrderFunds {
      * The number of words that every order has in the hash and the snapshot. A credit is included only if it is not 0.
      */
     static final int WORDS = 6;
-    private static final int ROW = 7;
-    private static final int PAGE_SHIFT = 10;
-    private static final int PAGE_ROWS = 1 << PAGE_SHIFT;
+    /** Word: the row of the reserved asset's balance plus one, or 0 if it is not known. It is not part of the state. */
+    public static final int BALANCE_ROW = 7;
+    private static final int ROW = 8;
 
-    /** Pages of whole rows, so that all words of a row share one page lookup. A page is null until it is written. */
-    private long[][] pages = {};
+    private final OrderSlab slab;
 
-    OrderFunds() {
+    OrderFunds(final OrderSlab slab) {
+        this.slab = slab;
     }
 
     /**
@@ -44,11 +42,10 @@ public final class OrderFunds {
      * @param rates its fee rates.
      */
     public void enter(final int order, final long rates) {
-        final long[] page = claim(order);
         for (int word = 0; word < ROW; word++) {
-            page[offset(order) + word] = 0;
+            set(order, word, 0);
         }
-        page[offset(order) + RATES] = rates;
+        set(order, RATES, rates);
     }
 
     /**
@@ -59,8 +56,7 @@ public final class OrderFunds {
      * @return its value; 0 of an order that was entered before there were fees.
      */
     public long get(final int order, final int word) {
-        final long[] page = page(order);
-        return page == null ? 0 : page[offset(order) + word];
+        return slab.funds(order, word);
     }
 
     /**
@@ -71,28 +67,7 @@ public final class OrderFunds {
      * @param value the value to write.
      */
     public void set(final int order, final int word, final long value) {
-        claim(order)[offset(order) + word] = value;
-    }
-
-    private long[] page(final int order) {
-        return order >>> PAGE_SHIFT < pages.length ? pages[order >>> PAGE_SHIFT] : null;
-    }
-
-    private long[] claim(final int order) {
-        final long[] page = page(order);
-        return page == null ? allocate(order >>> PAGE_SHIFT) : page;
-    }
-
-    private long[] allocate(final int number) {
-        if (number >= pages.length) {
-            pages = Arrays.copyOf(pages, 2 * number + 1);
-        }
-        pages[number] = new long[PAGE_ROWS * ROW];
-        return pages[number];
-    }
-
-    private static int offset(final int order) {
-        return (order & PAGE_ROWS - 1) * ROW;
+        slab.funds(order, word, value);
     }
 
     /**

@@ -14,6 +14,7 @@ import io.everbook.engine.partition.EngineState;
 import io.everbook.engine.policy.Exposure;
 import io.everbook.engine.policy.OrderRates;
 import io.everbook.engine.policy.PolicyFaults;
+import io.everbook.engine.risk.BalanceTable;
 import io.everbook.engine.risk.Ledger;
 import io.everbook.engine.risk.OpenQuantities;
 import io.everbook.engine.risk.OrderFunds;
@@ -37,6 +38,7 @@ public final class Reserves {
     private final SpecialTerms specials;
     private final Ledger ledger;
     private final OrderFunds funds;
+    private final BalanceTable balances;
     private final RiskPolicy policy;
     private final OrderLists lists;
     private final Exposure exposure;
@@ -53,6 +55,7 @@ public final class Reserves {
         this.specials = state.orders().specials();
         this.ledger = state.ledger();
         this.funds = ledger.funds();
+        this.balances = ledger.balances();
         this.policy = ledger.policy();
         this.lists = new OrderLists(state.orders());
         this.exposure = new Exposure(state.fees(), state.open());
@@ -253,26 +256,39 @@ public final class Reserves {
 
     /** If the amount is not 0, the order must be the one that was last exposed to the policy. */
     private void hold(final int order, final long amount) {
-        final int account = state.accounts().idOf(slab.account(order));
         final int assetBefore = (int) funds.get(order, OrderFunds.ASSET);
         final int asset = amount == 0 ? assetBefore : asset(assetBefore);
         if (asset != assetBefore) {
-            if (!setReserve(order, account, assetBefore, 0)) {
+            if (!setReserve(order, 0)) {
                 return;
             }
             funds.set(order, OrderFunds.ASSET, asset);
+            funds.set(order, OrderFunds.BALANCE_ROW, 0);
         }
-        setReserve(order, account, asset, amount);
+        setReserve(order, amount);
     }
 
     /** A policy whose reserves add up to more than 63 bits has failed, and the order keeps the reserve it had. */
-    private boolean setReserve(final int order, final int account, final int asset, final long amount) {
-        if (!ledger.balances().tryReserve(account, asset, amount - funds.get(order, OrderFunds.RESERVED))) {
+    private boolean setReserve(final int order, final long amount) {
+        final long change = amount - funds.get(order, OrderFunds.RESERVED);
+        final int row = (int) funds.get(order, OrderFunds.BALANCE_ROW) - 1;
+        if (change == 0 || row != BalanceTable.NO_ROW && balances.tryReserveIn(row, change)
+            || reserveByKey(order, change)) {
+            funds.set(order, OrderFunds.RESERVED, amount);
+            return true;
+        }
+        return false;
+    }
+
+    private boolean reserveByKey(final int order, final long change) {
+        final int account = state.accounts().idOf(slab.account(order));
+        final int asset = (int) funds.get(order, OrderFunds.ASSET);
+        if (!balances.tryReserve(account, asset, change)) {
             faults.raise(PolicyKind.RISK, instrument(order).id(),
                 new ArithmeticException("the reserves of account " + account + " in asset " + asset + " overflow"));
             return false;
         }
-        funds.set(order, OrderFunds.RESERVED, amount);
+        funds.set(order, OrderFunds.BALANCE_ROW, balances.row(account, asset) + 1);
         return true;
     }
 

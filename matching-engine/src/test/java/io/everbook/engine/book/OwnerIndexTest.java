@@ -38,12 +38,45 @@ class OwnerIndexTest {
 
     @Test
     void shouldAnswerLikeAScanAfterTheBacklogHasOverflowed() {
-        for (int round = 0; round < 4; round++) {
-            change(5 * OwnerIndex.MAX_BACKLOG, 3 * OwnerIndex.MAX_BACKLOG);
-            for (int i = 0; i < 20; i++) {
-                query();
+        for (int round = 0; round < 6; round++) {
+            change(random.nextInt(3 * IndexBacklog.SIZE), 5_000);
+            for (int i = round % 2 * random.nextInt(IndexBacklog.SIZE / 8); i > 0; i--) {
+                orders.useIdleTime();
             }
+            query();
+            query();
         }
+        for (int i = 0; i < 40; i++) {
+            query();
+        }
+    }
+
+    @Test
+    void shouldKeepTheOrderOfEntryAcrossEveryDistanceThatTheBacklogCanHold() {
+        for (int distance = IndexBacklog.SIZE - 2; distance <= IndexBacklog.SIZE + 1; distance++) {
+            final int first = enter(0, 1);
+            for (int i = 1; i < distance; i++) {
+                orders.end(enter(1, 0));
+            }
+            final int second = enter(0, 1);
+            live.addAll(List.of(first, second));
+
+            assertThat(walk(orders.firstOfSession(0), orders::nextOfSession)).isEqualTo(live);
+            assertThat(walk(orders.firstOfAccount(1), orders::nextOfAccount)).isEqualTo(live);
+        }
+    }
+
+    @Test
+    void shouldUseIdleTimeUntilOnlyTheNewestOrdersAreLeft() {
+        for (int i = 0; i < OwnerIndex.LEFT_WHEN_IDLE; i++) {
+            enter(0, 1);
+        }
+        assertThat(orders.useIdleTime()).isFalse();
+
+        enter(0, 1);
+
+        assertThat(orders.useIdleTime()).isTrue();
+        assertThat(orders.useIdleTime()).isFalse();
     }
 
     @Test
@@ -59,16 +92,20 @@ class OwnerIndexTest {
     private void change(final int steps, final int targetSize) {
         for (int i = 0; i < steps; i++) {
             if (random.nextInt(2 * targetSize) >= live.size()) {
-                final int order = slab.allocate();
-                slab.owner(order, random.nextInt(SESSIONS), random.nextInt(INSTRUMENTS), random.nextInt(ACCOUNTS));
-                slab.clientId(order, 0, ++names);
-                slab.traits(order, side(), 0, 0);
-                orders.enter(order);
-                live.add(order);
+                live.add(enter(random.nextInt(SESSIONS), random.nextInt(ACCOUNTS)));
             } else {
                 endOrWithdraw(random.nextInt(live.size()));
             }
         }
+    }
+
+    private int enter(final int session, final int account) {
+        final int order = slab.allocate();
+        slab.owner(order, session, random.nextInt(INSTRUMENTS), account);
+        slab.clientId(order, 0, ++names);
+        slab.traits(order, side(), 0, 0);
+        orders.enter(order);
+        return order;
     }
 
     private void endOrWithdraw(final int position) {

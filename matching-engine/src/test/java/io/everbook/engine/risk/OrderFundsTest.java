@@ -1,11 +1,14 @@
 package io.everbook.engine.risk;
 
+import io.everbook.engine.book.OrderId;
+import io.everbook.engine.book.OrderSlab;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 class OrderFundsTest {
-    private final OrderFunds funds = new OrderFunds();
+    private final OrderSlab slab = new OrderSlab(100_000, OrderId.MAX_GENERATION);
+    private final OrderFunds funds = new OrderFunds(slab);
 
     @Test
     void shouldForgetTheOrderThatHadTheSlotBefore() {
@@ -25,21 +28,16 @@ class OrderFundsTest {
     }
 
     @Test
-    void shouldKeepRowsApartAcrossPagesAndGaps() {
-        funds.set(50_000, OrderFunds.CREDIT, 9);
-        for (int order = 0; order < 3_000; order++) {
+    void shouldKeepFundsApartFromTheOtherFieldsWhileTheSlabGrows() {
+        for (int order = 0; order < 100_000; order++) {
+            slab.terms(slab.allocate(), order, 2, 1);
             funds.enter(order, order + 1);
         }
 
-        for (int order = 0; order < 200_000; order += order < 3_000 ? 1 : 500) {
-            assertThat(funds.get(order, OrderFunds.RATES)).isEqualTo(order < 3_000 ? order + 1 : 0);
+        for (int order = 0; order < 100_000; order += 97) {
+            assertThat(funds.get(order, OrderFunds.RATES)).isEqualTo(order + 1);
+            assertThat(slab.price(order)).isEqualTo(order);
+            assertThat(slab.generation(order)).isEqualTo(1);
         }
-        assertThat(funds.get(50_000, OrderFunds.CREDIT)).isEqualTo(9);
-    }
-
-    @Test
-    void shouldHaveNothingForTheOrderAfterTheLast() {
-        funds.enter(0, 1);
-        assertThat(funds.get(1, 0)).isZero();
     }
 }

@@ -11,26 +11,28 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * An off-heap table whose rows of eight words each occupy one cache line. In a Java array, the object header would
- * spread each row over two lines. Rows are initially zero. The first block doubles up to 4 MiB, and then the table
- * grows by pages of 1 MiB. Subclasses define the fields.
+ * An off-heap table whose rows are aligned to their length, which is a power of two. In a Java array, the object header
+ * would spread a row over one more cache line. Rows are initially zero. The first block doubles up to 65,536 rows or
+ * has the expected size, and then the table grows by pages. Subclasses define the fields.
  */
-public abstract class CacheLineTable {
-    private static final int LENGTH = 64;
-    private static final int SHIFT = 6;
-    private static final int PAGE_SHIFT = 14;
+public class OffHeapTable {
+    private static final int PAGE_SHIFT = 11;
     private static final int PAGE_ROWS = 1 << PAGE_SHIFT;
-    private static final int FIRST_BLOCK_ROWS = 4 * PAGE_ROWS;
+    private static final int DOUBLED_ROWS = 1 << 16;
+    /** A block is a byte buffer, which must be smaller than 2 GiB. */
+    private static final int MAX_BLOCK_ROWS = 1 << 23;
 
+    private final int rowShift;
     /** Keeps the memory of the pages alive. */
     private final List<ByteBuffer> blocks = new ArrayList<>();
     /** Per page, the address that row 0 would have if the page extended back to it. */
-    private long[] origins = new long[FIRST_BLOCK_ROWS / PAGE_ROWS];
+    private long[] origins = {};
     /** The origin of the first block while it is the only one, otherwise 0. This saves a dependent load per access. */
     private long onlyOrigin;
     private int capacity;
 
-    CacheLineTable(final int rows) {
+    OffHeapTable(final int rows, final int rowLength) {
+        rowShift = Integer.numberOfTrailingZeros(rowLength);
         addBlock(rows);
     }
 
@@ -50,33 +52,50 @@ public abstract class CacheLineTable {
         UnsafeApi.putInt(at(row) + offset, value);
     }
 
-    /** Makes room for at least this many rows. */
+    /** Brings a field's cache line into the cache. The load is volatile, so that the compiler does not remove it. */
+    final void load(final int row, final int offset) {
+        UnsafeApi.getIntVolatile(null, at(row) + offset);
+    }
+
+    final int capacity() {
+        return capacity;
+    }
+
+    /** Makes room for at least this many rows, in steps that are short enough to be part of a command. */
     final void grow(final int rows) {
         while (capacity < rows) {
-            if (capacity < FIRST_BLOCK_ROWS) {
-                doubleFirstBlock();
+            if (capacity < DOUBLED_ROWS) {
+                replaceFirstBlock(Math.min(2 * capacity, DOUBLED_ROWS));
             } else {
                 addBlock(PAGE_ROWS);
             }
         }
     }
 
-    private void doubleFirstBlock() {
+    /** Makes room for at least this many rows, if possible in one block. */
+    final void expect(final int rows) {
+        if (capacity < rows && blocks.size() == 1) {
+            replaceFirstBlock(BitUtil.align(Math.min(rows, MAX_BLOCK_ROWS), PAGE_ROWS));
+        }
+        grow(rows);
+    }
+
+    private void replaceFirstBlock(final int rows) {
         final ByteBuffer before = blocks.remove(0);
-        final long from = origins[0];
-        final int rows = capacity;
+        final long from = onlyOrigin;
+        final long length = (long) capacity << rowShift;
         capacity = 0;
-        addBlock(Math.min(2 * rows, FIRST_BLOCK_ROWS));
-        UnsafeApi.copyMemory(from, origins[0], (long) rows * LENGTH);
+        addBlock(rows);
+        UnsafeApi.copyMemory(from, onlyOrigin, length);
         BufferUtil.free(before);
     }
 
     private void addBlock(final int rows) {
-        final ByteBuffer block = ByteBuffer.allocateDirect((rows + 1) * LENGTH);
-        final long origin = BitUtil.align(BufferUtil.address(block), LENGTH) - (long) capacity * LENGTH;
+        final ByteBuffer block = ByteBuffer.allocateDirect(rows + 1 << rowShift);
+        final long origin = BitUtil.align(BufferUtil.address(block), 1L << rowShift) - ((long) capacity << rowShift);
         final int lastPage = capacity + rows - 1 >> PAGE_SHIFT;
         if (lastPage >= origins.length) {
-            origins = Arrays.copyOf(origins, 2 * lastPage);
+            origins = Arrays.copyOf(origins, 2 * lastPage + 1);
         }
         Arrays.fill(origins, capacity >> PAGE_SHIFT, lastPage + 1, origin);
         onlyOrigin = blocks.isEmpty() ? origin : 0;
@@ -89,7 +108,7 @@ public abstract class CacheLineTable {
         if (DirectBuffer.SHOULD_BOUNDS_CHECK) {
             check(row);
         }
-        return (onlyOrigin != 0 ? onlyOrigin : origin(row)) + ((long) row << SHIFT);
+        return (onlyOrigin != 0 ? onlyOrigin : origin(row)) + ((long) row << rowShift);
     }
 
     private long origin(final int row) {

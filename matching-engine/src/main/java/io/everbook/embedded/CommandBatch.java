@@ -1,0 +1,145 @@
+package io.everbook.embedded;
+
+import io.everbook.api.Command;
+import io.everbook.api.EverbookException;
+import io.everbook.api.TradingSession;
+import io.everbook.engine.Lookahead;
+import io.everbook.protocol.CommandHeaderEncoder;
+import io.everbook.protocol.MessageHeaderDecoder;
+import org.agrona.BitUtil;
+import org.agrona.concurrent.UnsafeBuffer;
+
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.Arrays;
+import java.util.Objects;
+
+/**
+ * Commands of any sessions of one embedded exchange, which {@link #submit} decides in order. The results, events and
+ * journal records are those of submitting each command alone. A batch is faster, because the exchange loads the orders
+ * of several commands at once, and reads the clock once for up to 64 commands.
+ *
+ * <p>A batch is not a transaction: each command is accepted or rejected by itself. It is reusable and does not
+ * allocate. Only a thread that may use the exchange may use it. {@link EmbeddedExchange#newBatch} creates it.
+ */
+public final class CommandBatch {
+    /** The largest capacity of a batch. */
+    public static final int MAX_CAPACITY = 1 << 16;
+
+    private final ExchangeOperations operations;
+    private final int partition;
+    private final UnsafeBuffer buffer;
+    private final CommandHeaderEncoder header = new CommandHeaderEncoder();
+    private final EmbeddedSession[] senders;
+    private final int[] offsets;
+    private final int[] lengths;
+    private final long[] results;
+    private int size;
+    private int submitted;
+
+    CommandBatch(final ExchangeOperations operations, final int partition, final int capacity) {
+        if (capacity < 1 || capacity > MAX_CAPACITY) {
+            throw new EverbookException(
+                "the capacity of a batch must be from 1 to " + MAX_CAPACITY + ", but is " + capacity);
+        }
+        this.operations = operations;
+        this.partition = partition;
+        buffer = new UnsafeBuffer(ByteBuffer.allocateDirect(capacity * Command.MAX_ENCODED_LENGTH));
+        senders = new EmbeddedSession[capacity];
+        offsets = new int[capacity + 1];
+        lengths = new int[capacity];
+        results = new long[capacity];
+    }
+
+    /**
+     * Copies a command into the batch. The caller may then change the command and add it again.
+     *
+     * @param session the sender, as {@link EmbeddedExchange#logon} returned it.
+     * @param command the command.
+     * @return the command's place in the batch, from 0, for {@link #result}.
+     * @throws EverbookException if the batch is full or being submitted, or the session is not of this exchange.
+     */
+    public int add(final TradingSession session, final Command<?> command) {
+        operations.requireOutside();
+        if (!(session instanceof EmbeddedSession sender) || !sender.belongsTo(operations)) {
+            throw new EverbookException("a batch takes only sessions that are logged on to its own exchange");
+        }
+        if (isFull()) {
+            throw new EverbookException("the batch is full with " + size + " commands: submit it first");
+        }
+        lengths[size] = command.encode(buffer, offsets[size], partition, sender.session(), 0, 0);
+        offsets[size + 1] = offsets[size] + BitUtil.align(lengths[size], Long.BYTES);
+        senders[size] = sender;
+        return size++;
+    }
+
+    /** {@return the number of commands that were added since the last {@link #submit}} */
+    public int size() {
+        return size;
+    }
+
+    /** {@return whether the batch must be submitted before another command can be added} */
+    public boolean isFull() {
+        return size == senders.length;
+    }
+
+    /**
+     * Decides the commands in order, and empties the batch. A command that is refused, for example for lack of disk
+     * space, does not affect the following ones. If a listener throws, all commands are still decided, and the
+     * exception is thrown afterwards. If the exchange fails or is closed, the commands that are left count as
+     * {@link TradingSession#CLOSED}.
+     *
+     * @return the number of commands that were refused, which is usually 0. {@link #result} identifies them.
+     * @throws EverbookException in the same cases as {@link TradingSession#submit}.
+     */
+    public int submit() {
+        return operations.submit(this);
+    }
+
+    /**
+     * Returns what {@link TradingSession#submit} would have returned for a command of the last submission.
+     *
+     * @param place the command's place, as {@link #add} returned it.
+     * @return the command number, {@link TradingSession#CLOSED} or {@link TradingSession#NO_SPACE}.
+     * @throws IndexOutOfBoundsException if the last submission had no such command.
+     */
+    public long result(final int place) {
+        return results[Objects.checkIndex(place, submitted)];
+    }
+
+    /** Begins a submission, and returns the number of its commands. */
+    int begin() {
+        submitted = size;
+        size = 0;
+        Arrays.fill(results, 0, submitted, TradingSession.CLOSED);
+        return submitted;
+    }
+
+    void loadAhead(final Lookahead lookahead, final int from, final int to) {
+        for (int place = from; place < to; place++) {
+            lookahead.add(buffer, offsets[place], lengths[place]);
+        }
+        lookahead.load();
+    }
+
+    EmbeddedSession sender(final int place) {
+        return senders[place];
+    }
+
+    int templateId(final int place) {
+        final int offset = offsets[place] + MessageHeaderDecoder.templateIdEncodingOffset();
+        return buffer.getChar(offset, ByteOrder.LITTLE_ENDIAN);
+    }
+
+    long decide(final int place, final ExchangeCore core, final long timeNs) {
+        core.prepare(templateId(place));
+        final long number = senders[place].nextCommandNumber();
+        header.wrap(buffer, offsets[place] + MessageHeaderDecoder.ENCODED_LENGTH)
+            .commandNumber(number).sendTimeNs(timeNs);
+        return core.decide(senders[place], number, timeNs, buffer, offsets[place], lengths[place]);
+    }
+
+    void result(final int place, final long result) {
+        results[place] = result;
+    }
+}
