@@ -1,5 +1,6 @@
 package io.everbook.engine.trade;
 
+import io.everbook.api.internal.Feature;
 import io.everbook.engine.book.BookWalk;
 import io.everbook.engine.book.Instrument;
 import io.everbook.engine.book.OrderSelection;
@@ -15,6 +16,7 @@ import io.everbook.engine.work.Frame;
 import io.everbook.engine.work.PendingWork;
 import io.everbook.engine.work.Step;
 import io.everbook.protocol.EndReason;
+import io.everbook.protocol.Side;
 
 /**
  * Ends orders in bulk (SEQ-5). A sweep first takes them all out of their books. Their owners are then notified in the
@@ -28,6 +30,7 @@ public final class BulkCancellations {
     private static final int OWNER = 1;
     private static final int IS_STARTED = 2;
     private static final int ORDER = 3;
+    private static final int HAS_PARKED = 4;
     /** A deferred mass cancel is the complement of its session slot, its account key + 1 and its side + 1. */
     private static final int SIDE_BITS = 2;
     private static final int SESSION_SHIFT = SIDE_BITS + Integer.SIZE;
@@ -213,12 +216,15 @@ public final class BulkCancellations {
 
     private void sweepBook(final Instrument instrument, final Frame frame) {
         final EndReason reason = EndReason.get((short) frame.get(REASON));
+        if (reason == EndReason.AUCTION_REMAINDER && state.has(Feature.POSITION_ORDERS) && !frame.is(HAS_PARKED)) {
+            parkNext(instrument, frame);
+            return;
+        }
         int order = frame.is(IS_STARTED) ? frame.getInt(ORDER) : BookWalk.first(instrument.book());
         while (order != NONE && !budget.isSpent()) {
             final int next = BookWalk.after(instrument.book(), slab, order);
             budget.spend(1);
-            if (SweepRules.ends(reason, instrument, orders, order)
-                && !(reason == EndReason.AUCTION_REMAINDER && closer.ties().parkAgain(order))) {
+            if (SweepRules.ends(reason, instrument, orders, order)) {
                 add(order, reason);
             }
             order = next;
@@ -227,6 +233,26 @@ public final class BulkCancellations {
         if (order == NONE) {
             work.task().pop();
         }
+    }
+
+    /**
+     * Parks the whole market orders again (TPS-6) before any order is deactivated. Owners are notified after a pause,
+     * so the sequence of events would otherwise depend on where the sweep pauses (WRK-1).
+     */
+    private void parkNext(final Instrument instrument, final Frame frame) {
+        final int order = frame.is(IS_STARTED) ? frame.getInt(ORDER) : firstMarketOrder(instrument);
+        if (order == NONE || slab.isAnyOf(order, OrderSlab.PARKED)) {
+            frame.set(HAS_PARKED, true).set(IS_STARTED, false);
+        } else {
+            budget.spend(1);
+            frame.set(IS_STARTED, true).set(ORDER, BookWalk.after(instrument.book(), slab, order));
+            closer.ties().parkAgain(order);
+        }
+    }
+
+    private static int firstMarketOrder(final Instrument instrument) {
+        final int buy = instrument.book().market(Side.BUY.value()).first();
+        return buy == NONE ? instrument.book().market(Side.SELL.value()).first() : buy;
     }
 
     /** Has all matching orders of a frozen instrument cancelled when its work is done. No order can join them. */

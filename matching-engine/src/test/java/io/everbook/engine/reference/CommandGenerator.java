@@ -133,7 +133,8 @@ final class CommandGenerator {
         if (chance.percent(2)) {
             timeNs += ReferenceDailyLimits.HOUR_NS * chance.oneOf(1, 1, 1, 2, 11, 23);
         }
-        final CommandBytes c = directory != null && chance.percent(6) ? directory.command() : wallets.command();
+        final CommandBytes c = directory != null && (directory.hasPlan() || chance.percent(6))
+            ? directory.command() : wallets.command();
         final ReferenceSession session = state.sessions.get(c.session());
         if (session == null) {
             final boolean fromLog = chance.percent(c.template() == CommandBytes.GENERATION_STARTED ? 95 : 20);

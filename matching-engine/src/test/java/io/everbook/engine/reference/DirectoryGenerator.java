@@ -1,17 +1,52 @@
 package io.everbook.engine.reference;
 
+import io.everbook.protocol.InstrumentState;
+
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
+import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 
 /** Makes random names, and calendars whose clocks change within the next days. Some of each are invalid. */
-record DirectoryGenerator(Chance chance, ReferenceState state) {
+final class DirectoryGenerator {
     private static final int HOUR = 3_600;
     private static final List<String> NAMES = List.of("", "AB", "AB", "AB", "A/B", "ab", "A B", "A ", "7", "7/8",
         "A/B/C", "-A", "A/", "X".repeat(17), "X".repeat(40), "\u00c4");
 
+    private final Chance chance;
+    private final ReferenceState state;
+    private final Queue<CommandBytes> planned = new ArrayDeque<>();
+
+    DirectoryGenerator(final Chance chance, final ReferenceState state) {
+        this.chance = chance;
+        this.state = state;
+    }
+
+    boolean hasPlan() {
+        return !planned.isEmpty();
+    }
+
     CommandBytes command() {
+        if (!hasPlan() && !state.instruments.isEmpty() && chance.percent(3)) {
+            planHaltBeforeClose(chance.oneOf(state.instruments.keySet()));
+        }
+        return hasPlan() ? planned.remove() : random();
+    }
+
+    /** Halts an instrument whose calendar closes within the hour, so that the next jump in time passes the close. */
+    private void planHaltBeforeClose(final int instrument) {
+        final int calendar = chance.between(1, 2);
+        final int hour = (int) (TimeUnit.NANOSECONDS.toHours(state.timeNs) % 24);
+        planned.add(of(CommandBytes.DEFINE_CALENDAR, 0).putI32(48, calendar).putI32(52, 127)
+            .putI32(96, hour * HOUR).putI32(144, InstrumentState.CONTINUOUS.value())
+            .putI32(100, (hour + 1) % 24 * HOUR).putI32(148, InstrumentState.CLOSED.value()));
+        planned.add(of(CommandBytes.ASSIGN_CALENDAR, instrument).putI32(48, calendar));
+        planned.add(of(CommandBytes.CHANGE_INSTRUMENT_STATE, instrument).putU8(48, InstrumentState.HALTED.value()));
+    }
+
+    private CommandBytes random() {
         final CommandBytes c = switch (chance.below(10)) {
             case 0, 1 -> calendar();
             case 2 -> holidays();
