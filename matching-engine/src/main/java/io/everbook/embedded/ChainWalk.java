@@ -1,15 +1,18 @@
 package io.everbook.embedded;
 
+import io.everbook.engine.Lookahead;
 import io.everbook.journal.JournalException;
 import io.everbook.journal.JournalReader;
 import io.everbook.journal.RecordView;
 import org.agrona.BitUtil;
 import org.agrona.BufferUtil;
+import org.agrona.concurrent.AtomicBuffer;
 import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.ControlledMessageHandler;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.ringbuffer.OneToOneRingBuffer;
+import org.agrona.concurrent.ringbuffer.RecordDescriptor;
 import org.agrona.concurrent.ringbuffer.RingBufferDescriptor;
 
 /**
@@ -23,13 +26,13 @@ final class ChainWalk implements Runnable, AutoCloseable {
     static final int LONG_RECORD = 2;
 
     private static final int CAPACITY = 1 << 22;
-    private static final int BATCH = 1 << 12;
     private static final int MAX_IDLE_NS = 200_000;
 
     private final Thread thread = new Thread(this, "chain-walk");
     private final OneToOneRingBuffer records = new OneToOneRingBuffer(new UnsafeBuffer(
         BufferUtil.allocateDirectAligned(CAPACITY + RingBufferDescriptor.TRAILER_LENGTH, BitUtil.CACHE_LINE_LENGTH)));
     private final IdleStrategy idle = idleStrategy();
+    private final RecordView ahead = new RecordView();
     private final JournalReader reader;
     private final long last;
     private volatile boolean ended;
@@ -84,19 +87,37 @@ final class ChainWalk implements Runnable, AutoCloseable {
      * Consumes verified records in order.
      *
      * @param handler is called with the type {@link #RECORD} or {@link #LONG_RECORD}.
+     * @param lookahead of the engine that the handler applies the records to.
      * @return the number of records, or 0 if none is available.
      */
-    int read(final ControlledMessageHandler handler) {
-        return records.controlledRead(handler, BATCH);
+    int read(final ControlledMessageHandler handler, final Lookahead lookahead) {
+        loadAhead(lookahead);
+        return records.controlledRead(handler, Lookahead.COMMANDS);
     }
 
-    /**
-     * Returns whether the walk has ended. Verified records may still be waiting to be read.
-     *
-     * @return whether it is over.
-     */
-    boolean hasEnded() {
-        return ended;
+    /** Looks at the waiting records in place, because the ring offers them only once. */
+    private void loadAhead(final Lookahead lookahead) {
+        final AtomicBuffer ring = records.buffer();
+        final long end = records.producerPosition();
+        long position = records.consumerPosition();
+        for (int i = 0; i < Lookahead.COMMANDS && position < end; i++) {
+            final int at = (int) position & CAPACITY - 1;
+            final int length = ring.getIntVolatile(RecordDescriptor.lengthOffset(at));
+            if (length <= 0) {
+                break;
+            }
+            if (ring.getInt(RecordDescriptor.typeOffset(at)) == RECORD) {
+                ahead.wrap(ring, RecordDescriptor.encodedMsgOffset(at), length - RecordDescriptor.HEADER_LENGTH);
+                lookahead.add(ahead.buffer(), ahead.commandOffset(), ahead.commandLength());
+            }
+            position += BitUtil.align(length, RecordDescriptor.ALIGNMENT);
+        }
+        lookahead.load();
+    }
+
+    /** Returns whether the walk has ended and all is read. A read that only passes the ring's padding returns 0. */
+    boolean isFinished() {
+        return ended && records.size() == 0;
     }
 
     /**

@@ -40,7 +40,7 @@ public final class CommandPipeline implements AutoCloseable {
     private final EventBuffer events;
     private final RecordHeaderEncoder header = new RecordHeaderEncoder();
     private final RecordView recorded = new RecordView();
-    private JournalReader reader;
+    private ReadAhead reader;
     private Throwable death;
     private long chain;
 
@@ -92,8 +92,9 @@ public final class CommandPipeline implements AutoCloseable {
                 + ": copy the missing records from a peer");
         }
         if (engine.sequence() < journal.lastSequence()) {
-            reader = JournalReader.open(journal.directory());
-            reader.seek(engine.sequence() + 1);
+            final JournalReader stored = JournalReader.open(journal.directory());
+            stored.seek(engine.sequence() + 1);
+            reader = new ReadAhead(stored);
         }
     }
 
@@ -161,7 +162,7 @@ public final class CommandPipeline implements AutoCloseable {
     }
 
     private void readRecorded() {
-        if (!reader.next(recorded)) {
+        if (!reader.next(recorded, engine.lookahead())) {
             throw new EverbookException(Category.FATAL, "the journal in " + journal.directory() + " has no record "
                 + (engine.sequence() + 1) + ", although its last sequence is " + journal.lastSequence());
         }
@@ -207,11 +208,11 @@ public final class CommandPipeline implements AutoCloseable {
     private void compare(final int start, final long logPosition, final long connection, final int commandLength) {
         final String ofInput = inputDifference(start, logPosition, connection, commandLength);
         if (ofInput != null) {
-            throw DivergenceException.journalAhead(reader.place(), recorded.sequence(), ofInput);
+            throw DivergenceException.journalAhead(reader.place(), engine.sequence(), ofInput);
         }
         final String ofResult = checked.difference(recorded);
         if (ofResult != null) {
-            throw new DivergenceException(reader.place(), recorded.sequence(), ofResult);
+            throw new DivergenceException(reader.place(), engine.sequence(), ofResult);
         }
         chain = recorded.checksum();
         if (engine.sequence() == journal.lastSequence()) {

@@ -16,24 +16,33 @@ final class FollowedEngine implements AutoCloseable {
     private final RecordView record = new RecordView();
     private final FollowerSettings settings;
     private final JournalReader reader;
+    private final ReadAhead records;
     private MatchingEngine engine;
-    private JournalReplay replay;
+    private CheckedEngine checked;
+    private long knownEnd;
 
     FollowedEngine(final FollowerSettings settings) {
         this.settings = settings;
         reader = JournalReader.open(settings.journal());
         try {
             engine = start();
-            replay = new JournalReplay(engine, reader, settings.skipped());
+            checked = new CheckedEngine(engine);
+            records = new ReadAhead(reader);
         } catch (final Throwable t) {
             CloseHelper.quietClose(reader);
             throw t;
         }
     }
 
-    /** The journal's last sequence by now. */
-    long lastSequence() {
-        return reader.lastSequence();
+    /**
+     * Returns a sequence that the journal has reached. Finding its end costs as much as replaying hundreds of records,
+     * so it is looked up again only when the engine has caught up with it.
+     */
+    long knownEnd() {
+        if (engine.sequence() >= knownEnd) {
+            knownEnd = reader.lastSequence();
+        }
+        return knownEnd;
     }
 
     long sequence() {
@@ -42,7 +51,7 @@ final class FollowedEngine implements AutoCloseable {
 
     /** The checksum of the record at the engine's sequence. */
     long chain() {
-        return reader.chain();
+        return records.chain();
     }
 
     MatchingEngine engine() {
@@ -59,7 +68,7 @@ final class FollowedEngine implements AutoCloseable {
             return false;
         }
         engine = SnapshotFile.load(file).restore(settings.engines()::restore);
-        replay = new JournalReplay(engine, reader, settings.skipped());
+        checked = new CheckedEngine(engine);
         return true;
     }
 
@@ -70,22 +79,31 @@ final class FollowedEngine implements AutoCloseable {
      * @throws DivergenceException if something else was recorded.
      */
     boolean next() {
-        return replay.next(record);
+        if (!records.next(record, engine.lookahead())) {
+            return false;
+        }
+        final long sequence = record.sequence();
+        final String difference = checked.replay(record, settings.skipped().test(sequence));
+        if (difference != null) {
+            throw new DivergenceException(records.place(), sequence, difference);
+        }
+        return true;
     }
 
     @Override
     public void close() {
-        reader.close();
+        records.close();
     }
 
     private MatchingEngine start() {
+        final long last = reader.lastSequence();
         for (final Path file : SnapshotFile.list(settings.snapshots())) {
-            final MatchingEngine restored = SnapshotFile.sequenceOf(file) > lastSequence() ? null : restore(file);
+            final MatchingEngine restored = SnapshotFile.sequenceOf(file) > last ? null : restore(file);
             if (restored != null && (reader.firstSequence() > 1 || !PolicyMemory.isLost(restored.riskPolicy()))) {
                 return restored;
             }
         }
-        if (lastSequence() > 0) {
+        if (last > 0) {
             reader.seek(1);
         }
         return settings.engines().genesis();

@@ -89,15 +89,12 @@ public final class JournalVerification implements AutoCloseable {
     private void follow(final ChainWalk walk, final LongConsumer progress) {
         final ControlledMessageHandler handler = this::onVerified;
         final IdleStrategy idle = ChainWalk.idleStrategy();
-        boolean goesOn = true;
-        while (goesOn && fault == null) {
-            final boolean ended = walk.hasEnded();
-            final int read = walk.read(handler);
+        while (fault == null && !walk.isFinished()) {
+            final int read = walk.read(handler, replay.engine().lookahead());
             if (read > 0) {
                 progress.accept(replay.engine().sequence());
             }
             idle.idle(read);
-            goesOn = read > 0 || !ended;
         }
         conclude(walk);
     }

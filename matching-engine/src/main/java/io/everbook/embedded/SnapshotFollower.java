@@ -146,7 +146,7 @@ public final class SnapshotFollower implements AutoCloseable {
      * end before it reads the requests.
      */
     private boolean follow(final FollowedEngine followed) {
-        final long last = followed.lastSequence();
+        final long last = followed.knownEnd();
         final Request request = requests.peek();
         final long to = request == null ? last : Math.min(last, request.sequence);
         advance(followed, Math.min(to, followed.sequence() + PIECE));
