@@ -2,6 +2,7 @@ package io.everbook.embedded;
 
 import io.everbook.api.ClientOrderId;
 import io.everbook.api.Command;
+import io.everbook.engine.Lookahead;
 import io.everbook.protocol.ClientOrderIdEncoder;
 import io.everbook.protocol.CommandHeaderEncoder;
 import io.everbook.protocol.MessageHeaderEncoder;
@@ -32,6 +33,10 @@ final class EncodedCommand {
 
     int templateId() {
         return templateId;
+    }
+
+    void addTo(final Lookahead lookahead) {
+        lookahead.add(bytes, 0, length);
     }
 
     /**

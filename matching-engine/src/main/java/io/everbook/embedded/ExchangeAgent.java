@@ -2,10 +2,10 @@ package io.everbook.embedded;
 
 import io.everbook.api.NotTakenException;
 import io.everbook.api.TradingSession;
+import io.everbook.engine.Lookahead;
 import org.agrona.LangUtil;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentTerminationException;
-import org.agrona.concurrent.ManyToOneConcurrentArrayQueue;
 
 import java.util.ArrayDeque;
 import java.util.LinkedHashSet;
@@ -25,7 +25,7 @@ final class ExchangeAgent implements Agent {
 
     private final EmbeddedExchange exchange;
     private final EntryGuard guard;
-    private final ManyToOneConcurrentArrayQueue<Request> requests;
+    private final RequestQueue requests;
     private final Queue<Request> answered = new ArrayDeque<>();
     private final Set<Submitter> submitters = new LinkedHashSet<>();
     private volatile boolean closing;
@@ -34,7 +34,7 @@ final class ExchangeAgent implements Agent {
     ExchangeAgent(final EmbeddedExchange exchange, final EntryGuard guard, final int capacity) {
         this.exchange = exchange;
         this.guard = guard;
-        requests = new ManyToOneConcurrentArrayQueue<>(capacity);
+        requests = new RequestQueue(capacity);
     }
 
     /** May be called from any thread. */
@@ -102,13 +102,20 @@ final class ExchangeAgent implements Agent {
 
     private int runWaiting() {
         int work = 0;
-        for (Request request = requests.poll(); request != null; request = requests.poll()) {
-            request.run();
-            if (++work == BATCH) {
-                return work;
+        for (; work < BATCH && ended == null && requests.peek(0) != null; work++) {
+            if (work % Lookahead.COMMANDS == 0 && requests.peek(1) != null && exchange.isAlive()) {
+                loadAhead(exchange.readable().lookahead());
             }
+            requests.poll().run();
         }
         return work;
+    }
+
+    private void loadAhead(final Lookahead lookahead) {
+        for (int place = 0; place < Lookahead.COMMANDS && requests.peek(place) != null; place++) {
+            requests.peek(place).addTo(lookahead);
+        }
+        lookahead.load();
     }
 
     void answered(final Request request) {

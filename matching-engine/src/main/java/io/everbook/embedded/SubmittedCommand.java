@@ -3,6 +3,7 @@ package io.everbook.embedded;
 import io.everbook.api.CommandOutcome;
 import io.everbook.api.NotTakenException;
 import io.everbook.api.TradingSession;
+import io.everbook.engine.Lookahead;
 
 import java.util.concurrent.CompletableFuture;
 
@@ -30,6 +31,11 @@ final class SubmittedCommand implements Request {
 
     void outcome(final CommandOutcome outcome) {
         this.outcome = outcome;
+    }
+
+    @Override
+    public void addTo(final Lookahead lookahead) {
+        command.addTo(lookahead);
     }
 
     @Override
