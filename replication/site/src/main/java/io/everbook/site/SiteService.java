@@ -14,6 +14,7 @@ import io.everbook.api.internal.Internal;
 import io.everbook.client.compact.CommandUnpacker;
 import io.everbook.embedded.StopPoint;
 import io.everbook.embedded.StopPoints;
+import io.everbook.engine.Lookahead;
 import io.everbook.engine.MatchingEngine;
 import io.everbook.journal.RecordTooLargeException;
 import io.everbook.protocol.LeaderMoveDecoder;
@@ -31,6 +32,7 @@ import io.everbook.site.service.ClientEgress;
 import io.everbook.site.service.ClusterSide;
 import io.everbook.site.service.ConnectionEnforcer;
 import io.everbook.site.service.DueTimer;
+import io.everbook.site.service.IdleWork;
 import io.everbook.site.service.LeaderMoves;
 import io.everbook.site.service.SiteRecords;
 import io.everbook.site.service.SiteStateUpdater;
@@ -85,6 +87,7 @@ public final class SiteService implements ClusteredService {
     private final Terms terms;
     private SiteRecords records;
     private ClientEgress egress;
+    private IdleWork idleWork;
     private ConnectionEnforcer enforcer;
     private SiteStateUpdater updater;
     private Cluster cluster;
@@ -142,6 +145,7 @@ public final class SiteService implements ClusteredService {
             }
             updater = new SiteStateUpdater(records, state);
             egress = new ClientEgress(cluster, side, records, state);
+            idleWork = new IdleWork(records.engine()::useIdleTime, egress::isCaughtUp);
             enforcer = new ConnectionEnforcer(cluster, records, state, egress::close);
             noteHash(cluster.time());
             publishClients();
@@ -191,6 +195,9 @@ public final class SiteService implements ClusteredService {
             final long before = records.sequence();
             final boolean leads = cluster.role() == Cluster.Role.LEADER;
             commands.wrap(buffer, offset, length, records.engine().logicVersion());
+            if (!state.standing().isEnding() && commands.hasSeveral()) {
+                loadAhead(records.engine().lookahead());
+            }
             while (commands.next()) {
                 if (leads) {
                     times.onCommand(timestamp, commands.buffer(), commands.offset(), commands.length());
@@ -203,6 +210,14 @@ public final class SiteService implements ClusteredService {
         } catch (final Throwable ex) {
             fail("a message", ex);
         }
+    }
+
+    private void loadAhead(final Lookahead lookahead) {
+        while (commands.next()) {
+            lookahead.add(commands.buffer(), commands.offset(), commands.length());
+        }
+        lookahead.load();
+        commands.rewind();
     }
 
     @Override
@@ -266,7 +281,15 @@ public final class SiteService implements ClusteredService {
             egress.streams().prepareFor(moves.newest(), nowNs);
         }
         // Another thread takes the engine over when the generation ends.
-        return records == null || state.standing().isEnding() ? 0 : state.reads().poll(records.engine(), nowNs);
+        if (records == null || state.standing().isEnding()) {
+            return 0;
+        }
+        try {
+            idleWork.poll(records.sequence(), nowNs);
+        } catch (final Throwable ex) {
+            fail("idle work", ex);
+        }
+        return state.reads().poll(records.engine(), nowNs);
     }
 
     @Override

@@ -14,6 +14,8 @@ public final class CommandUnpacker {
     private final CommandBatchReader plain = new CommandBatchReader();
     private DirectBuffer buffer;
     private boolean isCompact;
+    private int entryOffset;
+    private int entryLength;
     private int index;
 
     /** Creates an iterator. */
@@ -24,13 +26,29 @@ public final class CommandUnpacker {
     public void wrap(final DirectBuffer entry, final int offset, final int length, final int logicVersion) {
         isCompact = Feature.COMPACT_BATCHES.isIn(logicVersion) && compact.decode(entry, offset, length);
         buffer = isCompact ? compact.messages() : entry;
+        entryOffset = offset;
+        entryLength = length;
+        rewind();
+    }
+
+    /** Positions the iterator before the first command again, without decoding the entry again. */
+    public void rewind() {
         index = -1;
-        plain.wrap(entry, offset, length);
+        if (!isCompact) {
+            plain.wrap(buffer, entryOffset, entryLength);
+        }
     }
 
     /** Moves to the next command. Returns false at the end. */
     public boolean next() {
         return isCompact ? ++index < compact.count() : plain.next();
+    }
+
+    /** Returns whether the entry holds more than one command. Call it only before the first command. */
+    public boolean hasSeveral() {
+        final boolean several = next() && next();
+        rewind();
+        return several;
     }
 
     /** Returns the buffer that holds the command. */

@@ -105,10 +105,15 @@ public final class ClientEgress {
 
     /** Sends what is buffered, unless more of the log is committed and is therefore about to be applied. */
     public void flushIfCaughtUp() {
-        final long end = committed.getAsLong();
-        if (cluster.logPosition() >= end || (end & TERM_LENGTH_MIN - 1) == 0) {
+        if (isCaughtUp()) {
             flush();
         }
+    }
+
+    /** {@return whether the service has applied all that is known to be committed} */
+    public boolean isCaughtUp() {
+        final long end = committed.getAsLong();
+        return cluster.logPosition() >= end || (end & TERM_LENGTH_MIN - 1) == 0;
     }
 
     /** Sends a connection its last events, and nothing afterwards. */
