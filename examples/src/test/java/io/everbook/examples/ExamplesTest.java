@@ -42,6 +42,11 @@ class ExamplesTest {
     }
 
     @Test
+    void shouldEnterEveryOrderOfABatch() throws Exception {
+        assertThat(Output.of(BatchOrders::main, directory)).containsExactly("refused: 0, bid levels: 20");
+    }
+
+    @Test
     void shouldRejectTheOrderThatExceedsTheExposureLimit() throws Exception {
         assertQuoted("integrate/policies.md", Output.of(ExposureLimit::main, directory),
             "buy 60: accepted", "buy 50: RISK_REFUSED", "buy 40: accepted");
