@@ -1,6 +1,7 @@
 package io.everbook.journal;
 
 import io.everbook.api.EverbookException;
+import io.everbook.api.internal.Internal;
 
 import java.nio.file.Path;
 import java.util.Objects;
@@ -24,6 +25,7 @@ public final class JournalConfig {
     private final long freeSpaceFloor;
     private final Runnable onOpen;
     private final Runnable onRoll;
+    private final Runnable onPageThread;
     private final long bootId;
 
     private JournalConfig(final Builder builder) {
@@ -33,6 +35,7 @@ public final class JournalConfig {
         freeSpaceFloor = builder.freeSpaceFloor;
         onOpen = builder.onOpen;
         onRoll = builder.onRoll;
+        onPageThread = builder.onPageThread;
         bootId = builder.bootId;
     }
 
@@ -69,6 +72,10 @@ public final class JournalConfig {
         return onRoll;
     }
 
+    Runnable onPageThread() {
+        return onPageThread;
+    }
+
     long bootId() {
         return bootId;
     }
@@ -83,6 +90,8 @@ public final class JournalConfig {
         private Runnable onOpen = () -> {
         };
         private Runnable onRoll = () -> {
+        };
+        private Runnable onPageThread = () -> {
         };
         private long bootId = BootId.read();
 
@@ -162,6 +171,19 @@ public final class JournalConfig {
          */
         public Builder onRoll(final Runnable onRoll) {
             this.onRoll = onRoll;
+            return this;
+        }
+
+        /**
+         * Sets a hook that can pin the thread that prefaults the journal's pages.
+         *
+         * @param onPageThread runs on that thread when it starts.
+         * @return this.
+         * @hidden
+         */
+        @Internal
+        public Builder onPageThread(final Runnable onPageThread) {
+            this.onPageThread = Objects.requireNonNull(onPageThread, "onPageThread");
             return this;
         }
 

@@ -1,5 +1,6 @@
 package io.everbook.journal;
 
+import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
@@ -11,6 +12,9 @@ import java.util.concurrent.locks.LockSupport;
  * <p>A fast writer gets huge pages, which cause the fewest faults in a virtual machine. However, one huge page can
  * occupy a CPU for many milliseconds if the host must first allocate the memory, and so can a read-ahead of megabytes.
  * A slow writer therefore gets a few normal pages at a time.
+ *
+ * <p>The thread stays off the writer's CPU. For a fast writer it also allocates the disk blocks and polls for work, so
+ * that the writer makes no system call.
  */
 final class PageToucher implements AutoCloseable {
     private static final int NORMAL = 0;
@@ -19,24 +23,46 @@ final class PageToucher implements AutoCloseable {
     private static final int NO_HUGE_PAGES = 15;
     private static final int POPULATE_WRITE = 23;
     private static final long AHEAD = 2L << 20;
+    private static final long FAST_AHEAD = 4L << 20;
     private static final long LARGE_PAGE = 2L << 20;
     private static final long FAST_STEP = 1L << 20;
     private static final long FAST_NS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final long STEP = 1L << 16;
     private static final long REST_NS = TimeUnit.MICROSECONDS.toNanos(50);
+    private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(10);
 
     /** In place of a mapping's end while the writer turns to another, so that no address is taken with a wrong end. */
     private static final long TURNING = 0;
+    private static final long NOT_POLLING = -1;
 
+    private final PreparedSpace space;
+    private final Runnable onStart;
+    private final CpuAvoider cpus = new CpuAvoider();
     private Thread thread;
+    private Thread writer;
+    private volatile Path writerTask;
+    /** The last value of {@link #next} that the thread has served, while it is certain to look again soon. */
+    private volatile long polled = NOT_POLLING;
     private volatile long next;
     private volatile long mappingEnd;
     private volatile boolean closed;
+    private long observed;
     private long largePage;
     private long largePageNs = System.nanoTime() - FAST_NS;
     private boolean isFast;
     private boolean isLarge;
     private long advisedEnd;
+
+    /**
+     * Creates it without starting its thread.
+     *
+     * @param space the disk blocks of the mapped file.
+     * @param onStart runs first on the background thread.
+     */
+    PageToucher(final PreparedSpace space, final Runnable onStart) {
+        this.space = space;
+        this.onStart = onStart;
+    }
 
     /**
      * Ensures that some of what follows is touched soon.
@@ -45,9 +71,15 @@ final class PageToucher implements AutoCloseable {
      * @param end of the mapping.
      */
     void follow(final long address, final long end) {
-        if (end != mappingEnd) {
+        if (writer != Thread.currentThread()) {
+            writer = Thread.currentThread();
+            writerTask = CpuAvoider.currentTask();
+        }
+        final boolean isTurning = end != mappingEnd;
+        if (isTurning) {
             mappingEnd = TURNING;
         }
+        final long previous = next;
         next = address;
         mappingEnd = end;
         if (thread == null) {
@@ -55,33 +87,59 @@ final class PageToucher implements AutoCloseable {
             thread.setDaemon(true);
             thread.start();
         }
-        LockSupport.unpark(thread);
+        if (isTurning || polled != previous) {
+            LockSupport.unpark(thread);
+        }
     }
 
     private void run() {
-        long touched = 0;
-        while (!closed) {
-            final long end = mappingEnd;
-            final long first = next;
-            if (end != TURNING && end == mappingEnd) {
-                touched = touch(touched < first || touched > end ? first : touched, Math.min(first + AHEAD, end), end);
+        onStart.run();
+        try (cpus) {
+            long touched = 0;
+            while (!closed) {
+                final long end = mappingEnd;
+                final long first = next;
+                if (end != TURNING && end == mappingEnd) {
+                    touched = touch(touched < first || touched > end ? first : touched, first, end);
+                }
             }
         }
     }
 
     /** Touches the next few pages, or waits for the writer where all that is wanted are there. */
-    private long touch(final long from, final long wanted, final long end) {
+    private long touch(final long from, final long first, final long end) {
+        final long wanted = Math.min(first + (isFast ? FAST_AHEAD : AHEAD), end);
         if (from >= wanted) {
-            LockSupport.park(this);
+            await(first);
             return from;
         }
-        observe(from, end);
+        if (first != observed) {
+            observed = first;
+            cpus.avoid(writerTask);
+            observe(first, end);
+        }
+        if (isFast) {
+            space.allocateAhead(FAST_AHEAD);
+        }
         final long to = Math.min(from + (isFast ? FAST_STEP : STEP), wanted);
         advise(from, to - from, POPULATE_WRITE);
         if (!isFast) {
             LockSupport.parkNanos(this, REST_NS);
         }
         return to;
+    }
+
+    /** The writer sets {@link #next} and then reads {@link #polled}, so one of the threads sees the other's change. */
+    private void await(final long served) {
+        if (isFast && System.nanoTime() - largePageNs < FAST_NS) {
+            polled = served;
+            LockSupport.parkNanos(this, POLL_NS);
+        } else {
+            polled = NOT_POLLING;
+            if (next == served) {
+                LockSupport.park(this);
+            }
+        }
     }
 
     /** Finds out whether the writer is fast, each time when as much as a large page is used up. */

@@ -31,7 +31,7 @@ final class QueueAppender implements RecordAppender {
     private final RecordTime recordTime = new RecordTime();
     private final PointerBytesStore bytes = BytesStore.nativePointer();
     private final PreparedSpace space = new PreparedSpace();
-    private final PageToucher pages = new PageToucher();
+    private final PageToucher pages;
     private final FreeSpace freeSpace;
     private final Runnable onRoll;
     private final SingleChronicleQueue queue;
@@ -50,6 +50,7 @@ final class QueueAppender implements RecordAppender {
         direct = new DirectAppender(queue.indexSpacing());
         records = new RecordsOfFile(rollCycle.maxMessagesPerCycle() - 1, QueueAppender::warn);
         files = new FilesOfJournal(config.directory(), QueueAppender::warn);
+        pages = new PageToucher(space, config.onPageThread());
         freeSpace = new FreeSpace(config);
         onRoll = config.onRoll();
     }
@@ -108,7 +109,8 @@ final class QueueAppender implements RecordAppender {
         if (isDue) {
             isNew = false;
             final long page = written.addressForWrite(position) & -PreparedSpace.PAGE;
-            pages.follow(page, page + queue.blockSize() - (position & -PreparedSpace.PAGE) % queue.blockSize());
+            // The mapping overlaps the next block, whose first pages are then in memory when it is mapped.
+            pages.follow(page, page + written.bytesStore().capacity() - (position & -PreparedSpace.PAGE));
         }
         direct.begin(header, written, length, rollCycle.toSequenceNumber(appender.lastIndexAppended()));
     }

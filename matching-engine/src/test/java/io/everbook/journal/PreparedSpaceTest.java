@@ -44,6 +44,24 @@ class PreparedSpaceTest {
         }
     }
 
+    @Test
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "only Linux preallocates")
+    void shouldLeaveNoGapAfterAllocatingAheadOrTurningToAnotherFile() throws IOException {
+        final Path first = Files.createFile(directory.resolve("first"));
+        final Path second = Files.createFile(directory.resolve("second"));
+        try (PreparedSpace space = new PreparedSpace()) {
+            space.file(first.toFile(), 0);
+            space.allocateAhead(4 << 20);
+            assertThat(allocated(first)).isBetween(5L << 20, 6L << 20);
+            assertThat(space.cover(1 << 20)).isTrue();
+            space.cover(7 << 20);
+            assertThat(allocated(first)).isBetween(8L << 20, 9L << 20);
+
+            space.file(second.toFile(), 0);
+            assertThat(allocated(second)).isBetween(1L << 20, 2L << 20);
+        }
+    }
+
     /** What the file takes on the disk. */
     private static long allocated(final Path file) throws IOException {
         final Process stat = new ProcessBuilder("stat", "--format=%b", file.toString()).start();
