@@ -11,7 +11,9 @@ import org.openjdk.jmh.runner.options.TimeValue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * A performance regression check. It runs some benchmarks briefly, and exits with 1 if one allocates memory or falls
@@ -27,7 +29,8 @@ public final class Floors {
     private static final List<Floor> TRADING = List.of(
         new Floor("Orders.messages core", PEER, 0.6),
         new Floor("Orders.messages front-door", PEER, 0.15),
-        new Floor("Embedded.commands", PEER, 0.025));
+        new Floor("Embedded.commands single", PEER, 0.025),
+        new Floor("Embedded.commands batch", PEER, 0.025));
     /** JMH itself allocates about 6 kB in an iteration, which may have only 400,000 operations. */
     private static final double MOST_BYTES = 0.05;
     /** Mapping a new block of a file allocates a few objects every few million records. */
@@ -77,8 +80,8 @@ public final class Floors {
     }
 
     private void add(final RunResult result) {
-        final String product = result.getParams().getParam("product");
-        final String variant = product == null ? result.getParams().getParam("engine") : product;
+        final String variant = Stream.of("product", "engine", "calls").map(result.getParams()::getParam)
+            .filter(Objects::nonNull).findFirst().orElse(null);
         final String benchmark = result.getParams().getBenchmark().replaceFirst(".*\\.(\\w+\\.\\w+)$", "$1");
         add(variant == null ? benchmark : benchmark + " " + variant, result.getPrimaryResult().getStatistics().getMax(),
             result.getSecondaryResults().get("gc.alloc.rate.norm").getStatistics().getMin());

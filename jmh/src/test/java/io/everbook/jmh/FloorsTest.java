@@ -10,12 +10,12 @@ class FloorsTest {
     @Test
     void shouldAllowOnlyTheBaselineToAllocate() {
         assertThat(faults(20, 0)).isEmpty();
-        assertThat(faults(20, 1)).singleElement().asString().startsWith("Embedded.commands allocates 1.0 bytes");
+        assertThat(faults(20, 1)).singleElement().asString().startsWith("Embedded.commands batch allocates 1.0");
     }
 
     @Test
     void shouldReportABenchmarkFarBelowItsBaseline() {
-        assertThat(faults(1, 0)).singleElement().asString().startsWith("Embedded.commands has 0.01 of the throughput");
+        assertThat(faults(1, 0)).singleElement().asString().startsWith("Embedded.commands batch has 0.01 of the");
     }
 
     private static List<String> faults(final double embeddedRate, final double embeddedBytes) {
@@ -23,7 +23,8 @@ class FloorsTest {
         floors.add("Orders.messages exchange-core", 100, 80);
         floors.add("Orders.messages core", 250, 0);
         floors.add("Orders.messages front-door", 70, 0);
-        floors.add("Embedded.commands", embeddedRate, embeddedBytes);
+        floors.add("Embedded.commands single", 20, 0);
+        floors.add("Embedded.commands batch", embeddedRate, embeddedBytes);
         return floors.faults();
     }
 }

@@ -37,8 +37,9 @@ import java.util.SplittableRandom;
 
 /**
  * Measures the same orders and cancels in a spot instrument and in a perpetual, on the full command path with balances
- * and fees. A cycle enters two passive orders, cancels one, and fills the other with a third order. The accounts and
- * sides are random, so positions open, grow, shrink and turn round.
+ * and fees. A cycle enters two passive orders, cancels a random one of 20,000 open orders, and fills the second order
+ * with a third. A cancelled order is therefore about 55,000 commands old at the median. The accounts and sides are
+ * random, so positions open, grow, shrink and turn round.
  */
 public class ClearedOrders extends Defaults {
     private static final int INSTRUMENT = CommandPathEngine.FIRST_INSTRUMENT;
@@ -49,6 +50,7 @@ public class ClearedOrders extends Defaults {
     private static final int QUOTE = 2;
     private static final int ACCOUNTS_EACH = 500;
     private static final int LEVELS = 50;
+    private static final int OPEN_ORDERS = 20_000;
     private static final int CYCLES = 100_000;
     private static final long MID = 10_000;
 
@@ -57,6 +59,7 @@ public class ClearedOrders extends Defaults {
     private final CancelOrder cancel = new CancelOrder().instrument(INSTRUMENT);
     private final EventDispatcher dispatcher = new EventDispatcher();
     private final long[] numbers = new long[FEED + 1];
+    private final long[] openOrders = new long[OPEN_ORDERS];
 
     /** The kind of instrument. The spot exchange has no extension. */
     @Param({"spot", "perpetual"})
@@ -89,8 +92,9 @@ public class ClearedOrders extends Defaults {
             exchange.operate(new AdjustBalance().account(account).asset(BASE).deposit(1L << 40));
             exchange.operate(new AdjustBalance().account(account).asset(QUOTE).deposit(1L << 40));
         }
-        for (int i = 0; i < 1_000; i++) {
+        for (int i = 0; i < OPEN_ORDERS; i++) {
             enterDeep(i % 2 == 0 ? Side.BUY : Side.SELL);
+            openOrders[i] = lastOrder;
         }
     }
 
@@ -102,9 +106,12 @@ public class ClearedOrders extends Defaults {
             final Side side = random.nextBoolean() ? Side.BUY : Side.SELL;
             final long price = MID - 1 + random.nextInt(3);
             final long quantity = 1 + random.nextInt(10);
+            final int place = random.nextInt(OPEN_ORDERS);
+            final long cancelled = openOrders[place];
             enterDeep(side);
+            openOrders[place] = lastOrder;
             enter(MAKER, side, price, quantity);
-            send(MAKER, cancel.clientOrderId(0, lastOrder - 1));
+            send(MAKER, cancel.clientOrderId(0, cancelled));
             enter(TAKER, side == Side.BUY ? Side.SELL : Side.BUY, price, quantity);
         }
     }

@@ -13,8 +13,15 @@ import java.util.function.BiFunction;
  * @param factory opens the exchange in an empty directory.
  */
 record Contender(String name, Path parent, BiFunction<Path, Responses, Pipeline> factory) {
-    static Contender everbook(final Path parent, final Durability durability) {
-        return new Contender("Everbook", parent, (directory, to) -> new EverbookPipeline(directory, durability, to));
+    static Contender everbook(final Path parent, final Durability durability, final Variant variant) {
+        final boolean syncs = durability == Durability.DISK;
+        return new Contender(variant.label, parent, (directory, to) -> variant.batches
+            ? new BatchPipeline(directory, syncs, variant.venue, to)
+            : new EverbookPipeline(directory, syncs, variant.venue, to));
+    }
+
+    static Contender idleLoop(final Path parent) {
+        return new Contender("idle loop", parent, (directory, to) -> new IdleLoop(to));
     }
 
     static Contender peer(final Path parent, final PeerSetting setting) {

@@ -13,6 +13,7 @@ import org.openjdk.jmh.annotations.TearDown;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Locale;
 
 /**
  * Measures commands per second on the embedded exchange with spot risk, fees, its journal and a listener. The journal
@@ -24,6 +25,10 @@ public class Embedded extends Defaults {
     /** The name of a generated flow, or of a recorded flow in the directory {@code EVERBOOK_DATA}. */
     @Param("trading")
     private String flow;
+
+    /** Single calls, or batches of 64 commands. */
+    @Param({"single", "batch"})
+    private String calls;
 
     private Round round;
 
@@ -39,14 +44,15 @@ public class Embedded extends Defaults {
     @Setup(Level.Trial)
     public void open() throws IOException {
         final CyclicFlow commands = CyclicFlow.of(new FlowFiles().find(flow));
-        round = new Round(
-            Contender.everbook(Path.of(System.getProperty("java.io.tmpdir")), Durability.PROCESS), commands, 0);
+        round = new Round(Contender.everbook(Path.of(System.getProperty("java.io.tmpdir")), Durability.PROCESS,
+            Variant.valueOf(calls.toUpperCase(Locale.ROOT))), commands, 0);
         round.send(commands.size());
     }
 
     /** Deletes the journal, and fails if the trades were wrong. */
     @TearDown(Level.Trial)
     public void close() {
+        round.drain();
         round.close();
     }
 

@@ -28,82 +28,118 @@ import io.everbook.protocol.TimeInForce;
 import java.nio.file.Path;
 
 /**
- * The embedded exchange with spot risk and fees, called through its public API on the sender's thread. One session
- * trades for all accounts. It takes no snapshots, so its snapshot follower never starts.
+ * The embedded exchange with spot risk and fees, called through its public API on the sender's thread, with one call
+ * for each command. {@link OtherBuild} links this class with earlier releases, so it may use only their API.
  */
-final class EverbookPipeline implements Pipeline, EventListener {
+class EverbookPipeline implements Pipeline, EventListener {
     /** The most commands that one fsync covers. */
     static final int GROUP = 4_096;
+    /** The commands between two scheduled snapshots. */
+    static final int SNAPSHOT_COMMANDS = 1_000_000;
 
-    private static final int FIRM = 2;
+    private static final int FIRST_FIRM = 2;
+
+    final EmbeddedExchange exchange;
 
     private final NewOrder order = new NewOrder().instrument(INSTRUMENT);
     private final CancelOrder cancel = new CancelOrder().instrument(INSTRUMENT);
     private final AmendOrder amend = new AmendOrder().instrument(INSTRUMENT);
     private final Responses responses;
-    private final EmbeddedExchange exchange;
-    private final TradingSession trader;
+    /** The session of each account. */
+    private final TradingSession[] traders = new TradingSession[ACCOUNTS + 1];
+    private final boolean venue;
     private int pending;
     private long taker;
 
-    EverbookPipeline(final Path directory, final Durability durability, final Responses responses) {
+    /**
+     * Opens the exchange.
+     *
+     * @param syncs whether the durability is {@link Durability#DISK}. Each build has its own copy of that enum.
+     * @param venue whether each account has its own participant and session, and snapshots are on. Otherwise one
+     *     session trades for all accounts, and the snapshot follower never starts.
+     */
+    EverbookPipeline(final Path directory, final boolean syncs, final boolean venue, final Responses responses) {
         this.responses = responses;
-        exchange = EmbeddedExchange.open(EmbeddedConfig.builder().directory(directory).durability(durability)
+        this.venue = venue;
+        exchange = EmbeddedExchange.open(EmbeddedConfig.builder().directory(directory)
+            .durability(syncs ? Durability.DISK : Durability.PROCESS).snapshotEvery(venue ? SNAPSHOT_COMMANDS : 0, 0)
             .groupCommit(GROUP, Long.MAX_VALUE).engine(EngineConfig.builder().spotRisk().conclude()).conclude());
         final TradingSession operator = exchange.logon(Genesis.OPERATOR_SESSION, this);
-        final DefineSession session = new DefineSession().newSession(FIRM).participant(FIRM);
-        operator.submit(new DefineParticipant().participant(FIRM));
-        operator.submit(durability == Durability.DISK ? session.window(GROUP) : session);
         operator.submit(new DefineInstrument().instrument(INSTRUMENT).tickSize(1).lotSize(1));
         operator.submit(new ChangeInstrumentRules().instrument(INSTRUMENT).assets(BASE_ASSET, QUOTE_ASSET));
         operator.submit(new SetFees().rates(1_000, 2_000));
         for (int account = 1; account <= ACCOUNTS; account++) {
-            operator.submit(new DefineAccount().account(account).participant(FIRM));
+            final int firm = venue ? FIRST_FIRM + account - 1 : FIRST_FIRM;
+            if (venue || account == 1) {
+                final DefineSession session = new DefineSession().newSession(firm).participant(firm);
+                operator.submit(new DefineParticipant().participant(firm));
+                operator.submit(syncs && !venue ? session.window(GROUP) : session);
+                traders[account] = exchange.logon(firm, this);
+            } else {
+                traders[account] = traders[1];
+            }
+            operator.submit(new DefineAccount().account(account).participant(firm));
             operator.submit(new AdjustBalance().account(account).asset(BASE_ASSET).deposit(FUNDS));
             operator.submit(new AdjustBalance().account(account).asset(QUOTE_ASSET).deposit(FUNDS));
         }
-        trader = exchange.logon(FIRM, this);
+        exchange.commit();
     }
 
     @Override
     public void enter(
         final long id, final boolean buys, final long price, final long quantity, final boolean immediate) {
-        submit(order.clientOrderId(1, id).account(Pipeline.account(id)).side(buys ? Side.BUY : Side.SELL)
+        final int account = Pipeline.account(id);
+        submit(traders[account], order.clientOrderId(1, id).account(account).side(buys ? Side.BUY : Side.SELL)
             .limit(price).quantity(quantity).timeInForce(immediate ? TimeInForce.IOC : TimeInForce.GTC));
     }
 
     @Override
     public void cancel(final long id) {
-        submit(cancel.clientOrderId(1, id));
+        submit(traders[Pipeline.account(id)], cancel.clientOrderId(1, id));
     }
 
     @Override
     public void reduce(final long id, final long reduction, final long total) {
-        submit(amend.clientOrderId(1, id).quantity(total));
+        submit(traders[Pipeline.account(id)], amend.clientOrderId(1, id).quantity(total));
     }
 
-    private void submit(final Command<?> command) {
-        final long number = trader.submit(command);
-        if (number < 0) {
-            throw new EverbookException("submit returned " + number + "; check the free space in "
-                + exchange.config().directory());
+    void submit(final TradingSession trader, final Command<?> command) {
+        onSubmitted(1, trader.submit(command) < 0, trader);
+    }
+
+    /** An fsync covers all sessions, so every command is complete once the last sender has its response. */
+    final void onSubmitted(final int commands, final boolean refused, final TradingSession lastSender) {
+        if (refused) {
+            throw new EverbookException(
+                "the exchange refused a command; check the free space in " + exchange.config().directory());
         }
-        pending++;
-        complete();
+        pending += commands;
+        if (lastSender.unanswered() == 0) {
+            complete();
+        }
     }
 
-    /** Syncs as soon as no command is waiting, as exchange-core does. */
+    /** Syncs as soon as no command is waiting, as exchange-core does. Otherwise it polls, as applications must. */
     @Override
     public void idle() {
         if (pending > 0) {
             exchange.commit();
             complete();
+        } else {
+            exchange.poll();
+        }
+    }
+
+    /** The follower must have decided every command before it can write a snapshot. */
+    @Override
+    public void awaitBackground() {
+        if (venue) {
+            exchange.snapshot().join();
         }
     }
 
     private void complete() {
-        while (pending > trader.unanswered()) {
-            pending--;
+        for (; pending > 0; pending--) {
             responses.complete();
         }
     }

@@ -7,16 +7,20 @@ import io.everbook.cli.support.Report;
 import io.everbook.jmh.engine.CyclicFlow;
 import io.everbook.journal.Platform;
 import io.everbook.testkit.bench.engine.PipelineOptions;
+import org.HdrHistogram.Histogram;
 import org.agrona.IoUtil;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 import java.io.IOException;
+import java.lang.management.CompilationMXBean;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -38,6 +42,9 @@ public final class PipelineBenchmark implements Callable<Integer> {
     static final Path MEMORY = Platform.sharedMemory();
 
     private static final int WARM_UPS = 2;
+    private static final int MAX_WARM_UPS = 8;
+    /** The JIT has settled once its compilations take less than this share of a warm-up pass. */
+    private static final double SETTLED_SHARE = 0.05;
     private static final int LATENCY_DIVISOR = 10;
     private static final long TRIAL_NS = TimeUnit.MILLISECONDS.toNanos(600);
 
@@ -50,6 +57,9 @@ public final class PipelineBenchmark implements Callable<Integer> {
     private final Results trials = new Results();
     private final Results rounds = new Results();
     private final Map<Contender, Double> bytesPerCommand = new HashMap<>();
+    private final Map<Variant, Contender> variants = new EnumMap<>(Variant.class);
+    /** The other build, if there is one. */
+    private final List<Contender> against = new ArrayList<>();
     private CyclicFlow flow;
 
     private PipelineBenchmark() {
@@ -80,16 +90,30 @@ public final class PipelineBenchmark implements Callable<Integer> {
             : options.peer().stream().map(PeerSetting::parse).distinct().toList();
         final Path disk = scratch(options.directory());
         final Path peerDirectory = options.durability() == Durability.DISK ? disk : scratch(MEMORY);
-        final Contender everbook = Contender.everbook(disk, options.durability());
+        for (final Variant variant : Variant.values()) {
+            variants.put(variant, Contender.everbook(disk, options.durability(), variant));
+        }
+        final Contender everbook = variants.get(Variant.SINGLE);
+        final Contender idle = Contender.idleLoop(disk);
         final Contender serial = Contender.serialPeer(peerDirectory);
         final Contender untuned = Contender.untunedPeer(peerDirectory);
         final List<Contender> peers = options.alone() ? List.of()
             : settings.stream().map(setting -> Contender.peer(peerDirectory, setting)).toList();
         flow = CyclicFlow.of(options.source());
         try {
-            warmUp(options.alone() ? List.of(everbook) : List.of(everbook, serial, peers.get(0)));
+            if (options.against() != null) {
+                against.add(OtherBuild.contender(options.against(), disk, options.durability(), flow));
+            }
+            for (int pass = 0; pass < WARM_UPS && !options.alone(); pass++) {
+                warmUp(List.of(serial, peers.get(0)), List.of(serial, peers.get(0)));
+            }
             tryOut(peers);
-            measure(everbook, options.alone() ? List.of() : List.of(serial, untuned), peers);
+            // At a moderate rate a batch holds one command, so two more latency runs would only repeat these.
+            final List<Contender> paced = builds(Variant.VENUE_BATCH);
+            paced.add(idle);
+            final List<Contender> saturated = builds(Variant.BATCH, Variant.VENUE, Variant.VENUE_BATCH);
+            settle(saturated, paced);
+            measure(saturated, paced, options.alone() ? List.of() : List.of(serial, untuned), peers);
         } catch (final Round.WrongTradesException e) {
             report.line("TRADES DIFFER: %s", e.getMessage());
             report.field("tradesEqual", false).field("difference", e.getMessage()).end();
@@ -100,6 +124,7 @@ public final class PipelineBenchmark implements Callable<Integer> {
         if (!options.alone()) {
             results.writeBounds(everbook, serial, untuned);
         }
+        results.writeVariants(variants, against, idle, peers);
         report.field("trials", trials.described()).field("rounds", rounds.described()).end();
         return ExitCode.DONE;
     }
@@ -115,49 +140,75 @@ public final class PipelineBenchmark implements Callable<Integer> {
         return directory;
     }
 
-    private void warmUp(final List<Contender> contenders) throws IOException {
-        for (int round = 0; round < WARM_UPS; round++) {
-            for (final Contender contender : contenders) {
-                show("warm-up", contender, throughput(contender, Long.MAX_VALUE));
-            }
+    /** Lists the contenders so that the other build's turn is next to those that it is compared with. */
+    private List<Contender> builds(final Variant... others) {
+        final List<Contender> builds = new ArrayList<>(List.of(variants.get(Variant.SINGLE)));
+        builds.addAll(against);
+        Stream.of(others).map(variants::get).forEach(builds::add);
+        return builds;
+    }
+
+    /** Warms up until the JIT compiler has little left to do, so that all builds are equally warm. */
+    private void settle(final List<Contender> saturated, final List<Contender> paced) throws IOException {
+        final CompilationMXBean compiler = ManagementFactory.getCompilationMXBean();
+        double share = 1;
+        for (int pass = 0; pass < WARM_UPS || share >= SETTLED_SHARE && pass < MAX_WARM_UPS; pass++) {
+            final long compiledMs = compiler.getTotalCompilationTime();
+            final long startNs = System.nanoTime();
+            warmUp(saturated, paced);
+            share = (double) TimeUnit.MILLISECONDS.toNanos(compiler.getTotalCompilationTime() - compiledMs)
+                / (System.nanoTime() - startNs);
+            System.err.printf(Locale.ROOT, "warm-up: the JIT compiler was busy for %.0f %% of the pass%n", 100 * share);
+        }
+        report.field("jitSettled", share < SETTLED_SHARE);
+        if (share >= SETTLED_SHARE) {
+            report.line("The JIT compiler was still busy after the warm-up, so results are low; raise --commands.");
+        }
+    }
+
+    private void warmUp(final List<Contender> saturated, final List<Contender> paced) throws IOException {
+        for (final Contender contender : saturated) {
+            throughput("warm-up", contender, Long.MAX_VALUE);
         }
         if (options.rate() > 0) {
-            for (final Contender contender : contenders) {
-                show("warm-up", contender, latency(contender, options.commands() / 2));
+            for (final Contender contender : paced) {
+                latency("warm-up", contender, options.commands() / LATENCY_DIVISOR / 4);
             }
         }
     }
 
     private void tryOut(final List<Contender> peers) throws IOException {
         for (final Contender peer : peers) {
-            trials.add(peer, show("trial", peer, throughput(peer, TRIAL_NS)));
+            trials.add(peer, throughput("trial", peer, TRIAL_NS));
             if (options.rate() > 0) {
-                trials.add(peer, show("trial", peer, latency(peer, options.commands() / 2)));
+                trials.add(peer, latency("trial", peer, options.commands() / LATENCY_DIVISOR / 2));
             }
         }
     }
 
-    private void measure(final Contender everbook, final List<Contender> bounds, final List<Contender> peers)
-        throws IOException {
+    private void measure(final List<Contender> ownSaturated, final List<Contender> ownPaced,
+        final List<Contender> bounds, final List<Contender> peers) throws IOException {
         final List<Contender> saturated = winners(peers, Figure.CPU, Figure.WALL);
         final List<Contender> paced = winners(peers, Figure.P50, Figure.P99);
-        saturated.add(everbook);
+        saturated.addAll(ownSaturated);
         if (options.rate() > 0) {
-            paced.add(everbook);
+            paced.addAll(ownPaced);
         }
         for (int round = 1; round <= options.rounds(); round++) {
             final String step = "round " + round + " of " + options.rounds();
             for (final Contender next : saturated) {
                 warmPageCache(next, options.commands());
-                rounds.add(next, show(step, next, throughput(next, Long.MAX_VALUE)));
+                rounds.add(next, throughput(step, next, Long.MAX_VALUE));
             }
             for (final Contender next : bounds) {
                 warmPageCache(next, options.commands());
-                rounds.add(next, show(step, next, throughput(next, TRIAL_NS)));
+                rounds.add(next, throughput(step, next, TRIAL_NS));
             }
             for (final Contender next : paced) {
-                warmPageCache(next, options.commands() / LATENCY_DIVISOR);
-                rounds.add(next, show(step, next, latency(next, options.commands())));
+                final int commands =
+                    peers.contains(next) ? options.commands() / LATENCY_DIVISOR : options.latencyCommands();
+                warmPageCache(next, commands);
+                rounds.add(next, latency(step, next, commands));
             }
             Collections.reverse(saturated);
             Collections.reverse(paced);
@@ -174,21 +225,23 @@ public final class PipelineBenchmark implements Callable<Integer> {
         PageCache.warm(contender.parent(), Math.round(commands * bytesPerCommand.getOrDefault(contender, 0.0)));
     }
 
-    private Map<Figure, Double> throughput(final Contender contender, final long limitNs) throws IOException {
+    private Map<Figure, Double> throughput(final String step, final Contender contender, final long limitNs)
+        throws IOException {
         final Map<Figure, Double> figures = Round.throughput(contender, flow, options.commands(), limitNs);
         bytesPerCommand.put(contender, figures.get(Figure.BYTES));
+        show(step, contender, figures);
         return figures;
     }
 
-    private Map<Figure, Double> latency(final Contender contender, final int commands) throws IOException {
-        return Round.latency(contender, flow, commands / LATENCY_DIVISOR, options.rate());
+    private Histogram latency(final String step, final Contender contender, final int commands) throws IOException {
+        final Histogram latenciesNs = Round.latency(contender, flow, commands, options.rate());
+        show(step, contender, Figure.of(latenciesNs));
+        return latenciesNs;
     }
 
-    private static Map<Figure, Double> show(
-        final String step, final Contender contender, final Map<Figure, Double> figures) {
+    private static void show(final String step, final Contender contender, final Map<Figure, Double> figures) {
         System.err.println(step + ", " + contender.name() + ": " + new TreeMap<>(figures).entrySet().stream()
             .map(figure -> String.format(Locale.ROOT, "%s %,.0f", figure.getKey().key, figure.getValue()))
             .collect(Collectors.joining(", ")));
-        return figures;
     }
 }

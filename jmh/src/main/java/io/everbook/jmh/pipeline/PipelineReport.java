@@ -7,9 +7,14 @@ import io.everbook.journal.Platform;
 import io.everbook.testkit.bench.engine.PipelineOptions;
 import io.everbook.testkit.bench.support.Machine;
 
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Writes the results of {@code bench pipeline}, and states what each exchange did to achieve them.
@@ -40,8 +45,8 @@ final class PipelineReport {
                 row(figure, everbook, rounds.ranking(peers, figure));
             }
         }
-        report.line("%nMedians of %d rounds.%s", options.rounds(),
-            options.rate() == 0 ? "" : " Latency is open loop, at " + options.rate() + " commands/s.");
+        report.line("%nMedians of %d rounds.%s", options.rounds(), options.rate() == 0 ? ""
+            : " Latency is open loop, at " + options.rate() + " commands/s, over the commands of all rounds.");
         report.field("everbook", own);
         if (!peers.isEmpty()) {
             other.put("settings", settings);
@@ -59,6 +64,60 @@ final class PipelineReport {
         report.line("  %.2f with its stages called on one thread, which never waits", withoutWaiting);
     }
 
+    /** Shows the other variants and the idle loop, and their ratios to exchange-core and to the other build. */
+    void writeVariants(final Map<Variant, Contender> variants, final List<Contender> against, final Contender idle,
+        final List<Contender> peers) {
+        report.line("%nA batch has up to %d commands. A venue has %,d sessions, and a snapshot every %,d commands.",
+            BatchPipeline.CAPACITY, Pipeline.ACCOUNTS, EverbookPipeline.SNAPSHOT_COMMANDS);
+        report.line("Its CPU time includes the snapshot follower, and a further snapshot at the end of each round.");
+        report.line("%n%-26s%s", "", cells(figure -> figure.key));
+        variants.forEach((variant, contender) -> {
+            values(variant.key, contender);
+            ratios(variant.key, contender, "exchange-core", peers);
+            ratios(key(variant.key, "against"), contender, "the other build", against);
+        });
+        against.forEach(other -> values("against", other));
+        if (options.rate() > 0) {
+            values("idleLoop", idle);
+        }
+    }
+
+    private void values(final String key, final Contender contender) {
+        final Map<String, Long> values = new LinkedHashMap<>();
+        Stream.of(Figure.values()).filter(figure -> rounds.has(contender, figure))
+            .forEach(figure -> values.put(figure.key, Math.round(rounds.value(contender, figure))));
+        if (!key.isEmpty()) {
+            report.field(key, values);
+        }
+        report.line("%-26s%s", contender.name(),
+            cells(figure -> values.containsKey(figure.key) ? String.format(Locale.ROOT, "%,d", values.get(figure.key))
+                : ""));
+    }
+
+    private void ratios(final String key, final Contender contender, final String name, final List<Contender> others) {
+        final Map<Figure, String> ratios = new EnumMap<>(Figure.class);
+        for (final Figure figure : Figure.values()) {
+            final List<Contender> ranking = rounds.ranking(others, figure);
+            if (rounds.has(contender, figure) && !ranking.isEmpty()) {
+                final double ratio = rounds.ratio(contender, ranking.get(0), figure);
+                report.field(key(key, figure.ratioKey), ratio);
+                ratios.put(figure, String.format(Locale.ROOT, "%.3g", ratio));
+            }
+        }
+        if (!ratios.isEmpty()) {
+            report.line("  ratio to %-15s%s", name, cells(figure -> ratios.getOrDefault(figure, "")));
+        }
+    }
+
+    private static String key(final String prefix, final String name) {
+        return prefix.isEmpty() ? name : prefix + Character.toUpperCase(name.charAt(0)) + name.substring(1);
+    }
+
+    private static String cells(final Function<Figure, String> text) {
+        return Stream.of(Figure.values()).filter(figure -> figure != Figure.BYTES)
+            .map(figure -> "%13s".formatted(text.apply(figure))).collect(Collectors.joining()).stripTrailing();
+    }
+
     private void describe(final CyclicFlow flow) {
         final Map<String, Object> cycle = flow.expected(flow.size()).summary();
         Machine.describe(report);
@@ -66,7 +125,8 @@ final class PipelineReport {
             options.source(), flow.size(), cycle.get("trades"));
         cycle.put("commands", flow.size());
         report.field("flow", options.flow()).field("source", options.source()).field("cycle", cycle)
-            .field("tradesEqual", true).field("durability", options.durability().name()).field("rate", options.rate());
+            .field("tradesEqual", true).field("durability", options.durability().name()).field("rate", options.rate())
+            .field("latencySeconds", options.latencySeconds());
     }
 
     private void describeEverbook() {
@@ -97,16 +157,15 @@ final class PipelineReport {
     }
 
     private void row(final Figure figure, final Contender everbook, final List<Contender> ranking) {
-        own.put(figure.key, Math.round(rounds.median(everbook, figure)));
+        own.put(figure.key, Math.round(rounds.value(everbook, figure)));
         if (ranking.isEmpty()) {
             report.line("%-26s %,12d", figure.label, own.get(figure.key));
             return;
         }
         final Contender best = ranking.get(0);
         final double ratio = rounds.ratio(everbook, best, figure);
-        other.put(figure.key, Math.round(rounds.median(best, figure)));
+        other.put(figure.key, Math.round(rounds.value(best, figure)));
         settings.put(figure.key, best.name());
-        report.field(figure.ratioKey, ratio);
         report.line("%-26s %,12d %,14d %9.3g  %s",
             figure.label, own.get(figure.key), other.get(figure.key), ratio, best.name());
     }

@@ -8,9 +8,9 @@ import java.util.concurrent.locks.LockSupport;
 
 /**
  * Collects what an exchange reports, on the thread that delivers its events. The sender may read it once
- * {@link #await} has returned for all commands sent.
+ * {@link #await} has returned for all commands sent. It is public for {@link OtherBuild}'s class loader.
  */
-final class Responses {
+public final class Responses {
     private static final long SLEEP_NS = 1_000_000;
     private static final int MAX_SLEEPS = 60_000;
 
@@ -23,12 +23,13 @@ final class Responses {
         timesNs = new long[timed];
     }
 
-    Tally tally() {
+    /** {@return the trades and rejections} */
+    public Tally tally() {
         return tally;
     }
 
     /** Records that all events of the oldest pending command have been delivered. */
-    void complete() {
+    public void complete() {
         final long command = completed.getPlain();
         if (command < timesNs.length) {
             timesNs[(int) command] = System.nanoTime();

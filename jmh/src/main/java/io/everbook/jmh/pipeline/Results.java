@@ -1,6 +1,7 @@
 package io.everbook.jmh.pipeline;
 
 import io.everbook.testkit.demo.FailoverRun;
+import org.HdrHistogram.Histogram;
 
 import java.math.BigDecimal;
 import java.math.MathContext;
@@ -17,6 +18,12 @@ import java.util.stream.IntStream;
  */
 final class Results {
     private final Map<Contender, Map<Figure, List<Double>>> values = new LinkedHashMap<>();
+    private final Map<Contender, Histogram> latenciesNs = new LinkedHashMap<>();
+
+    void add(final Contender contender, final Histogram roundNs) {
+        add(contender, Figure.of(roundNs));
+        latenciesNs.computeIfAbsent(contender, first -> new Histogram(Round.DIGITS)).add(roundNs);
+    }
 
     void add(final Contender contender, final Map<Figure, Double> round) {
         round.forEach((figure, value) -> values.computeIfAbsent(contender, first -> new EnumMap<>(Figure.class))
@@ -27,22 +34,25 @@ final class Results {
         return values.getOrDefault(contender, Map.of()).containsKey(figure);
     }
 
-    double median(final Contender contender, final Figure figure) {
-        return FailoverRun.median(values.get(contender).get(figure).stream().mapToDouble(value -> value).toArray());
+    /** Returns a percentile of the latencies of all rounds together, or the median of the rounds for other figures. */
+    double value(final Contender contender, final Figure figure) {
+        return figure.percentile > 0 ? Figure.of(latenciesNs.get(contender)).get(figure)
+            : FailoverRun.median(values.get(contender).get(figure).stream().mapToDouble(value -> value).toArray());
     }
 
-    /** Returns the median of the ratios within each round, to three significant digits. */
+    /** Returns the ratio of two percentiles, or the median of the ratios within each round, to three digits. */
     double ratio(final Contender contender, final Contender baseline, final Figure figure) {
         final List<Double> own = values.get(contender).get(figure);
         final List<Double> other = values.get(baseline).get(figure);
-        final double[] ratios = IntStream.range(0, own.size()).mapToDouble(i -> own.get(i) / other.get(i)).toArray();
-        return new BigDecimal(FailoverRun.median(ratios), new MathContext(3)).doubleValue();
+        final double ratio = figure.percentile > 0 ? value(contender, figure) / value(baseline, figure)
+            : FailoverRun.median(IntStream.range(0, own.size()).mapToDouble(i -> own.get(i) / other.get(i)).toArray());
+        return new BigDecimal(ratio, new MathContext(3)).doubleValue();
     }
 
     /** Returns the candidates for which a figure was measured, with the best first. */
     List<Contender> ranking(final List<Contender> candidates, final Figure figure) {
         return candidates.stream().filter(candidate -> has(candidate, figure))
-            .sorted(Comparator.comparingDouble(candidate -> -figure.merit(median(candidate, figure)))).toList();
+            .sorted(Comparator.comparingDouble(candidate -> -figure.merit(value(candidate, figure)))).toList();
     }
 
     /** Returns every value, for the JSON report. */

@@ -2,6 +2,7 @@ package io.everbook.jmh.pipeline;
 
 import com.sun.management.OperatingSystemMXBean;
 import io.everbook.jmh.engine.CyclicFlow;
+import org.HdrHistogram.Histogram;
 import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
 
@@ -9,17 +10,20 @@ import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.Map;
 
 /**
  * One measurement of a new exchange, whose journal is deleted afterwards. Closing it checks the exchange's trades.
  */
 final class Round implements AutoCloseable {
+    /** The significant digits of a latency. */
+    static final int DIGITS = 3;
+
     private static final OperatingSystemMXBean SYSTEM =
         ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
     /** A quarter as many commands as are measured warm up the new exchange. */
     private static final int WARM_UP_DIVISOR = 4;
+    private static final int MAX_PACED_WARM_UP = 50_000;
     private static final int STEP = 1_024;
     private static final double SECOND_NS = 1e9;
 
@@ -45,10 +49,12 @@ final class Round implements AutoCloseable {
         try (Round round = new Round(contender, flow, 0)) {
             System.gc();
             round.saturate(commands / WARM_UP_DIVISOR, limitNs / WARM_UP_DIVISOR);
+            round.pipeline.awaitBackground();
             final long startCpuNs = SYSTEM.getProcessCpuTime();
             final long startNs = System.nanoTime();
             final long measured = round.saturate(commands, limitNs);
             final long elapsedNs = System.nanoTime() - startNs;
+            round.pipeline.awaitBackground();
             final long cpuNs = Math.max(1, SYSTEM.getProcessCpuTime() - startCpuNs);
             return Map.of(Figure.CPU, measured * SECOND_NS / cpuNs, Figure.WALL, measured * SECOND_NS / elapsedNs,
                 Figure.BYTES, (double) StoredBytes.in(round.directory) / round.sent);
@@ -56,18 +62,20 @@ final class Round implements AutoCloseable {
     }
 
     /** Sends commands on a fixed schedule, and measures from the time at which each was due. */
-    static Map<Figure, Double> latency(
+    static Histogram latency(
         final Contender contender, final CyclicFlow flow, final int commands, final int rate) throws IOException {
-        final int warmUp = commands / WARM_UP_DIVISOR;
+        final int warmUp = Math.min(commands / WARM_UP_DIVISOR, MAX_PACED_WARM_UP);
         final double gapNs = SECOND_NS / rate;
         try (Round round = new Round(contender, flow, warmUp + commands)) {
             System.gc();
+            round.pipeline.awaitBackground();
             round.pace(warmUp, gapNs);
             final long startNs = round.pace(commands, gapNs);
-            final double[] latenciesNs = new double[commands];
-            Arrays.setAll(latenciesNs, i -> round.responses.timeNs(warmUp + i) - startNs - i * gapNs);
-            Arrays.sort(latenciesNs);
-            return Map.of(Figure.P50, latenciesNs[commands / 2], Figure.P99, latenciesNs[(int) (commands * 0.99)]);
+            final Histogram latenciesNs = new Histogram(DIGITS);
+            for (int i = 0; i < commands; i++) {
+                latenciesNs.recordValue(Math.max(1, round.responses.timeNs(warmUp + i) - startNs - (long) (i * gapNs)));
+            }
+            return latenciesNs;
         }
     }
 
@@ -104,7 +112,7 @@ final class Round implements AutoCloseable {
         sent += commands;
     }
 
-    private void drain() {
+    void drain() {
         pipeline.idle();
         responses.await(sent);
     }
@@ -113,7 +121,7 @@ final class Round implements AutoCloseable {
     public void close() {
         CloseHelper.closeAll(pipeline, () -> IoUtil.delete(directory.toFile(), false));
         final Map<String, Object> expected = flow.expected(sent).summary();
-        if (!responses.tally().summary().equals(expected)) {
+        if (!(pipeline instanceof IdleLoop) && !responses.tally().summary().equals(expected)) {
             throw new WrongTradesException(contender.name() + " reported " + responses.tally().summary() + " for "
                 + sent + " commands, but the reference book reported " + expected);
         }

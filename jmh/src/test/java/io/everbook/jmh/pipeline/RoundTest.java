@@ -2,6 +2,8 @@ package io.everbook.jmh.pipeline;
 
 import io.everbook.api.Durability;
 import io.everbook.jmh.engine.CyclicFlow;
+import org.HdrHistogram.Histogram;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -15,6 +17,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
 import java.util.zip.GZIPOutputStream;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -57,7 +61,11 @@ class RoundTest {
     @Test
     void shouldMakeTheExpectedTradesAndJournalThemOnEveryExchange() throws IOException {
         for (final Contender contender : List.of(
-            Contender.everbook(directory, Durability.PROCESS), Contender.everbook(directory, Durability.DISK),
+            Contender.everbook(directory, Durability.PROCESS, Variant.SINGLE),
+            Contender.everbook(directory, Durability.DISK, Variant.SINGLE),
+            Contender.everbook(directory, Durability.DISK, Variant.BATCH),
+            Contender.everbook(directory, Durability.PROCESS, Variant.VENUE),
+            Contender.everbook(directory, Durability.PROCESS, Variant.VENUE_BATCH),
             Contender.peer(directory, PeerSetting.parse("YIELDING:4096:1024:ONE")), Contender.serialPeer(directory))) {
             assertThat(Round.throughput(contender, flow, 8_000, Long.MAX_VALUE).get(Figure.BYTES))
                 .as(contender.name()).isBetween(4.0, 1_000.0);
@@ -79,15 +87,51 @@ class RoundTest {
 
     @Test
     void shouldRankByTheFigureAndTakeTheMedianOfTheRoundsRatios() {
-        final Contender own = Contender.everbook(directory, Durability.PROCESS);
+        final Contender own = Contender.everbook(directory, Durability.PROCESS, Variant.SINGLE);
         final Contender peer = Contender.serialPeer(directory);
         final Results results = new Results();
-        List.of(2.0, 30.0, 8.0).forEach(value -> results.add(own, Map.of(Figure.CPU, value, Figure.P99, value)));
-        List.of(1.0, 2.0, 8.0).forEach(value -> results.add(peer, Map.of(Figure.CPU, value, Figure.P99, value)));
+        List.of(2.0, 30.0, 8.0).forEach(value -> results.add(own, Map.of(Figure.CPU, value, Figure.BYTES, value)));
+        List.of(1.0, 2.0, 8.0).forEach(value -> results.add(peer, Map.of(Figure.CPU, value, Figure.BYTES, value)));
 
         assertThat(results.ratio(own, peer, Figure.CPU)).isEqualTo(2);
         assertThat(results.ranking(List.of(peer, own), Figure.CPU)).containsExactly(own, peer);
-        assertThat(results.ranking(List.of(own, peer), Figure.P99)).containsExactly(peer, own);
+        assertThat(results.ranking(List.of(own, peer), Figure.BYTES)).containsExactly(peer, own);
+    }
+
+    @Test
+    void shouldTakeAPercentileOverTheLatenciesOfAllRounds() {
+        final Contender idle = Contender.idleLoop(directory);
+        final Results results = new Results();
+        for (final long slowestNs : new long[] {10, 900, 10}) {
+            final Histogram round = new Histogram(Round.DIGITS);
+            round.recordValueWithCount(10, 99);
+            round.recordValue(slowestNs);
+            results.add(idle, round);
+        }
+
+        assertThat(results.value(idle, Figure.P99)).isEqualTo(10);
+        assertThat(results.value(idle, Figure.P999)).isEqualTo(900);
+    }
+
+    @Test
+    void shouldSubmitABatchThatIsNotFullWhenNoCommandIsWaiting() {
+        final Responses responses = new Responses(0);
+        try (Pipeline pipeline = new BatchPipeline(directory, true, false, responses)) {
+            pipeline.cancel(1);
+            assertThat(responses.tally().summary()).containsEntry("rejections", 0L);
+            pipeline.idle();
+            assertThat(responses.tally().summary()).containsEntry("rejections", 1L);
+        }
+    }
+
+    @Test
+    void shouldRefuseAnotherBuildThatIsMissingOrHasNoExchange() throws IOException {
+        final Path jar = directory.resolve("other.jar");
+        final ThrowingCallable load = () -> OtherBuild.contender(jar, directory, Durability.PROCESS, flow);
+
+        assertThatThrownBy(load).hasMessageContainingAll("--against", "no file " + jar);
+        new JarOutputStream(Files.newOutputStream(jar), new Manifest()).close();
+        assertThatThrownBy(load).hasMessageContainingAll("--against", jar + " gave", "NoClassDefFoundError");
     }
 
     @ParameterizedTest

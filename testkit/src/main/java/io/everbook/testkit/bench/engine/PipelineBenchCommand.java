@@ -39,6 +39,7 @@ public final class PipelineBenchCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         OptionRange.positive(spec, "--rounds");
+        OptionRange.positive(spec, "--latency-seconds");
         OptionRange.within(spec, 200_000, 100_000_000, "--commands");
         OptionRange.within(spec, 0, 100_000_000, "--rate");
         options.source();

@@ -11,6 +11,9 @@ import java.util.List;
  * The options of {@code bench pipeline}, which the command and its child process share.
  */
 public final class PipelineOptions {
+    /** Bounds the memory and the journal of a latency round at a high rate. */
+    private static final int MAX_LATENCY_COMMANDS = 20_000_000;
+
     @Option(names = "--flow", paramLabel = "NAME", defaultValue = FlowFiles.TRADING,
         description = "Flow to run: trading, goog, or another flow of 'bench engine' for one book (default:"
             + " ${DEFAULT-VALUE}).")
@@ -33,14 +36,23 @@ public final class PipelineOptions {
     private int rounds;
 
     @Option(names = "--commands", paramLabel = "N", defaultValue = "1000000",
-        description = "Commands in a round of throughput; a round of latency has a tenth as many (default:"
-            + " ${DEFAULT-VALUE}).")
+        description = "Commands in a round of throughput; exchange-core's round of latency has a tenth as many"
+            + " (default: ${DEFAULT-VALUE}).")
     private int commands;
 
     @Option(names = "--rate", paramLabel = "N", defaultValue = "100000",
         description = "Commands per second at which latency is measured, or 0 to skip that (default:"
             + " ${DEFAULT-VALUE}).")
     private int rate;
+
+    @Option(names = "--latency-seconds", paramLabel = "N", defaultValue = "60",
+        description = "Duration of each latency run of Everbook and of the idle loop, which is split over the rounds."
+            + " A round ends after 20 million commands at the latest (default: ${DEFAULT-VALUE}).")
+    private int latencySeconds;
+
+    @Option(names = "--against", paramLabel = "JAR",
+        description = "Also measure single calls of another build's everbook.jar, and report the ratios to it.")
+    private Path against;
 
     @Option(names = "--peer", split = ",", paramLabel = "SETTING",
         description = "Settings of exchange-core to try, each as WAIT:RING:GROUP:CPUS, for example"
@@ -87,6 +99,21 @@ public final class PipelineOptions {
     /** {@return the commands per second in a round of latency, or 0 if there are no such rounds} */
     public int rate() {
         return rate;
+    }
+
+    /** {@return the duration of one latency run of Everbook, over all rounds} */
+    public int latencySeconds() {
+        return latencySeconds;
+    }
+
+    /** {@return the number of commands in one of Everbook's rounds of latency} */
+    public int latencyCommands() {
+        return (int) Math.max(1, Math.min((long) rate * latencySeconds / rounds, MAX_LATENCY_COMMANDS));
+    }
+
+    /** {@return the everbook.jar of another build to compare with, or null} */
+    public Path against() {
+        return against;
     }
 
     /** {@return the settings of exchange-core to try, or an empty list for the default selection} */
