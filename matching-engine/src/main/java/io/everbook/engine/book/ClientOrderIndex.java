@@ -5,7 +5,7 @@ import java.util.function.IntConsumer;
 
 /**
  * Live orders by session and client order id (ID-2). It uses extendible hashing: a directory selects a segment by some
- * bits of the hash, and a full segment splits in two, so an insertion rehashes at most 16,384 orders. The state does
+ * bits of the hash, and a full segment splits in two, so an insertion rehashes at most 4,096 orders. The state does
  * not depend on the layout. Allocates only when it grows.
  */
 final class ClientOrderIndex {
@@ -14,9 +14,9 @@ final class ClientOrderIndex {
     /** In a small index memory does not matter, and fewer full buckets mean fewer mispredicted branches. */
     private static final int ORDERS_PER_BUCKET_WHILE_SMALL = 2;
     /** The lowest bits of a hash select the bucket, and the next ones select the segment. */
-    private static final int BUCKET_BITS = 12;
+    private static final int BUCKET_BITS = 10;
     /** Enough for four times the largest number of orders. Only colliding hashes make a segment double beyond it. */
-    private static final int MAX_DEPTH = 12;
+    private static final int MAX_DEPTH = 14;
     private static final long MULTIPLIER_1 = 0x9E3779B185EBCA87L;
     private static final long MULTIPLIER_2 = 0xC2B2AE3D27D4EB4FL;
     private static final long MULTIPLIER_3 = 0x165667B19E3779F9L;
@@ -32,10 +32,10 @@ final class ClientOrderIndex {
         install(0, INITIAL_BUCKETS, 0);
     }
 
-    /** Splits segments until this many orders fit with a margin, because segments do not fill evenly. */
+    /** Splits segments until this many orders fit. A margin would cost every lookup cache misses. */
     void expect(final int count) {
         for (int entry = 0; entry < directory.length; entry++) {
-            while (((long) directory[entry].capacity() << directory[entry].depth()) < count + count / 8) {
+            while (((long) directory[entry].capacity() << directory[entry].depth()) < count) {
                 replace(directory[entry], entry & (1 << directory[entry].depth()) - 1);
             }
         }
@@ -85,6 +85,7 @@ final class ClientOrderIndex {
             install(firstEntry | 1 << depth, full.buckets(), depth + 1);
         }
         full.forEach(reinsert);
+        full.release();
     }
 
     private void install(final int firstEntry, final int buckets, final int depth) {

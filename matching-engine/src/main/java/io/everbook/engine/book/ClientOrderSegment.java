@@ -7,13 +7,17 @@ import java.util.function.IntConsumer;
 /**
  * One fixed-size segment of the {@link ClientOrderIndex}: a hash table with seven entries per bucket.
  *
- * <p>A bucket's control word holds one hash byte per entry, and all seven are compared at once. Lookups, insertions and
+ * <p>A bucket is half a cache line: a control word, a byte of padding, and three bytes for each entry's order.
+ *
+ * <p>The control word holds one hash byte per entry, and all seven are compared at once. Lookups, insertions and
  * removals therefore take the same branches whatever the bucket holds, and rarely read other orders. If a bucket is
  * full, an order overflows to the next one, and the eighth byte counts those overflows. The engine's state does not
  * depend on the layout.
  */
-final class ClientOrderSegment {
+final class ClientOrderSegment extends OffHeapTable {
+    private static final int BUCKET_LENGTH = 32;
     private static final int PLACES = 7;
+    private static final int ORDER_BYTES = 3;
     private static final long LOW_BITS = 0x0001_0101_0101_0101L;
     /** The bit that marks an entry as occupied, in that entry's byte. */
     private static final long TAKEN = LOW_BITS << 7;
@@ -21,22 +25,21 @@ final class ClientOrderSegment {
     private static final long BYTE = 0xFF;
 
     private final OrderSlab orders;
-    private final long[] words;
-    private final int[] slots;
+    private final int buckets;
     private final int depth;
     private final int capacity;
     private int size;
 
     ClientOrderSegment(final OrderSlab orders, final int buckets, final int capacity, final int depth) {
-        this.capacity = capacity;
+        super(buckets, BUCKET_LENGTH);
         this.orders = orders;
+        this.buckets = buckets;
+        this.capacity = capacity;
         this.depth = depth;
-        words = new long[buckets];
-        slots = new int[PLACES * buckets];
     }
 
     int buckets() {
-        return words.length;
+        return buckets;
     }
 
     /** The number of directory bits that the hashes of its orders share. */
@@ -70,7 +73,7 @@ final class ClientOrderSegment {
 
     private int search(final int hash, final int session, final long high, final long low) {
         boolean goesOn = true;
-        for (int step = 0; goesOn && step < words.length; step++) {
+        for (int step = 0; goesOn && step < buckets; step++) {
             final int bucket = bucket(hash + step);
             for (long alike = alike(bucket, hash); alike != 0; alike &= alike - 1) {
                 if (isNamed(order(bucket, alike), session, high, low)) {
@@ -86,8 +89,8 @@ final class ClientOrderSegment {
         size++;
         final int bucket = free(bucket(hash)) != 0 ? bucket(hash) : passFull(bucket(hash));
         final int place = place(free(bucket));
-        words[bucket] |= tag(hash) << place * Byte.SIZE;
-        slots[bucket * PLACES + place] = order;
+        control(bucket, control(bucket) | tag(hash) << place * Byte.SIZE);
+        putInt(bucket, offset(place), order << Byte.SIZE | getInt(bucket, offset(place)) & (int) BYTE);
     }
 
     private int passFull(final int home) {
@@ -109,7 +112,7 @@ final class ClientOrderSegment {
     }
 
     private boolean searchAndRemove(final int hash, final int order) {
-        for (int step = 0; step < words.length; step++) {
+        for (int step = 0; step < buckets; step++) {
             final int bucket = bucket(hash + step);
             for (long alike = alike(bucket, hash); alike != 0; alike &= alike - 1) {
                 if (order(bucket, alike) == order) {
@@ -123,32 +126,45 @@ final class ClientOrderSegment {
     }
 
     private void vacate(final int bucket, final long places) {
-        words[bucket] &= ~(BYTE << place(places) * Byte.SIZE);
+        control(bucket, control(bucket) & ~(BYTE << place(places) * Byte.SIZE));
         size--;
     }
 
     /** The count saturates at the maximum of its byte. */
     private void countPassed(final int bucket, final long change) {
-        words[bucket] += passed(bucket) == BYTE ? 0 : change << PASSED_SHIFT;
+        control(bucket, control(bucket) + (passed(bucket) == BYTE ? 0 : change << PASSED_SHIFT));
     }
 
     private long passed(final int bucket) {
-        return words[bucket] >>> PASSED_SHIFT;
+        return control(bucket) >>> PASSED_SHIFT;
     }
 
     /** Returns a mask of the entries that may have the hash, using the highest bit of each entry's byte. */
     private long alike(final int bucket, final int hash) {
-        final long difference = words[bucket] ^ tag(hash) * LOW_BITS;
+        final long difference = control(bucket) ^ tag(hash) * LOW_BITS;
         return difference - LOW_BITS & ~difference & TAKEN;
     }
 
     private long free(final int bucket) {
-        return ~words[bucket] & TAKEN;
+        return ~control(bucket) & TAKEN;
     }
 
     /** Returns the order of the first entry in the mask. */
     private int order(final int bucket, final long places) {
-        return slots[bucket * PLACES + place(places)];
+        return getInt(bucket, offset(place(places))) >>> Byte.SIZE;
+    }
+
+    /** An order is read together with the byte before it. */
+    private static int offset(final int place) {
+        return Long.BYTES + place * ORDER_BYTES;
+    }
+
+    private long control(final int bucket) {
+        return get(bucket, 0);
+    }
+
+    private void control(final int bucket, final long word) {
+        put(bucket, 0, word);
     }
 
     private static int place(final long places) {
@@ -156,7 +172,7 @@ final class ClientOrderSegment {
     }
 
     private int bucket(final int hash) {
-        return hash & words.length - 1;
+        return hash & buckets - 1;
     }
 
     private static long tag(final int hash) {
@@ -170,8 +186,8 @@ final class ClientOrderSegment {
     }
 
     void forEach(final IntConsumer action) {
-        for (int bucket = 0; bucket < words.length; bucket++) {
-            for (long taken = words[bucket] & TAKEN; taken != 0; taken &= taken - 1) {
+        for (int bucket = 0; bucket < buckets; bucket++) {
+            for (long taken = control(bucket) & TAKEN; taken != 0; taken &= taken - 1) {
                 action.accept(order(bucket, taken));
             }
         }

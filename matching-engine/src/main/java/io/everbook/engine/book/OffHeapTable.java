@@ -52,15 +52,6 @@ public class OffHeapTable {
         UnsafeApi.putInt(at(row) + offset, value);
     }
 
-    /** Brings a field's cache line into the cache. The load is volatile, so that the compiler does not remove it. */
-    final void load(final int row, final int offset) {
-        UnsafeApi.getIntVolatile(null, at(row) + offset);
-    }
-
-    final int capacity() {
-        return capacity;
-    }
-
     /** Makes room for at least this many rows, in steps that are short enough to be part of a command. */
     final void grow(final int rows) {
         while (capacity < rows) {
@@ -78,6 +69,12 @@ public class OffHeapTable {
             replaceFirstBlock(BitUtil.align(Math.min(rows, MAX_BLOCK_ROWS), PAGE_ROWS));
         }
         grow(rows);
+    }
+
+    /** Frees the memory without waiting for a garbage collection. The table must not be used again. */
+    final void release() {
+        blocks.forEach(block -> BufferUtil.free(block));
+        capacity = 0;
     }
 
     private void replaceFirstBlock(final int rows) {

@@ -62,6 +62,8 @@ public abstract class OrderRows extends OffHeapTable {
     private static final int INSTRUMENT_SHIFT = 24;
 
     private final OffHeapTable links;
+    /** Keeps the compiler from removing the loads of {@link #loadAhead}. */
+    private long loaded;
 
     OrderRows(final int rows) {
         super(rows, LENGTH);
@@ -106,9 +108,7 @@ public abstract class OrderRows extends OffHeapTable {
      * @param slot below {@link OrderSlab#used()}.
      */
     public final void loadAhead(final int slot) {
-        load(slot, TRAITS);
-        load(slot, FUNDS);
-        links.load(slot, NEXT);
+        loaded += get(slot, TRAITS) + get(slot, FUNDS) + next(slot);
     }
 
     /** Returns a number that is higher for an order that was entered later. It is not part of the state. */

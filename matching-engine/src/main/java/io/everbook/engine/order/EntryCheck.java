@@ -99,6 +99,10 @@ public final class EntryCheck {
         return riskChecked ? riskCheck.entryFault(session, instrument, terms) : Reason.NONE;
     }
 
+    void reserveAsChecked(final int order) {
+        riskCheck.reserveAsChecked(order);
+    }
+
     Reason fault(final Session session, final Instrument instrument, final OrderTerms terms) {
         Reason reason = stateFault(instrument, terms);
         if (reason == Reason.NONE) {

@@ -76,8 +76,7 @@ public final class OrderEntry {
             return reason;
         }
         final int order = createPlain(command.session(), instrument, plain, 0);
-        reserves.enter(order);
-        reserves.update(order);
+        check.reserveAsChecked(order);
         command.orderId(state.orderId(order));
         publisher.accepted(command, instrument, order, plain, true);
         if (run.restIfPassive(instrument, order, plain)) {

@@ -15,7 +15,10 @@ import io.everbook.engine.partition.EngineState;
 import io.everbook.engine.policy.Exposure;
 import io.everbook.engine.policy.OrderRates;
 import io.everbook.engine.policy.PolicyFaults;
+import io.everbook.engine.risk.BalanceTable;
 import io.everbook.engine.risk.OrderFunds;
+import io.everbook.engine.risk.ProportionalFees;
+import io.everbook.engine.risk.SpotRisk;
 import io.everbook.engine.session.Session;
 import io.everbook.engine.trade.MatchGuard;
 import io.everbook.engine.trade.OrderRun;
@@ -37,6 +40,7 @@ public final class PreTradeRiskCheck {
     private final OrderSlab slab;
     private final SpecialTerms specials;
     private final RiskPolicy policy;
+    private final BalanceTable balances;
     private final Reserves reserves;
     private final MatchGuard guard;
     private final Liquidity liquidity;
@@ -44,9 +48,16 @@ public final class PreTradeRiskCheck {
     private final ExtensionOrderCheck extensionCheck;
     private final Exposure exposure;
     private final PolicyFaults faults;
+    /** Whether the policies are built in. A custom one is asked again, as it is in a replay by any build. */
+    private final boolean isBuiltIn;
     /** Whether the book was too deep to price the order that was checked last (WRK-3). */
     private boolean isUnpriced;
     private Reason extensionReason;
+    /** What the last check has found, which {@link #reserveAsChecked} need not find again. */
+    private long checkedRates;
+    private long checkedReserve;
+    private int checkedAsset;
+    private int checkedRow;
 
     /** Creates the check. It shares the run's book walk, from which it computes the cost of an order. */
     public PreTradeRiskCheck(
@@ -61,6 +72,7 @@ public final class PreTradeRiskCheck {
         this.slab = state.slab();
         this.specials = state.orders().specials();
         this.policy = state.ledger().policy();
+        this.balances = state.ledger().balances();
         this.reserves = reserves;
         this.guard = guard;
         this.liquidity = liquidity;
@@ -68,6 +80,7 @@ public final class PreTradeRiskCheck {
         this.extensionCheck = new ExtensionOrderCheck(state, extensions, reserves, guard, liquidity, amounts);
         this.exposure = new Exposure(state.fees(), state.open());
         this.faults = state.policyFaults();
+        this.isBuiltIn = policy instanceof SpotRisk && state.fees() instanceof ProportionalFees;
     }
 
     AmountQuantity amounts() {
@@ -92,6 +105,7 @@ public final class PreTradeRiskCheck {
     private Reason checkEntry(final Session session, final Instrument instrument, final OrderTerms terms) {
         final int account = state.accounts().idOf(terms.accountKey);
         final long rates = OrderRates.of(state.ledger(), state.orderLimits(), account, instrument, terms.side);
+        checkedRates = rates;
         final long quantity = terms.isByAmount() ? amounts.quantity(session, instrument, terms) : terms.quantity;
         final long worst = terms.price != NONE ? terms.price : Reserves.worstPrice(
             instrument, terms.side, terms.type, terms.stopPrice, terms.protection, terms.restsAtProtection());
@@ -105,6 +119,16 @@ public final class PreTradeRiskCheck {
         final Reason reason = policy.judge(inherits ? exposure.of(terms.replaced) : exposure);
         return reason != Reason.NONE || terms.waits || terms.isQuote()
             ? reason : availableFault(inherits ? reserves.held(terms.replaced, policy.reservedAsset(exposure)) : 0, 0);
+    }
+
+    /** Starts tracking the plain limit order that has just passed {@link #entryFault}, and reserves its funds. */
+    void reserveAsChecked(final int order) {
+        if (isBuiltIn && checkedReserve > 0) {
+            reserves.enter(order, checkedRates, checkedAsset, checkedRow, checkedReserve);
+        } else {
+            reserves.enter(order);
+            reserves.update(order);
+        }
     }
 
     static long protectedPrice(final Instrument instrument, final OrderTerms terms) {
@@ -226,7 +250,7 @@ public final class PreTradeRiskCheck {
         }
         expose(instrument, order, slab.leaves(order)).waits(false).at(NONE, rates(order));
         exposure.costing(costUpTo(instrument, order, limitKey, guard.ownerOf(order), mode), rates(order));
-        final long available = state.ledger().balances().available(exposure.account(), policy.reservedAsset(exposure));
+        final long available = balances.available(exposure.account(), policy.reservedAsset(exposure));
         final long missing = isUnpriced ? available : policy.reserve(exposure) - reserves.held(order);
         reserves.add(order, Math.max(0, Math.min(missing, available)));
     }
@@ -252,13 +276,14 @@ public final class PreTradeRiskCheck {
      * Checks that the available balance plus {@code held} covers the last exposed order, and at least {@code atLeast}.
      */
     private Reason availableFault(final long held, final long atLeast) {
-        final long needed = Math.max(policy.reserve(exposure), atLeast);
-        final int asset = policy.reservedAsset(exposure);
-        if (needed <= held) {
+        checkedReserve = Math.max(policy.reserve(exposure), atLeast);
+        checkedAsset = policy.reservedAsset(exposure);
+        if (checkedReserve <= held) {
             return Reason.NONE;
         }
-        return needed - held <= state.ledger().balances().available(exposure.account(), asset)
-            ? extensions.checkDebit(Debit.ORDER, exposure.account(), asset, needed - held)
+        checkedRow = balances.row(exposure.account(), checkedAsset);
+        return checkedReserve - held <= balances.availableIn(checkedRow)
+            ? extensions.checkDebit(Debit.ORDER, exposure.account(), checkedAsset, checkedReserve - held)
             : Reason.INSUFFICIENT_BALANCE;
     }
 

@@ -17,6 +17,7 @@ public final class BalanceTable implements Balances {
     /** The row of a balance that has never changed. */
     public static final int NO_ROW = AccountRows.NONE;
 
+    private static final long SMALL = 1L << 60;
     private static final int WORDS = 2;
     private static final int BALANCE = 0;
     private static final int RESERVED = 1;
@@ -119,6 +120,34 @@ public final class BalanceTable implements Balances {
      */
     public boolean tryReserveIn(final int row, final long amount) {
         return tryChangeIn(row, RESERVED, amount);
+    }
+
+    /**
+     * {@return whether an amount is so small that a sum of seven such amounts cannot overflow}
+     *
+     * @param amount signed.
+     */
+    public static boolean isSmall(final long amount) {
+        return amount + SMALL >>> 1 < SMALL;
+    }
+
+    /**
+     * {@return whether a balance exists and {@link #isSmall is small}}
+     *
+     * @param row its row, or {@link #NO_ROW}.
+     */
+    public boolean isSmallIn(final int row) {
+        return row != NO_ROW && isSmall(rows.get(row, BALANCE));
+    }
+
+    /**
+     * Changes a balance without a check, an undo log or a call of the observer.
+     *
+     * @param row    the row of an existing balance.
+     * @param amount signed, in units of the asset.
+     */
+    public void addIn(final int row, final long amount) {
+        set(row, BALANCE, rows.get(row, BALANCE) + amount);
     }
 
     private boolean tryChange(final int account, final int asset, final int word, final long amount) {

@@ -51,8 +51,32 @@ public final class SpotRisk implements RiskPolicy {
 
     @Override
     public void settle(final RiskOrder order, final long price, final long quantity) {
-        final long bought = order.side() == Side.BUY ? quantity : -quantity;
-        balances.add(order.account(), order.baseAsset(), order.baseUnits(bought));
-        balances.add(order.account(), order.quoteAsset(), -order.quoteUnits(price, bought));
+        balances.add(order.account(), order.baseAsset(), baseChange(order, quantity));
+        balances.add(order.account(), order.quoteAsset(), quoteChange(order, price, quantity));
+    }
+
+    /**
+     * {@return what a trade adds to one side's balance of the base asset, and takes from the other side's}
+     *
+     * @param order that side.
+     * @param quantity the traded quantity.
+     */
+    public static long baseChange(final RiskOrder order, final long quantity) {
+        return order.baseUnits(bought(order, quantity));
+    }
+
+    /**
+     * {@return the same for the quote asset, without fees}
+     *
+     * @param order that side.
+     * @param price the trade's price.
+     * @param quantity the traded quantity.
+     */
+    public static long quoteChange(final RiskOrder order, final long price, final long quantity) {
+        return -order.quoteUnits(price, bought(order, quantity));
+    }
+
+    private static long bought(final RiskOrder order, final long quantity) {
+        return order.side() == Side.BUY ? quantity : -quantity;
     }
 }

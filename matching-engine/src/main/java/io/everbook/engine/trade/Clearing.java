@@ -170,7 +170,8 @@ public final class Clearing {
     }
 
     private Reason settleBothSides(final Instrument instrument, final int row, final int first, final int second) {
-        Reason failure = post(row, first);
+        final int buy = sideOf(first) == 0 ? first : second;
+        Reason failure = settlement.postAtOnce(buy, first ^ second ^ buy) ? Reason.NONE : post(row, first);
         if (failure != Reason.NONE) {
             trades.charge(row, 0, 0, trades.rate(row, 0));
             trades.charge(row, 1, 0, trades.rate(row, 1));

@@ -119,6 +119,15 @@ public final class Reserves {
         }
     }
 
+    /** Starts tracking a plain limit order whose rates and reserve the built-in spot policy has just computed. */
+    public void enter(final int order, final long rates, final int asset, final int row, final long amount) {
+        funds.enter(order, rates);
+        funds.set(order, OrderFunds.PRICE, slab.price(order));
+        funds.set(order, OrderFunds.ASSET, asset);
+        funds.set(order, OrderFunds.BALANCE_ROW, row + 1);
+        setReserve(order, amount);
+    }
+
     /** Reserves what an amended order needs now. */
     public void reprice(final int order) {
         if (policy != null || isCleared(order)) {

@@ -8,12 +8,16 @@ import io.everbook.engine.partition.EngineState;
 import io.everbook.engine.policy.Exposure;
 import io.everbook.engine.policy.PolicyFaults;
 import io.everbook.engine.risk.BalanceTable;
+import io.everbook.engine.risk.OrderFunds;
 import io.everbook.engine.risk.Position;
 import io.everbook.engine.risk.Positions;
 import io.everbook.engine.risk.RecentTrades;
+import io.everbook.engine.risk.SpotRisk;
 import io.everbook.engine.state.WideSums;
 import io.everbook.protocol.Reason;
 import io.everbook.protocol.Side;
+
+import static io.everbook.engine.risk.BalanceTable.isSmall;
 
 /**
  * Moves the balances and positions of trades in the bust window. From logic version 7 on, the postings of a trade or a
@@ -28,6 +32,7 @@ final class Settlement {
     private final EngineState state;
     private final RiskPolicy policy;
     private final BalanceTable balances;
+    private final OrderFunds funds;
     private final Positions positions;
     private final RecentTrades trades;
     private final PolicyFaults faults;
@@ -44,6 +49,7 @@ final class Settlement {
         this.corrects = corrects;
         policy = state.ledger().policy();
         balances = state.ledger().balances();
+        funds = state.ledger().funds();
         positions = state.ledger().positions();
         trades = state.ledger().trades();
         faults = state.policyFaults();
@@ -83,6 +89,43 @@ final class Settlement {
             hold(1, moved);
         }
         return reason;
+    }
+
+    /**
+     * Posts a new spot trade straight to the rows of its balances. It needs no undo log, because it first checks that
+     * nothing can overflow. Returns false, with nothing changed, if the trade needs {@link #post}.
+     */
+    boolean postAtOnce(final int buy, final int sell) {
+        if (!(policy instanceof SpotRisk) || balances.observer() != null || trades.baseFee(row) != 0) {
+            return false;
+        }
+        exposure.of(0, instrument, Side.BUY.value(), 0);
+        final long base = SpotRisk.baseChange(exposure, quantity());
+        final long quote = SpotRisk.quoteChange(exposure, trades.get(row, RecentTrades.PRICE), quantity());
+        final long buyerFee = trades.fee(row, 0);
+        final long sellerFee = trades.fee(row, 1);
+        final int buyerBase = balanceRow(buy, exposure.baseAsset());
+        final int buyerQuote = balanceRow(buy, exposure.quoteAsset());
+        final int sellerBase = balanceRow(sell, exposure.baseAsset());
+        final int sellerQuote = balanceRow(sell, exposure.quoteAsset());
+        final int feeRow = (buyerFee | sellerFee) == 0 ? buyerQuote : balances.row(FEE_ACCOUNT, exposure.quoteAsset());
+        if (!isSmall(base) || !isSmall(quote) || !isSmall(buyerFee) || !isSmall(sellerFee)
+            || !balances.isSmallIn(buyerBase) || !balances.isSmallIn(buyerQuote) || !balances.isSmallIn(feeRow)
+            || !balances.isSmallIn(sellerBase) || !balances.isSmallIn(sellerQuote)) {
+            return false;
+        }
+        balances.addIn(buyerBase, base);
+        balances.addIn(sellerBase, -base);
+        balances.addIn(buyerQuote, quote - buyerFee);
+        balances.addIn(sellerQuote, -quote - sellerFee);
+        balances.addIn(feeRow, buyerFee + sellerFee);
+        return true;
+    }
+
+    private int balanceRow(final int order, final int asset) {
+        final int known = (int) funds.get(order, OrderFunds.BALANCE_ROW) - 1;
+        return known != BalanceTable.NO_ROW && funds.get(order, OrderFunds.ASSET) == asset
+            ? known : balances.row(state.accounts().idOf(state.slab().account(order)), asset);
     }
 
     private boolean positionFits(final int side, final long change) {
