@@ -187,8 +187,9 @@ public final class CommandPipeline implements AutoCloseable {
     }
 
     private void append(final int start, final long logPosition, final long connection, final int commandLength) {
+        final long sequence = engine.sequence();
         header.wrap(events.buffer(), start)
-            .sequence(engine.sequence())
+            .sequence(sequence)
             .epoch(engine.epoch())
             .timeNs(engine.timeNs())
             .logPosition(logPosition)
@@ -198,11 +199,11 @@ public final class CommandPipeline implements AutoCloseable {
             .eventsLength(events.eventsLength())
             .eventCount(events.count())
             .reserved(0);
-        stopPoints.reached(StopPoint.BEFORE_APPEND, engine.sequence());
+        stopPoints.reached(StopPoint.BEFORE_APPEND, sequence);
         journal.onLogicVersion(engine.logicVersion());
         journal.append(events.buffer(), start, RecordLayout.length(commandLength, events.eventsLength()));
         chain = journal.chain();
-        stopPoints.reached(StopPoint.AFTER_APPEND, engine.sequence());
+        stopPoints.reached(StopPoint.AFTER_APPEND, sequence);
     }
 
     private void compare(final int start, final long logPosition, final long connection, final int commandLength) {

@@ -4,6 +4,8 @@ import net.openhft.chronicle.bytes.Bytes;
 import net.openhft.chronicle.bytes.BytesStore;
 import org.agrona.UnsafeApi;
 
+import java.util.function.Consumer;
+
 /**
  * Writes the records between two index entries straight into the mapping of Chronicle's appender. It stores the same
  * bytes in the same order, including those of the file's header, so readers and recovery see no difference. It omits
@@ -11,15 +13,20 @@ import org.agrona.UnsafeApi;
  * appender catches up as it does after any other appender of the queue.
  *
  * <p>Each run follows a record that Chronicle wrote, and begins only if that record and the header have exactly the
- * expected form. With a version of Chronicle that writes another form, nothing is appended here.
+ * expected form. With a version of Chronicle that writes another form, nothing is appended here, and a warning
+ * says so.
  *
  * <p>It is used on the writer's thread and does not allocate.
  */
 final class DirectAppender {
     /** The file's header has its write position within this length. */
     private static final int HEADER_LENGTH = 128;
+    /** A single run fails to begin at the end of a mapping, or after a new index array. */
+    private static final int FAILURES_BEFORE_WARNING = 100;
 
-    private final int indexSpacing;
+    private final Consumer<String> warnings;
+    private int indexSpacing;
+    private long failuresInARow;
     /** The address of the last record's position in the file's header. Its tagged number follows. */
     private long writePosition;
     /** The address that the file's first byte would have in the current mapping. */
@@ -29,8 +36,13 @@ final class DirectAppender {
     private long number;
     private int remaining;
 
-    DirectAppender(final int indexSpacing) {
-        this.indexSpacing = indexSpacing;
+    DirectAppender(final Consumer<String> warnings) {
+        this.warnings = warnings;
+    }
+
+    /** Sets how many records of the current file share an index entry, which is a power of two. */
+    void indexSpacing(final int records) {
+        indexSpacing = records;
     }
 
     /**
@@ -53,6 +65,10 @@ final class DirectAppender {
             && position % Integer.BYTES == 0 && block.readInt(last) == length && block.readInt(position) == 0) {
             mapping = block.addressForWrite(position) - position;
             remaining = (int) (~number & (indexSpacing - 1));
+            failuresInARow = 0;
+        } else if (++failuresInARow == FAILURES_BEFORE_WARNING) {
+            warnings.accept("the journal is written more slowly, because Chronicle Queue stores records in a form that"
+                + " Everbook does not know: use the version of chronicle-queue that Everbook declares");
         }
     }
 

@@ -36,18 +36,18 @@ final class QueueAppender implements RecordAppender {
     private final Runnable onRoll;
     private final SingleChronicleQueue queue;
     private final RollCycle rollCycle;
-    private final DirectAppender direct;
+    private final DirectAppender direct = new DirectAppender(QueueAppender::warn);
     private MappedBytes header;
     private ExcerptAppender appender;
     private File file;
     private int cycle = -1;
+    private long cycleEndNs = Long.MIN_VALUE;
     private boolean isNew;
     private long position;
 
     QueueAppender(final JournalConfig config) {
         queue = QueueFiles.writable(config, recordTime);
         rollCycle = queue.rollCycle();
-        direct = new DirectAppender(queue.indexSpacing());
         records = new RecordsOfFile(rollCycle.maxMessagesPerCycle() - 1, QueueAppender::warn);
         files = new FilesOfJournal(config.directory(), QueueAppender::warn);
         pages = new PageToucher(space, config.onPageThread());
@@ -84,20 +84,28 @@ final class QueueAppender implements RecordAppender {
 
     @Override
     public int append(final long timeNs, final long address, final int length) {
-        recordTime.set(timeNs);
-        final int due = rollCycle.current(recordTime, queue.epoch());
-        if (due != cycle) {
-            roll(due);
-            records.begin(0);
+        if (timeNs >= cycleEndNs) {
+            selectCycle(timeNs);
         }
         records.next();
         final boolean isDue = prepare(length) || isNew;
         if (!isDue && direct.append(address, length)) {
             position += Integer.BYTES + length;
         } else {
+            recordTime.set(timeNs);
             appendByQueue(address, length, isDue);
         }
         return cycle;
+    }
+
+    private void selectCycle(final long timeNs) {
+        recordTime.set(timeNs);
+        final int due = rollCycle.current(recordTime, queue.epoch());
+        if (due != cycle) {
+            roll(due);
+            records.begin(0);
+        }
+        cycleEndNs = TimeUnit.MILLISECONDS.toNanos(queue.epoch() + (due + 1L) * rollCycle.lengthInMillis());
     }
 
     private void appendByQueue(final long address, final int length, final boolean isDue) {
@@ -128,6 +136,7 @@ final class QueueAppender implements RecordAppender {
             position = end(mapped, store.writePosition());
             releaseHeader();
             header = store.bytes();
+            direct.indexSpacing(indexSpacing(store));
             file = store.file();
             space.file(file, position);
             cycle = opened;
@@ -135,6 +144,14 @@ final class QueueAppender implements RecordAppender {
         } catch (final IOException e) {
             throw new UncheckedIOException("cannot prepare a file of cycle " + opened + ": " + e.getMessage(), e);
         }
+    }
+
+    private static int indexSpacing(final SingleChronicleQueueStore store) {
+        int spacing = 1;
+        while (!store.indexable(spacing)) {
+            spacing *= 2;
+        }
+        return spacing;
     }
 
     private void releaseHeader() {

@@ -30,9 +30,11 @@ import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 final class QueueFiles {
     static final String SUFFIX = SingleChronicleQueue.SUFFIX;
     static final String METADATA = SingleChronicleQueue.QUEUE_METADATA_FILE;
+    /** The count squared times the spacing must not exceed 2^32, or Chronicle changes the form of a file's header. */
+    static final int INDEX_COUNT = 8 * 1024;
+    /** Of new files. Each file's header has its own. */
+    static final int INDEX_SPACING = 64;
 
-    private static final int INDEX_COUNT = 16 * 1024;
-    private static final int INDEX_SPACING = 16;
     private static final long TIMEOUT_MS = 200;
     private static final long READ_BLOCK_SIZE = 1L << 30;
 

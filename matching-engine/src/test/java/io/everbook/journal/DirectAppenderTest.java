@@ -6,6 +6,7 @@ import net.openhft.chronicle.bytes.BytesStore;
 import net.openhft.chronicle.bytes.PointerBytesStore;
 import net.openhft.chronicle.queue.ExcerptAppender;
 import net.openhft.chronicle.queue.impl.single.SingleChronicleQueue;
+import net.openhft.chronicle.queue.impl.single.SingleChronicleQueueBuilder;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,6 +20,8 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 
@@ -27,8 +30,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 class DirectAppenderTest {
     private static final int LARGE = 200_000;
-    private static final int SPACING = 16;
-    private static final int RECORDS_PER_INDEX_ARRAY = 16 * 1024 * SPACING;
+    private static final int SPACING = QueueFiles.INDEX_SPACING;
+    private static final int RECORDS_PER_INDEX_ARRAY = QueueFiles.INDEX_COUNT * SPACING;
 
     @TempDir
     Path directory;
@@ -50,6 +53,22 @@ class DirectAppenderTest {
     @Test
     void shouldWriteTheSameFilesAsChronicleOverTheEndOfAnIndexArray() throws IOException {
         appendToBoth(JournalCycle.DAILY, RECORDS_PER_INDEX_ARRAY + 100, Integer.MAX_VALUE, 100_000);
+    }
+
+    @Test
+    void shouldKeepTheIndexSpacingOfAFileThatRelease02Created() throws IOException {
+        for (final String name : List.of("ours", "theirs")) {
+            try (SingleChronicleQueue queue = SingleChronicleQueueBuilder.binary(directory.resolve(name))
+                .rollCycle(JournalCycle.DAILY.rollCycle()).indexCount(16 * 1024).indexSpacing(16)
+                .blockSize(config(name, JournalCycle.DAILY).blockSize())
+                .timeProvider(() -> TimeUnit.NANOSECONDS.toMillis(timeNs)).build();
+                ExcerptAppender appender = queue.createAppender()) {
+                appender.writeText("first");
+            }
+        }
+        timeNs++;
+
+        appendToBoth(JournalCycle.DAILY, 10 * SPACING, Integer.MAX_VALUE, 100_000);
     }
 
     @Test
@@ -85,21 +104,26 @@ class DirectAppenderTest {
 
     /** A wrong length or number has the same effect as a Chronicle version that frames or counts differently. */
     @ParameterizedTest
-    @CsvSource({"64, 0, 15", "60, 0, 0", "64, 1, 0"})
+    @CsvSource({"64, 0, 63", "60, 0, 0", "64, 1, 0"})
     void shouldAppendUpToTheNextIndexEntryOnlyAfterTheExpectedBytes(
         final int length, final long number, final int expected) {
         try (SingleChronicleQueue queue = queue(SampleRecords.config(directory));
             ExcerptAppender appender = queue.createAppender()) {
             pointer.set(noise.addressOffset(), 64);
             appender.writeBytes(pointer);
-            final DirectAppender direct = new DirectAppender(SPACING);
-            direct.begin(appender.wire().bytes(), appender.wire().bytes(), length, number);
+            final List<String> warnings = new ArrayList<>();
+            final DirectAppender direct = new DirectAppender(warnings::add);
+            direct.indexSpacing(SPACING);
+            for (int i = 0; i < 1_000; i++) {
+                direct.begin(appender.wire().bytes(), appender.wire().bytes(), length, number);
+            }
             int appended = 0;
             while (direct.append(noise.addressOffset(), 64)) {
                 appended++;
             }
 
             assertThat(appended).isEqualTo(expected);
+            assertThat(warnings).hasSize(expected == 0 ? 1 : 0);
             assertThat(queue.lastIndex()).isEqualTo(appender.lastIndexAppended() + expected);
         }
     }
