@@ -15,14 +15,15 @@ import java.util.concurrent.TimeUnit;
 final class BackgroundSync implements AutoCloseable {
     private static final long KEEP_ALIVE_S = 60;
 
-    private final ThreadPoolExecutor disk = new ThreadPoolExecutor(
-        0, 1, KEEP_ALIVE_S, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), BackgroundSync::newThread);
+    private final ThreadPoolExecutor disk;
     private final JournalWriter journal;
     private final GroupCommit commits;
     private CompletableFuture<?> running = CompletableFuture.completedFuture(null);
     private volatile long synced;
 
-    BackgroundSync(final JournalWriter journal, final GroupCommit commits) {
+    BackgroundSync(final JournalWriter journal, final GroupCommit commits, final ThreadCpus cpus) {
+        disk = new ThreadPoolExecutor(0, 1, KEEP_ALIVE_S, TimeUnit.SECONDS, new LinkedBlockingQueue<>(),
+            work -> cpus.newBackgroundThread(work, "everbook-sync"));
         this.journal = journal;
         this.commits = commits;
     }
@@ -54,11 +55,5 @@ final class BackgroundSync implements AutoCloseable {
         JournalForce.all(journal.directory());
         journal.forced(sequence, chain);
         synced = sequence;
-    }
-
-    private static Thread newThread(final Runnable work) {
-        final Thread thread = new Thread(work, "everbook-sync");
-        thread.setDaemon(true);
-        return thread;
     }
 }

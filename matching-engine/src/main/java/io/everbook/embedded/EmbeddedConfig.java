@@ -24,10 +24,12 @@ public final class EmbeddedConfig {
     };
 
     private final Builder settings;
+    private final ThreadCpus cpus;
     private final JournalConfig journal;
 
     private EmbeddedConfig(final Builder settings) {
         this.settings = settings;
+        cpus = new ThreadCpus(settings.exchangeCpus, settings.backgroundCpus);
         journal = JournalConfig.builder()
             .directory(settings.directory.resolve("journal"))
             .cycle(settings.cycle)
@@ -36,6 +38,7 @@ public final class EmbeddedConfig {
             .bootId(settings.bootId)
             .onOpen(() -> settings.stopPoints.reached(StopPoint.JOURNAL_OPEN, 0))
             .onRoll(() -> settings.stopPoints.reached(StopPoint.MID_ROLL, 0))
+            .onPageThread(cpus::pinToBackground)
             .conclude();
     }
 
@@ -86,6 +89,14 @@ public final class EmbeddedConfig {
 
     int maxWaiting() {
         return settings.maxWaiting;
+    }
+
+    int expectedOrders() {
+        return settings.expectedOrders;
+    }
+
+    ThreadCpus cpus() {
+        return cpus;
     }
 
     long snapshotCommands() {
@@ -144,6 +155,8 @@ public final class EmbeddedConfig {
 
         /** The default of {@link #maxWaiting}. */
         public static final int MAX_WAITING_DEFAULT = 4096;
+        /** The default of {@link #expectedOrders}. */
+        public static final int EXPECTED_ORDERS_DEFAULT = 65_536;
 
         private static final int MAX_WAITING_LIMIT = 1 << 24;
 
@@ -162,6 +175,9 @@ public final class EmbeddedConfig {
         private int groupCommands = GROUP_COMMANDS_DEFAULT;
         private long groupDelayNs = GROUP_DELAY_NS_DEFAULT;
         private int maxWaiting = MAX_WAITING_DEFAULT;
+        private int expectedOrders = EXPECTED_ORDERS_DEFAULT;
+        private int[] exchangeCpus = {};
+        private int[] backgroundCpus = {};
         private long snapshotCommands;
         private long snapshotIntervalNs;
         private Retention retention;
@@ -337,6 +353,45 @@ public final class EmbeddedConfig {
         }
 
         /**
+         * Sets for how many open orders the tables are allocated when the exchange is opened. Beyond this number they
+         * grow during a command, which can take milliseconds. The setting changes no result, and may differ each time.
+         *
+         * @param expectedOrders at least 0, and more than the engine's {@code maxOrders} count as that limit; the
+         *     default is {@value #EXPECTED_ORDERS_DEFAULT}.
+         * @return this.
+         */
+        public Builder expectedOrders(final int expectedOrders) {
+            this.expectedOrders = expectedOrders;
+            return this;
+        }
+
+        /**
+         * Pins the exchange's own thread, which serves {@link Submitter} and {@link EmbeddedExchange#call}. It requires
+         * {@link #backgroundCpus}. The application's threads are never pinned, even if they run the exchange, but a
+         * thread that a listener starts inherits these CPUs.
+         *
+         * @param cpus the numbers of the CPUs, usually one; by default there are none, and the thread is not pinned.
+         * @return this.
+         */
+        public Builder exchangeCpus(final int... cpus) {
+            exchangeCpus = cpus.clone();
+            return this;
+        }
+
+        /**
+         * Pins the threads that prefault the journal's pages, sync the journal, measure the free space and write
+         * snapshots. Set it also if the application pins the thread that calls the exchange, because they would inherit
+         * its CPU. {@link EmbeddedExchange#open} throws if a CPU is not available, or if the system is not Linux.
+         *
+         * @param cpus the numbers of the CPUs; by default there are none, and the threads are not pinned.
+         * @return this.
+         */
+        public Builder backgroundCpus(final int... cpus) {
+            backgroundCpus = cpus.clone();
+            return this;
+        }
+
+        /**
          * Enables automatic snapshots. A snapshot is due when the given number of commands has been decided since the
          * latest snapshot. It is also due when the given engine time has passed since that snapshot, or since the
          * exchange was opened, and at least one command has been decided.
@@ -408,6 +463,9 @@ public final class EmbeddedConfig {
                 throw new EverbookException("invalid maxWaiting(" + maxWaiting + ") or snapshotEvery("
                     + snapshotCommands + ", " + snapshotIntervalNs + "): maxWaiting must be from 2 to "
                     + MAX_WAITING_LIMIT + ", and no value may be negative");
+            }
+            if (expectedOrders < 0) {
+                throw new EverbookException("invalid expectedOrders(" + expectedOrders + "): it must not be negative");
             }
             return new EmbeddedConfig(copy());
         }

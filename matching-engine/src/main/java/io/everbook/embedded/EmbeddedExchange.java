@@ -68,7 +68,7 @@ public final class EmbeddedExchange implements AutoCloseable {
         this.journal = journal;
         this.core = core;
         operations = new ExchangeOperations(config, journal, guard, core);
-        thread = new ExchangeThread(new ExchangeAgent(this, guard, config.maxWaiting()), guard, config.messages());
+        thread = new ExchangeThread(new ExchangeAgent(this, guard, config.maxWaiting()), guard, config);
     }
 
     /**
@@ -77,10 +77,12 @@ public final class EmbeddedExchange implements AutoCloseable {
      * @param config the settings.
      * @return the exchange, which the caller must close.
      * @throws DivergenceException if the replay differs from the journal.
-     * @throws EverbookException if the directory is in use, is damaged, or was created with other engine settings.
+     * @throws EverbookException if the directory is in use, is damaged, or was created with other engine settings,
+     *     or if threads cannot be pinned to the configured CPUs.
      */
     public static EmbeddedExchange open(final EmbeddedConfig config) {
         JvmFlags.require();
+        config.cpus().requireUsable(config.directory());
         final JournalWriter journal = JournalWriter.open(config.journal());
         ExchangeCore core = null;
         try {

@@ -27,7 +27,6 @@ import java.util.concurrent.CompletableFuture;
 final class ExchangeCore implements AutoCloseable {
     /** An extension can keep creating work, so a command waits for no more records than this if one is active. */
     private static final int MAX_RECORDS_BEFORE_COMMAND = 16;
-    private static final int EXPECTED_ORDERS = 65_536;
 
     private final EmbeddedConfig config;
     private final MatchingEngine engine;
@@ -54,12 +53,12 @@ final class ExchangeCore implements AutoCloseable {
         final Recovery recovery = new Recovery(config, journal);
         pipeline = recovery.recover();
         engine = recovery.engine();
-        engine.expectOrders(EXPECTED_ORDERS);
+        engine.expectOrders(config.expectedOrders());
         delivery = new EventDelivery(config.listener());
         commits = new GroupCommit(config, journal, delivery);
-        syncs = new BackgroundSync(journal, commits);
+        syncs = new BackgroundSync(journal, commits, config.cpus());
         money = engine.money();
-        follower = new SnapshotFollower(config.follower(), journal::forced);
+        follower = new SnapshotFollower(config.follower(), journal::forced, config.cpus()::pinToBackground);
         retainer = new Retainer(config.retention(), journal, config.snapshots(), engine, config.messages());
         complaints = new PolicyComplaints(config.messages());
         schedule = new SnapshotSchedule(config);

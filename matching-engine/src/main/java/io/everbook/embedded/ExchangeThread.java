@@ -19,13 +19,15 @@ final class ExchangeThread implements AutoCloseable {
     private final ExchangeAgent agent;
     private final EntryGuard guard;
     private final Consumer<String> messages;
+    private final ThreadCpus cpus;
     private AgentRunner runner;
     private boolean isCallers;
 
-    ExchangeThread(final ExchangeAgent agent, final EntryGuard guard, final Consumer<String> messages) {
+    ExchangeThread(final ExchangeAgent agent, final EntryGuard guard, final EmbeddedConfig config) {
         this.agent = agent;
         this.guard = guard;
-        this.messages = messages;
+        messages = config.messages();
+        cpus = config.cpus();
     }
 
     /** Completes or refuses the remaining requests when the exchange is closed. */
@@ -44,8 +46,7 @@ final class ExchangeThread implements AutoCloseable {
     private void start() {
         final AgentRunner started = new AgentRunner(new BackoffIdleStrategy(), this::onError, null, agent);
         AgentRunner.startOnThread(started, work -> {
-            final Thread thread = new Thread(work, agent.roleName());
-            thread.setDaemon(true);
+            final Thread thread = cpus.newExchangeThread(work, agent.roleName());
             guard.own(thread);
             return thread;
         });

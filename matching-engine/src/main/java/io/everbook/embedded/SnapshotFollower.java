@@ -42,6 +42,7 @@ public final class SnapshotFollower implements AutoCloseable {
     private final Queue<Request> requests = new ConcurrentLinkedQueue<>();
     private final FollowerSettings settings;
     private final SyncListener forced;
+    private final Runnable onStart;
     private volatile Finished newest = Finished.NONE;
     private volatile Throwable failure;
     private volatile boolean closed;
@@ -69,12 +70,13 @@ public final class SnapshotFollower implements AutoCloseable {
      * @param settings the settings.
      */
     public SnapshotFollower(final FollowerSettings settings) {
-        this(settings, (sequence, chain) -> { });
+        this(settings, (sequence, chain) -> { }, () -> { });
     }
 
-    SnapshotFollower(final FollowerSettings settings, final SyncListener forced) {
+    SnapshotFollower(final FollowerSettings settings, final SyncListener forced, final Runnable onStart) {
         this.settings = settings;
         this.forced = forced;
+        this.onStart = onStart;
     }
 
     /**
@@ -128,6 +130,7 @@ public final class SnapshotFollower implements AutoCloseable {
     }
 
     private void run() {
+        onStart.run();
         try (FollowedEngine followed = new FollowedEngine(settings)) {
             SnapshotRetention.removeUnfinished(settings.snapshots());
             while (!closed) {

@@ -28,6 +28,7 @@ final class SpaceGuard implements Agent, AutoCloseable {
     private final Path directory;
     private final LongSupplier freeSpace;
     private final Consumer<String> messages;
+    private final ThreadCpus cpus;
     private final long floor;
     private final long orderFloor;
     private final AgentRunner runner;
@@ -39,6 +40,7 @@ final class SpaceGuard implements Agent, AutoCloseable {
         directory = config.directory();
         freeSpace = config.freeSpace();
         messages = config.messages();
+        cpus = config.cpus();
         floor = config.freeSpaceFloor();
         orderFloor = floor + config.cancelReserve();
         runner = new AgentRunner(new SleepingMillisIdleStrategy(INTERVAL_MS), error -> measured = 0, null, this);
@@ -47,11 +49,7 @@ final class SpaceGuard implements Agent, AutoCloseable {
     }
 
     void start() {
-        AgentRunner.startOnThread(runner, work -> {
-            final Thread thread = new Thread(work, roleName());
-            thread.setDaemon(true);
-            return thread;
-        });
+        AgentRunner.startOnThread(runner, work -> cpus.newBackgroundThread(work, roleName()));
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.everbook.site;
 import io.everbook.api.EverbookException;
 import io.everbook.api.internal.Internal;
 import io.everbook.client.connection.Mtu;
+import io.everbook.embedded.EmbeddedConfig;
 import io.everbook.embedded.Retention;
 import io.everbook.engine.EngineConfig;
 import io.everbook.engine.MatchingEngine;
@@ -51,6 +52,7 @@ public final class SiteConfig {
     private long divergenceIntervalNs = TimeUnit.SECONDS.toNanos(1);
     private long idleNs = TimeUnit.MILLISECONDS.toNanos(6);
     private String cpus = "";
+    private int expectedOrders = EmbeddedConfig.Builder.EXPECTED_ORDERS_DEFAULT;
     private long warmUpNs = TimeUnit.SECONDS.toNanos(3);
     private Quarantine quarantine;
     private KnownSites known;
@@ -354,6 +356,20 @@ public final class SiteConfig {
     /** {@return the CPUs of the pinned threads; empty by default} */
     public String cpus() {
         return cpus;
+    }
+
+    /**
+     * {@return this, after setting for how many open orders the engine's tables are allocated at the start}
+     * @param orders at least 0; see {@link EmbeddedConfig.Builder#expectedOrders}.
+     */
+    public SiteConfig expectedOrders(final int orders) {
+        check("site.expectedOrders", orders, orders >= 0, "at least 0");
+        return set(() -> expectedOrders = orders);
+    }
+
+    /** {@return for how many open orders the engine's tables are allocated at the start} */
+    public int expectedOrders() {
+        return expectedOrders;
     }
 
     /** {@return the maximum idle sleep of the threads that send heartbeats, in nanoseconds} */

@@ -67,6 +67,10 @@ public final class SiteProperties {
     private static final ConfigKey<String> CPUS = SITE.add("site.cpus", TEXT,
         "Six CPUs, such as `2-7`, on which the receiver, sender, conductor, consensus module, archive and service"
             + " [busy-spin](../operate/sizing.md#dedicated-cores). By default no thread is pinned.");
+    private static final ConfigKey<Integer> EXPECTED_ORDERS = SITE.add("site.expectedOrders", INTEGER,
+        "The number of open orders for which the engine [allocates its tables](../operate/sizing.md#memory) at the"
+            + " start, up to the order limit. Beyond it they grow during a command.")
+        .byDefault(DEFAULTS.expectedOrders());
     private static final ConfigKey<Integer> IDLE_US = SITE.add("site.idleUs", INTEGER,
         "The longest [idle sleep](../operate/sizing.md#idle-strategies) of the threads that send heartbeats, from 1 to"
             + " 10,000 microseconds. Other threads sleep up to three times as long.")
@@ -244,6 +248,7 @@ public final class SiteProperties {
             .acceptsLostTail(values.get(ACCEPT_LOST_TAIL))
             .logMtu(values.get(LOG_MTU))
             .clientMtu(values.get(CLIENT_MTU))
+            .expectedOrders(values.get(EXPECTED_ORDERS))
             .idleUs(values.get(IDLE_US))
             .warmUpMs(values.get(WARM_UP_MS))
             .diskReserveMb(values.get(DISK_RESERVE_MB))

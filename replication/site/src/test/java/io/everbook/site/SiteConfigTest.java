@@ -112,6 +112,7 @@ public class SiteConfigTest {
         "site.member, 3, site.member=3",
         "site.logMtu, 1199, site.logMtu=1199 must be from 1200 to 8192",
         "site.clientMtu, 9000, site.clientMtu=9000 must be from 1200 to 8192",
+        "site.expectedOrders, -1, site.expectedOrders=-1 must be at least 0",
         "site.idleUs, 0, site.idleUs=0",
         "engine.maxOrders, many, 'many'",
         "durability, NONE, durability=NONE",

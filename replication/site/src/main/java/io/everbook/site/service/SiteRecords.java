@@ -75,6 +75,7 @@ public final class SiteRecords implements AutoCloseable {
                 PeerCopy.pacedSnapshot(config, member, sequence, to, isCancelled)));
         commands = new LogCommands(new UnsafeBuffer(new byte[LONGEST_OF_LOG]), partition);
         engine = start.engine();
+        engine.expectOrders(config.expectedOrders());
         retention = new SiteRetention(config, new Retainer(config.retention(), journal, snapshots, engine,
             LOGGER::warn), journal.directory(), snapshots);
         pipeline = new CommandPipeline(engine, start.chain(), journal, state.times().at(parts.stopPoints()),
