@@ -18,6 +18,7 @@ import io.everbook.api.SetMarketMakerProtection;
 import io.everbook.protocol.InstrumentState;
 import io.everbook.protocol.PegPrice;
 import io.everbook.protocol.Side;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
 import java.util.Random;
@@ -57,12 +58,27 @@ class ChangedBytesTest {
             for (int flips = Math.max(0, random.nextInt(8) - 4); flips > 0; flips--) {
                 change(rig.rig, length);
             }
+            loadAhead(rig.rig, length, i);
             accepted += rig.rig.raw(session, length).stream().anyMatch(line -> line.contains("REJECTED")) ? 0 : 1;
             if (i % 10_000 == 9_999) {
                 rig.copy();
             }
         }
         assertThat(accepted).isGreaterThan(5_000);
+    }
+
+    /** Adds more commands than a lookahead holds, some of them cut short by the end of their buffer. */
+    private static void loadAhead(final EngineRig rig, final int length, final int step) {
+        final Lookahead lookahead = rig.engine().lookahead();
+        lookahead.add(rig.command, 0, length);
+        lookahead.add(new UnsafeBuffer(rig.command, 0, step % length), 0, step % length);
+        if (step % 1_000 == 0) {
+            final long hash = rig.engine().fullHash();
+            lookahead.load();
+            assertThat(rig.engine().fullHash()).isEqualTo(hash);
+        } else if (step % 1_000 < 500) {
+            lookahead.load();
+        }
     }
 
     /** A byte of what follows the header, or a whole number of it to one that is on the edge. */

@@ -67,6 +67,22 @@ class OwnerIndexTest {
     }
 
     @Test
+    void shouldIndexOnlyTheWaitingOrdersOfTheOwnerThatAQueryNames() {
+        final List<Integer> indexed = new ArrayList<>();
+        final IndexBacklog backlog = new IndexBacklog(indexed::add);
+        for (int order = 1; order <= 3_000; order++) {
+            backlog.advanceTo(IndexBacklog.FIRST_ENTRY + order);
+            backlog.add(order % 1_000, order);
+        }
+        backlog.remove(IndexBacklog.FIRST_ENTRY + 1_007);
+
+        backlog.catchUpOwner(7);
+        backlog.catchUpOwner(7);
+
+        assertThat(indexed).containsExactly(7, 2_007);
+    }
+
+    @Test
     void shouldUseIdleTimeUntilOnlyTheNewestOrdersAreLeft() {
         for (int i = 0; i < OwnerIndex.LEFT_WHEN_IDLE; i++) {
             enter(0, 1);
