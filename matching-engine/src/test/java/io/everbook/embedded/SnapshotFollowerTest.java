@@ -90,7 +90,7 @@ class SnapshotFollowerTest {
             settings(0, sequence -> false, StopPoints.NONE), (sequence, chain) -> {
                 assertThat(SnapshotFile.list(directory.resolve("snapshots"))).isEmpty();
                 noted.add(sequence);
-            })) {
+            }, () -> { })) {
             follower.take(exchange.sequence()).join();
 
             assertThat(noted).containsExactly(exchange.sequence());
