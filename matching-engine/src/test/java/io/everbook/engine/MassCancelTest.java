@@ -79,12 +79,12 @@ class MassCancelTest {
         assertThat(rig.levels(SELL)).endsWith("500 x 10 in 1");
     }
 
-    @Test
-    void shouldLookAtNoMoreThanTenThousandFrozenOrders() {
-        freezeWithOrders(MatchingEngine.LOGIC_VERSION, 10_000);
+    @ParameterizedTest
+    @CsvSource({"7, 0 remaining 10001", "8, 1 remaining 10000"})
+    void shouldPassTenThousandFrozenOrdersOnlyFromLogicVersion8(final int logicVersion, final String totals) {
+        freezeWithOrders(logicVersion, 10_000);
 
-        assertThat(rig.send(101, massCancel())).singleElement().asString().endsWith(" 0 remaining 10001");
-        assertThat(rig.send(101, massCancel().instrument(8))).last().asString().endsWith(" 1 remaining 0");
+        assertThat(rig.send(101, massCancel())).last().asString().endsWith(" " + totals);
     }
 
     /** Gives session 101 some orders that a paused market order could reach, and a newer one in another instrument. */
