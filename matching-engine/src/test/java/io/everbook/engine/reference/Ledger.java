@@ -272,11 +272,15 @@ final class Ledger {
         bookOf(order).rest(order, quantity);
     }
 
-    /** A hidden order that due work has triggered rests without an event, so the command may cancel it. */
+    /**
+     * A hidden order that due work has triggered rests without an event, and so does a market order in an auction. The
+     * command may then cancel it.
+     */
     private void cancelled(final Event event) {
         final LedgerOrder order = order(event);
         require("I19 reasons", order != taker || !takerEntersHere || order.place != LedgerOrder.Place.TAKING
-            || order.displaysNothing || OF_TAKERS.contains(event.text("reason")), "a new order cancelled", event);
+            || order.displaysNothing || order.isMarket() && !bookOf(order).matches()
+            || OF_TAKERS.contains(event.text("reason")), "a new order cancelled", event);
         ended(order, event);
     }
 
