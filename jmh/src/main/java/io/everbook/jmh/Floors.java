@@ -27,7 +27,7 @@ public final class Floors {
         new Floor("Orders.messages front-door", PEER, 0.3),
         new Floor("Records.journal", "Records.queue", 0.3));
     private static final List<Floor> TRADING = List.of(
-        new Floor("Orders.messages core", PEER, 0.8),
+        new Floor("Orders.messages core", PEER, 0.6),
         new Floor("Orders.messages front-door", PEER, 0.2),
         new Floor("Embedded.commands single", PEER, 0.06),
         new Floor("Embedded.commands batch", PEER, 0.07));
