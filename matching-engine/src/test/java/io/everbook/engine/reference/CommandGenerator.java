@@ -241,9 +241,9 @@ final class CommandGenerator {
 
     private Step ordinary(final ReferenceSession session, final int dice) {
         final long until = validUntil();
-        final CommandBytes close = instruments.closeAfterAuction(until);
-        if (close != null) {
-            return step(connectionOf(state.operator()), close);
+        final CommandBytes reaction = instruments.afterOwnAuction(until);
+        if (reaction != null) {
+            return step(connectionOf(state.operator()), reaction);
         }
         if (amounts.isDue()) {
             final ReferenceSession sender = chance.percent(5) ? session : state.operator();

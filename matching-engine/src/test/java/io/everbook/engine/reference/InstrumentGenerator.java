@@ -57,13 +57,28 @@ final class InstrumentGenerator {
             .putU8(48, target(instrument));
     }
 
-    /** Returns a close that is to follow an auction which the engine has started, or mostly null. */
-    CommandBytes closeAfterAuction(final long until) {
+    /** Returns an operator's reaction to an auction that the engine has started, or mostly null. */
+    CommandBytes afterOwnAuction(final long until) {
+        final CommandBytes close = closeAfterAuction(until);
+        return close != null ? close : narrowBreaker(until);
+    }
+
+    private CommandBytes closeAfterAuction(final long until) {
         return state.instruments.values().stream().filter(i -> i.isInOwnAuction && i.afterAuction == null).findFirst()
             .filter(i -> chance.percent(15))
             .map(i -> CommandBytes.of(CommandBytes.SCHEDULE_INSTRUMENT_STATE, state.operator().id, i.id, until)
                 .putI64(48, state.timeNs + chance.between(1, chance.oneOf(20_000, 2_000_000, 2_000_000)))
                 .putU8(56, chance.oneOf(8, 9)))
+            .orElse(null);
+    }
+
+    /** A narrow circuit breaker soon adds to a row of the engine's auctions. */
+    private CommandBytes narrowBreaker(final long until) {
+        return state.instruments.values().stream()
+            .filter(i -> i.auctionsInARow > 0 && i.auctionsInARow < 3 && state.timeNs < i.rowLastsUntil && i.matches()
+                && i.rules.breakerBand() != NARROW_BAND)
+            .findFirst().filter(i -> chance.percent(10))
+            .map(i -> rules(state.operator(), i.id, until).putI64(64, 1_000_000).putI32(104, NARROW_BAND))
             .orElse(null);
     }
 
