@@ -1,6 +1,5 @@
 package io.everbook.jmh.pipeline;
 
-import io.everbook.api.EverbookException;
 import io.everbook.jmh.engine.Tally;
 
 import java.util.concurrent.atomic.AtomicLong;
@@ -12,7 +11,6 @@ import java.util.concurrent.locks.LockSupport;
  */
 public final class Responses {
     private static final long SLEEP_NS = 1_000_000;
-    private static final int MAX_SLEEPS = 60_000;
 
     private final Tally tally = new Tally();
     private final AtomicLong completed = new AtomicLong();
@@ -39,13 +37,13 @@ public final class Responses {
 
     /** Sleeps until the given number of commands is complete. */
     void await(final long commands) {
-        for (int sleeps = 0; completed.getAcquire() < commands; sleeps++) {
-            if (sleeps == MAX_SLEEPS) {
-                throw new EverbookException("the exchange completed only " + completed + " of " + commands
-                    + " commands within a minute");
-            }
+        while (completed() < commands) {
             LockSupport.parkNanos(SLEEP_NS);
         }
+    }
+
+    long completed() {
+        return completed.getAcquire();
     }
 
     long timeNs(final int command) {

@@ -30,6 +30,7 @@ final class Round implements AutoCloseable {
     private final Contender contender;
     private final CyclicFlow flow;
     private final Responses responses;
+    private final Watchdog watchdog;
     private final Path directory;
     private final Pipeline pipeline;
     private int next;
@@ -41,6 +42,7 @@ final class Round implements AutoCloseable {
         responses = new Responses(timed);
         directory = Files.createTempDirectory(contender.parent(), "everbook-pipeline-");
         pipeline = contender.factory().apply(directory, responses);
+        watchdog = new Watchdog(contender.name(), responses);
     }
 
     /** Sends commands as fast as the exchange takes them, until all are sent or the time limit has passed. */
@@ -119,7 +121,7 @@ final class Round implements AutoCloseable {
 
     @Override
     public void close() {
-        CloseHelper.closeAll(pipeline, () -> IoUtil.delete(directory.toFile(), false));
+        CloseHelper.closeAll(pipeline, watchdog, () -> IoUtil.delete(directory.toFile(), false));
         final Map<String, Object> expected = flow.expected(sent).summary();
         if (!(pipeline instanceof IdleLoop) && !responses.tally().summary().equals(expected)) {
             throw new WrongTradesException(contender.name() + " reported " + responses.tally().summary() + " for "
