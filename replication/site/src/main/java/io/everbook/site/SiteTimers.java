@@ -92,7 +92,28 @@ public final class SiteTimers {
     }
 
     /**
-     * {@return the longest timeouts that can come into force}
+     * Returns these timers for members that are far apart. A ballot lasts three round trips, and the heartbeat timeout
+     * grows by as much, which allows for repeated retransmissions. Only {@link TimerProfile#AUTO} adapts.
+     *
+     * @param roundTripMs the longest round trip to another member.
+     * @return the timers.
+     * @hidden
+     */
+    @Internal
+    public SiteTimers atDistance(final long roundTripMs) {
+        final long ballotMs = TimerProfile.ROUND_TRIPS_A_BALLOT * Math.min(roundTripMs, TimerProfile.FARTHEST_MS);
+        if (!isFitted || ballotMs <= TimerProfile.LAN.milliseconds().get("electionTimeout")) {
+            return this;
+        }
+        final Map<String, Long> far = new LinkedHashMap<>(milliseconds);
+        far.merge("electionTimeout", ballotMs, Math::max);
+        far.merge("heartbeatTimeout", ballotMs, Long::sum);
+        far.merge("canvassTimeout", 2 * ballotMs, Long::sum);
+        return new SiteTimers(far, true);
+    }
+
+    /**
+     * {@return the longest timeouts that pauses can bring into force}
      *
      * @hidden
      */

@@ -7,28 +7,16 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A consistent set of timeouts for a given distance between members. Select it with {@code timers.profile}; individual
- * timers can still be overridden. The failover time after a leader crash is budgeted as follows:
- * <pre>
- *                                               LAN   METRO     WAN
- *   heartbeat timeout       failure detection   200     300   1,000 ms
- *   status interval         candidates compare    5      10      50
- *   election timeout / 2    nomination, at most   10     30     200
- *   votes                   a round trip          7      20     133
- *   joining the new log                          80     100     300
- *   the clients' logon      two round trips      30      50     250
- *   total, about                                330     510   1,950
- *   (heartbeat interval)                         15      20      50
- * </pre>
+ * A consistent set of timeouts. Select it with {@code timers.profile}; individual timers can still be overridden.
+ * {@link #AUTO} suits any distance. The other profiles are fixed, each for a given distance between members.
  *
  * <p>Shorter timeouts tolerate shorter pauses, because a live leader that sends nothing for the heartbeat timeout is
  * replaced. Allowing for one lost heartbeat and one round trip, {@link #maxPauseNs() the longest tolerated pause} is
- * heartbeat timeout − 2 × heartbeat interval − {@link #maxRoundTripNs() the longest round trip}. The election timeout
- * is three round trips: one for the vote, and two as a margin for busy machines.
+ * heartbeat timeout − 2 × heartbeat interval − the round trip. The election timeout is three round trips: one for the
+ * vote, and two as a margin for busy machines.
  *
- * <p>Pauses on shared machines are unpredictable. {@link #AUTO} therefore starts with the values of {@link #LAN},
- * measures the pauses, and raises its timeouts by a factor of up to five, to a heartbeat timeout of 1,000 ms and an
- * election timeout of 100 ms. The failover budget is then 1.3 s.
+ * <p>{@link #AUTO} starts with the values of {@link #LAN}. It measures the pauses and raises its timeouts by a factor
+ * of up to five. It also measures the round trips, and adds three times the longest to the heartbeat timeout.
  */
 public enum TimerProfile {
     /** Sites in one building or zone: round trips up to 6 ms, pauses up to 163 ms. */
@@ -37,10 +25,12 @@ public enum TimerProfile {
     METRO(20, 300, 60, 10, 1_000, 600, 600),
     /** Sites of a continent: round trips up to 133 ms, pauses up to 766 ms. */
     WAN(50, 1_000, 400, 50, 3_000, 2_000, 2_000),
-    /** The default: starts like LAN, and raises the timeouts when heartbeats of live members arrive late. */
+    /** The default: starts like LAN, and adapts to round trips of up to 300 ms and to late heartbeats. */
     AUTO(15, 200, 20, 5, 1_000, 400, 400);
 
-    private static final int ROUND_TRIPS_A_BALLOT = 3;
+    static final int ROUND_TRIPS_A_BALLOT = 3;
+    /** The longest round trip to which {@link #AUTO} adapts, so that one broken link cannot disable failover. */
+    static final long FARTHEST_MS = 300;
 
     private final Map<String, Long> milliseconds = new LinkedHashMap<>();
 
@@ -82,7 +72,7 @@ public enum TimerProfile {
      */
     @Internal
     public static long maxRoundTripNs(final SiteTimers timers) {
-        return timers.electionTimeoutNs() / ROUND_TRIPS_A_BALLOT;
+        return timers.atDistance(FARTHEST_MS).electionTimeoutNs() / ROUND_TRIPS_A_BALLOT;
     }
 
     /**
@@ -93,7 +83,8 @@ public enum TimerProfile {
      */
     @Internal
     public static long maxPauseNs(final SiteTimers timers) {
-        return timers.heartbeatTimeoutNs() - 2 * timers.heartbeatIntervalNs() - maxRoundTripNs(timers);
+        return timers.heartbeatTimeoutNs() - 2 * timers.heartbeatIntervalNs()
+            - timers.electionTimeoutNs() / ROUND_TRIPS_A_BALLOT;
     }
 
     /**

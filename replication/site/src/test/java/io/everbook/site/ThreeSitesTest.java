@@ -51,6 +51,23 @@ class ThreeSitesTest {
     }
 
     @Test
+    void shouldReplaceAKilledLeaderWithoutWaitingForATimeout() {
+        try (TestCluster sites = new TestCluster("probe").set("timers.heartbeatTimeout", "600000")
+            .set("timers.canvassTimeout", "1200000").set("timers.imageLiveness", "600000")) {
+            sites.startAll();
+            TestFlow.define(sites);
+            TestFlow.trade(sites, "trader-1", 1, 50);
+            final int leader = sites.awaitLeader();
+
+            sites.process(leader).kill();
+
+            assertThat(sites.awaitLeader()).isNotEqualTo(leader);
+            TestFlow.trade(sites, "trader-2", 51, 50);
+            sites.succeeded();
+        }
+    }
+
+    @Test
     void shouldHaltBeforeAnyLaterRecordWhenTheJournalTakesNone() {
         try (TestCluster sites = new TestCluster("failing").set("durability", "DISK_QUORUM")) {
             // Periodic reports could reach this sequence before the third site is ready.

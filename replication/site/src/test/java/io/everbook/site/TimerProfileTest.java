@@ -32,7 +32,8 @@ class TimerProfileTest {
         "1, 200, METRO",
         "90, 10, WAN",
         "5, 700, WAN",
-        "200, 10, ",
+        "200, 10, AUTO",
+        "301, 10, ",
         "1, 1000, "
     })
     void shouldNameTheFastestProfileThatIsSafe(final long roundTripMs, final long pauseMs, final TimerProfile safe) {

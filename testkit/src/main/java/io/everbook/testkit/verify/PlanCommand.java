@@ -19,10 +19,7 @@ import picocli.CommandLine.Spec;
 
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.Callable;
-import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 /**
  * Implements {@code everbook plan}, which measures a cluster with given network delays between its members.
@@ -53,7 +50,7 @@ public final class PlanCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         OptionRange.positive(spec, "--rate");
-        final TimerProfile profile = profile();
+        checkRoundTrips();
         final String unavailable =
             VirtualNetwork.unavailable() == null ? LoopDisk.unavailable() : VirtualNetwork.unavailable();
         if (unavailable != null) {
@@ -62,8 +59,8 @@ public final class PlanCommand implements Callable<Integer> {
         final Workspace workspace = new Workspace("plan", null);
         final VerifyConfig config = new VerifyConfig(1, 0, List.of(), rate, null, false, false, null);
         final Topology topology = new Topology(roundTripsMs);
-        try (Cleanup cleanup = new Cleanup(workspace); VerifyRun run = new VerifyRun(config, workspace,
-            RunComponents.real().with(Map.of("timers.profile", profile.name())), cleanup, line -> { })) {
+        try (Cleanup cleanup = new Cleanup(workspace);
+            VerifyRun run = new VerifyRun(config, workspace, RunComponents.real(), cleanup, line -> { })) {
             run.play(topology);
             if (run.verdict() != Verdict.VALID) {
                 throw new EverbookException("the run is " + run.verdict() + ": " + run.tally().failures()
@@ -72,19 +69,19 @@ public final class PlanCommand implements Callable<Integer> {
             workspace.removeFiles();
             workspace.removeTemporary();
         }
-        topology.report(report.field("timersProfile", profile), profile);
+        topology.report(report.field("timersProfile", TimerProfile.AUTO));
         return ExitCode.DONE;
     }
 
-    private TimerProfile profile() {
+    private void checkRoundTrips() {
         if (roundTripsMs.size() != Topology.WAYS || !roundTripsMs.stream().allMatch(ms -> ms >= 0)) {
             throw new ParameterException(spec.commandLine(), "--round-trips is " + roundTripsMs
                 + "; expected three non-negative times, such as 1,12,35");
         }
-        return Stream.of(TimerProfile.values())
-            .filter(profile -> Collections.max(roundTripsMs) * 1e6 <= profile.maxRoundTripNs()).findFirst()
-            .orElseThrow(() -> new ParameterException(spec.commandLine(), "--round-trips: members can be at most "
-                + TimeUnit.NANOSECONDS.toMillis(TimerProfile.WAN.maxRoundTripNs()) + " ms apart; run a more distant"
-                + " site as a standby"));
+        final long limitMs = TimerProfile.millis(TimerProfile.AUTO.maxRoundTripNs());
+        if (Collections.max(roundTripsMs) > limitMs) {
+            throw new ParameterException(spec.commandLine(), "--round-trips: members can be at most " + limitMs
+                + " ms apart; run a more distant site as a standby");
+        }
     }
 }

@@ -3,7 +3,6 @@ package io.everbook.testkit.verify;
 import io.everbook.api.EverbookException;
 import io.everbook.cli.support.Report;
 import io.everbook.cli.support.Table;
-import io.everbook.site.TimerProfile;
 import io.everbook.testkit.fault.network.Link;
 import io.everbook.testkit.fault.network.LinkFault;
 import io.everbook.testkit.process.SiteProcess;
@@ -109,12 +108,12 @@ final class Topology implements RunScript {
         }
     }
 
-    void report(final Report report, final TimerProfile profile) {
+    void report(final Report report) {
         final Table table =
             new Table(">leader", ">p50, ms", ">p99, ms", ">max commands/s", ">GB a day", ">failover, ms");
         leads.forEach(lead -> table.row(Table.Tone.PLAIN, lead.leader(), tenths(lead.p50Ms()), tenths(lead.p99Ms()),
             lead.commandsASecond(), tenths(lead.gigabytesADay()), lead.gapMs()));
-        report.line("timers.profile=%s; the results assume no delay between clients and the leader", profile);
+        report.line("The results assume no delay between clients and the leader.");
         table.print(report);
         report.field("leads", leads).end();
     }

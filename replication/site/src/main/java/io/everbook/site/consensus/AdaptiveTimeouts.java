@@ -5,10 +5,12 @@ import io.everbook.site.SiteTimers;
 import io.everbook.site.TimerProfile;
 import io.everbook.site.metrics.StatusMetrics;
 
+import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Holds the timeouts in force. With {@code timers.profile=AUTO} it adapts them to the observed heartbeat delays.
+ * Holds the timeouts in force. With {@code timers.profile=AUTO} it adapts them to the round trips between the
+ * members and to the observed heartbeat delays.
  *
  * <p>A machine that has stalled once is likely to stall for three times as long soon, which would repeatedly depose a
  * live leader. A late heartbeat therefore raises the timeouts at once, by as many steps as needed. The change does not
@@ -26,9 +28,13 @@ public final class AdaptiveTimeouts {
     private static final long LONGEST_CALM_NS = TimeUnit.HOURS.toNanos(2);
     private static final double[] STEPS = {1, 1.5, 2.5, 5};
     private static final double MARGIN = 3;
+    private static final int NOISE = 8;
 
     private final SiteTimers[] steps;
     private final Log errors;
+    /** The steps at the measured distance. */
+    private volatile SiteTimers[] distant;
+    private volatile long roundTripMs;
     private volatile int own;
     private volatile int others;
     private long calmNs = CALM_NS;
@@ -41,12 +47,13 @@ public final class AdaptiveTimeouts {
         for (int i = 0; i < steps.length; i++) {
             steps[i] = timers.widened(STEPS[i]);
         }
+        distant = steps;
         this.errors = errors;
     }
 
     /** The timeouts in force. Thread safe. */
     public SiteTimers inForce() {
-        return steps[Math.max(own, others)];
+        return distant[Math.max(own, others)];
     }
 
     /** Registers the timeouts as metrics. Thread safe. */
@@ -61,9 +68,20 @@ public final class AdaptiveTimeouts {
         others = stepFor(TimeUnit.MILLISECONDS.toNanos(limitMs));
     }
 
+    /** Sets the longest round trip to another member. One other thread may call it. */
+    public void onRoundTrip(final long roundTripNs) {
+        final long measuredMs = TimerProfile.millis(roundTripNs);
+        // A slightly shorter measurement is noise, and does not make new timers.
+        if (measuredMs > roundTripMs || measuredMs < roundTripMs - roundTripMs / NOISE - 1) {
+            distant = Arrays.stream(steps).map(step -> step.atDistance(measuredMs)).toArray(SiteTimers[]::new);
+            roundTripMs = measuredMs;
+        }
+    }
+
     /** Records an interval between two heartbeats of a live member. */
     void onHeartbeatInterval(final long silenceNs, final long nowNs) {
-        final int needed = stepFor((long) (MARGIN * silenceNs));
+        final long forDistanceNs = distant[0].heartbeatTimeoutNs() - steps[0].heartbeatTimeoutNs();
+        final int needed = stepFor((long) (MARGIN * silenceNs) - forDistanceNs);
         if (needed > own) {
             calmNs = nowNs - narrowedNs < calmNs ? Math.min(2 * calmNs, LONGEST_CALM_NS) : CALM_NS;
             change(needed, "a live member sent no heartbeat for " + TimerProfile.millis(silenceNs) + " ms");
@@ -91,8 +109,8 @@ public final class AdaptiveTimeouts {
     }
 
     private void change(final int step, final String why) {
-        errors.warn(why + ": the heartbeat timeout is now " + TimerProfile.millis(steps[step].heartbeatTimeoutNs())
-            + " ms (was " + TimerProfile.millis(steps[own].heartbeatTimeoutNs()) + " ms)");
+        errors.warn(why + ": the heartbeat timeout is now " + TimerProfile.millis(distant[step].heartbeatTimeoutNs())
+            + " ms (was " + TimerProfile.millis(distant[own].heartbeatTimeoutNs()) + " ms)");
         own = step;
     }
 }

@@ -45,6 +45,8 @@ public final class ElectionClock implements ClusterClock {
     private final ConsensusModule.Context context;
     private final Thread launcher = Thread.currentThread();
     private StopPoints stopPoints = StopPoints.NONE;
+    private LeaderProbe probe;
+    private Runnable onStep = () -> { };
     private long state = -1;
     private long electingNs = System.nanoTime();
     private boolean returned;
@@ -79,6 +81,16 @@ public final class ElectionClock implements ClusterClock {
     /** Reports each step of an election to the fault injection points. Call it before the module starts. */
     public void stopAt(final StopPoints points) {
         stopPoints = points;
+    }
+
+    /**
+     * Starts an election as soon as the probe finds the leader lost. Call it before the module starts.
+     *
+     * @param step runs whenever an election changes its state.
+     */
+    public void speedUp(final LeaderProbe leaderProbe, final Runnable step) {
+        probe = leaderProbe;
+        onStep = step;
     }
 
     /** The first election is that of a new generation. */
@@ -122,6 +134,9 @@ public final class ElectionClock implements ClusterClock {
         if (nowNs - electingNs < CLIENTS_COME_NS) {
             members.hurry();
         }
+        if (probe != null) {
+            probeLeader(isSettled && !leads(), nowNs);
+        }
         members.onState(now);
         if (leads()) {
             terms.apply();
@@ -134,7 +149,15 @@ public final class ElectionClock implements ClusterClock {
         }
     }
 
+    private void probeLeader(final boolean follows, final long nowNs) {
+        if (probe.isLost(follows ? members.leader() : -1, follows ? members.leaderHeartbeatNs() : 0, nowNs)) {
+            members.setHeartbeatTimeout(0);
+            members.hurry();
+        }
+    }
+
     private void enter(final long now) {
+        onStep.run();
         stopPoints.reached(StopPoint.ELECTION_STEP, now);
         if (state >= 0 && state != ElectionState.CLOSED.code()) {
             electionReport.left(state, System.nanoTime());

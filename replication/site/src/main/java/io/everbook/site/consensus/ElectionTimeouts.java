@@ -2,6 +2,7 @@ package io.everbook.site.consensus;
 
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionState;
+import io.everbook.site.SiteTimers;
 
 import java.util.concurrent.TimeUnit;
 
@@ -11,8 +12,9 @@ import java.util.concurrent.TimeUnit;
  * <li>A lost leader is detected with the {@link AdaptiveTimeouts timeouts in force}.
  * <li>A ballot ends as soon as it is decided, whereas Aeron would wait for the votes of failed members. This leaves
  * time for late votes. After a ballot without a winner, the next lasts twice as long.
- * <li>Once votes are cast, the heartbeat timeout is tripled, but extended by at most a second, because abandoning the
- * join of a leader's log restarts the election. This does not apply to a member whose leader is lost during catch-up.
+ * <li>Once votes are cast, the heartbeat timeout is tripled, but extended by at most a second or two ballots, because
+ * abandoning the join of a leader's log restarts the election. This does not apply to a member whose leader is lost
+ * during catch-up.
  * <li>While a quorum canvasses, the member does not wait for the old leader, which may just have stepped down.
  * <li>All timeouts are longer until the first election ends, because processes are still starting.
  * </ul>
@@ -50,7 +52,9 @@ final class ElectionTimeouts {
 
     /** The extension of the heartbeat timeout while members join a new leader's log. */
     long joiningNs() {
-        return Math.min((JOINING - 1) * timeouts.inForce().heartbeatTimeoutNs(), LONGEST_JOINING_NS);
+        final SiteTimers timers = timeouts.inForce();
+        return Math.min((JOINING - 1) * timers.heartbeatTimeoutNs(),
+            Math.max(LONGEST_JOINING_NS, (JOINING - 1) * timers.electionTimeoutNs()));
     }
 
     /** The start of a generation counts as joining, because all components start and all clients connect at once. */

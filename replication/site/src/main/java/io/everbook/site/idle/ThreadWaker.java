@@ -33,10 +33,13 @@ public final class ThreadWaker {
     private static final long HASTE_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long HASTY_SLEEP_NS = TimeUnit.MILLISECONDS.toNanos(2);
 
+    private static final long ELECTION_SLEEP_NS = TimeUnit.MICROSECONDS.toNanos(Long.getLong("x.sleep", 1000));
+
     private final NanoClock clock;
     private final long longestNs;
     private volatile Sleeper[] sleepers = {};
     private volatile long hasteEndNs;
+    private volatile long electionEndNs;
 
     /**
      * Creates the waker of a site.
@@ -48,6 +51,7 @@ public final class ThreadWaker {
         this.clock = clock;
         this.longestNs = longestNs;
         hasteEndNs = clock.nanoTime();
+        electionEndNs = hasteEndNs;
     }
 
     /** Registers a thread's idle strategy for wake-ups and returns it. */
@@ -79,6 +83,15 @@ public final class ThreadWaker {
         ring(null, WATCH);
     }
 
+    /**
+     * Keeps the sleeps of the threads that take part in an election short for a moment. Many of its steps wait for a
+     * reply from the driver or the archive, which wakes no thread.
+     */
+    public void hastenElection() {
+        electionEndNs = clock.nanoTime() + HASTE_NS;
+        ring(null, DRIVER | OF_MEMBERS);
+    }
+
     long nanoTime() {
         return clock.nanoTime();
     }
@@ -87,6 +100,9 @@ public final class ThreadWaker {
     public long longestNs(final int part) {
         if (part == WATCH && clock.nanoTime() - hasteEndNs < 0) {
             return Math.min(longestNs, HASTY_SLEEP_NS);
+        }
+        if ((part & (DRIVER | OF_MEMBERS)) != 0 && clock.nanoTime() - electionEndNs < 0) {
+            return Math.min(longestNs, ELECTION_SLEEP_NS);
         }
         return (part & IN_TIME) != 0 ? longestNs : TIMEOUT * longestNs;
     }

@@ -12,6 +12,7 @@ import io.everbook.site.SiteDurability;
 import io.everbook.site.SiteMember;
 import io.everbook.site.SiteService;
 import io.everbook.site.access.Keyring;
+import io.everbook.site.consensus.LeaderProbe;
 import io.everbook.site.consensus.LogWarmUp;
 import io.everbook.site.consensus.Nomination;
 import io.everbook.site.consensus.Pauses;
@@ -40,6 +41,7 @@ import io.everbook.site.state.SiteState;
 import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
 
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -74,6 +76,7 @@ public final class MemberRuntime implements AutoCloseable {
     private final SiteContexts contexts;
     private Archive archive;
     private InitialReadiness standIn;
+    private LeaderProbe leaderProbe;
     private ConsensusModule consensusModule;
     private ClusteredServiceContainer container;
 
@@ -135,6 +138,7 @@ public final class MemberRuntime implements AutoCloseable {
 
     /** Called in every step of the protocol while the site votes. */
     void poll(final Ports.Candidacy candidacy) {
+        adaptToDistance();
         nomination.hold(candidacy == Ports.Candidacy.NEVER);
         nomination.defer(candidacy == Ports.Candidacy.LAST);
         if (standIn != null && standIn.poll(probe.isSettled())) {
@@ -142,6 +146,14 @@ public final class MemberRuntime implements AutoCloseable {
             allocateErrorLogs();
             startWatch();
         }
+    }
+
+    private void adaptToDistance() {
+        long longestNs = 0;
+        for (int i = 0; i < roster.members().size(); i++) {
+            longestNs = Math.max(longestNs, resources.peers.roundTripNs(roster.members().get(i).id()));
+        }
+        contexts.fit().onRoundTrip(longestNs);
     }
 
     /** The service may not know the leader: it may be replaying an earlier term, or have skipped this term's start. */
@@ -176,6 +188,8 @@ public final class MemberRuntime implements AutoCloseable {
     public void close() {
         contexts.ending();
         ParallelSteps.run(this::closeArchiveBehindItsUsers, () -> CloseHelper.quietClose(container));
+        CloseHelper.close(leaderProbe);
+        state.figures().replace("probeReaches", Map.of());
         resources.waker.remove(ThreadWaker.OF_MEMBERS);
         state.leftItsLog();
     }
@@ -262,7 +276,11 @@ public final class MemberRuntime implements AutoCloseable {
 
     private void launchConsensusModule() {
         try {
-            consensusModule = contexts.launchConsensusModule(state);
+            leaderProbe = new LeaderProbe(
+                roster, contexts.fit()::inForce, () -> resources.waker.ring(null, ThreadWaker.CONSENSUS), LOGGER);
+            state.figures().addAll("probeReaches", leaderProbe::reached);
+            adaptToDistance();
+            consensusModule = contexts.launchConsensusModule(state, leaderProbe);
         } finally {
             launched.complete(null);
         }

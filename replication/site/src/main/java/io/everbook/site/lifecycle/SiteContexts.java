@@ -28,6 +28,7 @@ import io.everbook.site.consensus.ConsensusMembers;
 import io.everbook.site.consensus.ConsensusSessions;
 import io.everbook.site.consensus.ElectionClock;
 import io.everbook.site.consensus.JoinGuard;
+import io.everbook.site.consensus.LeaderProbe;
 import io.everbook.site.consensus.Nomination;
 import io.everbook.site.consensus.Pauses;
 import io.everbook.site.driver.AcceleratedClock;
@@ -158,11 +159,11 @@ public final class SiteContexts {
     /**
      * Starts the consensus module.
      */
-    public ConsensusModule launchConsensusModule(final SiteState state) {
-        return members.launch(consensusModule(state), sessions);
+    public ConsensusModule launchConsensusModule(final SiteState state, final LeaderProbe probe) {
+        return members.launch(consensusModule(state, probe), sessions);
     }
 
-    private ConsensusModule.Context consensusModule(final SiteState state) {
+    private ConsensusModule.Context consensusModule(final SiteState state, final LeaderProbe probe) {
         final SiteTimers timers = config.timers();
         final ConsensusModule.Context context =
             wakeupRules.with(new ConsensusModule.Context(), resources.roster().members().size());
@@ -186,7 +187,7 @@ public final class SiteContexts {
             .logChannel("aeron:udp?term-length=" + config.logTermLength() + "|mtu=" + SiteDriver.MTU_LENGTH)
             .replicationChannel("aeron:udp?endpoint=" + config.self().archiveHost() + ":0")
             .archiveContext(localArchive(ARCHIVE_RESPONSE_STREAM))
-            .clusterClock(electionClock(context))
+            .clusterClock(electionClock(context, probe))
             .random(nomination.random())
             .acceptStandbySnapshots(false)
             .appVersion(LogStateRecorder.APP_VERSION)
@@ -218,10 +219,11 @@ public final class SiteContexts {
         return "aeron:udp?term-length=1m" + (config.standbys().sites().isEmpty() ? "" : FAR);
     }
 
-    private ElectionClock electionClock(final ConsensusModule.Context context) {
+    private ElectionClock electionClock(final ConsensusModule.Context context, final LeaderProbe probe) {
         final ElectionClock elections =
             new ElectionClock(clock, nomination, members, sessions, timeouts, pauses, snapshots, context);
         elections.stopAt(resources.parts.stopPoints());
+        elections.speedUp(probe, waker::hastenElection);
         if (isNewGeneration) {
             elections.founds();
         }

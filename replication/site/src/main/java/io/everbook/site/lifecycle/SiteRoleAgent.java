@@ -19,7 +19,6 @@ import io.everbook.site.promotion.Beacons;
 import io.everbook.site.promotion.LocalJournal;
 import io.everbook.site.protocol.Beacon;
 import io.everbook.site.protocol.GenerationState;
-import io.everbook.site.protocol.Peers;
 import io.everbook.site.protocol.Ports;
 import io.everbook.site.protocol.ProtocolSettings;
 import io.everbook.site.protocol.SiteProtocol;
@@ -44,7 +43,6 @@ public final class SiteRoleAgent implements AutoCloseable {
     private static final long STEP_NS = TimeUnit.MILLISECONDS.toNanos(10);
     private static final long STATUS_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    private final Peers peers = new Peers();
     private final SiteResources site;
     private final SiteConfig config;
     private final GenerationState shared;
@@ -107,7 +105,7 @@ public final class SiteRoleAgent implements AutoCloseable {
     private void assemble() {
         aeron = InquiryClient.connectUnattended(config.aeronDirectory(), "protocol", site.halt);
         journal = openJournal();
-        log = new ClusterLog(site, aeron, peers, journal);
+        log = new ClusterLog(site, aeron, site.peers, journal);
         final ProtocolSettings settings = new ProtocolSettings(config.member(),
             config.members().stream().map(SiteMember::id).toList(), Agreement.hash(config.agreement()),
             this::preferredSources, config.acceptsLostTail(), config.standbys().coldOutage(),
@@ -116,7 +114,7 @@ public final class SiteRoleAgent implements AutoCloseable {
         final Ports ports = new Ports(new ProtocolClock(site.clock),
             new DirectoryDisk(site.directory, config.directory(), config.durability()), journal, log, config.known(),
             new ProtocolReporter(site, journal));
-        protocol = new SiteProtocol(settings, ports, shared, peers, System.nanoTime());
+        protocol = new SiteProtocol(settings, ports, shared, site.peers, System.nanoTime());
         final StatusMetrics metrics = site.state.figures();
         metrics.add(PeerStatus.PROTOCOL, () -> 1);
         metrics.add(PeerStatus.GENERATION, () -> shared.generation().number());
@@ -128,7 +126,7 @@ public final class SiteRoleAgent implements AutoCloseable {
         metrics.add(PeerStatus.BACKUP_MS, () -> BackupMarker.read(config.directory()).timeMs());
         metrics.add(PeerStatus.BACKUP_SEQUENCE, () -> BackupMarker.read(config.directory()).sequence());
         site.answer();
-        beacons = Beacons.start(site, protocol, peers);
+        beacons = Beacons.start(site, protocol, site.peers);
     }
 
     /** A damaged journal halts the site with a failure report, as it does when the service finds the damage. */

@@ -58,6 +58,12 @@ public final class Peers {
         return null;
     }
 
+    /** The measured round trip to a site, or 0 if it is unknown. It stays known while the site is down. */
+    public long roundTripNs(final int site) {
+        final Received received = of(site);
+        return received == null || received.roundTripNs == FAR_NS ? 0 : received.roundTripNs;
+    }
+
     /** The last command of each session, as far as members of this generation have announced it. */
     public Map<Integer, Long> commands() {
         return commands;

@@ -17,6 +17,7 @@ import io.everbook.site.idle.SocketSleeper;
 import io.everbook.site.idle.ThreadWaker;
 import io.everbook.site.inquiry.InquiryAgent;
 import io.everbook.site.log.ServiceSnapshot;
+import io.everbook.site.protocol.Peers;
 import io.everbook.site.state.DeletedLog;
 import io.everbook.site.state.DiskReserve;
 import io.everbook.site.state.FailStop;
@@ -47,6 +48,7 @@ public final class SiteResources implements AutoCloseable {
     public final SiteState state = new SiteState();
     public final ReceiverLiveness receivers = new ReceiverLiveness();
     public final ConnectionOwners owners = new ConnectionOwners();
+    public final Peers peers = new Peers();
     public final SiteConfig config;
     public final SiteParts parts;
     public final FailStop halt;

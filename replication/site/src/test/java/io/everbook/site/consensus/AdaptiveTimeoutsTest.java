@@ -31,6 +31,28 @@ class AdaptiveTimeoutsTest {
         assertThat(limitMs()).isEqualTo(limitMs);
     }
 
+    @ParameterizedTest
+    @CsvSource({"0, 200, 20", "6, 200, 20", "12, 236, 36", "130, 590, 390", "300, 1100, 900", "2000, 1100, 900"})
+    void shouldDeriveSafeTimeoutsFromTheRoundTrip(final long roundTripMs, final long limitMs, final long ballotMs) {
+        timeouts.onRoundTrip(2_000 * MS);
+        timeouts.onRoundTrip(roundTripMs * MS);
+
+        assertThat(limitMs()).isEqualTo(limitMs);
+        assertThat(timeouts.inForce().electionTimeoutNs()).isEqualTo(ballotMs * MS);
+        assertThat(TimerProfile.maxPauseNs(timeouts.inForce())).isGreaterThanOrEqualTo(TimerProfile.LAN.maxPauseNs());
+        assertThat(figures()).containsEntry(AdaptiveTimeouts.FOUND, 200L);
+    }
+
+    @Test
+    void shouldNotTakeOneRetransmissionOverALongLinkForAPause() {
+        timeouts.onRoundTrip(70 * MS);
+        timeouts.onHeartbeatInterval(120 * MS, nowNs);
+        assertThat(limitMs()).isEqualTo(410);
+
+        timeouts.onHeartbeatInterval(150 * MS, nowNs);
+        assertThat(limitMs()).isEqualTo(510);
+    }
+
     @Test
     void shouldSayOnceWhatItWidensAndWhy() {
         timeouts.onHeartbeatInterval(110 * MS, nowNs);
@@ -79,6 +101,7 @@ class AdaptiveTimeoutsTest {
         final AdaptiveTimeouts fixed = fit(profile);
         fixed.onHeartbeatInterval(limitMs * MS, nowNs);
         fixed.onPeerLimit(1_000);
+        fixed.onRoundTrip(100 * MS);
 
         assertThat(fixed.inForce().heartbeatTimeoutNs()).isEqualTo(limitMs * MS);
         assertThat(said.toString()).isEmpty();

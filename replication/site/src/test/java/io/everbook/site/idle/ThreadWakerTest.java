@@ -116,6 +116,18 @@ class ThreadWakerTest {
     }
 
     @Test
+    void shouldKeepSleepsShortOnlyWhileAnElectionMakesProgress() {
+        final ThreadWaker slow = new ThreadWaker(() -> nowNs, MILLISECONDS.toNanos(6));
+
+        slow.hastenElection();
+        nowNs += MILLISECONDS.toNanos(99);
+        assertThat(slow.longestNs(ThreadWaker.ARCHIVE)).isEqualTo(MILLISECONDS.toNanos(1));
+
+        nowNs += MILLISECONDS.toNanos(1);
+        assertThat(slow.longestNs(ThreadWaker.ARCHIVE)).isEqualTo(MILLISECONDS.toNanos(18));
+    }
+
+    @Test
     void shouldWakeTheWatchAloneAtAStepOfAMove() {
         final Watched watch = alarm.add(new Watched(ThreadWaker.WATCH));
         watch.idle(0);

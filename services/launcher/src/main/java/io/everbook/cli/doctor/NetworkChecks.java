@@ -31,7 +31,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.stream.Stream;
 
 /**
  * Checks the site's own address and ports, and each peer's reachability, round-trip time, clock and settings.
@@ -178,12 +177,26 @@ final class NetworkChecks {
     private void ofRunning(final SiteMember peer, final PeerStatus status) {
         findings.add("reach", true, peer.name() + " is running and responds", null);
         final Long us = status.figures().get("roundTripUsTo" + config.member());
+        final long roundTripNs = us == null ? 0 : TimeUnit.MICROSECONDS.toNanos(us);
         if (us != null) {
-            roundTrip(peer, TimeUnit.MICROSECONDS.toNanos(us));
+            roundTrip(peer, roundTripNs);
         }
+        leaderProbe(peer, status);
         final long ahead = aheadNs.get(peer.id());
-        clock(peer, ahead >= 0 ? ahead : Math.min(0, ahead + SiteRules.maxRoundTripNs(config)));
+        final long allowanceNs = TimerProfile.LAN.maxRoundTripNs() + roundTripNs;
+        clock(peer, ahead >= 0 ? ahead : Math.min(0, ahead + allowanceNs));
         settings(peer, SiteRules.difference(config, status));
+    }
+
+    /** Reports only members of this release whose own site runs, because only those listen. */
+    private void leaderProbe(final SiteMember peer, final PeerStatus status) {
+        final PeerStatus own = running.get(config.member());
+        final Long reaches = own == null ? null : own.figures().get("probeReaches" + peer.id());
+        if (reaches != null && status.figures().containsKey("probeReaches" + config.member())) {
+            findings.add("leader-probe", reaches == 1, "the TCP port " + peer.consensus() + " of " + peer.name()
+                + (reaches == 1 ? " responds" : " does not respond, so its failure is noticed later"),
+                "allow TCP to that port from the other members");
+        }
     }
 
     private void ofProbed(final SiteMember peer, final List<Probes.Route> routes) {
@@ -242,9 +255,8 @@ final class NetworkChecks {
         final long limitNs = SiteRules.maxRoundTripNs(config);
         findings.add("round-trip", tookNs <= limitNs || !votesWith(peer), Findings.millis(tookNs) + " to " + peer.name()
             + (votesWith(peer) ? "; the timers allow " + Findings.millis(limitNs) : ""),
-            Stream.of(TimerProfile.values()).filter(profile -> tookNs <= profile.maxRoundTripNs()).findFirst()
-                .map(profile -> "timers.profile=" + profile + " on all sites")
-                .orElse("make " + peer.name() + " a standby; no timer profile supports this round-trip time"));
+            tookNs <= TimerProfile.AUTO.maxRoundTripNs() ? "timers.profile=AUTO on all sites"
+                : "make " + peer.name() + " a standby; no timer profile supports this round-trip time");
     }
 
     private void clock(final SiteMember peer, final long ahead) {

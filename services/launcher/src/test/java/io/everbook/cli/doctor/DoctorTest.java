@@ -114,7 +114,10 @@ class DoctorTest {
         new Fault("firewall", "everbook network", it -> it.way = new FarDoctor.Way(5, 2_000, 0, 0)),
         new Fault("mtu", "site.logMtu=1344", it -> it.way = new FarDoctor.Way(6, 1_352, 0, 0)),
         new Fault("mtu", "ip link set", it -> it.way = new FarDoctor.Way(6, 1_000, 0, 0)),
-        new Fault("round-trip", "timers.profile=WAN", it -> it.way = new FarDoctor.Way(6, 2_000, 30, 0)),
+        new Fault("round-trip", "timers.profile=AUTO", it -> {
+            it.more = "timers.profile=LAN";
+            it.way = new FarDoctor.Way(6, 2_000, 30, 0);
+        }),
         new Fault("clock", "chrony", it -> it.way = new FarDoctor.Way(6, 2_000, 0, -300)),
         new Fault("settings", "files identical", it -> it.more = "cluster.secret=another"),
         new Fault("settings", "files identical", it -> it.more = "cluster.members=alpha=0@127.0.0.1:"
