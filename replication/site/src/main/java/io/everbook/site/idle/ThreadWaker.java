@@ -32,8 +32,7 @@ public final class ThreadWaker {
     private static final int TIMEOUT = 3;
     private static final long HASTE_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long HASTY_SLEEP_NS = TimeUnit.MILLISECONDS.toNanos(2);
-
-    private static final long ELECTION_SLEEP_NS = TimeUnit.MICROSECONDS.toNanos(Long.getLong("x.sleep", 1000));
+    private static final long ELECTION_SLEEP_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
     private final NanoClock clock;
     private final long longestNs;
