@@ -7,7 +7,6 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 
 /**
@@ -75,18 +74,22 @@ final class FailoverTable {
 
     private void report(
         final String key, final String counted, final String words, final long inDoubt, final double... gaps) {
-        final Map<String, Object> fields = new LinkedHashMap<>();
-        final List<Double> inTurn = Arrays.stream(gaps).mapToObj(FailoverTable::rounded).toList();
-        Arrays.sort(gaps);
-        fields.put(counted, gaps.length);
-        fields.put("min", rounded(gaps[0]));
-        fields.put("median", rounded(FailoverRun.median(gaps)));
-        fields.put("max", rounded(gaps[gaps.length - 1]));
+        final Map<String, Object> fields = summary(counted, gaps);
         fields.put("inDoubt", inDoubt);
-        fields.put("inTurn", inTurn);
         report.field(key, fields);
         report.line("%-36s %3d times   min %.0f   median %.0f   max %.0f ms without responses   in doubt %d", words,
-            gaps.length, gaps[0], FailoverRun.median(gaps), gaps[gaps.length - 1], inDoubt);
+            gaps.length, fields.get("min"), fields.get("median"), fields.get("max"), inDoubt);
+    }
+
+    /** Returns the statistics of at least one time, with their number under the given key. */
+    static Map<String, Object> summary(final String counted, final double... gaps) {
+        final Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put(counted, gaps.length);
+        fields.put("min", rounded(Arrays.stream(gaps).min().orElseThrow()));
+        fields.put("median", rounded(FailoverRun.median(gaps)));
+        fields.put("max", rounded(Arrays.stream(gaps).max().orElseThrow()));
+        fields.put("inTurn", Arrays.stream(gaps).mapToObj(FailoverTable::rounded).toList());
+        return fields;
     }
 
     private static double rounded(final double milliseconds) {

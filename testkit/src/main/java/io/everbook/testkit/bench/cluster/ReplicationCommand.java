@@ -4,6 +4,8 @@ import io.everbook.cli.support.ExitCode;
 import io.everbook.cli.support.OptionRange;
 import io.everbook.cli.support.Report;
 import io.everbook.client.connection.Mtu;
+import io.everbook.testkit.bench.cluster.NetworkCluster.Network;
+import io.everbook.testkit.bench.cluster.NetworkCluster.Setup;
 import io.everbook.testkit.bench.support.FreshMemory;
 import io.everbook.testkit.bench.support.Machine;
 import io.everbook.testkit.measure.StallReport;
@@ -26,7 +28,8 @@ import java.util.concurrent.Callable;
 /**
  * Implements {@code everbook bench replication}. In alternating rounds, it compares three sites with a bare Aeron
  * Cluster echo service that has the same settings, and optionally with three sites of another build. Further
- * measurements cover idle sites and the failover time. {@code docs/internals/benchmarks.md} describes the method.
+ * measurements cover idle sites, the failover time, and the latency on the realistic map.
+ * {@code docs/internals/benchmarks.md} describes the method.
  */
 @Command(
     name = "replication",
@@ -88,7 +91,8 @@ public final class ReplicationCommand implements Callable<Integer> {
     private Map<String, String> sites = new LinkedHashMap<>();
 
     @Option(names = "--brief",
-        description = "Omit the measurements without batching, with readers, of idle sites and of failovers.")
+        description = "Omit the measurements without batching, with readers, of idle sites, of failovers and on the"
+            + " map.")
     private boolean brief;
 
     @Option(names = "--no-echo", description = "Omit the echo.")
@@ -96,6 +100,14 @@ public final class ReplicationCommand implements Callable<Integer> {
 
     @Option(names = "--console", description = "Only compare the throughput with and without a console.")
     private boolean console;
+
+    @Option(names = "--map-seconds", paramLabel = "SECONDS", defaultValue = "20",
+        description = "Seconds for which to time orders and the safe mark on the realistic map, which requires root; 0"
+            + " omits it (default: ${DEFAULT-VALUE}).")
+    private double mapSeconds;
+
+    @Option(names = "--map", description = "Only measure on the realistic map.")
+    private boolean onlyMap;
 
     /**
      * Creates the command.
@@ -107,7 +119,10 @@ public final class ReplicationCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         OptionRange.positive(spec, "--rounds", "--seconds", "--window", "--rate");
         OptionRange.within(spec, 0, Integer.MAX_VALUE, "--warm-up", "--quiet", "--kills", "--default-kills",
-            "--latency-seconds");
+            "--latency-seconds", "--map-seconds");
+        if (onlyMap) {
+            OptionRange.positive(spec, "--map-seconds");
+        }
         if (mtu != null) {
             OptionRange.within(spec, Mtu.MIN, Mtu.MAX, "--mtu");
             sites.put(ReplicationSettings.LOG_MTU, mtu.toString());
@@ -118,12 +133,17 @@ public final class ReplicationCommand implements Callable<Integer> {
                 new ParameterException(spec.commandLine(), "--against must be an everbook.jar, not " + against));
         Machine.describe(report);
         final StepLog progress = new StepLog(spec.commandLine().getErr());
-        progress.accept("touching free memory");
-        FreshMemory.touch();
+        if (!onlyMap) {
+            progress.accept("touching free memory");
+            FreshMemory.touch();
+        }
+        boolean hasRun = true;
         final ReplicationSettings settings =
             new ReplicationSettings(rounds, warmUpSeconds, seconds, window, rate, sites, latencySeconds, !brief);
         try (StallReport stalls = new StallReport()) {
-            if (console) {
+            if (onlyMap) {
+                hasRun = measureMap(progress);
+            } else if (console) {
                 new ConsoleCost(settings, report).run();
             } else {
                 compare(settings, other, progress);
@@ -131,7 +151,13 @@ public final class ReplicationCommand implements Callable<Integer> {
             stalls.addTo(report);
         }
         report.end();
-        return ExitCode.DONE;
+        return hasRun ? ExitCode.DONE : ExitCode.NOT_ABLE;
+    }
+
+    private boolean measureMap(final StepLog progress) {
+        progress.accept("the realistic map");
+        return new MapLatency(warmUpSeconds, mapSeconds, report)
+            .run(new Setup(Network.MAP, null, rate, sites, null), against);
     }
 
     private void compare(final ReplicationSettings settings, final JavaCommand other, final StepLog progress) {
@@ -143,6 +169,9 @@ public final class ReplicationCommand implements Callable<Integer> {
         if (!brief && (kills > 0 || defaultKills > 0)) {
             progress.accept("failovers");
             new FailoverTable(report, rate, FailoverTable.STEADY_MS, Map.of(), null).measure(kills, 0, defaultKills);
+        }
+        if (!brief && mapSeconds > 0) {
+            measureMap(progress);
         }
     }
 }

@@ -16,19 +16,21 @@ import java.util.List;
  * @param holdNs how long such a packet is held back.
  * @param bytesPerSecond the bandwidth, or 0 for unlimited.
  * @param queueBytes the queue size of a limited link; excess packets are dropped.
+ * @param burstPpm the share of the time in which the link loses every packet, in periods of 3 ms.
  */
 public record LinkFault(
     boolean cut, long delayNs, long jitterNs, int lossPpm, int duplicatePpm, int reorderPpm, long holdNs,
-    long bytesPerSecond, int queueBytes) {
+    long bytesPerSecond, int queueBytes, int burstPpm) {
     /** A link without fault. */
-    public static final LinkFault NONE = new LinkFault(false, 0, 0, 0, 0, 0, 0, 0, 0);
+    public static final LinkFault NONE = new LinkFault(false, 0, 0, 0, 0, 0, 0, 0, 0, 0);
 
-    static final int FIELDS = 9;
+    static final int FIELDS = 10;
+    static final long BURST_NS = 3_000_000;
     static final int MILLION = 1_000_000;
 
     /** {@return a fault that drops all packets in one direction} */
     public static LinkFault cutOff() {
-        return new LinkFault(true, 0, 0, 0, 0, 0, 0, 0, 0);
+        return new LinkFault(true, 0, 0, 0, 0, 0, 0, 0, 0, 0);
     }
 
     /**
@@ -38,7 +40,7 @@ public record LinkFault(
      * @param jitter the maximum uniform variation in either direction.
      */
     public static LinkFault delayed(final Duration delay, final Duration jitter) {
-        return new LinkFault(false, delay.toNanos(), jitter.toNanos(), 0, 0, 0, 0, 0, 0);
+        return new LinkFault(false, delay.toNanos(), jitter.toNanos(), 0, 0, 0, 0, 0, 0, 0);
     }
 
     /**
@@ -47,7 +49,16 @@ public record LinkFault(
      * @param ppm the probability in parts per million.
      */
     public static LinkFault lossy(final int ppm) {
-        return new LinkFault(false, 0, 0, ppm, 0, 0, 0, 0, 0);
+        return new LinkFault(false, 0, 0, ppm, 0, 0, 0, 0, 0, 0);
+    }
+
+    /**
+     * {@return a fault that drops packets in bursts, which are bounded in time and so are longer on a busier link}
+     *
+     * @param ppm the probability that a packet is lost, in parts per million.
+     */
+    public static LinkFault bursty(final int ppm) {
+        return new LinkFault(false, 0, 0, 0, 0, 0, 0, 0, 0, ppm);
     }
 
     /**
@@ -56,7 +67,7 @@ public record LinkFault(
      * @param ppm the probability in parts per million.
      */
     public static LinkFault duplicating(final int ppm) {
-        return new LinkFault(false, 0, 0, 0, ppm, 0, 0, 0, 0);
+        return new LinkFault(false, 0, 0, 0, ppm, 0, 0, 0, 0, 0);
     }
 
     /**
@@ -66,7 +77,7 @@ public record LinkFault(
      * @param hold how long they are held back.
      */
     public static LinkFault reordering(final int ppm, final Duration hold) {
-        return new LinkFault(false, 0, 0, 0, 0, ppm, hold.toNanos(), 0, 0);
+        return new LinkFault(false, 0, 0, 0, 0, ppm, hold.toNanos(), 0, 0, 0);
     }
 
     /**
@@ -76,7 +87,7 @@ public record LinkFault(
      * @param queueBytes the size of the queue.
      */
     public static LinkFault narrow(final long bytesPerSecond, final int queueBytes) {
-        return new LinkFault(false, 0, 0, 0, 0, 0, 0, bytesPerSecond, queueBytes);
+        return new LinkFault(false, 0, 0, 0, 0, 0, 0, bytesPerSecond, queueBytes, 0);
     }
 
     /**
@@ -89,26 +100,28 @@ public record LinkFault(
         return new LinkFault(
             cut || other.cut, delayNs + other.delayNs, jitterNs + other.jitterNs, share(lossPpm, other.lossPpm),
             share(duplicatePpm, other.duplicatePpm), share(reorderPpm, other.reorderPpm),
-            Math.max(holdNs, other.holdNs), narrower.bytesPerSecond, narrower.queueBytes);
+            Math.max(holdNs, other.holdNs), narrower.bytesPerSecond, narrower.queueBytes,
+            share(burstPpm, other.burstPpm));
     }
 
     void check() {
         for (final long number : new long[] {delayNs, jitterNs, holdNs, bytesPerSecond, queueBytes}) {
             require(number >= 0, number);
         }
-        for (final int share : new int[] {lossPpm, duplicatePpm, reorderPpm}) {
+        for (final int share : new int[] {lossPpm, duplicatePpm, reorderPpm, burstPpm}) {
             require(share >= 0 && share <= MILLION, share);
         }
     }
 
     String encode() {
         return (cut ? 1 : 0) + " " + delayNs + " " + jitterNs + " " + lossPpm + " " + duplicatePpm + " " + reorderPpm
-            + " " + holdNs + " " + bytesPerSecond + " " + queueBytes;
+            + " " + holdNs + " " + bytesPerSecond + " " + queueBytes + " " + burstPpm;
     }
 
     static LinkFault decode(final List<String> words) {
         final long[] n = words.stream().mapToLong(Long::parseLong).toArray();
-        return new LinkFault(n[0] != 0, n[1], n[2], (int) n[3], (int) n[4], (int) n[5], n[6], n[7], (int) n[8]);
+        return new LinkFault(
+            n[0] != 0, n[1], n[2], (int) n[3], (int) n[4], (int) n[5], n[6], n[7], (int) n[8], (int) n[9]);
     }
 
     private boolean narrower(final LinkFault other) {

@@ -7,7 +7,7 @@ import java.util.function.LongSupplier;
 /**
  * Executes the relay's control commands. Each input line gets one response line after it has taken effect.
  * <pre>
- *   set (FROM TO FAULT)…  these links have these faults now; FROM and TO are hosts by number, FAULT is the nine
+ *   set (FROM TO FAULT)…  these links have these faults now; FROM and TO are hosts by number, FAULT is the ten
  *                         numbers of {@link LinkFault} in its order → ok
  *   heal                  no link has a fault, what was held is forwarded → ok
  *   counts                → counts, and four numbers for each link in the order of {@link LinkCounts}, the links

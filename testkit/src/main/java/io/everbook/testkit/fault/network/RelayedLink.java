@@ -4,7 +4,8 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * The relay's state for one link: its fault, its seeded decisions and its counters. The treatment of a packet depends
- * only on the seed, the fault and the packet's number on this link. Not thread-safe.
+ * only on the seed, the fault and the packet's number on this link, and for bursts of loss on the time since the link's
+ * first packet. Not thread-safe.
  */
 final class RelayedLink {
     static final long LOST = Long.MIN_VALUE;
@@ -12,11 +13,13 @@ final class RelayedLink {
     private static final int DUPLICATE = 2;
     private static final int REORDER = 3;
     private static final int JITTER = 4;
+    private static final int BURST = 5;
     private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long NEVER = Long.MIN_VALUE;
     private final long seed;
     private LinkFault fault = LinkFault.NONE;
     private long packets;
+    private long firstNs;
     private long lastDueNs = NEVER;
     private long lineFreeNs = NEVER;
     private long lastForwarded;
@@ -62,7 +65,9 @@ final class RelayedLink {
      * @return the time, not before now, or {@link #LOST}.
      */
     long dueNs(final long number, final long nowNs, final int length) {
-        if (fault.cut() || chosen(number, LOSS, fault.lossPpm())) {
+        firstNs = number == 1 ? nowNs : firstNs;
+        if (fault.cut() || chosen(number, LOSS, fault.lossPpm())
+            || chosen((nowNs - firstNs) / LinkFault.BURST_NS, BURST, fault.burstPpm())) {
             return LOST;
         }
         final long sentNs = sentNs(nowNs, length);

@@ -82,7 +82,12 @@ public final class Market {
         return (int) SESSIONS.stream().map(Market::participantOf).distinct().count();
     }
 
-    static int participantOf(final int session) {
+    /**
+     * {@return the participant that owns a session}
+     *
+     * @param session the session id.
+     */
+    public static int participantOf(final int session) {
         return session == Genesis.OPERATOR_SESSION ? Genesis.OPERATOR_PARTICIPANT : session / SESSIONS_PER_PARTICIPANT;
     }
 

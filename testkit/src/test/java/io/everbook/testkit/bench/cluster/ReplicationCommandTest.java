@@ -6,6 +6,7 @@ import io.everbook.cli.Everbook;
 import io.everbook.cli.support.ExitCode;
 import io.everbook.engine.MatchingEngine;
 import io.everbook.testing.Suite;
+import io.everbook.testkit.fault.network.VirtualNetwork;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
@@ -15,6 +16,7 @@ import java.io.StringWriter;
 import java.util.List;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 @Tag(Suite.SYSTEM)
 @Tag(Suite.SLOW)
@@ -23,12 +25,25 @@ class ReplicationCommandTest {
     private final StringWriter err = new StringWriter();
 
     @Test
+    void shouldMeasureNoLessThanThePhysicalLimitsOnTheMap() {
+        assumeTrue(VirtualNetwork.unavailable() == null, VirtualNetwork::unavailable);
+
+        final int exitCode = Everbook.commandLine().setOut(new PrintWriter(out)).setErr(new PrintWriter(err))
+            .execute("bench", "replication", "--json", "--map", "--warm-up", "2", "--map-seconds", "3");
+
+        assertThat(exitCode).as(err::toString).isEqualTo(ExitCode.DONE);
+        final JsonObject map = JsonParser.parseString(out.toString()).getAsJsonObject().getAsJsonObject("map");
+        assertThat(map.getAsJsonObject("order").get("p50Ms").getAsDouble()).isGreaterThan(2);
+        assertThat(map.getAsJsonObject("safe").get("p50Ms").getAsDouble()).isGreaterThan(72);
+    }
+
+    @Test
     void shouldMeasureBothSidesWithNothingDropped() {
         final CommandLine command = Everbook.commandLine().setOut(new PrintWriter(out)).setErr(new PrintWriter(err));
 
         final int exitCode = command.execute("bench", "replication", "--json",
             "--rounds", "1", "--warm-up", "1", "--seconds", "1", "--quiet", "2",
-            "--kills", "0", "--default-kills", "0");
+            "--kills", "0", "--default-kills", "0", "--map-seconds", "0");
 
         assertThat(exitCode).as(err::toString).isEqualTo(ExitCode.DONE);
         final List<String> lines = out.toString().lines().toList();

@@ -5,6 +5,7 @@ import org.junit.jupiter.api.Test;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
 import java.util.stream.IntStream;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -56,6 +57,16 @@ class RelayTest {
         assertThat(first.length).isBetween(94_500, 95_500);
         assertThat(survivors(SEED)).isEqualTo(first);
         assertThat(survivors(SEED + 1)).isNotEqualTo(first);
+    }
+
+    @Test
+    void shouldLoseBurstsOfAFewPacketsOnABusyLink() {
+        assertThat(burstsOfOnePercent(MS)).allMatch(packets -> packets % 3 == 0 && packets <= 9);
+    }
+
+    @Test
+    void shouldNotBlackOutAQuietLinkWithABurst() {
+        assertThat(burstsOfOnePercent(15 * MS)).allMatch(packets -> packets <= 3);
     }
 
     @Test
@@ -161,6 +172,19 @@ class RelayTest {
         final long before = allocated();
         sendAndForget();
         assertThat(allocated() - before).isLessThan(1_000);
+    }
+
+    /** Returns the number of packets in each burst of loss. */
+    private List<Integer> burstsOfOnePercent(final long spacingNs) {
+        fault(0, 1, LinkFault.bursty(10_000));
+        for (int i = 0; i < PACKETS; i++) {
+            send(0, 1, 1, i);
+            pass(spacingNs);
+        }
+        final int[] came = wire.written();
+        assertThat(PACKETS - came.length).isBetween(850, 1_150);
+        return IntStream.range(1, came.length).map(i -> came[i] - came[i - 1] - 1).filter(lost -> lost > 0).boxed()
+            .toList();
     }
 
     private void sendAndForget() {

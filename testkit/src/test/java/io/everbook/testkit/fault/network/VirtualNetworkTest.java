@@ -96,6 +96,25 @@ class VirtualNetworkTest {
     }
 
     @Test
+    void shouldCarryTcpOnTheMapUnlessTheHostIsCutOff() {
+        try (VirtualNetwork own = VirtualNetwork.create(List.of("a", "b", "c"), SEED)) {
+            final String[] connect = own.inside("a", List.of("bash", "-c",
+                "LC_ALL=C timeout 2 bash -c ': </dev/tcp/" + own.address("b") + "/" + PORT + "'; echo status $?"))
+                .toArray(String[]::new);
+            own.faults().bypassSoundLinks();
+            final ActiveLinkFault bypassed = own.faults().isolate("b");
+            assertThat(SystemCommand.run(connect)).contains("status 124");
+            RealisticMap.impose(own.faults(), List.of("a", "b"), "c");
+            bypassed.close();
+
+            assertThat(SystemCommand.run(connect)).contains("Connection refused");
+            assertThat(own.faults().counts().get(BACK).forwarded()).as("relayed, since the map remains").isPositive();
+            own.faults().cut("b", "a");
+            assertThat(SystemCommand.run(connect)).contains("status 124");
+        }
+    }
+
+    @Test
     void shouldCutOneWayOnly() {
         final long before = forwarded(OUT);
         network.faults().cut("b", "a");
