@@ -7,6 +7,7 @@ tests:
     input_series:
       - {series: 'everbook_leader_present', values: '1x40'}
       - {series: 'everbook_members_spare', values: '1x40'}
+      - {series: 'everbook_member_lagging{site="b"}', values: '0x29 1 0x10'}
       - {series: 'everbook_terms_lost_alive_total{site="a"}', values: '2x40'}
       - {series: 'everbook_disk_free_bytes{site="a"}', values: '100000-10x40'}
       - {series: 'everbook_records_total{site="a"}', values: '0+100x40'}
@@ -53,6 +54,17 @@ tests:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 30m
         exp_samples: [{labels: '{alertname="EverbookOneLossFromStop"}', value: 1}]
+
+  - name: a member of five that lags
+    interval: 1m
+    input_series:
+      - {series: 'everbook_members_spare', values: '1x40'}
+      - {series: 'everbook_leader_present', values: '1x40'}
+      - {series: 'everbook_member_lagging{site="b"}', values: '1x40'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 30m
+        exp_samples: [{labels: '{alertname="EverbookMemberLagging"}', value: 1}]
 
   - name: one isolated console while another sees the leader
     interval: 1m

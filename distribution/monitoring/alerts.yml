@@ -25,8 +25,20 @@ groups:
           summary: >-
             The cluster will lose its quorum if one more member fails.
           action: >-
-            Run 'everbook status --config FILE' to find the missing member, and restart it.
+            Run 'everbook status --config FILE' to find the member that is down or lags, and restore it.
           runbook: docs/operate/troubleshooting.md#symptoms
+
+      - alert: EverbookMemberLagging
+        expr: max by (site) (everbook_member_lagging) > 0
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            The member {{ $labels.site }} does not keep up with the leader. Trading would stall if a majority needed it.
+          action: >-
+            Check that member's link to the leader, its disk and its CPU. Restart no other member meanwhile.
+          runbook: docs/operate/troubleshooting.md#a-member-lags
 
       - alert: EverbookElectionsWithLivingLeader
         expr: max by (site) (increase(everbook_terms_lost_alive_total[10m])) > 0

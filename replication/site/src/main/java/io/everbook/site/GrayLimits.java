@@ -5,7 +5,7 @@ package io.everbook.site;
  * {@code gray.<name>}. A threshold must be exceeded in each of five consecutive seconds, and 0 disables it.
  *
  * @param pauseMs the threshold for a pause of the consensus thread, in milliseconds.
- * @param commitMs the threshold for the commit latency, in milliseconds.
+ * @param commitMs the threshold for the commit latency beyond four round trips to the farthest member, in milliseconds.
  * @param intervalMs the minimum time between two such switchovers, in milliseconds.
  */
 public record GrayLimits(long pauseMs, long commitMs, long intervalMs) {

@@ -125,6 +125,20 @@ public record PeerStatus(
     @Internal
     public static final String STANDBY = "standby";
     /**
+     * Metric: for how many milliseconds a follower has known of a record that it has not applied.
+     *
+     * @hidden
+     */
+    @Internal
+    public static final String LAG_MS = "lagMs";
+    /**
+     * Metric: 1 while a follower is not ready because of its lag.
+     *
+     * @hidden
+     */
+    @Internal
+    public static final String LAGGING = "lagging";
+    /**
      * Metric: whether instruments wait to be reopened.
      *
      * @hidden
@@ -202,6 +216,16 @@ public record PeerStatus(
      */
     public boolean leads() {
         return role == Beacon.LEADER;
+    }
+
+    /**
+     * {@return whether the site has caught up and does not lag, so that a majority can rely on it}
+     *
+     * @hidden
+     */
+    @Internal
+    public boolean keepsUp() {
+        return caughtUp && figures.getOrDefault(LAGGING, 0L) == 0;
     }
 
     /**

@@ -25,12 +25,15 @@ import java.util.function.Consumer;
 public final class SiteConfig {
     /** The maximum length in bytes of a message for the engine. Longer messages are truncated. */
     public static final int MAX_MESSAGE_LENGTH = 1_032;
+    /** As the only entry of {@link #leaders(List)}, it means that no member is preferred, not even a closer one. */
+    public static final String ANY_LEADER = "ANY";
 
     private String name;
     private int member;
     private Path directory;
     private String aeronDirectory;
     private List<SiteMember> members = List.of();
+    private List<String> leaders = List.of();
     private EngineConfig engine = EngineConfig.defaults();
     private int initialLogicVersion = MatchingEngine.LOGIC_VERSION;
     private GrayLimits gray = GrayLimits.DEFAULT;
@@ -142,6 +145,20 @@ public final class SiteConfig {
     /** {@return the configured voting members} */
     public List<SiteMember> members() {
         return members;
+    }
+
+    /**
+     * {@return this, after setting the preferred leaders} Members that are not named follow them, ordered by their
+     * round trip to a majority.
+     * @param names site names, best first; the default is none.
+     */
+    public SiteConfig leaders(final List<String> names) {
+        return set(() -> leaders = List.copyOf(names));
+    }
+
+    /** {@return the names of the preferred leaders, best first} */
+    public List<String> leaders() {
+        return leaders;
     }
 
     /**
@@ -515,6 +532,7 @@ public final class SiteConfig {
         participants = Participants.of(secretDigests);
         quarantine = Quarantine.load(directory);
         known = new KnownSites(topology(), directory, clusterSecret);
+        topology().checkLeaders(leaders, known.ever());
         engine = engine.amongSites();
         agreement = Agreement.render(this);
         return this;

@@ -92,6 +92,9 @@ public final class SiteProperties {
     private static final ConfigKey<List<SiteMember>> STANDBYS = CLUSTER.add("cluster.standbys", SiteProperties::sites,
         "The [standbys](../operate/disaster-recovery.md#standbys). After the first `replace`, only that command"
             + " changes them.").kind(ROLLING);
+    private static final ConfigKey<List<String>> LEADERS = CLUSTER.add("cluster.leaders", SiteProperties::names,
+        "The names of the [preferred leaders](../operate/configure.md#preferred-leaders), best first and separated by"
+            + " commas, or `ANY` for no preference.").whenAbsent("The closest to a majority").kind(ROLLING);
     private static final ConfigKey<SiteDurability> DURABILITY =
         CLUSTER.add("durability", oneOf(SiteDurability.values()),
         "When a command is [acknowledged](../concepts/guarantees.md): once a majority has it in memory"
@@ -176,7 +179,8 @@ public final class SiteProperties {
     private static final ConfigKey<Integer> PAUSE_MS = GRAY.add("gray.pauseMs", INTEGER,
         "The threshold for process pauses; 0 disables it.").byDefault(DEFAULTS.gray().pauseMs());
     private static final ConfigKey<Integer> COMMIT_MS = GRAY.add("gray.commitMs", INTEGER,
-        "The threshold for commit latency; 0 disables it.").byDefault(DEFAULTS.gray().commitMs());
+        "The threshold for commit latency beyond four round trips to the farthest member; 0 disables it.")
+        .byDefault(DEFAULTS.gray().commitMs());
     private static final ConfigKey<Integer> SWITCHOVER_MS = GRAY.add("gray.intervalMs", INTEGER,
         "The minimum time between two such switchovers.").byDefault(DEFAULTS.gray().intervalMs());
 
@@ -265,6 +269,7 @@ public final class SiteProperties {
             .gray(new GrayLimits(values.get(PAUSE_MS), values.get(COMMIT_MS), values.get(SWITCHOVER_MS)))
             .readers(readers(values))
             .timers(timers(values));
+        values.find(LEADERS).ifPresent(config::leaders);
         values.find(CPUS).ifPresent(config::cpus);
         values.find(LOGIC_VERSION).ifPresent(config::initialLogicVersion);
         values.byId(PARTICIPANTS).forEach(config::participant);

@@ -29,6 +29,19 @@ record SiteTopology(String name, int member, List<SiteMember> members, StandbySe
             "site.name=" + name + ", but the name of member " + member + " in cluster.members is " + self().name());
     }
 
+    /** A preferred leader may also be a standby, or a site that {@code replace} has added or removed. */
+    void checkLeaders(final List<String> leaders, final List<SiteMember> known) {
+        final List<String> names =
+            Stream.concat(sites().stream(), known.stream()).map(SiteMember::name).distinct().toList();
+        for (final String leader : leaders) {
+            require(names.contains(leader) || leaders.equals(List.of(SiteConfig.ANY_LEADER)), "cluster.leaders: "
+                + leader + " is not the name of a site; expected " + SiteConfig.ANY_LEADER + " alone, or some of "
+                + names + ". Name a new site only after 'everbook replace' has added it");
+            require(leaders.indexOf(leader) == leaders.lastIndexOf(leader),
+                "cluster.leaders: " + leader + " is named twice");
+        }
+    }
+
     private void checkStandbys() {
         final List<SiteMember> sites = sites();
         final boolean isListed = standbys.sites().stream().anyMatch(site -> site.id() == member);

@@ -35,7 +35,6 @@ public final class Switchover implements AutoCloseable {
     private static final long MOVE_NS = TimeUnit.SECONDS.toNanos(10);
     private static final long ASK_NS = TimeUnit.MILLISECONDS.toNanos(50);
     private static final long CLIENTS_FIRST_NS = TimeUnit.MILLISECONDS.toNanos(250);
-    private static final long MAX_LAG = 1_000;
 
     private final Map<Integer, PeerStatus> answers = new HashMap<>();
     private final SiteConfig config;
@@ -182,10 +181,6 @@ public final class Switchover implements AutoCloseable {
         }
         if (!target.notReady().isEmpty()) {
             throw new EverbookException(target.name() + " is not ready: " + target.notReady());
-        }
-        if (leader.sequence() - target.sequence() > MAX_LAG) {
-            throw new EverbookException(target.name() + " is " + (leader.sequence() - target.sequence())
-                + " records behind the leader");
         }
         return target;
     }

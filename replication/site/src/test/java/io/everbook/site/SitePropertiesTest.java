@@ -13,6 +13,7 @@ import java.util.Properties;
 import java.util.stream.Stream;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /**
  * Compares the declarations of a site's keys with its behaviour.
@@ -61,6 +62,30 @@ class SitePropertiesTest {
             .map(difference -> difference.isAllowed() ? Kind.ROLLING : Kind.INITIAL).orElse(Kind.LOCAL);
 
         assertThat(keys().filter(each -> each.name().equals(key)).map(ConfigKey::kind)).containsExactly(kind);
+    }
+
+    @Test
+    void shouldAcceptAStandbyAsAPreferredLeaderAndKeepTheSettingFromOlderReleases() {
+        final Properties file = required();
+        file.put("cluster.standbys", "azure=1@10.0.0.2:9000");
+        final String agreement = SiteProperties.of(file).conclude().agreement();
+        file.put("cluster.leaders", "azure, aws");
+        final SiteConfig config = SiteProperties.of(file).conclude();
+
+        assertThat(config.leaders()).containsExactly("azure", "aws");
+        assertThat(config.agreement()).isEqualTo(agreement);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {
+        "aws,azur|azur is not the name of a site; expected ANY alone, or some of [aws]",
+        "aws,ANY|ANY is not the name of a site", "aws,aws|aws is named twice"})
+    void shouldRefuseAnInvalidListOfLeaders(final String leaders, final String message) {
+        final Properties file = required();
+        file.put("cluster.leaders", leaders);
+
+        assertThatThrownBy(() -> SiteProperties.of(file).conclude())
+            .hasMessageContaining("cluster.leaders: " + message);
     }
 
     private static Stream<ConfigKey<?>> keys() {

@@ -69,6 +69,35 @@ class SwitchoverTest {
         }
     }
 
+    @Test
+    @Tag(Suite.SLOW)
+    void shouldElectTheNextPreferredMemberAfterACrashAndReturnToTheFirst() {
+        try (TestCluster sites = new TestCluster("preferred").set("cluster.leaders", "alpha, gamma")) {
+            sites.startAll();
+            TestFlow.define(sites);
+            TestFlow.trade(sites, "trader-1", 1, 20);
+            sites.await(() -> "alpha to lead", () -> "LEADER".equals(sites.process(0).role()));
+            try (MediaDriver driver = driver(sites);
+                Switchover switchover =
+                    new Switchover(SiteConfig.load(sites.writeConfig(0)), null, driver.aeronDirectoryName())) {
+                sites.await(() -> "alpha to publish its successors", () -> switchover.states().values().stream()
+                    .anyMatch(state -> state.leads() && state.figures().getOrDefault("successorRank2", -1L) == 0));
+            }
+            // The followers read the leader's status once a second.
+            LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(2));
+
+            sites.process(0).kill();
+            assertThat(sites.awaitLeader()).as("gamma, although beta is listed after alpha").isEqualTo(2);
+            sites.start(0);
+            sites.awaitReady(0);
+            Deadline.await(90, () -> "alpha to lead again" + sites.describe(),
+                () -> "LEADER".equals(sites.process(0).role()));
+            TestFlow.trade(sites, "trader-2", 21, 20);
+            Journals.assertEqual(TestFlow.directories(sites, TestFlow.ALL), 40);
+            sites.succeeded();
+        }
+    }
+
     private static void pause(final SiteProcess site, final long nanoseconds) {
         site.signal("STOP");
         LockSupport.parkNanos(nanoseconds);

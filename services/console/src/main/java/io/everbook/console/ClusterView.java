@@ -42,7 +42,7 @@ record ClusterView(SiteConfig config, Map<Integer, PeerStatus> answers) {
     }
 
     boolean votes(final SiteMember member) {
-        return of(member).filter(status -> status.caughtUp() && status.generation() == generation()).isPresent();
+        return of(member).filter(status -> status.keepsUp() && status.generation() == generation()).isPresent();
     }
 
     /** Uses only the site's own status, because the statuses of two sites are taken at different times. */

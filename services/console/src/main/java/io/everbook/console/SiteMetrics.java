@@ -85,6 +85,8 @@ final class SiteMetrics {
         add("records_total", "Sequence of the last record in the site's journal.", PeerStatus::sequence);
         add("log_bytes_total", "Bytes of the Raft log that the site has applied.", PeerStatus::logPosition);
         add("lag_bytes", "Bytes that the site knows to be committed but has not applied.", ClusterView::lagBytes);
+        figure(PeerStatus.LAG_MS, MS, "member_lag_seconds", "Time by which the member lags the leader.");
+        figure(PeerStatus.LAGGING, 1, "member_lagging", "1 if the member is not ready because it lags the leader.");
         figure("sitesDiffering", 1, "sites_differing", "Number of sites whose records differ from this site's.");
         figure("egressDropped", 1, "egress_dropped_total", "Messages to clients that the leader could not send.");
         figure("diskShort", 1, "disk_short", "1 if the site is short of disk space.");

@@ -6,21 +6,23 @@ import io.everbook.site.SiteTimers;
 import io.everbook.site.state.Roster;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
 
 /**
  * Decides when an eligible member may request votes, in order to avoid split votes.
  *
- * <p>The member listed after the lost leader may request votes at once, and each following member one election timeout
- * later. No member does so before a quorum canvasses; see {@link PreVoteCheck}. To delay a member, this class makes the
- * consensus module believe that another leader is appointed. The member thus keeps canvassing and can learn of a
- * winner; once nominated, it would miss that and force a healthy leader into an election. After repeated rounds the
- * delay is random.
+ * <p>The lost leader's first successor may request votes at once, and each following member one election timeout
+ * later. If that leader has published no order of successors, the members follow it in their listed order. No member
+ * requests votes before a quorum canvasses; see {@link PreVoteCheck}. To delay a member, this class makes the consensus
+ * module believe that another leader is appointed. The member thus keeps canvassing and can learn of a winner; once
+ * nominated, it would miss that and force a healthy leader into an election. After repeated rounds the delay is random.
  *
  * <p>In a switchover, the target requests votes as soon as Aeron allows, which is when all members have canvassed once.
- * The other members wait for twice the heartbeat timeout.
+ * The other members wait for twice the heartbeat timeout in force.
  *
  * <p>Used by the consensus module's thread, except for the methods that say otherwise.
  */
@@ -33,6 +35,7 @@ public final class Nomination {
     private static final int LAST = 3;
 
     private final Random chance = new Random();
+    private final Map<Integer, List<Integer>> successors = new ConcurrentHashMap<>();
     private final List<SiteMember> members;
     private final SiteTimers timers;
     private final int self;
@@ -65,9 +68,20 @@ public final class Nomination {
      * Lets one member request votes first in the election that is starting. Thread safe.
      *
      * @param member the site's id.
+     * @param inForce the timers that apply now.
      */
-    public void prefer(final int member, final long nowNs) {
-        preference = new Preference(member, nowNs);
+    public void prefer(final int member, final long nowNs, final SiteTimers inForce) {
+        preference = new Preference(member, nowNs + PREFERRED * inForce.heartbeatTimeoutNs());
+    }
+
+    /**
+     * Sets the order in which members request votes when a leader is lost. Thread safe.
+     *
+     * @param leader the id of the member that has published the order.
+     * @param order the ids of all members; any other list stands for the listed order.
+     */
+    public void successors(final int leader, final List<Integer> order) {
+        successors.put(leader, order.size() == members.size() ? order : List.of());
     }
 
     /**
@@ -122,7 +136,7 @@ public final class Nomination {
         }
         canvassed = quorumCanvasses;
         final Preference first = preference;
-        if (!isHeld && first != null && nowNs - first.sinceNs() < PREFERRED * timers.heartbeatTimeoutNs()) {
+        if (!isHeld && first != null && nowNs - first.untilNs() < 0) {
             return first.member();
         }
         if (!quorumCanvasses || isHeld) {
@@ -149,6 +163,10 @@ public final class Nomination {
     }
 
     private int rank(final int leader) {
+        final int published = successors.getOrDefault(leader, List.of()).indexOf(self);
+        if (published >= 0) {
+            return published;
+        }
         final int own = indexOf(self);
         return leader < 0 ? own : Math.floorMod(own - indexOf(leader) - 1, members.size());
     }
@@ -162,7 +180,7 @@ public final class Nomination {
         return -1;
     }
 
-    private record Preference(int member, long sinceNs) {
+    private record Preference(int member, long untilNs) {
     }
 
     private final class Delay extends Random {

@@ -13,9 +13,14 @@ import java.util.concurrent.TimeUnit;
  * voted out. It evaluates the worst values of each second. Not thread safe.
  */
 final class GrayWatch {
+    /** Metric: 1 while the site pauses so often that it would hand over if it were the leader. */
+    static final String PAUSING = "pausing";
+
     private static final long WINDOW_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long WARN_INTERVAL_NS = TimeUnit.MINUTES.toNanos(1);
     private static final int BAD_WINDOWS = 5;
+    /** A healthy leader's commit takes one round trip, and more when a packet and its retransmission are lost. */
+    private static final int ROUND_TRIPS_A_COMMIT = 4;
 
     private final GrayLimits limits;
     private final SiteTimers timers;
@@ -26,6 +31,7 @@ final class GrayWatch {
     private long commitNs;
     private long clockAheadNs;
     private int bad;
+    private volatile int paused;
     private String reason = "";
 
     GrayWatch(final GrayLimits limits, final SiteTimers timers, final Log errors) {
@@ -56,16 +62,22 @@ final class GrayWatch {
      * @param nowNs of the monotonic clock.
      * @param leads whether this site leads.
      * @param pauseNs the longest of this site.
-     * @param roundTripNs the longest to a peer of those asked last.
+     * @param roundTripNs the longest to a peer that responds.
      * @return whether the leader should hand over.
      */
     boolean evaluate(final long nowNs, final boolean leads, final long pauseNs, final long roundTripNs) {
         windowNs = nowNs;
         warn(nowNs, pauseNs, roundTripNs);
-        reason = leads ? why(pauseNs) : "";
+        paused = isBeyond(pauseNs, limits.pauseMs()) ? Math.min(paused + 1, BAD_WINDOWS) : 0;
+        reason = leads ? why(pauseNs, roundTripNs) : "";
         bad = reason.isEmpty() ? 0 : bad + 1;
         commitNs = 0;
         return bad >= BAD_WINDOWS && nowNs - switchoverNs >= ms(limits.intervalMs());
+    }
+
+    /** The value of {@link #PAUSING}. Thread safe. */
+    boolean isPausing() {
+        return paused == BAD_WINDOWS;
     }
 
     /** Records a switchover, which suppresses further ones for the configured interval. */
@@ -75,11 +87,11 @@ final class GrayWatch {
         errors.warn("the leader hands over to member " + target + ": " + reason);
     }
 
-    private String why(final long pauseNs) {
+    private String why(final long pauseNs, final long roundTripNs) {
         if (isBeyond(pauseNs, limits.pauseMs())) {
             return "it paused for " + TimerProfile.millis(pauseNs) + " ms, gray.pauseMs=" + limits.pauseMs();
         }
-        return isBeyond(commitNs, limits.commitMs())
+        return isBeyond(commitNs - ROUND_TRIPS_A_COMMIT * roundTripNs, limits.commitMs())
             ? "a commit took " + TimerProfile.millis(commitNs) + " ms, gray.commitMs=" + limits.commitMs()
             : Clocks.describe(clockAheadNs);
     }

@@ -1,6 +1,7 @@
 package io.everbook.site.health;
 
 import io.everbook.logging.Log;
+import io.everbook.site.consensus.AdaptiveTimeouts;
 import io.everbook.site.consensus.Nomination;
 import io.everbook.site.inquiry.SystemSession;
 import io.everbook.site.log.LogRecording;
@@ -10,14 +11,16 @@ import io.everbook.site.state.SiteState;
 
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import java.util.function.ObjLongConsumer;
 
 /**
  * Carries out a switchover to a named member.
  * <ol>
  * <li>The leader gives the target time to run its {@link SwitchoverPreconnector}.
  * <li>The leader announces the switchover in the log, and clients pause.
- * <li>When no record has arrived for a moment, so that no command is in doubt, the leader appends the step that starts
- * the election.
+ * <li>When no record has arrived for a moment, so that no command is in doubt, and the target has confirmed the
+ * announcement, the leader appends the step that starts the election. A distant or lossy link thus delays the election
+ * instead of leaving the target with a shorter log.
  * <li>Each member stops recording the log after it has applied that step. All members then enter the election with
  * equal logs, so it is unanimous and needs no timeout. Followers stop shortly after the leader, which would otherwise
  * call them back into its term, and only when the log has stopped growing, because a target with a shorter log gets no
@@ -31,6 +34,10 @@ import java.util.concurrent.TimeUnit;
 final class LeaderMover {
     private static final long QUIET_NS = TimeUnit.MILLISECONDS.toNanos(10);
     private static final long TIMEOUT_NS = TimeUnit.MILLISECONDS.toNanos(60);
+    /** The longest wait for the target, which leaves half of the clients' pause for the election. */
+    private static final long TARGET_NS = TimeUnit.MILLISECONDS.toNanos(500);
+    /** The request reaches the target, which connects to the clients and invites them, and they connect to it. */
+    private static final int ROUND_TRIPS_TO_PRECONNECT = 3;
     private static final long AFTER_LEADER_NS = TimeUnit.MILLISECONDS.toNanos(30);
     private static final long STILL_NS = TimeUnit.MILLISECONDS.toNanos(15);
     private static final long REFUSAL_NS = TimeUnit.SECONDS.toNanos(3);
@@ -43,11 +50,14 @@ final class LeaderMover {
     private final Nomination nomination;
     private final LogRecording recording;
     private final SystemSession session;
+    private final AdaptiveTimeouts timeouts;
+    private final ObjLongConsumer<MoveCause> onMove;
     private final Log errors;
     private LeaderMoves.Step seen;
     /** A move may have been asked for before the watch began. */
     private long askedNs = System.nanoTime();
     private long granted;
+    private long reported;
     private long begunNs;
     private long quietNs;
     private long quietAt;
@@ -62,6 +72,8 @@ final class LeaderMover {
         final Nomination nomination,
         final LogRecording recording,
         final SystemSession session,
+        final AdaptiveTimeouts timeouts,
+        final ObjLongConsumer<MoveCause> onMove,
         final Log errors) {
         this.self = self;
         this.state = state;
@@ -69,6 +81,8 @@ final class LeaderMover {
         this.nomination = nomination;
         this.recording = recording;
         this.session = session;
+        this.timeouts = timeouts;
+        this.onMove = onMove;
         this.errors = errors;
         seen = moves.newest();
     }
@@ -79,8 +93,14 @@ final class LeaderMover {
     }
 
     /** Starts a switchover on this site's own initiative. */
-    boolean begin(final int target) {
-        return session.move(1 + ids.nextInt(Integer.MAX_VALUE), target, LeaderMoves.BEGUN);
+    boolean begin(final int target, final MoveCause cause) {
+        return session.move(cause.id(1 + ids.nextInt(Integer.MAX_VALUE)), target, LeaderMoves.BEGUN);
+    }
+
+    /** Returns the target while the leader needs its status, and otherwise -1. */
+    int awaited(final long nowNs, final PeerViews peers) {
+        return isMoving(nowNs) && nowNs - begunNs < TARGET_NS && peers.isBefore(seen.target(), seen.sequence())
+            ? seen.target() : -1;
     }
 
     int poll(final long nowNs, final boolean leads, final boolean isSettled, final PeerViews peers) {
@@ -97,10 +117,18 @@ final class LeaderMover {
         if (leads && seen.step() == LeaderMoves.ASKED && granted != seen.id()) {
             return grant(nowNs, peers);
         }
-        return leads && isMoving(nowNs) && electing != seen.id() ? drain(nowNs) : 0;
+        return leads && isMoving(nowNs) && electing != seen.id() ? drain(nowNs, peers) : 0;
     }
 
     private void onStep(final long nowNs, final boolean leads) {
+        if (seen.step() == LeaderMoves.BEGUN || seen.step() == LeaderMoves.ELECT) {
+            // The first step counts too, because the election can reach a distant member before the last one does.
+            nomination.prefer(seen.target(), nowNs, timeouts.inForce());
+            if (reported != seen.id()) {
+                reported = seen.id();
+                onMove.accept(MoveCause.of(seen.id()), nowNs);
+            }
+        }
         switch (seen.step()) {
             case LeaderMoves.ASKED -> askedNs = nowNs;
             case LeaderMoves.BEGUN -> onBegun(nowNs);
@@ -111,7 +139,8 @@ final class LeaderMover {
 
     /** The peers' statuses may be older than the request, so a refusal is delayed. */
     private int grant(final long nowNs, final PeerViews peers) {
-        if (nowNs - askedNs < SwitchoverPreconnector.NEEDED_NS) {
+        final long travelNs = Math.min(ROUND_TRIPS_TO_PRECONNECT * peers.longestRoundTripNs(), HOLD_NS);
+        if (nowNs - askedNs < SwitchoverPreconnector.NEEDED_NS + travelNs) {
             return 0;
         }
         final String why = seen.target() == self ? "this site is already the"
@@ -133,9 +162,9 @@ final class LeaderMover {
         quietAt = seen.sequence();
     }
 
-    private int drain(final long nowNs) {
+    private int drain(final long nowNs, final PeerViews peers) {
         note(state.read().sequence(), nowNs);
-        if ((nowNs - quietNs >= QUIET_NS || nowNs - begunNs >= TIMEOUT_NS)
+        if ((nowNs - quietNs >= QUIET_NS || nowNs - begunNs >= TIMEOUT_NS) && awaited(nowNs, peers) < 0
             && session.move(seen.id(), seen.target(), LeaderMoves.ELECT)) {
             electing = seen.id();
             return 1;
@@ -151,7 +180,6 @@ final class LeaderMover {
     }
 
     private void elect(final long atNs) {
-        nomination.prefer(seen.target(), System.nanoTime());
         stopNs = atNs;
         stopping = true;
     }

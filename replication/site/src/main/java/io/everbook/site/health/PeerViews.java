@@ -2,33 +2,29 @@ package io.everbook.site.health;
 
 import io.everbook.site.PeerStatus;
 
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntToLongFunction;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Keeps the latest status and the round-trip time of each peer. Not thread safe.
+ * Keeps the latest status of each peer. Not thread safe.
  */
 final class PeerViews {
+    /** Metric, followed by a member's id: the round trip to it in microseconds. */
+    static final String ROUND_TRIP = "roundTripUsTo";
+
     private static final long STALE_NS = TimeUnit.SECONDS.toNanos(3);
     /** A peer's measurement stays valid while the peer is unreachable, because that is when it is needed. */
     private static final long MEASURED_NS = TimeUnit.MINUTES.toNanos(1);
-    private static final int ROUND_TRIPS = 8;
-    /** The part of a response time that sleeping threads at both ends can cause. */
-    private static final long WAKING_NS = TimeUnit.MILLISECONDS.toNanos(4);
 
     private final Map<Integer, View> views = new HashMap<>();
+    private final IntToLongFunction roundTripNs;
 
-    private record View(PeerStatus status, long askedNs, long atNs, long[] answerNs, int answers) {
-        long roundTripNs() {
-            final long shortestNs = answers < ROUND_TRIPS ? 0 : Arrays.stream(answerNs).min().orElse(0);
-            return Math.max(shortestNs / 2, shortestNs - WAKING_NS);
-        }
-
+    private record View(PeerStatus status, long askedNs, long atNs) {
         /** The estimate is conservative, because the peer measured the age some time after the request was sent. */
         boolean hasClientContactSince(final long sinceNs) {
             final long agoMs = status.figures().getOrDefault(ClientWatch.STATUS_AGE, -1L);
@@ -36,12 +32,18 @@ final class PeerViews {
         }
     }
 
+    /** Takes the source of the round trip to a site, which returns 0 while that is unknown. */
+    PeerViews(final IntToLongFunction roundTripNs) {
+        this.roundTripNs = roundTripNs;
+    }
+
     void onAnswer(final PeerStatus status, final long nowNs, final long tookNs) {
-        final View before = views.get(status.member());
-        final long[] took = before == null ? new long[ROUND_TRIPS] : before.answerNs();
-        final int answers = before == null ? 0 : before.answers();
-        took[answers % ROUND_TRIPS] = tookNs;
-        views.put(status.member(), new View(status, nowNs - tookNs, nowNs, took, answers + 1));
+        views.put(status.member(), new View(status, nowNs - tookNs, nowNs));
+    }
+
+    /** Whether the latest status of a peer lacks a record. False if the peer has never responded. */
+    boolean isBefore(final int member, final long sequence) {
+        return views.containsKey(member) && views.get(member).status().sequence() < sequence;
     }
 
     /**
@@ -60,25 +62,32 @@ final class PeerViews {
         return view.status().notReady();
     }
 
+    /** The statuses of the peers that respond. */
+    List<PeerStatus> responding() {
+        return views.values().stream().filter(view -> System.nanoTime() - view.atNs() <= STALE_NS).map(View::status)
+            .toList();
+    }
+
     /** The statuses of the peers that respond and are ready. */
     List<PeerStatus> ready() {
-        return views.values().stream().map(View::status).filter(peer -> unfit(peer.member()).isEmpty()).toList();
+        return responding().stream().filter(peer -> unfit(peer.member()).isEmpty()).toList();
     }
 
-    /**
-     * The round trip to the farthest peer.
-     *
-     * @return nanoseconds, by the quickest of its last answers; 0 before there were enough.
-     */
-    long roundTripNs() {
-        return views.values().stream().filter(view -> System.nanoTime() - view.atNs() < STALE_NS)
-            .mapToLong(View::roundTripNs).max().orElse(0);
+    /** The round trip to the farthest peer that responds, or 0 if none is known. */
+    long longestRoundTripNs() {
+        return responding().stream().mapToLong(peer -> roundTripNs.applyAsLong(peer.member())).max().orElse(0);
     }
 
-    /** The round trip to each peer in microseconds, by id. */
+    /** The known round trips by the peer's id. */
+    Map<Integer, Long> roundTripsNs() {
+        return views.keySet().stream().filter(peer -> roundTripNs.applyAsLong(peer) > 0)
+            .collect(Collectors.toMap(peer -> peer, roundTripNs::applyAsLong));
+    }
+
+    /** The values of {@link #ROUND_TRIP}. */
     Map<String, Long> roundTripsUs() {
-        return views.entrySet().stream().filter(view -> view.getValue().roundTripNs() > 0).collect(Collectors.toMap(
-            view -> view.getKey().toString(), view -> TimeUnit.NANOSECONDS.toMicros(view.getValue().roundTripNs())));
+        return roundTripsNs().entrySet().stream().collect(Collectors.toMap(
+            trip -> trip.getKey().toString(), trip -> TimeUnit.NANOSECONDS.toMicros(trip.getValue())));
     }
 
     /**

@@ -7,6 +7,7 @@ import io.everbook.site.Halt;
 import io.everbook.site.PeerStatus;
 import io.everbook.site.SiteConfig;
 import io.everbook.site.SiteMember;
+import io.everbook.site.TimerProfile;
 import io.everbook.site.consensus.AdaptiveTimeouts;
 import io.everbook.site.consensus.Nomination;
 import io.everbook.site.consensus.Pauses;
@@ -19,6 +20,7 @@ import io.everbook.site.log.LogPurge;
 import io.everbook.site.log.LogRecording;
 import io.everbook.site.log.LogSnapshots;
 import io.everbook.site.protocol.Clocks;
+import io.everbook.site.protocol.Peers;
 import io.everbook.site.recovery.LogReach;
 import io.everbook.site.service.LeaderMoves;
 import io.everbook.site.state.DeletedLog;
@@ -37,14 +39,15 @@ import java.util.concurrent.TimeUnit;
  * Monitors this site and its peers, on a thread for which the engine never waits. It queries the peers' status to
  * determine readiness, and reports this site's checksums through the log (design rule 11).
  *
- * <p>A site is ready if it is the leader or a follower that has caught up since its start, and its clock is close to
- * those of its peers (rule 5). A leader whose clock is not close hands over to a member that is ready.
+ * <p>A site is ready if it is the leader or a follower that has caught up since its start and does not lag, and its
+ * clock is close to those of its peers (rule 5). A leader whose clock is not close hands over to a ready member.
  */
 public final class SiteWatch implements Agent {
     private static final Log LOGGER = Log.of(SiteWatch.class);
     private static final long ASK_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long ASK_SOON_NS = TimeUnit.MILLISECONDS.toNanos(200);
     private static final long ASK_AT_ONCE_NS = TimeUnit.MILLISECONDS.toNanos(50);
+    private static final long ASK_TARGET_NS = TimeUnit.MILLISECONDS.toNanos(5);
     private static final long UNANSWERED_NS = TimeUnit.SECONDS.toNanos(5);
     private static final long PURGE_DELAY_NS = TimeUnit.SECONDS.toNanos(2);
 
@@ -57,7 +60,9 @@ public final class SiteWatch implements Agent {
     private final List<SiteMember> others;
     private final SystemSession session;
     private final SiteReports reports;
-    private final PeerViews views = new PeerViews();
+    private final PeerViews views;
+    private final MemberLag lag = new MemberLag();
+    private final LeaderPlacement placement;
     private final AdaptiveTimeouts timeouts;
     private final LogRecording recording;
     private final LogReach reach;
@@ -70,6 +75,7 @@ public final class SiteWatch implements Agent {
     private final LogPurge purge;
     private long nextAskNs = System.nanoTime();
     private long lastAskNs = nextAskNs;
+    private long targetAskedNs = nextAskNs;
     private int turn;
     private long leaderLogStart;
     private long purgedAt;
@@ -78,7 +84,7 @@ public final class SiteWatch implements Agent {
     /** The parts of a member that the watch reads and maintains. */
     public record Monitored(
         AeronArchive.Context archive, ReceiverLiveness receivers, LogSnapshots snapshots, AdaptiveTimeouts fit,
-        DeletedLog deletedLog) {
+        DeletedLog deletedLog, Peers beacons) {
     }
 
     /** Connects to the site's driver; {@code caughtUp} runs when the member has caught up. */
@@ -94,6 +100,7 @@ public final class SiteWatch implements Agent {
         this.state = state;
         final Roster roster = Roster.of(config, state.standing().generation());
         others = roster.peers();
+        views = new PeerViews(monitored.beacons()::roundTripNs);
         aeron = InquiryClient.connect(config.aeronDirectory(), "watch", halt);
         probe = new RoleProbe(aeron.countersReader());
         peers = new StatusInquiry(aeron, config.self().inquiryHost(), StreamIds.PEER_STATUS, others, this::onAnswer);
@@ -109,7 +116,12 @@ public final class SiteWatch implements Agent {
         timeouts = monitored.fit();
         timeouts.addTo(state.figures());
         purge = new LogPurge(config.directory(), config.snapshots().keep(), monitored.deletedLog());
-        mover = new LeaderMover(config.member(), state, moves, nomination, recording, session, LOGGER);
+        placement = new LeaderPlacement(config, roster, state.figures(), nomination, System.nanoTime());
+        mover = new LeaderMover(
+            config.member(), state, moves, nomination, recording, session, timeouts, placement::onMove, LOGGER);
+        state.figures().add(PeerStatus.LAG_MS, () -> TimerProfile.millis(lag.lagNs()));
+        state.figures().add(PeerStatus.LAGGING, () -> lag.isLagging() ? 1 : 0);
+        state.figures().add(GrayWatch.PAUSING, () -> gray.isPausing() ? 1 : 0);
     }
 
     @Override
@@ -122,10 +134,17 @@ public final class SiteWatch implements Agent {
         if (probe.isSettled() && (probe.role() == RoleProbe.LEADER || others.isEmpty())) {
             state.caughtUp(true);
         }
+        final boolean leads = probe.role() == RoleProbe.LEADER;
+        watchLag(nowNs, leads);
         state.notReady(whyNotReady());
         reports.poll(nowNs, probe.isSettled(), mover.isMoving(nowNs));
-        final boolean leads = probe.role() == RoleProbe.LEADER;
+        // The leader is read before the steps, so that a switchover is seen before its result.
+        final int leader = state.leader();
         workCount += mover.poll(nowNs, leads, probe.isSettled(), views);
+        placement.onLeader(leader, nowNs);
+        if (leads) {
+            askTarget(nowNs);
+        }
         watchSpeed(nowNs, leads);
         if (clients.isDue(nowNs)) {
             watchClients(nowNs, leads);
@@ -144,6 +163,7 @@ public final class SiteWatch implements Agent {
 
     @Override
     public void onClose() {
+        lag.reset();
         CloseHelper.quietCloseAll(clients, recording, session, peers, aeron);
     }
 
@@ -179,11 +199,35 @@ public final class SiteWatch implements Agent {
             commits.reset();
         }
         gray.clock(state.standing().clockAheadNs());
-        if (gray.isDue(nowNs) && gray.evaluate(nowNs, leads, pauses.take(), views.roundTripNs())) {
+        if (!gray.isDue(nowNs)) {
+            return;
+        }
+        if (gray.evaluate(nowNs, leads, pauses.take(), views.longestRoundTripNs())) {
             final int target = views.fittest();
-            if (target >= 0 && mover.begin(target)) {
+            if (target >= 0 && mover.begin(target, MoveCause.FAULT)) {
                 gray.onSwitchover(nowNs, target);
             }
+        } else {
+            returnLeadership(nowNs, leads);
+        }
+    }
+
+    private void returnLeadership(final long nowNs, final boolean leads) {
+        final int target = placement.evaluate(views, leads && state.notReady().isEmpty(), nowNs);
+        if (target >= 0 && mover.begin(target, MoveCause.RETURN)) {
+            LOGGER.info("the leader hands over to " + config.known().name(target) + ", which "
+                + (config.leaders().contains(config.known().name(target))
+                    ? "cluster.leaders prefers" : "is closer to a majority"));
+        }
+    }
+
+    private void watchLag(final long nowNs, final boolean leads) {
+        if (leads) {
+            lag.reset();
+        } else if (probe.isSettled()) {
+            lag.onApplied(state.read().sequence(), nowNs);
+        } else {
+            lag.onElection(nowNs);
         }
     }
 
@@ -192,7 +236,7 @@ public final class SiteWatch implements Agent {
         if (leads && clients.isSilent(nowNs)) {
             nextAskNs = Math.min(nextAskNs, lastAskNs + ASK_AT_ONCE_NS / Math.max(1, others.size()));
             final int target = clients.switchoverTarget(views);
-            if (target >= 0 && mover.begin(target)) {
+            if (target >= 0 && mover.begin(target, MoveCause.FAULT)) {
                 clients.onSwitchover(nowNs, target);
             }
         }
@@ -208,7 +252,18 @@ public final class SiteWatch implements Agent {
         lastAskNs = nowNs;
         nextAskNs = nowNs + (state.caughtUp() ? ASK_INTERVAL_NS : ASK_SOON_NS) / others.size();
         askedNs.values().removeIf(asked -> nowNs - asked > UNANSWERED_NS);
-        final int peer = others.get(turn++ % others.size()).id();
+        ask(others.get(turn++ % others.size()).id(), nowNs);
+    }
+
+    private void askTarget(final long nowNs) {
+        final int target = mover.awaited(nowNs, views);
+        if (target >= 0 && nowNs - targetAskedNs >= ASK_TARGET_NS) {
+            targetAskedNs = nowNs;
+            ask(target, nowNs);
+        }
+    }
+
+    private void ask(final int peer, final long nowNs) {
         askedNs.put(peers.ask(peer), nowNs);
         askedNs.remove(StatusInquiry.NOT_SENT);
     }
@@ -225,10 +280,14 @@ public final class SiteWatch implements Agent {
         }
         views.onAnswer(status, System.nanoTime(), System.nanoTime() - asked);
         publishPeers();
-        state.figures().replace("roundTripUsTo", views.roundTripsUs());
+        state.figures().replace(PeerViews.ROUND_TRIP, views.roundTripsUs());
+        placement.onStatus(status, System.nanoTime());
         leaderLogStart = status.leads() ? status.logStart() : leaderLogStart;
         if (status.leads() && probe.isSettled() && state.read().sequence() >= status.sequence()) {
             state.caughtUp(true);
+        }
+        if (status.leads() && state.caughtUp()) {
+            lag.onLeader(status.sequence(), System.nanoTime());
         }
     }
 
@@ -251,6 +310,6 @@ public final class SiteWatch implements Agent {
         if (!state.caughtUp()) {
             return "catching up with the leader";
         }
-        return Clocks.describe(state.standing().clockAheadNs());
+        return lag.isLagging() ? "lagging behind the leader" : Clocks.describe(state.standing().clockAheadNs());
     }
 }

@@ -208,7 +208,7 @@ public final class MemberRuntime implements AutoCloseable {
         resources.watch(
             new SiteWatch(config, state, moves, nomination, pauses,
                 new SiteWatch.Monitored(contexts.watchArchive(), contexts.receivers(), contexts.snapshots(),
-                    contexts.fit(), contexts.deletedLog()), resources.halt));
+                    contexts.fit(), contexts.deletedLog(), resources.peers), resources.halt));
         resources.answer();
     }
 

@@ -3,6 +3,7 @@ package io.everbook.site.consensus;
 import io.aeron.Aeron;
 import io.everbook.site.SiteConfig;
 import io.everbook.site.SiteMember;
+import io.everbook.site.SiteTimers;
 import io.everbook.site.state.Roster;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,6 +17,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class NominationTest {
     private static final long MS = 1_000_000;
     private static final long BALLOT = 20 * MS;
+    private static final SiteTimers TIMERS = new SiteConfig().timers();
     private static final String MEMBERS = "0,alpha,10.0.0.1:1,10.0.0.1:2,10.0.0.1:3,10.0.0.1:4,10.0.0.1:5,10.0.0.1:6;"
         + "1,beta,10.0.0.2:1,10.0.0.2:2,10.0.0.2:3,10.0.0.2:4,10.0.0.2:5,10.0.0.2:6;"
         + "2,gamma,10.0.0.3:1,10.0.0.3:2,10.0.0.3:3,10.0.0.3:4,10.0.0.3:5,10.0.0.3:6";
@@ -42,6 +44,34 @@ class NominationTest {
         assertThat(waitedMs(nomination, 2)).isZero();
     }
 
+    @ParameterizedTest
+    @CsvSource({"0, 0", "2, 1", "1, 2"})
+    void shouldFollowTheOrderThatTheLostLeaderPublished(final int self, final int ballots) {
+        final Nomination nomination = nomination(self, 1);
+        nomination.successors(1, List.of(0, 2, 1));
+        nomination.successors(0, List.of(2, 1, 0));
+
+        assertThat(waitedMs(nomination, self)).isEqualTo(ballots * 20L);
+    }
+
+    @Test
+    void shouldFollowTheListedOrderWhenTheLeaderHasWithdrawnItsOwn() {
+        final Nomination nomination = nomination(2, 1);
+        nomination.successors(1, List.of(0, 2, 1));
+        nomination.successors(1, List.of());
+
+        assertThat(waitedMs(nomination, 2)).isZero();
+    }
+
+    @Test
+    void shouldWaitLongerForADistantTarget() {
+        final Nomination other = nomination(1, 0);
+        other.prefer(2, startNs, TIMERS.atDistance(100));
+
+        assertThat(other.appointed(startNs + 999 * MS, true, BALLOT)).isEqualTo(2);
+        assertThat(other.appointed(startNs + 1_000 * MS, true, BALLOT)).isEqualTo(Aeron.NULL_VALUE);
+    }
+
     @Test
     void shouldWaitAnewInTheNextRound() {
         final Nomination nomination = nomination(2, 0);
@@ -55,8 +85,8 @@ class NominationTest {
     void shouldLeaveTheFirstWordInAPlannedMoveToItsTarget() {
         final Nomination target = nomination(2, 0);
         final Nomination other = nomination(1, 0);
-        target.prefer(2, startNs);
-        other.prefer(2, startNs);
+        target.prefer(2, startNs, TIMERS);
+        other.prefer(2, startNs, TIMERS);
 
         assertThat(target.appointed(startNs, true, BALLOT)).isEqualTo(2);
         assertThat(other.appointed(startNs, true, BALLOT)).isEqualTo(2);
@@ -69,7 +99,7 @@ class NominationTest {
     @Test
     void shouldLetTheTargetOfAPlannedMoveAskWithoutHearingTheOthersAgainAndAgainUnlessItIsHeld() {
         final Nomination target = nomination(2, 0);
-        target.prefer(2, startNs);
+        target.prefer(2, startNs, TIMERS);
 
         assertThat(target.appointed(startNs, false, BALLOT)).isEqualTo(2);
         assertThat(target.appointed(startNs + 450 * MS, false, BALLOT)).isNotIn(2, Aeron.NULL_VALUE);
@@ -119,7 +149,6 @@ class NominationTest {
     }
 
     private static Nomination nomination(final int self, final int lost) {
-        return new Nomination(
-            new Roster(SiteMember.parseAll(MEMBERS), List.of(), self), new SiteConfig().timers(), () -> lost);
+        return new Nomination(new Roster(SiteMember.parseAll(MEMBERS), List.of(), self), TIMERS, () -> lost);
     }
 }

@@ -126,7 +126,7 @@ class ClientWatchTest {
     }
 
     private static PeerViews peerThatHeardClients(final long msAgo) {
-        final PeerViews peers = new PeerViews();
+        final PeerViews peers = new PeerViews(site -> 0);
         final PeerStatus status = new PeerStatus(1, 1, "b", RoleProbe.FOLLOWER, 0, 9, 0, 1, 0, 0, 0, 0, 1, 1, true,
             false, 0, "", "", Map.of(ClientWatch.STATUS_AGE, msAgo));
         peers.onAnswer(status, System.nanoTime(), TimeUnit.MILLISECONDS.toNanos(2));

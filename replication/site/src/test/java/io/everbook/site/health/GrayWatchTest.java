@@ -50,6 +50,39 @@ class GrayWatchTest {
     }
 
     @Test
+    void shouldNotBlameTheLeaderForTheDistanceToItsMajority() {
+        for (int second = 0; second < 20; second++) {
+            watch.commit(1_200 * MS);
+            assertThat(watch.evaluate(nowNs += SECOND, true, 0, 300 * MS)).isFalse();
+        }
+        for (int second = 1; second <= 5; second++) {
+            watch.commit(1_701 * MS);
+            assertThat(watch.evaluate(nowNs += SECOND, true, 0, 300 * MS)).isEqualTo(second == 5);
+        }
+    }
+
+    @Test
+    void shouldTolerateSafePausesThatAreNotContinuousByDefault() {
+        final GrayWatch byDefault =
+            new GrayWatch(GrayLimits.DEFAULT, SiteTimers.of(Map.of()), Log.to(new PrintStream(said)));
+        for (int second = 0; second < 100; second++) {
+            final long pauseNs = second % 5 == 0 ? 0 : TimerProfile.WAN.maxPauseNs();
+            byDefault.commit(pauseNs);
+            assertThat(byDefault.evaluate(nowNs += SECOND, true, pauseNs, 0)).isFalse();
+        }
+    }
+
+    @Test
+    void shouldReportAFollowerThatKeepsPausing() {
+        for (int second = 1; second <= 7; second++) {
+            judge(false, 120);
+            assertThat(watch.isPausing()).isEqualTo(second >= 5);
+        }
+        judge(false, 0);
+        assertThat(watch.isPausing()).isFalse();
+    }
+
+    @Test
     void shouldLeaveOnePauseAndASlowFollowerAlone() {
         assertThat(judge(true, 150)).isFalse();
         assertThat(judge(true, 0)).isFalse();

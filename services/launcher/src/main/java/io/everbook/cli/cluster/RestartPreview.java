@@ -75,7 +75,7 @@ record RestartPreview(SiteConfig config, Map<Integer, PeerStatus> answers) {
     /** Returns the number of ready members in excess of a majority, excluding this site. */
     private long spare() {
         return members().stream().filter(site -> !isSelf(site)).map(site -> answers.get(site.id()))
-            .filter(status -> status != null && status.caughtUp()).count() - (members().size() / 2 + 1);
+            .filter(status -> status != null && status.keepsUp()).count() - (members().size() / 2 + 1);
     }
 
     private boolean isRunning() {

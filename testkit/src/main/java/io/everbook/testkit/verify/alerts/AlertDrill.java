@@ -40,7 +40,7 @@ public final class AlertDrill {
     private static final List<String> SITES = List.of("aws-tokyo", "azure-singapore", "onprem-equinix", "standby-a");
     /** The drill does not cause these alerts, so only the promtool tests cover them. */
     private static final Set<String> NOT_CAUSED =
-        Set.of("EverbookLimitNear", "EverbookEngineTimeAhead",
+        Set.of("EverbookLimitNear", "EverbookEngineTimeAhead", "EverbookMemberLagging",
             "EverbookBackupOld", "EverbookWithdrawalsWaiting", "EverbookChannelClosed", "EverbookDiskShort",
             "EverbookOrdersRefused", "EverbookLogicOutdated", "EverbookHistoryLagging",
             "EverbookExtensionFailed", "EverbookInstrumentUnpriced");
