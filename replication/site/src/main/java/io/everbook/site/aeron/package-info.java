@@ -38,6 +38,8 @@
  * <li>It repeats setup frames by its configured clock, and reads an image's timeout after it has created the congestion
  *     control: {@code DriverTimingContractTest}. It has no timeout that is left unscaled: {@code AcceleratedClockTest}.
  * <li>A catch-up and the live log share one image: {@code CatchupEndpointTest}.
+ * <li>A sender answers NAKs for any gaps and round-trip measurements, and a receiver accepts more than its own window:
+ *     {@code LongLinkTest}.
  * <li>Subscriptions with the same tag share their ports: {@code LogPortsTest}.
  * <li>Its directory has two sub-directories and a heartbeat in {@code cnc.dat}: {@code DriverDirectoryTest}.
  * </ul>

@@ -44,6 +44,7 @@ public final class CatchupEndpoint extends WakingReceiver {
     private final String catchup;
     private long termLength;
     private int replay = NONE;
+    private ImageConnection[] replayOnly;
     private int replayedTermId;
     private int replayedOffset;
     private long receivedNs;
@@ -81,6 +82,7 @@ public final class CatchupEndpoint extends WakingReceiver {
         final int index = super.addDestination(transport);
         if (catchup.equals(transport.udpChannel().channelUri().get(CommonContext.ENDPOINT_PARAM_NAME))) {
             replay = index;
+            replayOnly = new ImageConnection[index + 1];
             replayedTermId = Integer.MIN_VALUE;
             stopped = false;
             receivedNs = System.nanoTime();
@@ -132,7 +134,12 @@ public final class CatchupEndpoint extends WakingReceiver {
     }
 
     @Override
-    public void sendNakMessage(
+    protected boolean revealsLoss(final int transport) {
+        return transport == replay || !isReplaying();
+    }
+
+    @Override
+    protected void sendNak(
         final ImageConnection[] sources,
         final int sessionId,
         final int streamId,
@@ -140,19 +147,18 @@ public final class CatchupEndpoint extends WakingReceiver {
         final int termOffset,
         final int length) {
         if (!isReplaying()) {
-            super.sendNakMessage(sources, sessionId, streamId, termId, termOffset, length);
+            super.sendNak(sources, sessionId, streamId, termId, termOffset, length);
         } else if (replay < sources.length && sources[replay] != null) {
             final int lost = termId < replayedTermId ? length
                 : termId == replayedTermId ? Math.min(length, replayedOffset - termOffset) : 0;
             if (lost > 0) {
-                super.sendNakMessage(alone(sources[replay]), sessionId, streamId, termId, termOffset, lost);
+                super.sendNak(alone(sources[replay]), sessionId, streamId, termId, termOffset, lost);
             }
         }
     }
 
     private ImageConnection[] alone(final ImageConnection source) {
-        final ImageConnection[] alone = new ImageConnection[replay + 1];
-        alone[replay] = source;
-        return alone;
+        replayOnly[replay] = source;
+        return replayOnly;
     }
 }

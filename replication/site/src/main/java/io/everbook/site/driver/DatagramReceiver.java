@@ -17,12 +17,11 @@ import java.nio.ByteBuffer;
 
 /**
  * A receive endpoint that understands {@link LinkPacket}s. It joins halved frames, which are then validated like any
- * other packet, and responds to a {@link PathProbe} with no more bytes than it received. It repeats NAKs by a
- * {@link NakBackoff}. Used by the receiver's thread.
+ * other packet, and responds to a {@link PathProbe} with no more bytes than it received. Used by the receiver's
+ * thread.
  */
 class DatagramReceiver extends GuardedEndpoint {
     private final ByteBuffer response = LinkPacket.allocate(LinkPacket.MIN_LENGTH);
-    private final NakBackoff backoff = new NakBackoff();
     /** Most ports never need it. */
     private FrameJoiner joiner;
 
@@ -54,19 +53,6 @@ class DatagramReceiver extends GuardedEndpoint {
             sendTo(response.putInt(LinkPacket.BODY, length), source);
         } else {
             super.onRttMeasurement(header, buffer, length, source, transport);
-        }
-    }
-
-    @Override
-    public void sendNakMessage(
-        final ImageConnection[] sources,
-        final int sessionId,
-        final int streamId,
-        final int termId,
-        final int termOffset,
-        final int length) {
-        if (backoff.admits(sessionId, streamId, termId, termOffset, System.nanoTime())) {
-            super.sendNakMessage(sources, sessionId, streamId, termId, termOffset, length);
         }
     }
 

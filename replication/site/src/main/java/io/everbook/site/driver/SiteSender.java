@@ -74,8 +74,8 @@ public final class SiteSender extends WakingSender {
     }
 
     /**
-     * Packets for standbys are sent three times. Aeron recovers one lost packet per round trip, and each loss blocks
-     * all later packets, so a long, lossy link would otherwise stall constantly.
+     * Packets for standbys are sent three times. Each loss blocks all later packets for a round trip, which would
+     * delay the safe mark on a long, lossy link.
      */
     private static boolean goesFar(final ByteBuffer packet) {
         return packet.remaining() > DataHeaderFlyweight.HEADER_LENGTH

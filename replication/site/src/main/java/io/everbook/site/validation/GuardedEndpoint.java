@@ -9,6 +9,7 @@ import io.aeron.driver.media.UdpChannel;
 import io.aeron.driver.status.SystemCounterDescriptor;
 import io.aeron.exceptions.AeronEvent;
 import io.aeron.protocol.DataHeaderFlyweight;
+import io.aeron.protocol.HeaderFlyweight;
 import io.aeron.protocol.RttMeasurementFlyweight;
 import io.aeron.protocol.SetupFlyweight;
 import io.everbook.site.aeron.AeronRelease;
@@ -24,7 +25,10 @@ import java.nio.ByteBuffer;
  * and {@link GuardedImages} decides which senders may open an image. Refused packets are counted as invalid and logged
  * each time their count has grown sixteenfold.
  *
- * <p>Image lifetimes use the driver's clock, which a site accelerates. Rate limits use real time.
+ * <p>It also adapts each image to its link: {@link GapRequests} decides which NAKs are sent, and {@link LinkEstimate}
+ * which window the status messages advertise.
+ *
+ * <p>Image lifetimes use the driver's clock, which a site accelerates. Everything else uses real time.
  *
  * <p>A single-threaded driver creates an image while its setup frame is handled. With separate threads, the receiver
  * only requests it from the conductor, and the image is {@linkplain GuardedImage#isPending pending} until its first
@@ -39,12 +43,14 @@ public class GuardedEndpoint extends ReceiveChannelEndpoint {
 
     private final DataHeaderFlyweight heartbeat =
         new DataHeaderFlyweight(ByteBuffer.allocateDirect(DataHeaderFlyweight.HEADER_LENGTH));
+    private final RttMeasurementFlyweight measurement = new RttMeasurementFlyweight();
     private final FrameGuard frames;
     private final MalformedSenderFilter malformedSenders = new MalformedSenderFilter();
     private final GuardedImages images;
     private final ReceiveBudget receiveBudget;
     private final CachedNanoClock clock;
     private final AtomicCounter invalid;
+    private final AtomicCounter naksSent;
     private final Refusals refusals;
     private final boolean isConcurrent;
     private volatile int imageCount;
@@ -54,6 +60,7 @@ public class GuardedEndpoint extends ReceiveChannelEndpoint {
     private volatile long imageLifeNs;
     private volatile Thread inSetup;
     private boolean isRequested;
+    private long receiverId;
 
     /**
      * Creates an endpoint for a port that no cluster uses.
@@ -94,6 +101,7 @@ public class GuardedEndpoint extends ReceiveChannelEndpoint {
         receiveBudget = new ReceiveBudget(context.systemCounters().get(SystemCounterDescriptor.BYTES_RECEIVED));
         clock = context.receiverCachedNanoClock();
         invalid = context.systemCounters().get(SystemCounterDescriptor.INVALID_PACKETS);
+        naksSent = context.systemCounters().get(SystemCounterDescriptor.NAK_MESSAGES_SENT);
         refusals = new Refusals("packets to " + channel.originalUriString(),
             text -> context.errorHandler().onError(new AeronEvent(text)));
     }
@@ -107,7 +115,7 @@ public class GuardedEndpoint extends ReceiveChannelEndpoint {
     InetSocketAddress read(final ByteBuffer buffer) {
         for (int i = 0; i < IGNORED_A_TURN; i++) {
             final InetSocketAddress source = super.receive(buffer);
-            if (source == null || !malformedSenders.isIgnored(source, System.nanoTime())) {
+            if (source == null || !malformedSenders.isIgnored(source, realTimeNs())) {
                 return source;
             }
             invalid.increment();
@@ -126,7 +134,7 @@ public class GuardedEndpoint extends ReceiveChannelEndpoint {
             return refuse("the frame lengths do not match the packet length", source);
         }
         final long driverNs = clock.nanoTime();
-        final long nowNs = System.nanoTime();
+        final long nowNs = realTimeNs();
         final GuardedImage image = images.find(header.streamId(), header.sessionId());
         if (image == null || image.isPending()) {
             probe(header, source, transport, nowNs);
@@ -147,7 +155,93 @@ public class GuardedEndpoint extends ReceiveChannelEndpoint {
         if (frames.foreign() != foreign) {
             count("the packet contains a message for another client's connection", source);
         }
-        return super.onDataPacket(header, buffer, length, source, transport);
+        final int inserted = super.onDataPacket(header, buffer, length, source, transport);
+        if (inserted > 0 && image.link != null && revealsLoss(transport)) {
+            track(image, header, DataHeaderFlyweight.isHeartbeat(buffer, length) ? 0 : length, nowNs);
+        }
+        return inserted;
+    }
+
+    private void track(final GuardedImage image, final DataHeaderFlyweight header, final int length, final long nowNs) {
+        final long position = image.frames.position(header.termId(), header.termOffset());
+        if (!image.frames.accepts(position, length)) {
+            return;
+        }
+        image.link.onSent(position + length);
+        if (image.gaps != null) {
+            image.gaps.onPacket(nowNs);
+        }
+        if (image.link.endsPeriod(image.gaps != null && image.gaps.isWaiting(), nowNs)) {
+            sendRttMeasurement(image.connections, header.sessionId(), header.streamId(), nowNs, 0, true);
+        }
+    }
+
+    /**
+     * Tells whether data that is missing before a packet counts as lost.
+     *
+     * @param transport on which the packet arrived.
+     * @return true, unless another transport has yet to deliver that data.
+     */
+    protected boolean revealsLoss(final int transport) {
+        return true;
+    }
+
+    /** The driver calls this again and again for an image's oldest gap, which makes it the timer for all gaps. */
+    @Override
+    public final void sendNakMessage(
+        final ImageConnection[] connections,
+        final int session,
+        final int stream,
+        final int termId,
+        final int termOffset,
+        final int length) {
+        final GuardedImage image = images.find(stream, session);
+        if (image == null || image.link == null) {
+            return;
+        }
+        final long nowNs = realTimeNs();
+        image.connections = connections;
+        if (image.gaps == null) {
+            image.gaps = new GapRequests(image.frames, image.link, (position, bytes) -> sendNak(image.connections,
+                session, stream, image.frames.termId(position), image.frames.termOffset(position), bytes), nowNs);
+        }
+        image.gaps.onOldestGap(image.frames.position(termId, termOffset), length, nowNs);
+    }
+
+    /**
+     * Sends a NAK at once.
+     *
+     * @param connections to send it to.
+     * @param session of the image.
+     * @param stream of the image.
+     * @param termId of the gap.
+     * @param termOffset at which the gap begins.
+     * @param length of the gap in bytes.
+     */
+    protected void sendNak(
+        final ImageConnection[] connections,
+        final int session,
+        final int stream,
+        final int termId,
+        final int termOffset,
+        final int length) {
+        naksSent.incrementRelease();
+        super.sendNakMessage(connections, session, stream, termId, termOffset, length);
+    }
+
+    /** Aeron reveals this endpoint's receiver id only in the packets that it sends. */
+    @Override
+    protected void send(final ByteBuffer buffer, final int length, final ImageConnection[] connections) {
+        if (buffer.get(HeaderFlyweight.TYPE_FIELD_OFFSET) == HeaderFlyweight.HDR_TYPE_RTTM) {
+            measurement.wrap(buffer);
+            receiverId = measurement.receiverId();
+        }
+        super.send(buffer, length, connections);
+    }
+
+    /** Tests replace this clock. */
+    long realTimeNs() {
+        return System.nanoTime();
     }
 
     /**
@@ -215,7 +309,7 @@ public class GuardedEndpoint extends ReceiveChannelEndpoint {
 
     private boolean hasPlace(final int stream, final InetSocketAddress source) {
         images.forgetDead(clock.nanoTime());
-        return images.hasPlace(stream, source, System.nanoTime());
+        return images.hasPlace(stream, source, realTimeNs());
     }
 
     @Override
@@ -225,9 +319,15 @@ public class GuardedEndpoint extends ReceiveChannelEndpoint {
         final int length,
         final InetSocketAddress source,
         final int transport) {
-        if (length >= RttMeasurementFlyweight.HEADER_LENGTH) {
-            super.onRttMeasurement(header, buffer, length, source, transport);
+        if (length < RttMeasurementFlyweight.HEADER_LENGTH) {
+            return;
         }
+        final GuardedImage image = images.find(header.streamId(), header.sessionId());
+        // A leader sends its response to all members.
+        if (image != null && image.link != null && header.receiverId() == receiverId) {
+            image.link.onEcho(header.echoTimestampNs(), realTimeNs());
+        }
+        super.onRttMeasurement(header, buffer, length, source, transport);
     }
 
     @Override
@@ -243,13 +343,27 @@ public class GuardedEndpoint extends ReceiveChannelEndpoint {
         if (image != null && image.isPending() && image.frames.startsAt(termId, termOffset)) {
             image.confirm(clock.nanoTime(), imageLifeNs);
         }
+        int advertised = window;
         if (image != null && !image.isPending()) {
             image.frames.onStatusMessage(termId, termOffset);
-            if (flags == 0 && image.statuses.isSpare(termId, termOffset, window, System.nanoTime())) {
+            image.connections = connections;
+            advertised = window(image, window);
+            if (flags == 0 && image.statuses.isSpare(termId, termOffset, advertised, realTimeNs())) {
                 return;
             }
         }
-        super.sendStatusMessage(connections, session, stream, termId, termOffset, window, flags);
+        super.sendStatusMessage(connections, session, stream, termId, termOffset, advertised, flags);
+    }
+
+    /**
+     * The socket must hold a whole window. The log is sent as fast as its fastest receiver allows and is retransmitted
+     * for half a term, so a quarter of a term is left for the slower receivers.
+     */
+    private int window(final GuardedImage image, final int ofDriver) {
+        if (image.link == null) {
+            image.link = new LinkEstimate(image.frames.start(), realTimeNs());
+        }
+        return image.link.window(ofDriver, Math.min(context.socketRcvbufLength(), image.frames.termLength() / 4));
     }
 
     @Override
@@ -286,7 +400,7 @@ public class GuardedEndpoint extends ReceiveChannelEndpoint {
     }
 
     private int refuse(final String why, final InetSocketAddress source) {
-        malformedSenders.add(source, System.nanoTime());
+        malformedSenders.add(source, realTimeNs());
         count(why, source);
         return 0;
     }

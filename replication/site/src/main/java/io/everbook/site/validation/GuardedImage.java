@@ -1,11 +1,13 @@
 package io.everbook.site.validation;
 
+import io.aeron.driver.media.ImageConnection;
+
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The validation state of one image. Used by the driver's receiver.
+ * The state that an endpoint keeps for one image. Used by the driver's receiver.
  */
 final class GuardedImage {
     /** Bounds the wait for a requested image, which is not created if its last subscriber has just left. */
@@ -14,6 +16,12 @@ final class GuardedImage {
     final ImageFrames frames;
     final StatusRepeats statuses = new StatusRepeats();
     final InetAddress source;
+    /** Null until the first status message. */
+    LinkEstimate link;
+    /** Null until the driver reports a gap, which it never does for an unreliable stream. */
+    GapRequests gaps;
+    /** Where the driver last sent a status message or a NAK, or null. */
+    ImageConnection[] connections;
     /** The time of the last packet, by the driver's clock. */
     long lastNs;
     /** The bytes received since the end of the last complete message. */

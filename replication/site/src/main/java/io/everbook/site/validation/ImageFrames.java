@@ -7,8 +7,8 @@ import io.aeron.logbuffer.LogBufferDescriptor;
  * that it claims, so a subscriber could otherwise read payload bytes as a frame length.
  *
  * <p>Two bitmaps, with one bit per 32 bytes, mark occupied space and frame starts. They cover the range that the driver
- * accepts: half a term from the position in its last status message. Used by the driver's receiver; it does not
- * allocate.
+ * accepts: half a term from the position in its last status message. They also show the image's gaps. Used by the
+ * driver's receiver; it does not allocate.
  */
 final class ImageFrames {
     private static final int CELL_SHIFT = 5;
@@ -21,6 +21,9 @@ final class ImageFrames {
     private final long[] taken;
     private final long[] starts;
     private long first;
+    /** The cells of the last padding that reached beyond what was accepted, which the bitmaps could not mark. */
+    private long overhangFrom;
+    private long overhangTo;
 
     ImageFrames(final int termLength, final int initialTermId, final int termId, final int termOffset) {
         this.initialTermId = initialTermId;
@@ -37,6 +40,18 @@ final class ImageFrames {
 
     long position(final int termId, final int termOffset) {
         return LogBufferDescriptor.computePosition(termId, termOffset, positionBits, initialTermId);
+    }
+
+    long start() {
+        return first << CELL_SHIFT;
+    }
+
+    int termId(final long position) {
+        return LogBufferDescriptor.computeTermIdFromPosition(position, positionBits, initialTermId);
+    }
+
+    int termOffset(final long position) {
+        return (int) position & termLength() - 1;
     }
 
     boolean startsAt(final int termId, final int termOffset) {
@@ -75,9 +90,37 @@ final class ImageFrames {
                 taken[word(cell)] |= bits(cell, to);
             }
             starts[word(from)] |= 1L << from;
+            if (from + (length >> CELL_SHIFT) > to) {
+                overhangFrom = to;
+                overhangTo = from + (length >> CELL_SHIFT);
+            }
             return true;
         }
         return already == to - from && isSet(starts, from) && count(starts, from, to) == 1 && isEdge(to);
+    }
+
+    /** Returns the first position of a range that the driver still waits for, or the end of the range. */
+    long nextMissing(final long from, final long to) {
+        final long end = to >> CELL_SHIFT;
+        final long cell = find(-1L, Math.max(from >> CELL_SHIFT, first), end);
+        return (cell >= overhangFrom && cell < overhangTo ? find(-1L, overhangTo, end) : cell) << CELL_SHIFT;
+    }
+
+    /** Returns where the gap at a position ends: at the next frame, the end of the term or the limit. */
+    long endOfGap(final long position, final long limit) {
+        final long end = Math.min(limit, position - termOffset(position) + termLength());
+        return find(0, position >> CELL_SHIFT, end >> CELL_SHIFT) << CELL_SHIFT;
+    }
+
+    /** Returns the first cell whose bit differs from those of the pattern, or the end. */
+    private long find(final long pattern, final long from, final long end) {
+        for (long cell = from; cell < end; cell = nextWord(cell)) {
+            final long found = (taken[word(cell)] ^ pattern) & bits(cell, end);
+            if (found != 0) {
+                return (cell & ~WORD_MASK) + Long.numberOfTrailingZeros(found);
+            }
+        }
+        return end;
     }
 
     private boolean isEdge(final long cell) {
