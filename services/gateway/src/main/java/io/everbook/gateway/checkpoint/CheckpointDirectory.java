@@ -18,8 +18,10 @@ import java.util.stream.Stream;
  * after a promotion that lost records.
  */
 final class CheckpointDirectory {
-    private static final int NEWEST_KEPT = 2;
-    private static final int HOURS_KEPT = 2;
+    /** A gateway that finds records lost writes one more checkpoint, which must not displace the two before it. */
+    private static final int NEWEST_KEPT = 3;
+    private static final int GROUP = 8;
+    private static final int GROUPS_KEPT = 2;
 
     private final Path directory;
 
@@ -36,19 +38,28 @@ final class CheckpointDirectory {
     }
 
     Path next() throws IOException {
-        final long last = list().stream().findFirst()
-            .map(file -> Long.parseLong(file.getFileName().toString().replaceAll("\\D", ""))).orElse(0L);
+        final long last = list().stream().findFirst().map(CheckpointDirectory::number).orElse(0L);
         return directory.resolve(String.format(Locale.ROOT, "checkpoint-%012d.zip", last + 1));
     }
 
-    /** Keeps the newest files, and the first of each of the last hours for a promotion that loses the newest. */
+    private static long number(final Path file) {
+        return Long.parseLong(file.getFileName().toString().replaceAll("\\D", ""));
+    }
+
+    /**
+     * Keeps the newest files, and the first of each of the last groups and hours. After a promotion that loses the
+     * newest, the gateway serves no customer until it has read all records since the one that fits.
+     */
     void prune() throws IOException {
         final List<Path> files = list();
+        final Map<Long, Path> firstOfGroup = new TreeMap<>(Comparator.reverseOrder());
         final Map<Long, Path> firstOfHour = new TreeMap<>(Comparator.reverseOrder());
         for (final Path file : files) {
+            firstOfGroup.put(number(file) / GROUP, file);
             firstOfHour.put(Files.getLastModifiedTime(file).to(TimeUnit.HOURS), file);
         }
-        final List<Path> kept = firstOfHour.values().stream().limit(HOURS_KEPT).toList();
+        final List<Path> kept = Stream.of(firstOfGroup, firstOfHour)
+            .flatMap(firsts -> firsts.values().stream().limit(GROUPS_KEPT)).toList();
         delete(files.stream().skip(NEWEST_KEPT).filter(file -> !kept.contains(file)).toList());
     }
 
