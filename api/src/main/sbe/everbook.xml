@@ -56,7 +56,7 @@
       <type name="session" primitiveType="int32"/>
       <type name="partition" primitiveType="uint16"/>
       <type name="reserved" primitiveType="uint16" description="On a Logon, 338 if the client decodes CompactBatch; otherwise 0."/>
-      <type name="instrument" primitiveType="int32" description="The instrument; 0 if the command concerns no instrument or all instruments."/>
+      <type name="instrument" primitiveType="int32" description="The instrument; 0 if the command concerns no instrument or all instruments. On a Logon, the low 32 bits of the next event number that the client expects, or 0."/>
       <type name="reserved2" primitiveType="int32" description="On a Logon, the newest generation that the client knows. On a SiteReport, the highest logic version at which a new exchange may start. Otherwise 0."/>
       <type name="validUntilNs" primitiveType="int64" description="The last engine time at which the command is valid; 0 for no limit."/>
     </composite>

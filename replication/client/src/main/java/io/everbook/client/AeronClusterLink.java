@@ -24,7 +24,7 @@ final class AeronClusterLink implements ClusterLink {
     private static final int TIMEOUTS_A_MOVE = 4;
     /** An ordinary failover ends within this many searches. */
     private static final int QUICK_SEARCHES = 2;
-    private static final int FAILURES_PER_DOUBLING = 10;
+    private static final int MOST_DOUBLINGS = 2;
     /** Well above the several seconds for which the publications of an ended search linger. */
     private static final int TIMEOUTS_WITHOUT_SITE = 20;
 
@@ -34,6 +34,8 @@ final class AeronClusterLink implements ClusterLink {
     private final Credentials credentials;
     private boolean wanted;
     private int failures;
+    /** The searches in a row that reached a site and still failed. */
+    private int unanswered;
     private int shunned = LeaderSearch.NO_MEMBER;
     private LeaderSearch search;
     private ClusterConnection connection;
@@ -85,18 +87,18 @@ final class AeronClusterLink implements ClusterLink {
         }
         final long timeoutNs = config.timeouts().connectTimeoutNs();
         final List<SiteAddress> sites = holder.sites().all();
-        final LeaderSearch all = search(aeron, sites, sites, timeoutNs * (config.hasStandbys() ? 2 : 1));
-        all.limit(config.hasStandbys() ? timeoutNs : 0);
+        final LeaderSearch all = search(aeron, sites, sites, 3 * timeoutNs);
+        all.limit(timeoutNs);
         return all;
     }
 
     /** Waits longer for a site to listen, and then for its response, which an overloaded site may send late. */
     private LeaderSearch searchSlowly(final Aeron aeron) {
         final long baseNs = config.timeouts().connectTimeoutNs();
-        final long timeoutNs = baseNs << failures / FAILURES_PER_DOUBLING;
+        final long timeoutNs = baseNs << Math.max(0, unanswered - 1);
         final long patienceNs = baseNs * TIMEOUTS_WITHOUT_SITE;
         final List<SiteAddress> sites = holder.sites().all();
-        final LeaderSearch all = search(aeron, sites, sites.subList(0, 1), patienceNs + timeoutNs);
+        final LeaderSearch all = search(aeron, sites, sites.subList(0, 1), patienceNs + 2 * timeoutNs);
         all.limit(timeoutNs);
         all.awaitSite(patienceNs);
         return all;
@@ -138,14 +140,16 @@ final class AeronClusterLink implements ClusterLink {
         try {
             cluster = search.poll();
         } catch (final RuntimeException ex) {
-            failures = Math.min(failures + 1, 2 * FAILURES_PER_DOUBLING);
+            failures = Math.min(failures + 1, QUICK_SEARCHES);
+            unanswered = search.isAnyReached() ? Math.min(unanswered + 1, MOST_DOUBLINGS + 1) : 0;
             return failed(explained(String.valueOf(ex.getMessage())));
         }
         if (null != cluster) {
             search.close();
             search = null;
             failures = 0;
-            connection = new ClusterConnection(cluster, holder.sites(), token);
+            unanswered = 0;
+            connection = new ClusterConnection(cluster, holder.sites(), token, config.timeouts().connectTimeoutNs());
             listener.onConnected(cluster.clusterSessionId(), cluster.leaderMemberId(), cluster.leadershipTermId());
             return 1;
         }

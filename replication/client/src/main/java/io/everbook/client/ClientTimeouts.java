@@ -28,8 +28,8 @@ public final class ClientTimeouts {
     }
 
     /**
-     * Sets the timeout for one attempt to find and connect to the leader. It also limits the wait for the media driver
-     * to add the channel to a new leader. The default is 1 s.
+     * Sets the timeout for one attempt to find and connect to the leader. It grows if a site is distant or responds
+     * late. It also limits the wait for the channel to a new leader. The default is 1 s.
      *
      * @param connectTimeoutNs the duration in nanoseconds.
      * @return this.

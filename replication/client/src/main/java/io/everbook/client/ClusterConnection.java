@@ -28,6 +28,7 @@ final class ClusterConnection implements EgressListener, AutoCloseable {
     private final AeronCluster cluster;
     private final KnownAddresses sites;
     private final NanoClock clock;
+    private final long connectTimeoutNs;
     private final Ingress ingress;
     private final FragmentHandler decoder;
     private ClusterLink.Listener listener;
@@ -38,7 +39,10 @@ final class ClusterConnection implements EgressListener, AutoCloseable {
     private long deadlineNs;
     private String end;
 
-    ClusterConnection(final AeronCluster cluster, final KnownAddresses sites, final ConnectionToken token) {
+    ClusterConnection(
+        final AeronCluster cluster, final KnownAddresses sites, final ConnectionToken token,
+        final long connectTimeoutNs) {
+        this.connectTimeoutNs = connectTimeoutNs;
         this.cluster = cluster;
         this.sites = sites;
         clock = cluster.context().aeron().context().nanoClock();
@@ -112,7 +116,7 @@ final class ClusterConnection implements EgressListener, AutoCloseable {
         if (EventCode.CLOSED == code) {
             end = "closed by the cluster: " + detail;
         } else if (EventCode.REDIRECT == code) {
-            ingress.onInvited(SiteAddress.ingressOf(leaderMemberId, detail));
+            ingress.onInvited(SiteAddress.ingressOf(leaderMemberId, detail), sender);
         }
     }
 
@@ -125,7 +129,7 @@ final class ClusterConnection implements EgressListener, AutoCloseable {
         leader = sender;
         assembler.clear();
         ingress.turnTo(SiteAddress.ingressOf(leaderMemberId, ingressEndpoints), leadershipTermId);
-        await(cluster.context().messageTimeoutNs());
+        await(connectTimeoutNs);
         listener.onNewLeader(leaderMemberId, leadershipTermId);
     }
 

@@ -49,6 +49,7 @@ final class GapFiller implements EgressAdapter.Handler {
     private long nextAskNs;
     private long nowNs;
     private int site;
+    private int lastLeader = -1;
     private int generation;
     private int failures;
     private int timeoutCount;
@@ -77,6 +78,10 @@ final class GapFiller implements EgressAdapter.Handler {
         awaitsLogon = false;
         logonSequence = Math.max(logonSequence, sequence);
         deletedBy = 0;
+        if (leader != lastLeader && asked && link.member(site) == lastLeader) {
+            asked = false; // The former leader may be dead.
+        }
+        lastLeader = leader;
         for (int i = 0; i < link.sites(); i++) {
             site = link.member(i) == leader && !asked ? i : site;
         }

@@ -1,6 +1,7 @@
 package io.everbook.client;
 
 import io.aeron.Aeron;
+import io.aeron.Image;
 import io.aeron.Publication;
 import io.aeron.cluster.client.AeronCluster;
 import io.aeron.cluster.codecs.MessageHeaderEncoder;
@@ -12,31 +13,33 @@ import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-import java.util.concurrent.TimeUnit;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * Sends one connection's messages to its leader in Aeron Cluster's protocol, without ever blocking on the media driver.
- * It is used only by the client's thread.
+ * It also keeps a stream open to each follower that has invited the client, so that the stream exists when that
+ * follower is elected. It is used only by the client's thread.
  */
 final class Ingress implements AutoCloseable {
-    /** How long an invitation is valid. The inviting site listens for longer than this. */
-    private static final long INVITED_NS = TimeUnit.SECONDS.toNanos(2);
-
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final UnsafeBuffer message = headerOf(SessionMessageHeaderEncoder.BLOCK_LENGTH);
     private final UnsafeBuffer keepAlive = headerOf(SessionKeepAliveEncoder.BLOCK_LENGTH);
     private final UnsafeBuffer closeRequest = headerOf(SessionCloseRequestEncoder.BLOCK_LENGTH);
+    private final List<Invitation> invitations = new ArrayList<>();
     private final Aeron aeron;
     private final ConnectionToken token;
     private final long connection;
     private final String channel;
     private final int stream;
     private IngressStream current;
-    private Invitation invitation;
     private boolean isUsedUp;
 
-    /** The stream to a site that expects to lead. */
-    private record Invitation(String endpoint, IngressStream stream, long sinceNs) {
+    /** The stream to a follower, which listens for as long as it keeps open the stream that brought the invitation. */
+    private record Invitation(String endpoint, IngressStream stream, Image source) {
+        boolean isWithdrawn() {
+            return source.isClosed() || source.isEndOfStream();
+        }
     }
 
     /** Takes over the publication to the first leader. */
@@ -54,22 +57,32 @@ final class Ingress implements AutoCloseable {
         return new UnsafeBuffer(new byte[MessageHeaderEncoder.ENCODED_LENGTH + blockLength]);
     }
 
-    /** Opens the stream to a site before a switchover makes that site the leader. */
-    void onInvited(final String endpoint) {
-        forgetInvitation();
-        invitation = new Invitation(endpoint, new IngressStream(aeron, channel, endpoint, stream), nowNs());
+    /** Opens the stream to a follower, in place of an earlier one. */
+    void onInvited(final String endpoint, final Image source) {
+        CloseHelper.close(takeInvited(endpoint));
+        invitations.add(new Invitation(endpoint, new IngressStream(aeron, channel, endpoint, stream), source));
     }
 
     void turnTo(final String endpoint, final long term) {
-        forgetStaleInvitation();
+        forgetWithdrawn();
         drop();
         encodeHeaders(term);
-        if (null != invitation && invitation.endpoint().equals(endpoint)) {
-            current = invitation.stream();
-            invitation = null;
-        } else {
+        current = takeInvited(endpoint);
+        poll();
+        if (!isConnected()) {
+            // A site ignores a stream that it has once timed out.
+            drop();
             current = new IngressStream(aeron, channel, endpoint, stream);
         }
+    }
+
+    private IngressStream takeInvited(final String endpoint) {
+        for (int i = 0; i < invitations.size(); i++) {
+            if (invitations.get(i).endpoint().equals(endpoint)) {
+                return invitations.remove(i).stream();
+            }
+        }
+        return null;
     }
 
     private void encodeHeaders(final long term) {
@@ -82,27 +95,18 @@ final class Ingress implements AutoCloseable {
     }
 
     void poll() {
-        forgetStaleInvitation();
+        forgetWithdrawn();
         if (null != current) {
             current.poll();
         }
     }
 
-    private void forgetStaleInvitation() {
-        if (null != invitation && nowNs() - invitation.sinceNs() >= INVITED_NS) {
-            forgetInvitation();
+    private void forgetWithdrawn() {
+        for (int i = invitations.size() - 1; i >= 0; i--) {
+            if (invitations.get(i).isWithdrawn()) {
+                invitations.remove(i).stream().close();
+            }
         }
-    }
-
-    private void forgetInvitation() {
-        if (null != invitation) {
-            invitation.stream().close();
-            invitation = null;
-        }
-    }
-
-    private long nowNs() {
-        return aeron.context().nanoClock().nanoTime();
     }
 
     /** Returns whether a publication to a leader exists or is being created. */
@@ -154,6 +158,7 @@ final class Ingress implements AutoCloseable {
     @Override
     public void close() {
         drop();
-        forgetInvitation();
+        invitations.forEach(invitation -> invitation.stream().close());
+        invitations.clear();
     }
 }

@@ -21,6 +21,10 @@ final class LeaderSearch implements AutoCloseable {
     static final int NO_MEMBER = -1;
 
     private static final long ALONE_NS = 100_000_000L;
+    /** Reaching a site takes one round trip. The response stream, the challenge and the commit take four more. */
+    private static final int ROUND_TRIPS_TO_CONNECT = 5;
+    /** Enough for a leader that is 300 ms away. */
+    private static final long FARTHEST_NS = 2_000_000_000L;
 
     private final List<AeronCluster.AsyncConnect> attempts = new ArrayList<>();
     private final List<SiteAddress> members;
@@ -106,8 +110,8 @@ final class LeaderSearch implements AutoCloseable {
 
     /**
      * Sets a timeout for the search; with 0, only the attempts' own timeouts apply. The timeout is extended when a site
-     * starts to listen, because a distant standby can be promoted at any moment. The attempts' own timeout must be
-     * twice as long.
+     * starts to listen, and more so the later that is: such a site is distant, or has just been promoted and is busy.
+     * The attempts' own timeout must be three times as long.
      */
     void limit(final long nanoseconds) {
         timeoutNs = nanoseconds;
@@ -158,7 +162,10 @@ final class LeaderSearch implements AutoCloseable {
     private void endIfLate() {
         final long ageNs = clock.nanoTime() - startNs;
         final long reachedNow = attempts.stream().filter(LeaderSearch::hasReached).count();
-        limitNs = reachedNow > reached ? Math.max(limitNs, ageNs + timeoutNs * 3 / 4) : limitNs;
+        if (reachedNow > reached) {
+            final long distanceNs = Math.min(ROUND_TRIPS_TO_CONNECT * ageNs, FARTHEST_NS);
+            limitNs = Math.max(limitNs, ageNs + Math.max(timeoutNs * 3 / 4, distanceNs));
+        }
         reached = reachedNow;
         if (reachedNow > 0 && !isAnyReached) {
             isAnyReached = true;
@@ -168,6 +175,11 @@ final class LeaderSearch implements AutoCloseable {
         if (ageNs > (isAnyReached ? Math.min(limitNs, patienceNs) : Math.max(limitNs, patienceNs))) {
             throw new EverbookException("no leader was found: there is none, or it does not respond");
         }
+    }
+
+    /** Returns whether any site has listened during a search with a {@link #limit}. */
+    boolean isAnyReached() {
+        return isAnyReached;
     }
 
     private static boolean hasReached(final AeronCluster.AsyncConnect attempt) {

@@ -38,6 +38,7 @@ final class RecordCopier implements AutoCloseable {
     private long received;
     private long nowNs;
     private long progressNs;
+    private long responseNs;
     private int site;
     private int snapshotSite;
     private int timeoutCount;
@@ -61,9 +62,12 @@ final class RecordCopier implements AutoCloseable {
 
     /** Sends the next request to the leader, which is known to be alive and to have every record. */
     void prefer(final int leader) {
+        final int before = site;
         for (int i = 0; i < link.sites(); i++) {
             site = link.member(i) == leader ? i : site;
         }
+        // The site that was asked for records may be the former leader, and dead.
+        isAsked &= site == before || !hasBegun;
     }
 
     int poll(final long now) {
@@ -86,9 +90,14 @@ final class RecordCopier implements AutoCloseable {
         return work;
     }
 
-    /** Returns the request timeout. It doubles after each timeout, to allow for distant or busy sites. */
+    /**
+     * Returns the request timeout. To allow for distant or busy sites, it doubles after each timeout, and is at least
+     * twice as long as the last response took to begin.
+     */
     private long timeoutNs() {
-        return 2 * config.timeouts().replayTimeoutNs() << Math.min(timeoutCount, MOST_DOUBLINGS);
+        final long baseNs = 2 * config.timeouts().replayTimeoutNs();
+        return Math.min(Math.max(baseNs << Math.min(timeoutCount, MOST_DOUBLINGS), 2 * responseNs),
+            baseNs << MOST_DOUBLINGS);
     }
 
     /** Another site may not have the same snapshot, so the site that has sent a part of it gets several attempts. */
@@ -141,6 +150,7 @@ final class RecordCopier implements AutoCloseable {
     }
 
     private void onPart(final DirectBuffer buffer, final int offset, final int length, final boolean isLast) {
+        responseNs = received == 0 ? nowNs - progressNs : responseNs;
         if (hasBegun) {
             records.onCopied(buffer, offset, length);
         } else if (search.isActive()) {

@@ -50,10 +50,12 @@ final class SessionPublisher {
         return isCompact ? CompactBatch.MAX_COUNT : ORDERS_PER_PLAIN_BATCH;
     }
 
-    boolean logon(final int generation) {
+    /** The leader sends the events from {@code nextEvent} on after its response, if it still has them; 0 for none. */
+    boolean logon(final int generation, final long nextEvent) {
         buffer.setMemory(0, buffer.capacity(), (byte) 0);
         NamedFields.generation(logon.wrapAndApplyHeader(buffer, 0, messageHeader), generation);
-        return offer(logon.header().reserved(CompactBatch.REQUEST), LogonEncoder.BLOCK_LENGTH);
+        return offer(logon.header().reserved(CompactBatch.REQUEST).instrument((int) nextEvent),
+            LogonEncoder.BLOCK_LENGTH);
     }
 
     /** Sends a placeholder for each lost command. Returns false if some could not be sent yet. */

@@ -1,6 +1,7 @@
 package io.everbook.client;
 
 import io.aeron.Aeron;
+import io.aeron.Subscription;
 import io.aeron.cluster.client.AeronCluster;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
@@ -12,12 +13,15 @@ import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 
 import static java.util.concurrent.TimeUnit.HOURS;
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 class LeaderSearchTest {
     private final CachedNanoClock clock = new CachedNanoClock();
@@ -38,6 +42,30 @@ class LeaderSearchTest {
             assertThat(attempts).isOne();
 
             clock.update(SECONDS.toNanos(9));
+            assertThatThrownBy(search::poll).hasMessageContaining("no leader was found");
+        }
+    }
+
+    @Test
+    void shouldWaitFiveRoundTripsForADistantSite(@TempDir final Path directory) {
+        try (MediaDriver driver = MediaDriver.launch(new MediaDriver.Context().threadingMode(ThreadingMode.SHARED)
+            .aeronDirectoryName(directory.resolve("driver").toString()));
+            Aeron aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(driver.aeronDirectoryName()));
+            Subscription site = aeron.addSubscription(
+                "aeron:udp?endpoint=127.0.0.1:0", AeronCluster.Configuration.ingressStreamId());
+            LeaderSearch search = search(aeron, site.resolvedEndpoint())) {
+            search.limit(SECONDS.toNanos(1));
+            clock.update(MILLISECONDS.toNanos(300));
+            assertTimeoutPreemptively(Duration.ofSeconds(20), () -> {
+                while (!search.isAnyReached()) {
+                    search.poll();
+                }
+            });
+
+            clock.update(MILLISECONDS.toNanos(1_700));
+            assertThat(search.poll()).isNull();
+
+            clock.update(MILLISECONDS.toNanos(1_900));
             assertThatThrownBy(search::poll).hasMessageContaining("no leader was found");
         }
     }

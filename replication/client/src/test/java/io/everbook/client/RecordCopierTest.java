@@ -38,6 +38,8 @@ class RecordCopierTest implements JournalListener, InquiryLink {
     private boolean hasBegun;
     private Path received;
     private long nowNs;
+    private long delayNs;
+    private long askedNs;
 
     @TempDir
     private Path directory;
@@ -82,6 +84,17 @@ class RecordCopierTest implements JournalListener, InquiryLink {
         assertThat(warnings).singleElement().asString().contains("is damaged");
     }
 
+    @Test
+    void shouldTimeOutOnlyOnceWhenTheSitesAreDistant() {
+        snapshots.put(10L, snapshot(10));
+        snapshots.put(20L, snapshot(20));
+        snapshots.get(20L)[2_000] ^= 1;
+        delayNs = TimeUnit.MILLISECONDS.toNanos(600);
+
+        assertThat(download()).hasBinaryContent(snapshot(10));
+        assertThat(askedSites).hasSize(3);
+    }
+
     private Path download() {
         final ClientConfig config = new ClientConfig().members("a=0@127.0.0.1:20000").participant(1).secret("secret")
             .nanoClock(() -> nowNs).epochClock(() -> nowNs);
@@ -121,6 +134,7 @@ class RecordCopierTest implements JournalListener, InquiryLink {
             return false;
         }
         askedSites.add(site);
+        askedNs = nowNs;
         final SiteCopyRequestDecoder request =
             new SiteCopyRequestDecoder().wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder());
         final byte[] file = snapshots.floorEntry(request.toSequence()).getValue();
@@ -137,7 +151,7 @@ class RecordCopierTest implements JournalListener, InquiryLink {
 
     @Override
     public int poll(final Listener listener) {
-        final UnsafeBuffer part = parts.poll();
+        final UnsafeBuffer part = nowNs - askedNs < delayNs ? null : parts.poll();
         if (part != null) {
             listener.onMessage(part, 0, part.capacity());
         }

@@ -234,6 +234,7 @@ public final class SiteService implements ClusteredService {
             timer.beginTerm(cluster, timestamp);
             terms.onTerm(records.sequence(), records.engine().timeNs(), timestamp,
                 cluster.role() == Cluster.Role.LEADER, moves.newest());
+            egress.onTerm();
             beginTerm(timestamp, leadershipTermId, leaderMemberId);
             state.leader(leaderMemberId);
             enforcer.termStarted();
@@ -278,7 +279,7 @@ public final class SiteService implements ClusteredService {
     @Override
     public int doBackgroundWork(final long nowNs) {
         if (egress != null) {
-            egress.streams().prepareFor(moves.newest(), nowNs);
+            egress.preconnect(nowNs);
         }
         // Another thread takes the engine over when the generation ends.
         if (records == null || state.standing().isEnding()) {
@@ -337,6 +338,7 @@ public final class SiteService implements ClusteredService {
         decide(timestamp, enforcer.origin(connection, buffer, offset, length), buffer, offset, length);
         divergence.applied(records.sequence(), records.chain());
         enforcer.refreshKeys();
+        egress.onDecided(length);
         final int taken = records.engine().templateTaken();
         if (cluster.role() == Cluster.Role.LEADER) {
             if (records.events().eventsLength() > 0) {

@@ -6,7 +6,6 @@ import io.everbook.site.consensus.Nomination;
 import io.everbook.site.inquiry.SystemSession;
 import io.everbook.site.log.LogRecording;
 import io.everbook.site.service.LeaderMoves;
-import io.everbook.site.service.SwitchoverPreconnector;
 import io.everbook.site.state.SiteState;
 
 import java.util.Random;
@@ -16,7 +15,7 @@ import java.util.function.ObjLongConsumer;
 /**
  * Carries out a switchover to a named member.
  * <ol>
- * <li>The leader gives the target time to run its {@link SwitchoverPreconnector}.
+ * <li>The leader gives the target time to connect to the clients, which a member of release 0.2.0 does only now.
  * <li>The leader announces the switchover in the log, and clients pause.
  * <li>When no record has arrived for a moment, so that no command is in doubt, and the target has confirmed the
  * announcement, the leader appends the step that starts the election. A distant or lossy link thus delays the election
@@ -36,6 +35,7 @@ final class LeaderMover {
     private static final long TIMEOUT_NS = TimeUnit.MILLISECONDS.toNanos(60);
     /** The longest wait for the target, which leaves half of the clients' pause for the election. */
     private static final long TARGET_NS = TimeUnit.MILLISECONDS.toNanos(500);
+    private static final long PRECONNECT_NS = TimeUnit.MILLISECONDS.toNanos(300);
     /** The request reaches the target, which connects to the clients and invites them, and they connect to it. */
     private static final int ROUND_TRIPS_TO_PRECONNECT = 3;
     private static final long AFTER_LEADER_NS = TimeUnit.MILLISECONDS.toNanos(30);
@@ -140,7 +140,7 @@ final class LeaderMover {
     /** The peers' statuses may be older than the request, so a refusal is delayed. */
     private int grant(final long nowNs, final PeerViews peers) {
         final long travelNs = Math.min(ROUND_TRIPS_TO_PRECONNECT * peers.longestRoundTripNs(), HOLD_NS);
-        if (nowNs - askedNs < SwitchoverPreconnector.NEEDED_NS + travelNs) {
+        if (nowNs - askedNs < PRECONNECT_NS + travelNs) {
             return 0;
         }
         final String why = seen.target() == self ? "this site is already the"

@@ -3,20 +3,26 @@ package io.everbook.site.service;
 import io.aeron.cluster.service.ClientSession;
 import io.aeron.cluster.service.Cluster;
 import io.aeron.logbuffer.LogBufferDescriptor;
+import io.everbook.api.EventCursor;
 import io.everbook.api.KeyRight;
 import io.everbook.engine.EventBuffer;
 import io.everbook.engine.Genesis;
+import io.everbook.journal.RecordLayout;
 import io.everbook.protocol.ExchangeMovedEncoder;
+import io.everbook.protocol.LogonAcceptedDecoder;
 import io.everbook.protocol.LogonDecoder;
+import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.protocol.MessageHeaderEncoder;
 import io.everbook.site.SiteMember;
 import io.everbook.site.access.Principal;
 import io.everbook.site.state.SiteState;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
+import org.agrona.collections.LongHashSet;
 
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
 
 /**
@@ -34,7 +40,18 @@ public final class ClientEgress {
     private final EgressPublisher.Egress streams;
     private final EgressPublisher events;
     private final RecordEgress subscribers;
+    private final LongPredicate isSubscriber;
+    private final RecentRecords recent = new RecentRecords();
+    private final MissedEvents missed;
+    /** The connections that have logged on in this term. Only their first logon brings the missed events. */
+    private final LongHashSet loggedOn = new LongHashSet();
+    private final EventCursor cursor = new EventCursor();
+    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private final LogonDecoder logon = new LogonDecoder();
+    private final LogonAcceptedDecoder accepted = new LogonAcceptedDecoder();
     private final AtomicLong dropped = new AtomicLong();
+    private long termPosition;
+    private boolean isReplaying;
 
     /** Creates the egress for the connections that the cluster has, and for those that it will open. */
     public ClientEgress(
@@ -46,6 +63,9 @@ public final class ClientEgress {
         streams = side.egress().apply(cluster);
         subscribers = new RecordEgress(streams);
         events = new EgressPublisher(streams, this::listenerOf, records.engine()::logicVersion);
+        isSubscriber = subscribers::follows;
+        missed = new MissedEvents(recent, events);
+        isReplaying = records.isReplaying();
         cluster.clientSessions().forEach(session -> onOpened(session.id()));
         state.figures().add("egressDropped", dropped::get);
     }
@@ -53,6 +73,36 @@ public final class ClientEgress {
     /** {@return the streams to the connections} */
     public EgressPublisher.Egress streams() {
         return streams;
+    }
+
+    /** Keeps a follower's streams to the clients open. Call it in every duty cycle. */
+    public void preconnect(final long nowNs) {
+        streams.preconnect(nowNs, isSubscriber);
+    }
+
+    /** Call it before the first record of a term. Subscribers do not log on, so they get recent records unasked. */
+    public void onTerm() {
+        termPosition = recent.position();
+        loggedOn.clear();
+        if (cluster.role() == Cluster.Role.LEADER) {
+            subscribers.repeat(recent, records.sequence());
+        }
+    }
+
+    /**
+     * Remembers the newest record for a change of leader. A leader does so only while its clients log on. A record that
+     * was compared with the journal has no header in the buffer.
+     */
+    public void onDecided(final int commandLength) {
+        final boolean isNeeded =
+            recent.position() - termPosition < RecentRecords.CAPACITY / 2 || cluster.role() != Cluster.Role.LEADER;
+        if (isNeeded && !isReplaying) {
+            final EventBuffer decided = records.events();
+            final int content = RecordLayout.length(commandLength, decided.eventsLength());
+            recent.add(records.sequence(), decided.buffer(), decided.eventsOffset() + decided.eventsLength() - content,
+                content, records.chain());
+        }
+        isReplaying = isReplaying && records.isReplaying();
     }
 
     /** Subscribes a connection to the records if its key may read the journal. */
@@ -68,6 +118,7 @@ public final class ClientEgress {
     /** Releases a closed connection. */
     public void onClosed(final long connection) {
         events.onClosed(connection);
+        loggedOn.remove(connection);
         streams.close(connection);
     }
 
@@ -86,13 +137,26 @@ public final class ClientEgress {
     public void publish(final long connection, final DirectBuffer command, final int offset, final int commandLength) {
         final EventBuffer decided = records.events();
         if (decided.eventsLength() > 0) {
-            if (records.engine().templateTaken() == LogonDecoder.TEMPLATE_ID) {
+            final boolean isLogon = records.engine().templateTaken() == LogonDecoder.TEMPLATE_ID;
+            if (isLogon) {
                 events.onLogon(command, offset, connection);
                 events.begin(state.standing().announcement(), connection);
             }
             events.publish(decided.buffer(), decided.eventsOffset(), decided.eventsLength(), connection);
+            if (isLogon && !subscribers.follows(connection) && loggedOn.add(connection)) {
+                sendMissed(decided, command, offset);
+            }
         }
         subscribers.publish(records.sequence(), decided, commandLength, records.chain());
+    }
+
+    private void sendMissed(final EventBuffer decided, final DirectBuffer command, final int offset) {
+        for (cursor.wrap(decided.buffer(), decided.eventsOffset(), decided.eventsLength()); cursor.next();) {
+            if (cursor.templateId() == LogonAcceptedDecoder.TEMPLATE_ID) {
+                missed.send(accepted.wrapAndApplyHeader(cursor.buffer(), cursor.offset(), header),
+                    logon.wrapAndApplyHeader(command, offset, header).header().instrument());
+            }
+        }
     }
 
     /** Sends what is buffered. */

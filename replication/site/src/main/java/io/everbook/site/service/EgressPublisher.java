@@ -16,6 +16,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 import java.util.function.IntSupplier;
 import java.util.function.IntToLongFunction;
+import java.util.function.LongPredicate;
 
 /**
  * Sends events from the leader: numbered events to the connection of their session, and signals to the connection that
@@ -97,7 +98,8 @@ public final class EgressPublisher {
         compactConnections.remove(connection);
     }
 
-    private void add(final long to, final DirectBuffer buffer, final int offset, final int length) {
+    /** Takes one event for a connection. */
+    void add(final long to, final DirectBuffer buffer, final int offset, final int length) {
         if (to != NO_CONNECTION) {
             if (!pending.hasRoomFor(length)) {
                 flush();
@@ -181,8 +183,8 @@ public final class EgressPublisher {
          */
         long offer(long connection, DirectBuffer buffer, int offset, int length);
 
-        /** Called repeatedly with the latest step of a switchover, whose target may be this site. */
-        default void prepareFor(final LeaderMoves.Step step, final long nowNs) {
+        /** Called in every duty cycle, so that a follower can open its streams before it is elected. */
+        default void preconnect(final long nowNs, final LongPredicate isGateway) {
         }
 
         /** A connection is closed. */

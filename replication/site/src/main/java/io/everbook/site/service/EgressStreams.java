@@ -9,15 +9,18 @@ import io.aeron.cluster.service.ClientSession;
 import io.aeron.cluster.service.Cluster;
 import io.aeron.exceptions.AeronException.Category;
 import io.aeron.exceptions.RegistrationException;
+import io.everbook.site.state.RoleProbe;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.collections.LongHashSet;
 import org.agrona.concurrent.UnsafeBuffer;
 
+import java.util.function.LongPredicate;
+
 /**
  * The leader's response streams to clients, each opened on first use. Aeron's service container would open one for
- * every connection, including dead ones, before a new leader could continue. Before a switchover, the
- * {@link SwitchoverPreconnector} opens them in advance. Used by the service's thread.
+ * every connection, including dead ones, before a new leader could continue. While the site follows, the
+ * {@link Preconnector} opens them in advance. Used by the service's thread.
  */
 public final class EgressStreams implements EgressPublisher.Egress {
     private final Long2ObjectHashMap<Publication> streams = new Long2ObjectHashMap<>();
@@ -26,17 +29,18 @@ public final class EgressStreams implements EgressPublisher.Egress {
     private final SessionMessageHeaderEncoder message =
         new SessionMessageHeaderEncoder().wrapAndApplyHeader(header, 0, new MessageHeaderEncoder());
     private final Cluster cluster;
-    private final SwitchoverPreconnector preconnector;
+    private final Preconnector preconnector;
 
     /** Creates the egress to the cluster's client sessions. */
     public EgressStreams(final Cluster cluster, final String ingressChannel, final String ingressEndpoint) {
         this.cluster = cluster;
-        preconnector = new SwitchoverPreconnector(cluster, ingressChannel, ingressEndpoint);
+        preconnector = new Preconnector(
+            cluster, new RoleProbe(cluster.aeron().countersReader())::isSettled, ingressChannel, ingressEndpoint);
     }
 
     @Override
-    public void prepareFor(final LeaderMoves.Step step, final long nowNs) {
-        preconnector.poll(step, nowNs);
+    public void preconnect(final long nowNs, final LongPredicate isGateway) {
+        preconnector.poll(nowNs, isGateway);
     }
 
     @Override
@@ -72,6 +76,7 @@ public final class EgressStreams implements EgressPublisher.Egress {
     @Override
     public void close(final long connection) {
         refused.remove(connection);
+        preconnector.close(connection);
         final Publication stream = streams.remove(connection);
         if (stream != null) {
             stream.close();

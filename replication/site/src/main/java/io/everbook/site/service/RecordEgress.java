@@ -3,8 +3,10 @@ package io.everbook.site.service;
 import io.aeron.Publication;
 import io.everbook.engine.EventBuffer;
 import io.everbook.journal.RecordLayout;
+import io.everbook.journal.RecordView;
 import io.everbook.protocol.LiveRecordsEncoder;
 import io.everbook.protocol.MessageHeaderEncoder;
+import org.agrona.DirectBuffer;
 import org.agrona.collections.LongArrayList;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -19,6 +21,8 @@ import java.nio.ByteOrder;
 public final class RecordEgress {
     private static final int HEADER_LENGTH = MessageHeaderEncoder.ENCODED_LENGTH + LiveRecordsEncoder.BLOCK_LENGTH;
     private static final int MAX_LENGTH = 16 * 1_024;
+    /** The records that a new leader repeats delay its first response, so they are limited to this length. */
+    private static final int REPEATED_LENGTH = 128 * 1_024;
 
     private final LongArrayList followers = new LongArrayList();
     private final UnsafeBuffer message = new UnsafeBuffer(ByteBuffer.allocateDirect(MAX_LENGTH));
@@ -51,6 +55,27 @@ public final class RecordEgress {
             return;
         }
         final int content = RecordLayout.length(commandLength, events.eventsLength());
+        add(sequence, events.buffer(), events.eventsOffset() + events.eventsLength() - content, content, checksum);
+    }
+
+    /** Buffers the newest records up to a sequence, which the previous leader may not have sent. */
+    void repeat(final RecentRecords recent, final long last) {
+        if (followers.isEmpty()) {
+            return;
+        }
+        long first = last + 1;
+        for (int total = 0; total < REPEATED_LENGTH && recent.find(first - 1) != null;) {
+            total += recent.find(--first).length();
+        }
+        for (long sequence = first; sequence <= last; sequence++) {
+            final RecordView record = recent.find(sequence);
+            add(sequence, record.buffer(), record.offset(), record.length() - RecordLayout.CHECKSUM_LENGTH,
+                record.checksum());
+        }
+    }
+
+    private void add(
+        final long sequence, final DirectBuffer buffer, final int offset, final int content, final long checksum) {
         final int whole = content + RecordLayout.CHECKSUM_LENGTH;
         if (length + whole > MAX_LENGTH) {
             flush();
@@ -58,7 +83,7 @@ public final class RecordEgress {
         length = Math.max(length, HEADER_LENGTH);
         header.lastSequence(sequence);
         if (length + whole <= MAX_LENGTH) {
-            message.putBytes(length, events.buffer(), events.eventsOffset() + events.eventsLength() - content, content);
+            message.putBytes(length, buffer, offset, content);
             message.putLong(length + content, checksum, ByteOrder.LITTLE_ENDIAN);
             length += whole;
         }
