@@ -26,6 +26,7 @@ import io.everbook.protocol.LogonDecoder;
 import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.site.IpOnlyResolver;
 import io.everbook.site.driver.DriverDirectory;
+import io.everbook.site.validation.GuardedEndpoint;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.IoUtil;
@@ -117,6 +118,7 @@ public final class ClusterExchangeLink extends ExchangeLink implements ResumingJ
             .threadingMode(ThreadingMode.INVOKER).termBufferSparseFile(true).nameResolver(new IpOnlyResolver())
             .clientLivenessTimeoutNs(DRIVER_TIMEOUT_NS).publicationUnblockTimeoutNs(2 * DRIVER_TIMEOUT_NS)
             .socketRcvbufLength(receiveBuffer()).initialWindowLength(receiveBuffer())
+            .receiveChannelEndpointSupplier(GuardedEndpoint::new)
             .errorHandler(error -> onTrouble(String.valueOf(error))));
         driverDirectory.watch(cause -> driverLoss = cause);
         aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(driver.aeronDirectoryName())
