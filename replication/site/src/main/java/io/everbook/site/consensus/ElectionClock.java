@@ -12,6 +12,7 @@ import io.everbook.site.log.LogSnapshots;
 import org.agrona.concurrent.status.AtomicCounter;
 
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntToLongFunction;
 
 /**
  * The consensus module's clock, which also serves as a hook on that module's thread. Aeron reads it at the start of
@@ -46,6 +47,7 @@ public final class ElectionClock implements ClusterClock {
     private final Thread launcher = Thread.currentThread();
     private StopPoints stopPoints = StopPoints.NONE;
     private LeaderProbe probe;
+    private IntToLongFunction roundTripsNs = member -> 0;
     private Runnable onStep = () -> { };
     private long state = -1;
     private long electingNs = System.nanoTime();
@@ -84,11 +86,14 @@ public final class ElectionClock implements ClusterClock {
     }
 
     /**
-     * Starts an election as soon as the probe finds the leader lost. Call it before the module starts.
+     * Connects the clock to the rest of the site. Call it before the module starts.
      *
+     * @param leaderProbe starts an election as soon as it finds the leader lost.
+     * @param measuredNs returns the round trip to a member.
      * @param step runs whenever an election changes its state.
      */
-    public void speedUp(final LeaderProbe leaderProbe, final Runnable step) {
+    public void connect(final LeaderProbe leaderProbe, final IntToLongFunction measuredNs, final Runnable step) {
+        roundTripsNs = measuredNs;
         probe = leaderProbe;
         onStep = step;
     }
@@ -142,7 +147,7 @@ public final class ElectionClock implements ClusterClock {
             terms.apply();
         }
         if (isSettled && leads()) {
-            catchup.apply(clock.timeNanos());
+            catchup.apply(clock.timeNanos(), roundTripsNs);
             stalled.apply(clock.timeNanos());
             stalledTerm.apply(context.commitPositionCounter().getPlain(), clock.timeNanos());
             sessions.connect(clock.timeNanos());

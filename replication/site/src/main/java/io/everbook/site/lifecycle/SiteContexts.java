@@ -223,7 +223,7 @@ public final class SiteContexts {
         final ElectionClock elections =
             new ElectionClock(clock, nomination, members, sessions, timeouts, pauses, snapshots, context);
         elections.stopAt(resources.parts.stopPoints());
-        elections.speedUp(probe, waker::hastenElection);
+        elections.connect(probe, resources.peers::roundTripNs, waker::hastenElection);
         if (isNewGeneration) {
             elections.founds();
         }

@@ -25,11 +25,11 @@ class CatchupCompletionTest {
     @Test
     void shouldEndTheCatchUpOfWhoIsNearAndCountForACommitOnlyWhatItHolds() {
         returning.logPosition(LOG - 1_000);
-        catchup.apply(HEARD_NS);
+        apply(HEARD_NS);
         assertThat(returning.catchupReplaySessionId()).isEqualTo(REPLAY);
 
         hearLater();
-        catchup.apply(returning.timeOfLastAppendPositionNs());
+        apply(returning.timeOfLastAppendPositionNs());
         assertThat(returning.catchupReplaySessionId()).isEqualTo(-1);
         assertThat(returning.logPosition()).isEqualTo(LOG - 1_000);
     }
@@ -37,14 +37,32 @@ class CatchupCompletionTest {
     @Test
     void shouldWaitForWhoIsFarBehindOrAway() {
         returning.logPosition(LOG - CatchupEndpoint.NEAR);
-        catchup.apply(HEARD_NS);
+        apply(HEARD_NS);
         hearLater();
-        catchup.apply(returning.timeOfLastAppendPositionNs());
+        apply(returning.timeOfLastAppendPositionNs());
         returning.logPosition(LOG - 1_000);
-        catchup.apply(returning.timeOfLastAppendPositionNs() + TimeUnit.SECONDS.toNanos(1));
-        catchup.apply(returning.timeOfLastAppendPositionNs() + TimeUnit.SECONDS.toNanos(2));
+        apply(returning.timeOfLastAppendPositionNs() + TimeUnit.SECONDS.toNanos(1));
+        apply(returning.timeOfLastAppendPositionNs() + TimeUnit.SECONDS.toNanos(2));
 
         assertThat(returning.catchupReplaySessionId()).isEqualTo(REPLAY);
+    }
+
+    @Test
+    void shouldEndTheCatchUpOfADistantMemberWhoseReportsAreARoundTripOld() {
+        final long roundTripNs = TimeUnit.MILLISECONDS.toNanos(150);
+        final long bytesPerRoundTrip = 4 * CatchupEndpoint.NEAR;
+        for (int i = 0; i < 10; i++) {
+            final long nowNs = HEARD_NS + i * roundTripNs;
+            conductor.activeMembers[0].logPosition(LOG + i * bytesPerRoundTrip);
+            returning.logPosition(LOG + (i - 1) * bytesPerRoundTrip).timeOfLastAppendPositionNs(nowNs - roundTripNs);
+            catchup.apply(nowNs, member -> roundTripNs);
+        }
+
+        assertThat(returning.catchupReplaySessionId()).isEqualTo(-1);
+    }
+
+    private void apply(final long nowNs) {
+        catchup.apply(nowNs, member -> 0);
     }
 
     private void hearLater() {
