@@ -63,6 +63,10 @@ public final class VerifyCommand implements Callable<Integer> {
         description = "Inject only these kinds of fault, such as pause-leader,loss.")
     private List<String> faults = List.of();
 
+    @Option(names = "--flat",
+        description = "Inject the random faults on a network without delay or loss instead of the realistic map.")
+    private boolean flat;
+
     @Option(names = "--seed", paramLabel = "SEED",
         description = "Seed for the fault schedule and the order flow (default: random).")
     private Long seed;
@@ -219,7 +223,8 @@ public final class VerifyCommand implements Callable<Integer> {
         }
         if (scenario != null && parts != null) {
             final Scenario shown = scenarios().get(0);
-            return run(new VerifyConfig(chosenSeed(), 0, List.of(), rate, directory, keep, false, shown),
+            return run(
+                new VerifyConfig(chosenSeed(), 0, List.of(), rate, directory, keep, false, shown, shown.isOnMap()),
                 shown.play());
         }
         if (scenario != null) {
@@ -229,8 +234,8 @@ public final class VerifyCommand implements Callable<Integer> {
         if (planted != null) {
             return new InjectedBugRuns(options(), report).run(bugs());
         }
-        return run(new VerifyConfig(chosenSeed(), minutes, kinds(), rate, directory, keep, parts != null, null),
-            null);
+        return run(new VerifyConfig(chosenSeed(), minutes, kinds(), rate, directory, keep, parts != null, null,
+            parts == null && !flat), null);
     }
 
     private boolean isGiven(final String option) {
@@ -335,6 +340,6 @@ public final class VerifyCommand implements Callable<Integer> {
         final String faults = config.faults().isEmpty() ? ""
             : " --faults " + config.faults().stream().map(FaultKind::label).collect(Collectors.joining(","));
         return "./everbook verify --minutes " + config.minutes() + faults + " --rate " + config.rate() + " --seed "
-            + config.seed();
+            + config.seed() + (config.isOnMap() ? "" : " --flat");
     }
 }

@@ -1,5 +1,6 @@
 package io.everbook.testkit.verify;
 
+import io.everbook.testkit.fault.network.RealisticMap;
 import io.everbook.testkit.verify.fault.FaultKind;
 import io.everbook.testkit.verify.scenario.Scenario;
 
@@ -21,6 +22,7 @@ import java.util.stream.Stream;
  * @param keep whether to keep the files after a successful run.
  * @param checkEarly whether to check after every period and stop at the first violation.
  * @param scenario the scenario to run, or null for none.
+ * @param isOnMap whether the hosts are on the {@link RealisticMap} instead of a flat network.
  */
 record VerifyConfig(
     long seed,
@@ -30,9 +32,10 @@ record VerifyConfig(
     Path directory,
     boolean keep,
     boolean checkEarly,
-    Scenario scenario) {
+    Scenario scenario,
+    boolean isOnMap) {
     /** Sites, by provider. */
-    static final List<String> SITES = List.of("aws-tokyo", "azure-singapore", "onprem-equinix");
+    static final List<String> SITES = RealisticMap.MEMBERS;
     /** Every site takes snapshots frequently, and keeps enough of them to cover the longest absence of a site. */
     static final Map<String, String> SETTINGS =
         Map.of("snapshot.interval", "10000", "snapshot.keep", "60");
@@ -67,7 +70,7 @@ record VerifyConfig(
     /** The members, then the others. */
     List<String> sites() {
         final List<String> others =
-            scenario != null ? scenario.moreSites() : needsStandby() ? List.of("standby-oslo") : List.of();
+            scenario != null ? scenario.moreSites() : needsStandby() ? List.of(RealisticMap.STANDBY) : List.of();
         return Stream.concat(SITES.stream(), others.stream()).toList();
     }
 

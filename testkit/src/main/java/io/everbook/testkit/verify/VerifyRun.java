@@ -5,6 +5,7 @@ import io.everbook.cli.support.SystemCommand;
 import io.everbook.engine.MatchingEngine;
 import io.everbook.journal.JournalReader;
 import io.everbook.testkit.fault.disk.LoopDisk;
+import io.everbook.testkit.fault.network.RealisticMap;
 import io.everbook.testkit.fault.network.VirtualNetwork;
 import io.everbook.testkit.measure.HostStalls;
 import io.everbook.testkit.process.Cleanup;
@@ -85,6 +86,9 @@ final class VerifyRun implements AutoCloseable {
         final Market market = config.isOrderly() ? Market.distant(config.seed()) : Market.lively(config.seed());
         network = VirtualNetwork.create(
             Stream.concat(config.sites().stream(), Stream.of(ClientHost.NAME)).toList(), config.seed());
+        if (config.isOnMap()) {
+            RealisticMap.impose(network.faults(), config.sites(), ClientHost.NAME);
+        }
         // Under a load that takes the whole machine, an equal share is less than a leader needs.
         shares = new CpuShares(!config.isHeavy());
         final Hosts hosts = shares.on(network);

@@ -69,6 +69,7 @@ public final class FaultTargets implements AutoCloseable {
     private final Map<String, LoopDisk> disks;
     private final CpuShares cpuShares;
     private Future<?> snapshot;
+    private SiteProcess lastLeader;
     private int snapshotsTaken;
 
     /**
@@ -139,7 +140,9 @@ public final class FaultTargets implements AutoCloseable {
 
     /** {@return the running site that reports being the leader, if there is one} */
     public Optional<SiteProcess> leader() {
-        return sites.leader();
+        final Optional<SiteProcess> leader = sites.leader();
+        lastLeader = leader.orElse(lastLeader);
+        return leader;
     }
 
     /**
@@ -316,8 +319,10 @@ public final class FaultTargets implements AutoCloseable {
         }
     }
 
+    /** The sites may begin a switchover at any moment. A fault then strikes the leader that is handing over. */
     SiteProcess leaderNow() {
-        return leader().orElseThrow(() -> new EverbookException("cannot inject the fault: there is no leader"));
+        return leader().or(() -> Optional.ofNullable(lastLeader).filter(SiteProcess::isAlive))
+            .orElseThrow(() -> new EverbookException("cannot inject the fault: there is no leader"));
     }
 
     SiteProcess followerNow(final SplittableRandom random) {

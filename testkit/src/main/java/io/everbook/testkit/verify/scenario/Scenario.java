@@ -2,6 +2,7 @@ package io.everbook.testkit.verify.scenario;
 
 import io.everbook.cli.support.SystemCommand;
 import io.everbook.client.ExchangeClient;
+import io.everbook.testkit.fault.network.RealisticMap;
 import io.everbook.testkit.fault.network.Tunnels;
 import io.everbook.testkit.process.ControlledSite;
 import io.everbook.testkit.process.ReleasedBuild;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * The scenarios of {@code everbook verify --scenario}. Each constant links to the class that describes it.
@@ -61,6 +63,8 @@ public enum Scenario {
     CLOCK_STEPS(ClockSteps::new),
     /** {@link PoisonCommand}. */
     POISON_COMMAND(PoisonCommand::new, "POISONED", Map.of()),
+    /** {@link ThreeProviders}. */
+    THREE_PROVIDERS(ThreeProviders::new),
     /** {@link QuorumLost}. */
     QUORUM_LOST(QuorumLost::new),
     /** {@link MoveAndBack}. */
@@ -140,8 +144,16 @@ public enum Scenario {
         return this == ROLLING_UPGRADE || this == NARROW_PATH || !moreSites().isEmpty();
     }
 
+    /** {@return whether the scenario runs on the {@link RealisticMap}} */
+    public boolean isOnMap() {
+        return this == THREE_PROVIDERS;
+    }
+
     /** {@return the names of the scenario's sites other than the three initial members} */
     public List<String> moreSites() {
+        if (isOnMap()) {
+            return Stream.concat(RealisticMap.MORE_MEMBERS.stream(), Stream.of(RealisticMap.STANDBY)).toList();
+        }
         return this == GROWING ? List.of("spare-a", "spare-b", "spare-c")
             : List.of("standby-a", "standby-b", "standby-c").subList(0, standbys());
     }
