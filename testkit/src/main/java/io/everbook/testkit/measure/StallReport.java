@@ -14,10 +14,22 @@ import java.util.Map;
 public final class StallReport implements AutoCloseable {
     private final Workspace workspace = new Workspace("stalls", null);
     private final Cleanup cleanup = new Cleanup(workspace);
-    private final HostStalls hostStalls = new HostStalls(new CpuShares(false), workspace.logs());
+    private final HostStalls hostStalls;
 
     /** Starts to measure. */
     public StallReport() {
+        this(false);
+    }
+
+    /**
+     * Starts to measure.
+     *
+     * @param hasShare whether the sites have {@link CpuShares}, in which case the probe needs one too.
+     */
+    public StallReport(final boolean hasShare) {
+        final CpuShares shares = new CpuShares(hasShare);
+        cleanup.alsoClose(shares);
+        hostStalls = new HostStalls(shares, workspace.logs());
     }
 
     /**

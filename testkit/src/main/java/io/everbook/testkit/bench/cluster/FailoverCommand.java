@@ -106,7 +106,7 @@ public final class FailoverCommand implements Callable<Integer> {
         final List<Network> chosen = checkedNetworks();
         final StepLog progress = new StepLog(spec.commandLine().getErr());
         int elections = 0;
-        try (StallReport stalls = new StallReport()) {
+        try (StallReport stalls = new StallReport(!chosen.isEmpty())) {
             if (calmMinutes > 0 && chosen.isEmpty()) {
                 elections = new StabilityBenchmark(report, settings).run(calmMinutes);
             } else if (calmMinutes > 0) {

@@ -17,13 +17,15 @@ import java.util.Map;
  */
 final class MapLatency {
     private static final String KEY = "map";
+    /** These sites run without the optimising compiler, so they are warm sooner. */
+    private static final double LONGEST_WARM_UP_SECONDS = 10;
 
     private final double warmUpSeconds;
     private final double seconds;
     private final Report report;
 
     MapLatency(final double warmUpSeconds, final double seconds, final Report report) {
-        this.warmUpSeconds = warmUpSeconds;
+        this.warmUpSeconds = Math.min(warmUpSeconds, LONGEST_WARM_UP_SECONDS);
         this.seconds = seconds;
         this.report = report;
     }

@@ -101,7 +101,7 @@ public final class ReplicationCommand implements Callable<Integer> {
     @Option(names = "--console", description = "Only compare the throughput with and without a console.")
     private boolean console;
 
-    @Option(names = "--map-seconds", paramLabel = "SECONDS", defaultValue = "20",
+    @Option(names = "--map-seconds", paramLabel = "SECONDS", defaultValue = "15",
         description = "Seconds for which to time orders and the safe mark on the realistic map, which requires root; 0"
             + " omits it (default: ${DEFAULT-VALUE}).")
     private double mapSeconds;
@@ -140,7 +140,7 @@ public final class ReplicationCommand implements Callable<Integer> {
         boolean hasRun = true;
         final ReplicationSettings settings =
             new ReplicationSettings(rounds, warmUpSeconds, seconds, window, rate, sites, latencySeconds, !brief);
-        try (StallReport stalls = new StallReport()) {
+        try (StallReport stalls = new StallReport(onlyMap)) {
             if (onlyMap) {
                 hasRun = measureMap(progress);
             } else if (console) {
@@ -149,6 +149,9 @@ public final class ReplicationCommand implements Callable<Integer> {
                 compare(settings, other, progress);
             }
             stalls.addTo(report);
+        }
+        if (!onlyMap && !console && !brief && mapSeconds > 0) {
+            measureMap(progress);
         }
         report.end();
         return hasRun ? ExitCode.DONE : ExitCode.NOT_ABLE;
@@ -169,9 +172,6 @@ public final class ReplicationCommand implements Callable<Integer> {
         if (!brief && (kills > 0 || defaultKills > 0)) {
             progress.accept("failovers");
             new FailoverTable(report, rate, FailoverTable.STEADY_MS, Map.of(), null).measure(kills, 0, defaultKills);
-        }
-        if (!brief && mapSeconds > 0) {
-            measureMap(progress);
         }
     }
 }
