@@ -80,13 +80,17 @@ final class ThreeProviders implements RunScript {
     private void returnTheLeadership() {
         operator.lead(atA.get(0));
         final double beforeMs = latencyMs("before the crash");
+        // No member votes for a shorter log, and under load the far member always has one.
+        context.clients().flow(false);
+        context.steady(500);
         final List<ActiveLinkFault> cuts = List.of(
             targets.links().partition(Continents.names(atA), Continents.names(atB)),
             targets.links().partition(List.of(atB.get(0).name()), List.of(atB.get(1).name())));
         targets.kill(atA.get(0));
         context.require(context.watch(() -> operator.leads(far), RunContext.BOUND_MS), far.name() + " was not elected");
-        context.requireAnswers("the crash of the leader");
         cuts.forEach(ActiveLinkFault::close);
+        context.clients().flow(true);
+        context.requireAnswers("the crash of the leader");
         restart(List.of(atA.get(0)));
         final long startNs = System.nanoTime();
         latencyMs("under the far leader");
