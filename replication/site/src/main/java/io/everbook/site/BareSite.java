@@ -62,7 +62,7 @@ public final class BareSite implements AutoCloseable {
             new SiteContexts(
                 resources, new Nomination(resources.roster(), resources.config.timers(), () -> -1), new Pauses());
         archive = ArchiveTail.launch(resources.directory.archive(), contexts::archive, () -> { });
-        consensusModule = contexts.launchConsensusModule(resources.state);
+        consensusModule = contexts.launchConsensusModule(resources.state, null);
         container = ClusteredServiceContainer.launch(contexts.container(service));
     }
 

@@ -156,9 +156,7 @@ public final class SiteContexts {
             .errorHandler(errors("archive"));
     }
 
-    /**
-     * Starts the consensus module.
-     */
+    /** Starts the consensus module. With a null probe, only the heartbeat timeout reveals a lost leader. */
     public ConsensusModule launchConsensusModule(final SiteState state, final LeaderProbe probe) {
         return members.launch(consensusModule(state, probe), sessions);
     }
