@@ -38,9 +38,11 @@ import java.util.stream.Collectors;
 public final class LeaderProbe implements AutoCloseable {
     private static final long INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(100);
-    private static final long SHORTEST_NS = TimeUnit.MILLISECONDS.toNanos(4);
-    /** An idle leader's thread sleeps, so its heartbeats are not punctual. */
-    private static final long JITTER_NS = TimeUnit.MILLISECONDS.toNanos(8);
+    /**
+     * A heartbeat may be late by this part of its timeout, and probes follow each other at half that time. The timeout
+     * grows on an overloaded machine, so probes do not add to the load.
+     */
+    private static final int JITTER_DIVISOR = 25;
     /** Probes slow down with the age of the heartbeat, so that they cannot fill a paused leader's backlog. */
     private static final int SLOWDOWN = 6;
     private static final int BACKLOG = 1_024;
@@ -111,7 +113,7 @@ public final class LeaderProbe implements AutoCloseable {
             heartbeatNs = nowNs;
         }
         final SiteTimers inForce = timers.get();
-        final boolean isLate = nowNs - heartbeatNs > inForce.heartbeatIntervalNs() + JITTER_NS;
+        final boolean isLate = nowNs - heartbeatNs > inForce.heartbeatIntervalNs() + jitterNs(inForce);
         final Peer peer = isLate ? peersById.get(leader) : null;
         final ProbeResults results = peer == null ? null : peer.results;
         if (results == null) {
@@ -134,6 +136,10 @@ public final class LeaderProbe implements AutoCloseable {
             final ProbeResults results = peer.results;
             return results != null && results.failures() < ProbeResults.TIMEOUTS ? 1L : 0L;
         }));
+    }
+
+    private static long jitterNs(final SiteTimers inForce) {
+        return inForce.heartbeatTimeoutNs() / JITTER_DIVISOR;
     }
 
     private void listen(final String endpoint, final Log errors) {
@@ -175,7 +181,7 @@ public final class LeaderProbe implements AutoCloseable {
 
     private long intervalNs(final Peer peer, final long nowNs) {
         if (peer == late) {
-            return Math.max(SHORTEST_NS, (nowNs - lateSinceNs) / SLOWDOWN);
+            return Math.max(jitterNs(timers.get()) / 2, (nowNs - lateSinceNs) / SLOWDOWN);
         }
         final ProbeResults results = peer.results;
         return results != null && results.mayBePacketLoss() ? RETRY_NS : INTERVAL_NS;

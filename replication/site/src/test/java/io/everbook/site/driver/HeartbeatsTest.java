@@ -3,6 +3,7 @@ package io.everbook.site.driver;
 import org.junit.jupiter.api.Test;
 
 import java.nio.ByteBuffer;
+import java.util.stream.IntStream;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -27,11 +28,23 @@ class HeartbeatsTest {
     }
 
     @Test
-    void shouldSendEveryMessageAndWhatOtherStreamsTell() {
+    void shouldSendEveryHeartbeatThatReportsANewPosition() {
         for (int i = 0; i < MANY; i++) {
-            assertThat(heartbeats.isSpare(ByteBuffer.allocate(2 * HEADER))).isFalse();
             assertThat(sent(1, 1) + sent(1, 2)).isEqualTo(2);
         }
+    }
+
+    @Test
+    void shouldSlowDownSetupFramesUntilTheReceiverResponds() {
+        assertThat(setupsSent(30)).isEqualTo(30);
+        assertThat(setupsSent(MANY)).isEqualTo(MANY / 10);
+
+        heartbeats.onStatus();
+        assertThat(setupsSent(30)).isEqualTo(30);
+    }
+
+    private long setupsSent(final int due) {
+        return IntStream.range(0, due).filter(frame -> !heartbeats.isSpareSetup()).count();
     }
 
     private int sent(final int heartbeatCount, final int position) {
