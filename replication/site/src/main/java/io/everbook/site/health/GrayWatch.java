@@ -31,6 +31,7 @@ final class GrayWatch {
     private long commitNs;
     private long clockAheadNs;
     private int bad;
+    private int far;
     private volatile int paused;
     private String reason = "";
 
@@ -107,7 +108,9 @@ final class GrayWatch {
     private void warn(final long nowNs, final long pauseNs, final long roundTripNs) {
         final long maxPauseNs = TimerProfile.maxPauseNs(timers);
         final long maxRoundTripNs = TimerProfile.maxRoundTripNs(timers);
-        if (nowNs - warnedNs < WARN_INTERVAL_NS || pauseNs <= maxPauseNs && roundTripNs <= maxRoundTripNs) {
+        // The first measurements to a starting peer are too long.
+        far = roundTripNs > maxRoundTripNs ? far + 1 : 0;
+        if (nowNs - warnedNs < WARN_INTERVAL_NS || pauseNs <= maxPauseNs && far < BAD_WINDOWS) {
             return;
         }
         warnedNs = nowNs;

@@ -14,6 +14,7 @@ public final class Peers {
     private static final long FAR_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final Map<Integer, Long> commands = new ConcurrentHashMap<>();
+    private final Map<Integer, Distance> distances = new ConcurrentHashMap<>();
     private volatile Received[] heard = {};
 
     /**
@@ -27,6 +28,17 @@ public final class Peers {
         /** Whether the site has not fallen silent since. */
         public boolean isRecent(final long nowNs) {
             return nowNs - atNs < SILENT_NS;
+        }
+    }
+
+    /** The shortest round trips of the current and the previous period. */
+    private record Distance(long periodNs, long currentNs, long previousNs) {
+        private static final long PERIOD_NS = TimeUnit.SECONDS.toNanos(15);
+
+        Distance with(final Distance sample) {
+            return sample.periodNs - periodNs < PERIOD_NS
+                ? new Distance(periodNs, Math.min(currentNs, sample.currentNs), previousNs)
+                : new Distance(sample.periodNs, sample.currentNs, currentNs);
         }
     }
 
@@ -46,6 +58,9 @@ public final class Peers {
         next[place] = new Received(beacon, isListed, sentNs, nowNs,
             Math.min(sampleNs, knownNs + (sampleNs - knownNs) / SMOOTHING), hasEcho ? nowNs - echoNs : FAR_NS);
         heard = next;
+        if (hasEcho && isListed) {
+            distances.merge(beacon.site(), new Distance(nowNs, sampleNs, sampleNs), Distance::with);
+        }
     }
 
     /** The latest beacon that a site sent under the same list of sites, or null. */
@@ -58,10 +73,13 @@ public final class Peers {
         return null;
     }
 
-    /** The measured round trip to a site, or 0 if it is unknown. It stays known while the site is down. */
+    /**
+     * The round trip to a site, or 0 if it is unknown. It is the shortest of the last 15 to 30 s, so a busy or starting
+     * site does not look distant. It stays known while the site is down.
+     */
     public long roundTripNs(final int site) {
-        final Received received = of(site);
-        return received == null || received.roundTripNs == FAR_NS ? 0 : received.roundTripNs;
+        final Distance distance = distances.get(site);
+        return distance == null ? 0 : Math.min(distance.currentNs, distance.previousNs);
     }
 
     /** The last command of each session, as far as members of this generation have announced it. */

@@ -100,7 +100,10 @@ class GrayWatchTest {
         assertThat(said.toString()).containsOnlyOnce("WARN").contains(
             "this site paused for 190 ms, the limit is 163 ms; timers.profile=METRO is safe");
         nowNs += 61 * SECOND;
-        watch.evaluate(nowNs, false, 0, 80 * MS);
+        for (int second = 0; second < 5; second++) {
+            assertThat(said.toString()).containsOnlyOnce("WARN");
+            watch.evaluate(nowNs, false, 0, 80 * MS);
+        }
         assertThat(said.toString()).contains(
             "a round trip to a peer took 80 ms, the limit is 6 ms; timers.profile=WAN is safe");
     }

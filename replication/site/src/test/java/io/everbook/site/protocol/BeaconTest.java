@@ -58,6 +58,17 @@ class BeaconTest {
     }
 
     @Test
+    void shouldTakeOnlyALastingDelayForDistance() {
+        assertThat(peers.roundTripNs(1)).isZero();
+        for (long second = 1; second <= 60; second++) {
+            final long nowNs = second * 1_000 * MS;
+            peers.put(peer().beacon(), true, 0, nowNs - (second <= 15 ? 12 : 400) * MS, nowNs);
+
+            assertThat(peers.roundTripNs(1)).as("second %d", second).isEqualTo((second <= 30 ? 12 : 400) * MS);
+        }
+    }
+
+    @Test
     void shouldKeepTheLatestBeaconOfASiteUnderEachListAndCallItRecentFor400Ms() {
         for (final boolean isListed : List.of(false, true, false)) {
             peers.put(peer().beacon(), isListed, 0, 0, 5 * MS);
