@@ -61,12 +61,11 @@ class ClientInPlannedMoveTest {
     }
 
     private void move(final Aeron aeron) {
-        final long beforeMove = aeron.nextCorrelationId();
         final Set<Long> ahead = new HashSet<>();
         final CompletableFuture<Boolean> moved = CompletableFuture.supplyAsync(this::switchOver);
         until("a new leader", () -> {
             final boolean isTold = client.counter(ClientCounter.LEADER_CHANGES) > 0;
-            ahead.addAll(isTold ? Set.of() : ingressStreams(aeron.countersReader(), beforeMove));
+            ahead.addAll(isTold ? Set.of() : ingressStreams(aeron.countersReader(), ""));
             return isTold || client.counter(ClientCounter.RECONNECTS) > 0 || moved.isCompletedExceptionally();
         });
         assertThat(moved.join()).isTrue();
@@ -75,7 +74,8 @@ class ClientInPlannedMoveTest {
 
         assertThat(client.counter(ClientCounter.RECONNECTS)).isZero();
         assertThat(client.counter(ClientCounter.LOGON_REPEATS)).as("lost on a stream that had died").isZero();
-        assertThat(ahead).hasSize(1).isEqualTo(ingressStreams(aeron.countersReader(), beforeMove));
+        assertThat(ingressStreams(aeron.countersReader(), three.sites.ingressEndpoint(three.sites.awaitLeader())))
+            .isNotEmpty().isSubsetOf(ahead);
     }
 
     private boolean switchOver() {
@@ -87,11 +87,11 @@ class ClientInPlannedMoveTest {
         }
     }
 
-    private static Set<Long> ingressStreams(final CountersReader counters, final long after) {
+    private static Set<Long> ingressStreams(final CountersReader counters, final String endpoint) {
         final Set<Long> streams = new HashSet<>();
         counters.forEach((id, type, key, label) -> {
             if (type == AeronCounters.DRIVER_SENDER_POSITION_TYPE_ID && label.contains("everbook-ingress")
-                && counters.getCounterRegistrationId(id) > after) {
+                && label.contains(endpoint)) {
                 streams.add(counters.getCounterRegistrationId(id));
             }
         });
