@@ -22,9 +22,10 @@ public final class Clocks {
     private final Ports.Clock clock;
     private Beacon.Clock own;
     private boolean isLogConfirmed;
+    private boolean isInDoubt;
 
     /** A clock's offset from this site's monotonic clock. It is a range, so that a delay never looks like an error. */
-    private record Reading(long earliestNs, long latestNs, boolean isConfirmed) {
+    private record Reading(long earliestNs, long latestNs, boolean isConfirmed, boolean isMeasured) {
         long leadOf(final long offsetNs) {
             return offsetNs - Math.max(earliestNs, Math.min(latestNs, offsetNs));
         }
@@ -56,6 +57,8 @@ public final class Clocks {
         if (view.applies(Safeguard.AGREED_CLOCK)) {
             clock.correct(isWithinLimit(agreed.leadOf(wallNs)) ? 0 : agreed.earliestNs - wallNs, jumps);
         }
+        isInDoubt = !isWithinLimit(agreed.leadOf(wallNs))
+            && readings.stream().noneMatch(reading -> reading.isMeasured && !isWithinLimit(reading.leadOf(wallNs)));
         isLogConfirmed = !jumps && (isLogConfirmed
             || hasPeers && isWithinLimit(low.leadOf(logNs)) && isWithinLimit(high.leadOf(logNs)));
         final long wallAheadNs = lead(wallNs, low, high);
@@ -68,6 +71,14 @@ public final class Clocks {
         return !isWithinLimit(view.shared.clockAheadNs());
     }
 
+    /**
+     * Whether only beacons of unknown delay contradict this site's clock. They may just have waited for a starting
+     * process, so the site must not vote yet: the log's clock could then no longer jump back.
+     */
+    boolean isInDoubt() {
+        return isInDoubt;
+    }
+
     Beacon.Clock describe() {
         return own;
     }
@@ -75,12 +86,13 @@ public final class Clocks {
     /** The clocks of this site and of those that respond, earliest first. */
     private List<Reading> readings() {
         final long wallNs = own.offsetNs();
-        final List<Reading> readings = new ArrayList<>(List.of(new Reading(wallNs, wallNs, own.isConfirmed())));
+        final List<Reading> readings = new ArrayList<>(List.of(new Reading(wallNs, wallNs, own.isConfirmed(), true)));
         for (final Peers.Received each : view.heard) {
             final Beacon.Clock peer = each.beacon().clock();
             if (each.isListed() && view.nowNs - each.atNs() < VALID_NS && !peer.equals(Beacon.Clock.UNKNOWN)) {
                 final long earliestNs = peer.offsetNs() + each.sentNs() - each.atNs();
-                readings.add(new Reading(earliestNs, earliestNs + each.delayNs(), peer.isConfirmed()));
+                readings.add(
+                    new Reading(earliestNs, earliestNs + each.delayNs(), peer.isConfirmed(), each.isDelayMeasured()));
             }
         }
         readings.sort(Comparator.comparingLong(reading -> -reading.leadOf(wallNs)));

@@ -25,6 +25,11 @@ public final class Peers {
      * @param delayNs  an upper bound for the time that this beacon took.
      */
     public record Received(Beacon beacon, boolean isListed, long sentNs, long atNs, long roundTripNs, long delayNs) {
+        /** Whether the delay is measured. It is only assumed until the site has received a beacon of this one. */
+        boolean isDelayMeasured() {
+            return delayNs != FAR_NS;
+        }
+
         /** Whether the site has not fallen silent since. */
         public boolean isRecent(final long nowNs) {
             return nowNs - atNs < SILENT_NS;

@@ -371,6 +371,8 @@ public final class SiteProtocol {
             ports.observer().onWaiting(admission.waitingFor(), decision == Admission.Decision.OUTAGE);
         } else if (!isCompatible) {
             ports.observer().onWaiting("the other sites to send their configuration", false);
+        } else if (clocks.isInDoubt()) {
+            ports.observer().onWaiting("a measurement of the other sites' clocks", false);
         } else if (decision == Admission.Decision.RECOVER) {
             requests.recover();
         } else {

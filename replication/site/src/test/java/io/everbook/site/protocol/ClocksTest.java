@@ -1,5 +1,6 @@
 package io.everbook.site.protocol;
 
+import io.everbook.site.protocol.SiteProtocol.State;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -70,6 +71,21 @@ class ClocksTest {
         }
 
         assertThat(site.start().step().shared.clockAheadNs()).isEqualTo(ahead * MS);
+    }
+
+    @Test
+    void shouldNotVoteWithTheTimeOfABeaconWhoseDelayIsUnknown() {
+        for (final int id : List.of(1, 2)) {
+            clock(id, 0, false);
+            site.peer(id).delayNs = 1_400 * MS;
+            site.peer(id).echoes = false;
+        }
+        assertThat(site.start().elect(1).run(200).state()).isEqualTo(State.WAITING);
+
+        site.peer(1).delayNs = 0;
+        site.peer(2).delayNs = 0;
+        assertThat(site.run(200).state()).isEqualTo(State.VOTING);
+        assertThat(site.logOffsetNs).isEqualTo(wallNs);
     }
 
     @Test

@@ -8,6 +8,7 @@ final class ScriptedPeer {
     SiteIds.Version list = new SiteIds.Version(0, 0);
     boolean isListed = true;
     long delayNs;
+    boolean echoes = true;
     long agreement;
     RecordId last;
     long logPosition;

@@ -213,8 +213,8 @@ final class ScriptedSite implements Ports.Observer {
     /** Takes one step after that time, with fresh beacons from the sites that respond. */
     ScriptedSite jump(final long ms) {
         nowNs += ms * MS;
-        responding.values().forEach(
-            peer -> peers.put(peer.beacon(), peer.isListed, nowNs - peer.delayNs, nowNs - peer.delayNs, nowNs));
+        responding.values().forEach(peer -> peers.put(
+            peer.beacon(), peer.isListed, nowNs - peer.delayNs, peer.echoes ? nowNs - peer.delayNs : 0, nowNs));
         protocol.poll(nowNs);
         return this;
     }
