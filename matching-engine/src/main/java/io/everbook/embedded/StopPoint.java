@@ -18,7 +18,7 @@ public enum StopPoint {
     MID_ROLL,
     /** The snapshot file is partly written and does not have its final name yet. */
     MID_SNAPSHOT,
-    /** A site has committed and journaled the command, but has sent none of its events. */
+    /** A site has committed and journaled a command that has numbered events, but has sent none of them. */
     AFTER_COMMIT_BEFORE_EGRESS,
     /** A member has entered a step of an election. The sequence is the code of Aeron's {@code ElectionState}. */
     ELECTION_STEP

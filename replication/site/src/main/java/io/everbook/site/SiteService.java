@@ -335,13 +335,14 @@ public final class SiteService implements ClusteredService {
         if (state.standing().isEnding()) {
             return;
         }
+        final long executionId = records.engine().nextExecutionId();
         decide(timestamp, enforcer.origin(connection, buffer, offset, length), buffer, offset, length);
         divergence.applied(records.sequence(), records.chain());
         enforcer.refreshKeys();
         egress.onDecided(length);
         final int taken = records.engine().templateTaken();
         if (cluster.role() == Cluster.Role.LEADER) {
-            if (records.events().eventsLength() > 0) {
+            if (records.engine().nextExecutionId() != executionId) {
                 stopPoints.reached(StopPoint.AFTER_COMMIT_BEFORE_EGRESS, records.sequence());
             }
             egress.publish(connection, buffer, offset, length);

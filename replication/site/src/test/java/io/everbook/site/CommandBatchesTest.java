@@ -93,7 +93,7 @@ class CommandBatchesTest {
         try (LoneLeader whole = lead(other, StopPoints.NONE)) {
             bringDefinitions(whole);
         }
-        final long when = FIRST + 2;
+        final long when = FIRST + 3;
         try (LoneLeader site = lead(directory, (point, sequence) -> {
             if (point == where && sequence == when) {
                 throw new IllegalStateException("told to end here");

@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.everbook.embedded.StopPoint;
 import io.everbook.engine.Genesis;
+import io.everbook.protocol.DefineParticipantEncoder;
 import io.everbook.protocol.LogonEncoder;
 import io.everbook.protocol.MessageHeaderEncoder;
 import io.everbook.protocol.SiteReportEncoder;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import io.everbook.protocol.TestRequestEncoder;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -45,11 +47,19 @@ class StopBeforeEgressTest {
     }
 
     @Test
-    void shouldComeByAtACommandWhoseAnswerIsStillToBeSent() {
-        new LogonEncoder().wrapAndApplyHeader(command, 0, new MessageHeaderEncoder()).header().partition(1);
+    void shouldStopAtANumberedCommandButNotAtALogonATestRequestOrADuplicate() {
+        site.close();
+        site = new LoneLeader(directory.resolve("operator"), 1, this::reached);
+        new LogonEncoder().wrapAndApplyHeader(command, 0, new MessageHeaderEncoder()).header().partition(1).session(1);
         send(LogonEncoder.BLOCK_LENGTH);
+        new TestRequestEncoder().wrapAndApplyHeader(command, 0, new MessageHeaderEncoder());
+        send(TestRequestEncoder.BLOCK_LENGTH);
+        new DefineParticipantEncoder().wrapAndApplyHeader(command, 0, new MessageHeaderEncoder())
+            .participant(2).header().commandNumber(1);
+        send(DefineParticipantEncoder.BLOCK_LENGTH);
+        send(DefineParticipantEncoder.BLOCK_LENGTH);
 
-        assertThat(stops).containsExactly(5L);
+        assertThat(stops).containsExactly(7L);
         assertThat(site.halts).isEmpty();
     }
 
