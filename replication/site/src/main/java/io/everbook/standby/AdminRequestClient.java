@@ -53,6 +53,8 @@ final class AdminRequestClient implements AutoCloseable {
     private static final int RESPONSE_STREAM = 28;
     private static final long REACH_NS = TimeUnit.SECONDS.toNanos(3);
     private static final long ANSWER_NS = TimeUnit.SECONDS.toNanos(60);
+    /** A new site that learns a list may first have to restart in the current generation. */
+    private static final long ADOPT_NS = TimeUnit.SECONDS.toNanos(30);
     /** Polling is slow because sites on the same machine need the CPU during a request. */
     private static final long POLL_MS = 5;
 
@@ -117,7 +119,7 @@ final class AdminRequestClient implements AutoCloseable {
         return holds(() -> {
             unsent.removeIf(to -> to.offer(buffer, 0, length) > 0);
             return until.getAsBoolean();
-        }, 2 * REACH_NS);
+        }, ADOPT_NS);
     }
 
     @Override

@@ -25,7 +25,8 @@ interface FixEngine extends AutoCloseable {
     /** Returns a settings file in the format that both QuickFIX engines read. */
     static String settings(final Collection<FixTrader> clients, final Path logs, final String... defaults) {
         final List<String> lines = new ArrayList<>(List.of("[DEFAULT]", "ConnectionType=initiator",
-            "BeginString=FIX.4.4", "HeartBtInt=2", "ReconnectInterval=1", "FileLogPath=" + logs.resolve("fix")));
+            "BeginString=FIX.4.4", "HeartBtInt=2", "ReconnectInterval=1", "LogonTimeout=30",
+            "FileLogPath=" + logs.resolve("fix")));
         lines.addAll(List.of(defaults));
         for (final FixTrader client : clients) {
             lines.addAll(List.of("[SESSION]", "SenderCompID=" + client.session().getSenderCompID(),
