@@ -51,6 +51,15 @@ public final class SiteOptions {
         return isConfigured() ? SiteConfig.load(config).sites() : SiteMember.parseAll(members);
     }
 
+    /**
+     * {@return the voting members, or null without a configuration, because a list of addresses does not mark them}
+     *
+     * @param leader the leader's status.
+     */
+    public List<SiteMember> voters(final PeerStatus leader) {
+        return isConfigured() ? leader.members(SiteConfig.load(config)) : null;
+    }
+
     /** {@return a client configuration with the addresses of the sites} */
     public ClientConfig client() {
         return isConfigured() ? client(SiteConfig.load(config), host) : client(members(), host).partition(partition);

@@ -26,6 +26,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -36,6 +39,8 @@ import java.util.stream.Stream;
     description = "Show the role, epoch, sequence, lag and readiness of every site. Exits with 1 if there is no"
         + " leader, or a site is unreachable or not ready.")
 public final class StatusCommand implements Callable<Integer> {
+    private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(1);
+
     private final Table table = new Table("site", "role", ">epoch", ">sequence", ">lag", ">chain", "ready");
 
     @Mixin
@@ -47,6 +52,11 @@ public final class StatusCommand implements Callable<Integer> {
     @Option(names = "--timeout", paramLabel = "MS", defaultValue = "3000",
         description = "Time to wait for responses, in milliseconds (default: ${DEFAULT-VALUE}).")
     private long timeoutMs;
+
+    @Option(names = "--wait", paramLabel = "SECONDS",
+        description = "Wait this long until every site is ready and has caught up, so that one can be stopped. Exits"
+            + " with 1 otherwise.")
+    private Integer waitSeconds;
 
     @Mixin
     private Report report;
@@ -61,7 +71,7 @@ public final class StatusCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        final Map<Integer, PeerStatus> answers = where.statuses(credentials, timeoutMs);
+        final Map<Integer, PeerStatus> answers = await();
         final PeerStatus leader = answers.values().stream().filter(PeerStatus::leads)
             .max(Comparator.comparingLong(PeerStatus::epoch)).orElse(null);
         final List<Map<String, Object>> sites = new ArrayList<>();
@@ -76,6 +86,7 @@ public final class StatusCommand implements Callable<Integer> {
         answers.values().stream().filter(each -> each.figures().getOrDefault(PeerStatus.BACKUP_MS, 0L) > 0)
             .max(Comparator.comparing(each -> each.figures().get(PeerStatus.BACKUP_MS))).ifPresent(this::printBackup);
         printDisks(answers, leader);
+        putLists(leader == null ? null : where.voters(leader));
         printEngineTime(leader);
         if (leader != null && !leader.reopening().isEmpty()) {
             report.field("reopening", leader.reopening()).line("instruments reopening: %s", leader.reopening());
@@ -85,7 +96,40 @@ public final class StatusCommand implements Callable<Integer> {
         }
         final boolean ready = leader != null && sites.stream().allMatch(each -> Boolean.TRUE.equals(each.get("ready")));
         report.field("leader", leader == null ? null : leader.name()).field("ready", ready).field("sites", sites).end();
-        return ready ? ExitCode.DONE : ExitCode.CHECK_FAILED;
+        return ready && (waitSeconds == null || isSettled(answers)) ? ExitCode.DONE : ExitCode.CHECK_FAILED;
+    }
+
+    private Map<Integer, PeerStatus> await() {
+        final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(waitSeconds == null ? 0 : waitSeconds);
+        Map<Integer, PeerStatus> answers = where.statuses(credentials, timeoutMs);
+        while (System.nanoTime() - deadlineNs < 0 && !isSettled(answers)) {
+            LockSupport.parkNanos(RETRY_NS);
+            answers = where.statuses(credentials, timeoutMs);
+        }
+        if (waitSeconds != null && !isSettled(answers)) {
+            report.line("not every site was ready and had caught up within %d s", waitSeconds);
+        }
+        return answers;
+    }
+
+    private boolean isSettled(final Map<Integer, PeerStatus> answers) {
+        return answers.values().stream().anyMatch(PeerStatus::leads)
+            && SiteList.newest(where.list(), answers.values()).sites().stream().map(site -> answers.get(site.id()))
+                .allMatch(status -> status != null && status.notReady().isEmpty() && status.keepsUp());
+    }
+
+    /** Reports the current entries of cluster.members and cluster.standbys, or null if the voters are unknown. */
+    private void putLists(final List<SiteMember> voters) {
+        report.field("members", voters == null ? null : entries(site -> isAmong(site, voters)))
+            .field("standbys", voters == null ? null : entries(site -> !isAmong(site, voters)));
+    }
+
+    private List<String> entries(final Predicate<SiteMember> wanted) {
+        return listed.stream().filter(wanted).map(site -> SiteMember.renderAll(List.of(site))).toList();
+    }
+
+    private static boolean isAmong(final SiteMember site, final List<SiteMember> sites) {
+        return sites.stream().anyMatch(each -> each.id() == site.id());
     }
 
     private Map<String, Object> describe(final SiteMember member, final PeerStatus status, final PeerStatus leader) {

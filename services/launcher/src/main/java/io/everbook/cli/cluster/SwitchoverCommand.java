@@ -10,7 +10,9 @@ import io.everbook.cli.admin.SiteOptions;
 import io.everbook.cli.support.ExitCode;
 import io.everbook.cli.support.Report;
 import io.everbook.protocol.Reason;
+import io.everbook.site.PeerStatus;
 import io.everbook.site.SiteConfig;
+import io.everbook.site.SiteList;
 import io.everbook.site.Switchover;
 import io.everbook.site.driver.PrivateDrivers;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
@@ -23,8 +25,11 @@ import picocli.CommandLine.Spec;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 
 /**
  * {@code everbook switchover} transfers the leadership to a named member. As a drill, it repeatedly transfers it to the
@@ -48,8 +53,13 @@ public final class SwitchoverCommand implements Callable<Integer> {
     private Path config;
 
     @Option(names = "--to", paramLabel = "SITE",
-        description = "Member that becomes the leader. Required unless --drill is given.")
+        description = "Member that becomes the leader. Required unless --from or --drill is given.")
     private String target;
+
+    @Option(names = "--from", paramLabel = "SITE",
+        description = "Site that is about to stop. If it leads, another ready member takes over. Otherwise nothing"
+            + " changes.")
+    private String source;
 
     @Option(names = "--host", paramLabel = "ADDRESS",
         description = "Local IP address on which to receive responses (default: the address of the site in --config).")
@@ -71,8 +81,8 @@ public final class SwitchoverCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        if (drill == (target != null)) {
-            throw new ParameterException(spec.commandLine(), "Specify exactly one of --to and --drill.");
+        if (Stream.of(drill, target != null, source != null).filter(given -> given).count() != 1) {
+            throw new ParameterException(spec.commandLine(), "Specify exactly one of --to, --from and --drill.");
         }
         try {
             return drill ? drills.run(this::moveOnce) : moveOnce(drills.nextLine());
@@ -84,6 +94,11 @@ public final class SwitchoverCommand implements Callable<Integer> {
     private int moveOnce(final Map<String, Object> results) {
         try {
             final Switchover.Moved moved = move();
+            if (moved == null) {
+                results.put("moved", false);
+                report.line("%s is not the leader, so nothing was changed", source);
+                return ExitCode.DONE;
+            }
             results.put("from", moved.from());
             results.put("to", moved.to());
             results.put("moved", moved.moved());
@@ -100,14 +115,32 @@ public final class SwitchoverCommand implements Callable<Integer> {
         }
     }
 
-    /** Opens new connections for each switchover, because drills can be hours apart. */
+    /** Opens new connections each time, because drills can be hours apart. Returns null if there is nothing to do. */
     private Switchover.Moved move() {
         final SiteConfig site = SiteConfig.load(config);
         try (OperatorSession session = person.isNamed() ? person.logOn(SiteOptions.client(site, host)) : null;
             MediaDriver driver = PrivateDrivers.launchEmbedded(driver());
             Switchover switchover = new Switchover(site, host, driver.aeronDirectoryName())) {
-            return session == null ? switchover.move(target) : switchover.move(target, member -> ask(session, member));
+            final String next = source == null ? target : successor(site, switchover.states().values());
+            if (source != null && next == null) {
+                return null;
+            }
+            return session == null ? switchover.move(next) : switchover.move(next, member -> ask(session, member));
         }
+    }
+
+    /** Returns the ready member with the most records, or null if another site than --from leads. */
+    private String successor(final SiteConfig site, final Collection<PeerStatus> statuses) {
+        if (SiteList.newest(site, statuses).find(source).isEmpty()) {
+            throw new EverbookException("there is no site " + source);
+        }
+        final PeerStatus leader = statuses.stream().filter(PeerStatus::leads)
+            .max(Comparator.comparingLong(PeerStatus::epoch))
+            .orElseThrow(() -> new EverbookException("no site reports that it is the leader"));
+        return !leader.name().equals(source) ? null : statuses.stream()
+            .filter(each -> each != leader && each.standby() == null && each.notReady().isEmpty())
+            .max(Comparator.comparingLong(PeerStatus::sequence)).map(PeerStatus::name)
+            .orElseThrow(() -> new EverbookException("no member other than " + source + " is ready"));
     }
 
     private static void ask(final OperatorSession session, final int member) {

@@ -11,14 +11,21 @@ import java.nio.file.attribute.UserPrincipal;
 /**
  * The configuration and key of a gateway on a site's host. They have their own directory, so that the pattern
  * {@code *.properties} matches only the site's file.
+ *
+ * @param directory the directory of the configuration and the key.
+ * @param data the gateway's data directory.
+ * @param owner the user that runs the gateway, or null for the current user.
  */
-record GatewayFiles(Path directory) {
-    static GatewayFiles beside(final Path siteFile) {
-        return new GatewayFiles(siteFile.resolveSibling("gateway"));
+record GatewayFiles(Path directory, Path data, UserPrincipal owner) {
+    /** The name of the systemd unit, of its user and of its directories. */
+    static final String UNIT = "everbook-gateway";
+
+    static GatewayFiles beside(final Path siteFile, final SiteConfig site, final UserPrincipal owner) {
+        return new GatewayFiles(siteFile.resolveSibling("gateway"), Path.of(site.directory() + "-gateway"), owner);
     }
 
-    static Path data(final SiteConfig site) {
-        return Path.of(site.directory() + "-gateway");
+    static GatewayFiles ofUnit(final UserPrincipal owner) {
+        return new GatewayFiles(Path.of("/etc", UNIT), Path.of("/var/lib", UNIT), owner);
     }
 
     Path config() {
@@ -29,16 +36,15 @@ record GatewayFiles(Path directory) {
         return directory.resolve("gateway.pub");
     }
 
-    void write(final NewFiles files, final SiteConfig site, final String listen, final UserPrincipal owner)
-        throws IOException {
+    void write(final NewFiles files, final SiteConfig site, final String listen) throws IOException {
         final NewKey key = NewKey.pair();
         final Path privateKey = directory.resolve("gateway.key");
         files.directory(directory, owner);
-        files.directory(data(site), owner);
+        files.directory(data, owner);
         files.file(privateKey, "1:" + key.own() + "\n", owner);
         files.file(publicKey(), key.known() + "\n", owner);
         files.file(config(), "# Settings of a gateway. docs/operate/gateways.md describes every key.\n"
-            + line("gateway.dir", data(site))
+            + line("gateway.dir", data)
             + line("gateway.host", site.host())
             + line("gateway.credentialsFile", privateKey)
             + line(ConfigDraft.MEMBERS, SiteMember.renderAll(site.members()))

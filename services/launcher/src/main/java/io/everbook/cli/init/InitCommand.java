@@ -66,7 +66,7 @@ public final class InitCommand implements Callable<Integer> {
 
     @Option(names = "--gateway", paramLabel = "IP:PORT",
         description = "Also create the configuration and key of a gateway on this host, which serves JSON at this"
-            + " address.")
+            + " address. For root, they go where the unit everbook-gateway expects them.")
     private String gateway;
 
     @Option(names = "--to", paramLabel = "DIR",
@@ -118,10 +118,11 @@ public final class InitCommand implements Callable<Integer> {
         requireFirstOrAlike(config);
         final UserPrincipal owner = owner();
         final boolean addsProfile = addsProfile(file);
-        write(file, draft, config, key, owner);
+        final GatewayFiles gatewayFiles = gatewayFiles(file, config, owner);
+        write(file, draft, config, key, owner, gatewayFiles);
         printCreated(file, config, owner);
         printProfile(profileBeside(file), addsProfile);
-        printGateway(GatewayFiles.beside(file));
+        printGateway(gatewayFiles);
         printOthers(file, config, draft.leftOut());
         printNext(file, owner);
         report.end();
@@ -160,19 +161,36 @@ public final class InitCommand implements Callable<Integer> {
 
     /** Returns the owner of the new files, or null for the current user. */
     private UserPrincipal owner() throws IOException {
+        final UserPrincipal owner =
+            user == null && !SystemCommand.isRoot() ? null : lookUp(Objects.requireNonNullElse(user, SERVICE_USER));
+        require(user == null || owner != null, "--owner: there is no user " + user);
+        return owner;
+    }
+
+    private static UserPrincipal lookUp(final String name) throws IOException {
         try {
-            return user == null && !SystemCommand.isRoot() ? null : FileSystems.getDefault()
-                .getUserPrincipalLookupService().lookupPrincipalByName(Objects.requireNonNullElse(user, SERVICE_USER));
+            return FileSystems.getDefault().getUserPrincipalLookupService().lookupPrincipalByName(name);
         } catch (final UserPrincipalNotFoundException ex) {
-            require(user == null, "--owner: there is no user " + user);
             return null;
         }
     }
 
+    /** Whether the site's files are where the systemd unit expects them. */
+    private boolean isService(final Path file, final UserPrincipal owner) {
+        return owner != null && SystemCommand.isRoot() && owner.getName().equals(SERVICE_USER)
+            && file.getParent().equals(DefaultDirectories.SYSTEM.configurations());
+    }
+
+    private GatewayFiles gatewayFiles(final Path file, final SiteConfig config, final UserPrincipal owner)
+        throws IOException {
+        final UserPrincipal service = isService(file, owner) ? lookUp(GatewayFiles.UNIT) : null;
+        return service == null ? GatewayFiles.beside(file, config, owner) : GatewayFiles.ofUnit(service);
+    }
+
     /** The operator's key remains owned by the current user, because the site does not need it. */
     private void write(
-        final Path file, final ConfigDraft draft, final SiteConfig config, final NewKey key, final UserPrincipal owner)
-        throws IOException {
+        final Path file, final ConfigDraft draft, final SiteConfig config, final NewKey key, final UserPrincipal owner,
+        final GatewayFiles gatewayFiles) throws IOException {
         final Path directory = config.directory();
         requireNew(file);
         requireEmpty(directory);
@@ -188,9 +206,9 @@ public final class InitCommand implements Callable<Integer> {
                     + keyBeside(file).getFileName() + "\nas-session=1\n", null);
             }
             if (gateway != null) {
-                requireNew(GatewayFiles.beside(file).directory());
-                requireEmpty(GatewayFiles.data(config));
-                GatewayFiles.beside(file).write(files, config, gateway, owner);
+                requireNew(gatewayFiles.directory());
+                requireEmpty(gatewayFiles.data());
+                gatewayFiles.write(files, config, gateway);
             }
             files.file(file, draft.text(), owner);
             requireOwned(directory, owner);
@@ -254,8 +272,7 @@ public final class InitCommand implements Callable<Integer> {
 
     private void printNext(final Path file, final UserPrincipal owner) {
         final String as = owner != null && SystemCommand.isRoot() ? "runuser -u " + owner.getName() + " -- " : "";
-        final boolean isService = !as.isEmpty() && owner.getName().equals(SERVICE_USER)
-            && file.getParent().equals(DefaultDirectories.SYSTEM.configurations()) && data == null;
+        final boolean isService = isService(file, owner) && data == null;
         final String config = " --config " + word(file.toString());
         final List<String> next = List.of(as + "everbook doctor" + config + " --wait 60",
             isService ? "systemctl enable --now everbook-site@" + site : as + "everbook site" + config,

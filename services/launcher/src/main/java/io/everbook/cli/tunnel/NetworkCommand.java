@@ -3,6 +3,7 @@ package io.everbook.cli.tunnel;
 import io.everbook.cli.support.ExitCode;
 import io.everbook.cli.support.Report;
 import io.everbook.site.SiteConfig;
+import io.everbook.site.SiteMember;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -26,6 +27,11 @@ public final class NetworkCommand implements Callable<Integer> {
     @Option(names = "--config", paramLabel = "FILE", required = true,
         description = "Configuration file of any site. Its cluster.members must use addresses inside the tunnel.")
     private Path config;
+
+    @Option(names = "--members", paramLabel = "LIST",
+        description = "All members and standbys in the format of cluster.members, instead of those in --config. Use"
+            + " this to admit a site before 'everbook replace' adds it.")
+    private String members;
 
     @Option(names = "--endpoint", paramLabel = "SITE=ADDRESS:PORT",
         description = "Public WireGuard endpoint of a site. Give one for every site.")
@@ -62,7 +68,9 @@ public final class NetworkCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        final TunnelPlan plan = new TunnelPlan(SiteConfig.load(config), endpoints, clients);
+        final SiteConfig site = SiteConfig.load(config);
+        final TunnelPlan plan =
+            new TunnelPlan(site, members == null ? site.sites() : SiteMember.parseAll(members), endpoints, clients);
         plan.requireKnown("--key", keys.keySet());
         plan.requireKnown("--site", only == null ? Set.of() : Set.of(only));
         final Firewall firewall = plan.firewall(networks);

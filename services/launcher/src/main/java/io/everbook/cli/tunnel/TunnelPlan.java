@@ -28,6 +28,7 @@ final class TunnelPlan {
     private static final int MIN_IPV6_MTU = 1_280;
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]*");
     private final SiteConfig config;
+    private final List<SiteMember> sites;
     private final Map<String, String> addresses = new LinkedHashMap<>();
     private final Map<String, String> endpoints;
 
@@ -35,14 +36,20 @@ final class TunnelPlan {
      * Validates addresses and endpoints.
      *
      * @param config the configuration of any site.
+     * @param sites the members and standbys.
      * @param endpoints the public endpoint of every site, by name.
      * @param clients the tunnel address of every client, by name.
      * @throws EverbookException if a value is missing or invalid.
      */
-    TunnelPlan(final SiteConfig config, final Map<String, String> endpoints, final Map<String, String> clients) {
+    TunnelPlan(
+        final SiteConfig config,
+        final List<SiteMember> sites,
+        final Map<String, String> endpoints,
+        final Map<String, String> clients) {
         this.config = config;
+        this.sites = sites;
         this.endpoints = endpoints;
-        config.sites().forEach(member -> add(member.name(), address(member)));
+        sites.forEach(member -> add(member.name(), address(member)));
         requireKnown("--endpoint", endpoints.keySet());
         addresses.keySet().forEach(this::checkEndpoint);
         clients.forEach((name, address) -> add(name, checkedAddress("--client " + name, address)));
@@ -81,7 +88,7 @@ final class TunnelPlan {
         final Set<Integer> ports = Stream.of(config.readers().live(), config.readers().requests())
             .filter(reader -> reader != null && TunnelHost.address(reader).equals(address(self)))
             .map(TunnelHost::port).collect(Collectors.toCollection(TreeSet::new));
-        config.sites().forEach(member -> {
+        sites.forEach(member -> {
             ports.add(TunnelHost.port(member.ingress()));
             ports.add(TunnelHost.port(member.inquiry()));
         });

@@ -57,6 +57,7 @@ class ReplaceCommandTest {
     @Test
     void shouldReplaceASiteThatIsGone() {
         start();
+        aSiteIsMadeSafeToStop();
         aFileIsCheckedBeforeItsRestart();
         nothingChangesUntilTheNewSiteRuns();
         theNewSiteVotes();
@@ -82,6 +83,13 @@ class ReplaceCommandTest {
         aCommandIsDecided();
     }
 
+    private void aSiteIsMadeSafeToStop() {
+        sites.await(() -> "alpha to give up the leadership",
+            () -> at(1, "switchover --from alpha").matches("(?s).*alpha is not the leader.*exit 0.*"));
+        assertThat(at(1, "switchover --from omega")).contains("there is no site omega", "exit 1");
+        assertThat(at(1, "status --wait 60")).contains("exit 0");
+    }
+
     private void aFileIsCheckedBeforeItsRestart() {
         sites.set("durability", "DISK_QUORUM");
         assertThat(at(1, "config check")).contains("durability", "rolling restart", "can be restarted", "exit 0");
@@ -93,6 +101,7 @@ class ReplaceCommandTest {
         sites.process(0).kill();
         aCommandIsDecided();
         assertThat(at(1, "config check")).contains("alpha does not respond", "no majority is ready", "exit 1");
+        assertThat(at(1, "status --wait 1")).contains("had caught up within 1 s", "exit 1");
     }
 
     private void nothingChangesUntilTheNewSiteRuns() {
@@ -110,6 +119,7 @@ class ReplaceCommandTest {
             "delta added", "beta,gamma,delta vote from sequence", "alpha taken off the list", "exit 0");
         aCommandIsDecided();
         assertThat(at(0, "status")).contains("delta", "exit 0").doesNotContain("alpha");
+        assertThat(at(0, "status --wait 60 --json")).contains('"' + deltaAsStandby + "\"],\"standbys\":[]", "exit 0");
         sites.await(() -> "the members to watch delta", () -> at(1, "status --json").contains("roundTripUsTo" + DELTA));
         doctorLearnsTheSitesFromTheOthers();
     }

@@ -57,6 +57,14 @@ class NetworkCommandTest {
     }
 
     @Test
+    void shouldAdmitASiteThatTheConfigurationDoesNotListYet() {
+        assertThat(run(ENDPOINTS, PUBLIC_KEYS, List.of("--members", MEMBERS + "; d=3@10.9.0.4:9020", "--site", "a",
+            "--endpoint", "d=192.0.2.4:51820", "--key", "d=" + KEYS[3]))).as(said).isZero();
+
+        assertThat(said).contains("AllowedIPs = 10.9.0.4/32", "saddr { 10.9.0.2, 10.9.0.3, 10.9.0.4 }", "9020, 9025");
+    }
+
+    @Test
     void shouldWriteWhatEachMachineNeedsAndNoSecret() throws IOException {
         final Path to = directory.resolve("net");
 
