@@ -70,7 +70,7 @@
     <chronicle.bom.version>2026.18</chronicle.bom.version>
     <!-- Must equal the version that the Chronicle libraries depend on. -->
     <jnr-ffi.version>2.2.15</jnr-ffi.version>
-    <slf4j.version>2.0.18</slf4j.version>
+    <slf4j.version>2.0.20</slf4j.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
     <postgresql.version>42.7.15</postgresql.version>
     <sqlite-jdbc.version>3.54.1.0</sqlite-jdbc.version>
@@ -83,8 +83,18 @@
     <quickfixj.version>3.0.0</quickfixj.version>
     <netty.version>4.2.21.Final</netty.version>
     <prometheus.version>1.10.0</prometheus.version>
-    <gson.version>2.13.2</gson.version>
-    <progressbar.version>0.10.1</progressbar.version>
+    <gson.version>2.15.0</gson.version>
+    <progressbar.version>0.10.2</progressbar.version>
+    <!-- Libraries that others bring in an older version. -->
+    <mina.version>2.2.10</mina.version>
+    <jna.version>5.19.1</jna.version>
+    <asm.version>9.11.1</asm.version>
+    <commons-cli.version>1.11.0</commons-cli.version>
+    <commons-codec.version>1.23.0</commons-codec.version>
+    <commons-io.version>2.22.0</commons-io.version>
+    <httpclient.version>5.6.5</httpclient.version>
+    <httpcore.version>5.4.4</httpcore.version>
+    <!-- Libraries of the tests and the build. -->
     <junit.version>5.14.4</junit.version>
     <assertj.version>3.27.7</assertj.version>
     <archunit.version>1.5.0</archunit.version>
@@ -254,6 +264,11 @@
             <groupId>com.zaxxer</groupId>
             <artifactId>HikariCP</artifactId>
           </exclusion>
+          <!-- The gateway uses Netty. A module that starts a QuickFIX/J initiator declares a current MINA itself. -->
+          <exclusion>
+            <groupId>org.apache.mina</groupId>
+            <artifactId>mina-core</artifactId>
+          </exclusion>
           <!-- The core jar contains the same classes, and the module path refuses a package that is in two jars. -->
           <exclusion>
             <groupId>org.quickfixj</groupId>
@@ -318,6 +333,56 @@
         <groupId>me.tongfei</groupId>
         <artifactId>progressbar</artifactId>
         <version>${progressbar.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.mina</groupId>
+        <artifactId>mina-core</artifactId>
+        <version>${mina.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>net.java.dev.jna</groupId>
+        <artifactId>jna</artifactId>
+        <version>${jna.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>net.java.dev.jna</groupId>
+        <artifactId>jna-platform</artifactId>
+        <version>${jna.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.ow2.asm</groupId>
+        <artifactId>asm</artifactId>
+        <version>${asm.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>commons-cli</groupId>
+        <artifactId>commons-cli</artifactId>
+        <version>${commons-cli.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>commons-codec</groupId>
+        <artifactId>commons-codec</artifactId>
+        <version>${commons-codec.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>commons-io</groupId>
+        <artifactId>commons-io</artifactId>
+        <version>${commons-io.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.httpcomponents.client5</groupId>
+        <artifactId>httpclient5</artifactId>
+        <version>${httpclient.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.httpcomponents.core5</groupId>
+        <artifactId>httpcore5</artifactId>
+        <version>${httpcore.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.httpcomponents.core5</groupId>
+        <artifactId>httpcore5-h2</artifactId>
+        <version>${httpcore.version}</version>
       </dependency>
       <dependency>
         <groupId>org.junit</groupId>
@@ -615,6 +680,8 @@
                 <bannedDependencies>
                   <excludes>
                     <exclude>net.openhft:chronicle-analytics</exclude>
+                    <!-- CVE-2026-41409, CVE-2026-41635, CVE-2026-42778 and CVE-2026-42779. -->
+                    <exclude>org.apache.mina:mina-core:(,2.2.7)</exclude>
                   </excludes>
                 </bannedDependencies>
               </rules>

@@ -41,6 +41,10 @@
       <artifactId>quickfixj-core</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.apache.mina</groupId>
+      <artifactId>mina-core</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.everbook</groupId>
       <artifactId>everbook-launcher</artifactId>
       <scope>test</scope>
