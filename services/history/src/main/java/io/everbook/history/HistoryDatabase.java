@@ -3,6 +3,7 @@ package io.everbook.history;
 import io.everbook.api.EverbookException;
 import io.everbook.journal.Platform;
 import org.postgresql.Driver;
+import org.postgresql.PGProperty;
 import org.sqlite.JDBC;
 import org.sqlite.SQLiteConfig;
 import org.sqlite.SQLiteJDBCLoader;
@@ -25,6 +26,7 @@ public final class HistoryDatabase {
     private static final Pattern PASSWORD = Pattern.compile("(?i)password\\s*=|//[^?]*@");
     private static final Pattern PASSWORD_PARAMETER =
         Pattern.compile("(?<=[?&])password=((?:[^&%]|%\\p{XDigit}{2})*+)(&|$)");
+    private static final int WRITER_TIMEOUT_MS = 30_000;
     private static final int SQLITE_BUSY_TIMEOUT_MS = 10_000;
     private static final int SQLITE_CACHE_KB = 65_536;
 
@@ -62,7 +64,7 @@ public final class HistoryDatabase {
     /**
      * {@return a database with credentials}
      *
-     * @param url      {@code jdbc:postgresql://HOST:PORT/DATABASE} or {@code jdbc:sqlite:FILE}.
+     * @param url      {@code jdbc:postgresql://HOST:PORT[,HOST:PORT...]/DATABASE} or {@code jdbc:sqlite:FILE}.
      * @param user     the user, or null.
      * @param password the password, or null.
      * @throws EverbookException if the URL is invalid.
@@ -104,10 +106,23 @@ public final class HistoryDatabase {
 
     Connection connect(final boolean isWriter) throws SQLException {
         if (!isSqlite()) {
-            return new Driver().connect(url, postgresSettings(isWriter));
+            return connectToPostgres(isWriter);
         }
         loadSqlite();
         return JDBC.createConnection(url, sqliteSettings(isWriter));
+    }
+
+    private Connection connectToPostgres(final boolean isWriter) throws SQLException {
+        final Properties given = Driver.parseURL(url, null);
+        final Properties settings = postgresSettings(isWriter);
+        if (PGProperty.PG_HOST.getOrDefault(given).contains(",")) {
+            settings.setProperty("targetServerType", isWriter ? "primary" : "preferPrimary");
+        }
+        final Connection connection = new Driver().connect(url, settings);
+        if (!PGProperty.SOCKET_TIMEOUT.isPresent(given)) {
+            connection.setNetworkTimeout(Runnable::run, isWriter ? WRITER_TIMEOUT_MS : 0);
+        }
+        return connection;
     }
 
     private void loadSqlite() throws SQLException {
@@ -139,19 +154,22 @@ public final class HistoryDatabase {
         return settings.toProperties();
     }
 
-    /** Parameters in the URL take precedence. */
+    /**
+     * Parameters in the URL take precedence. A pool may run each transaction on another server connection, so a session
+     * has no settings and no named statements.
+     */
     private Properties postgresSettings(final boolean isWriter) {
         final Properties settings = new Properties();
         Optional.ofNullable(user).ifPresent(value -> settings.setProperty("user", value));
         Optional.ofNullable(password).ifPresent(value -> settings.setProperty("password", value));
         settings.setProperty("ApplicationName", isWriter ? "everbook-history" : "everbook");
         settings.setProperty("tcpKeepAlive", "true");
-        settings.setProperty("loginTimeout", "10");
-        if (isWriter) {
-            settings.setProperty("socketTimeout", "300");
-            // A writer whose host has failed must not keep the position locked.
-            settings.setProperty("options", "-c idle_in_transaction_session_timeout=60s");
-        }
+        settings.setProperty("prepareThreshold", "0");
+        // Without this, the driver sends the application's name in a SET statement.
+        settings.setProperty("assumeMinServerVersion", "15");
+        // These limit the logon at each host. With loginTimeout, a dead host would use up the time of the next ones.
+        settings.setProperty("connectTimeout", "5");
+        settings.setProperty("socketTimeout", "10");
         return settings;
     }
 

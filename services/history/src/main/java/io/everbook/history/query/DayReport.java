@@ -2,6 +2,7 @@ package io.everbook.history.query;
 
 import io.everbook.api.EverbookException;
 import io.everbook.history.sql.Schema;
+import io.everbook.history.sql.Transactions;
 
 import java.math.BigDecimal;
 import java.sql.Connection;
@@ -71,8 +72,7 @@ public final class DayReport {
         fromNs = TimeUnit.SECONDS.toNanos(day.atStartOfDay(zone).toEpochSecond());
         untilNs = TimeUnit.SECONDS.toNanos(day.plusDays(1).atStartOfDay(zone).toEpochSecond());
         Schema.require(connection);
-        connection.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
-        connection.setAutoCommit(false);
+        Transactions.beginSnapshot(connection);
         each("SELECT time_ns FROM history_position WHERE time_ns < ?", row -> {
             throw new EverbookException("the day " + day + " is incomplete: the database's last record is from "
                 + time(row.getLong(1)) + "; expected one from " + time(untilNs) + " or later");

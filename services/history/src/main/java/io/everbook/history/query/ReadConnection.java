@@ -4,13 +4,13 @@ import io.everbook.gateway.history.HistoryException;
 import io.everbook.history.HistoryDatabase;
 import io.everbook.history.sql.Checksums;
 import io.everbook.history.sql.Schema;
+import io.everbook.history.sql.Transactions;
 import org.agrona.CloseHelper;
 
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -25,15 +25,15 @@ import java.util.concurrent.TimeUnit;
  * A connection that runs prepared queries in one snapshot of the database, up to a deadline. It is used by one thread.
  */
 final class ReadConnection implements AutoCloseable {
-    /** Statistics underestimate a busy session, and the planner would then sort all its rows for one page. */
-    static final String POSTGRES_SETTINGS = "SET enable_sort = off; SET enable_seqscan = off; SET jit = off";
-
     private static final int GRACE_MS = 2_000;
+    private static final long STALLED_NS = TimeUnit.SECONDS.toNanos(5);
 
     private final Map<String, PreparedStatement> statements = new HashMap<>();
     private final HistoryDatabase database;
     private Connection connection;
     private long deadlineNs;
+    private boolean isBehind;
+    private long behindSinceNs;
 
     /** Converts the current row. */
     interface Mapper<T> {
@@ -54,9 +54,15 @@ final class ReadConnection implements AutoCloseable {
             }
             connection.setNetworkTimeout(Runnable::run, remainingMs() + GRACE_MS);
             if (!wasOpen) {
-                prepare();
+                Schema.require(connection);
             }
-            return new Checksums(connection).at(sequence).equals(OptionalLong.of(checksum));
+            Transactions.beginPages(connection);
+            final boolean isCurrent = new Checksums(connection).at(sequence).equals(OptionalLong.of(checksum));
+            if (hasStalled(isCurrent)) {
+                end();
+                close();
+            }
+            return isCurrent;
         } catch (final SQLException ex) {
             close();
             if (wasOpen) {
@@ -66,16 +72,14 @@ final class ReadConnection implements AutoCloseable {
         }
     }
 
-    private void prepare() throws SQLException {
-        Schema.require(connection);
-        if (!database.isSqlite()) {
-            try (Statement statement = connection.createStatement()) {
-                statement.execute(POSTGRES_SETTINGS);
-            }
-            connection.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
-            connection.setReadOnly(true);
+    /** A replica or a former primary may never catch up, and a new connection looks for the primary again. */
+    private boolean hasStalled(final boolean isCurrent) {
+        final long nowNs = System.nanoTime();
+        if (isCurrent || !isBehind) {
+            behindSinceNs = nowNs;
         }
-        connection.setAutoCommit(false);
+        isBehind = !isCurrent;
+        return nowNs - behindSinceNs > STALLED_NS;
     }
 
     <T> List<T> rows(final String sql, final Mapper<T> mapper, final Object... values) {
@@ -150,6 +154,7 @@ final class ReadConnection implements AutoCloseable {
     public void close() {
         CloseHelper.quietClose(connection);
         connection = null;
+        isBehind = false;
         statements.clear();
     }
 }

@@ -40,7 +40,11 @@ public final class Schema {
         if (found > VERSION) {
             throw new EverbookException(mismatch(found));
         }
-        connection.setAutoCommit(false);
+        final Sql sql = new Sql(connection);
+        sql.withLongTimeout(() -> sql.transaction(() -> sql.call(unused -> runScripts(connection, found))));
+    }
+
+    private static Void runScripts(final Connection connection, final int found) throws SQLException {
         try (Statement statement = connection.createStatement()) {
             if (found == 0) {
                 statement.execute("CREATE TABLE history_schema (version INTEGER PRIMARY KEY)");
@@ -53,8 +57,7 @@ public final class Schema {
                 }
             }
         }
-        connection.commit();
-        connection.setAutoCommit(true);
+        return null;
     }
 
     static boolean isSqlite(final Connection connection) throws SQLException {

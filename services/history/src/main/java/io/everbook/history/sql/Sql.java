@@ -17,6 +17,8 @@ import java.util.Map;
  * connection must be closed; that rolls an open transaction back.
  */
 public final class Sql {
+    private static final int LONG_TIMEOUT_MS = 300_000;
+
     private final Map<String, PreparedStatement> statements = new HashMap<>();
     private final Map<Table, List<String>> columnTypes = new EnumMap<>(Table.class);
     private final Connection connection;
@@ -53,10 +55,22 @@ public final class Sql {
     /** Runs statements in one transaction. */
     public void transaction(final Runnable work) {
         try {
-            connection.setAutoCommit(false);
+            Transactions.beginWrite(connection);
             work.run();
             connection.commit();
             connection.setAutoCommit(true);
+        } catch (final SQLException ex) {
+            throw new DatabaseException(ex);
+        }
+    }
+
+    /** Runs work whose statements may take minutes, with a longer network timeout. */
+    public void withLongTimeout(final Runnable work) {
+        try {
+            final int usualMs = connection.getNetworkTimeout();
+            connection.setNetworkTimeout(Runnable::run, usualMs == 0 ? 0 : Math.max(usualMs, LONG_TIMEOUT_MS));
+            work.run();
+            connection.setNetworkTimeout(Runnable::run, usualMs);
         } catch (final SQLException ex) {
             throw new DatabaseException(ex);
         }
@@ -120,13 +134,16 @@ public final class Sql {
         return statement.executeUpdate();
     }
 
+    /** It runs a query, because the driver describes a statement by giving it a name in the session. */
     private List<String> typesOf(final Table table) throws SQLException {
-        final ResultSetMetaData columns = prepare("SELECT " + table.columns + " FROM " + table).getMetaData();
-        final List<String> types = new ArrayList<>();
-        for (int i = 1; i <= columns.getColumnCount(); i++) {
-            types.add(columns.getColumnTypeName(i));
+        try (ResultSet none = prepare("SELECT " + table.columns + " FROM " + table + " LIMIT 0").executeQuery()) {
+            final ResultSetMetaData columns = none.getMetaData();
+            final List<String> types = new ArrayList<>();
+            for (int i = 1; i <= columns.getColumnCount(); i++) {
+                types.add(columns.getColumnTypeName(i));
+            }
+            return types;
         }
-        return types;
     }
 
     private PreparedStatement prepareInsert(final Table table, final String source, final int columns)

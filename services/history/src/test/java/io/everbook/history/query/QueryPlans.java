@@ -8,6 +8,7 @@ import io.everbook.gateway.state.Decimals;
 import io.everbook.gateway.state.Interval;
 import io.everbook.gateway.state.Symbol;
 import io.everbook.history.HistoryDatabase;
+import io.everbook.history.sql.Transactions;
 
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -33,9 +34,7 @@ final class QueryPlans {
     static void requireIndexRanges(final HistoryDatabase database) throws SQLException {
         final StringBuilder plans = new StringBuilder();
         try (Connection connection = database.connect(); Statement sql = connection.createStatement()) {
-            if (!database.isSqlite()) {
-                sql.execute(ReadConnection.POSTGRES_SETTINGS);
-            }
+            Transactions.beginPages(connection);
             for (final String statement : statements(database)) {
                 plans.append(statement).append('\n');
                 try (ResultSet plan = sql.executeQuery(database.isSqlite() ? "EXPLAIN QUERY PLAN " + statement

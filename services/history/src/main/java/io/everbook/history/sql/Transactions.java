@@ -1,0 +1,41 @@
+package io.everbook.history.sql;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+
+/** Begins transactions. Their settings end with them, so the next client of a connection pool inherits none. */
+public final class Transactions {
+    /** A writer whose host has failed must not keep its locks. */
+    private static final String WRITE = "SET LOCAL idle_in_transaction_session_timeout = '60s'";
+    private static final String SNAPSHOT = "SET TRANSACTION ISOLATION LEVEL REPEATABLE READ, READ ONLY";
+    /** Statistics underestimate a busy session, and the planner would then sort all its rows for one page. */
+    private static final String PAGES =
+        SNAPSHOT + "; SET LOCAL enable_sort = off; SET LOCAL enable_seqscan = off; SET LOCAL jit = off";
+
+    private Transactions() {
+    }
+
+    static void beginWrite(final Connection connection) throws SQLException {
+        begin(connection, WRITE);
+    }
+
+    /** Begins a transaction that reads one snapshot of the database. */
+    public static void beginSnapshot(final Connection connection) throws SQLException {
+        begin(connection, SNAPSHOT);
+    }
+
+    /** Begins a transaction that reads ranges of indexes in one snapshot of the database. */
+    public static void beginPages(final Connection connection) throws SQLException {
+        begin(connection, PAGES);
+    }
+
+    private static void begin(final Connection connection, final String postgresSettings) throws SQLException {
+        connection.setAutoCommit(false);
+        if (!Schema.isSqlite(connection)) {
+            try (Statement statement = connection.createStatement()) {
+                statement.execute(postgresSettings);
+            }
+        }
+    }
+}
