@@ -2,9 +2,11 @@ package io.everbook.gateway;
 
 import io.everbook.api.EverbookException;
 import io.everbook.api.FatalErrorHandler;
+import io.everbook.api.internal.Internal;
 import io.everbook.client.JournalDiscontinuityException;
 import io.everbook.embedded.EmbeddedExchange;
 import io.everbook.gateway.state.ExchangeView;
+import io.everbook.gateway.transport.RequestMetrics;
 import io.everbook.gateway.upstream.ClusterExchangeLink;
 import io.everbook.gateway.upstream.EmbeddedExchangeLink;
 import io.everbook.gateway.upstream.ExchangeLink;
@@ -29,6 +31,7 @@ public final class Gateway implements AutoCloseable {
     private final CompletableFuture<Void> started = new CompletableFuture<>();
     private final CompletableFuture<Void> ready = new CompletableFuture<>();
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
+    private final RequestMetrics requests = new RequestMetrics();
     private volatile GatewayAgent agent;
     private volatile boolean isClosing;
     private volatile boolean isDraining;
@@ -91,7 +94,7 @@ public final class Gateway implements AutoCloseable {
     /** Returns when the gateway is closed, or when its state must be rebuilt from an earlier checkpoint. */
     private void serve(
         final GatewayConfig config, final int partition, final Function<ExchangeView, ExchangeLink> link) {
-        try (GatewayAgent next = new GatewayAgent(config, partition, ready)) {
+        try (GatewayAgent next = new GatewayAgent(config, partition, ready, requests)) {
             next.start(link, agent == null ? 0 : fixPort(), agent == null ? 0 : jsonPort(),
                 agent == null ? 0 : adminPort());
             agent = next;
@@ -134,6 +137,16 @@ public final class Gateway implements AutoCloseable {
     /** {@return the used share of each capacity limit, by the name of its setting; empty until the gateway is ready} */
     public Map<String, Double> limitsUsed() {
         return agent.limitsUsed();
+    }
+
+    /**
+     * {@return the metrics of the customers' requests}
+     *
+     * @hidden
+     */
+    @Internal
+    public RequestMetrics requests() {
+        return requests;
     }
 
     /** {@return the gateway's latest status} */

@@ -16,6 +16,7 @@ import io.everbook.gateway.transport.CustomerAuthenticator;
 import io.everbook.gateway.transport.GatewayContext;
 import io.everbook.gateway.transport.Listeners;
 import io.everbook.gateway.transport.ProtocolServer;
+import io.everbook.gateway.transport.RequestMetrics;
 import io.everbook.gateway.upstream.ExchangeLink;
 import io.everbook.gateway.upstream.RequestCorrelator;
 import io.everbook.journal.OsLock;
@@ -57,6 +58,7 @@ final class GatewayAgent implements AutoCloseable {
     private final GatewayConfig config;
     private final ExchangeView exchange;
     private final CapacityWatch capacity;
+    private final RequestMetrics requests;
     private OsLock lock;
     private ExchangeLink link;
     private CheckpointWriter checkpoints;
@@ -79,7 +81,10 @@ final class GatewayAgent implements AutoCloseable {
     private long tickedNs = System.nanoTime() - TICK_NS;
     private volatile GatewayStatus status = new GatewayStatus(notReady, 0, 0, 0, 0, 0);
 
-    GatewayAgent(final GatewayConfig config, final int partition, final CompletableFuture<Void> ready) {
+    GatewayAgent(
+        final GatewayConfig config, final int partition, final CompletableFuture<Void> ready,
+        final RequestMetrics requests) {
+        this.requests = requests;
         this.config = config;
         this.ready = ready;
         exchange = new ExchangeView(config.symbols, partition);
@@ -101,8 +106,7 @@ final class GatewayAgent implements AutoCloseable {
         final CustomerAuthenticator customers = new CustomerAuthenticator(
             exchange, config.keys, config.secrets, loop, text -> config.messages.accept(text));
         final GatewayContext gateway = new GatewayContext(
-            exchange, correlator, customers, () -> notReady,
-            text -> config.messages.accept(text));
+            exchange, correlator, customers, () -> notReady, text -> config.messages.accept(text), requests);
         queries = new HistoryQueries(
             exchange, config.history == null ? null : config.history.database(), loop, gateway.messages());
         seeder = new MarketSeeder(exchange, queries);

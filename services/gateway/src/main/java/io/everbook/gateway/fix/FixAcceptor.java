@@ -39,6 +39,7 @@ public final class FixAcceptor implements ProtocolServer, AutoCloseable {
     private final ResendStore store;
     private final Outboxes outboxes;
     private final Logons logons;
+    private final FixRequestMetrics metrics;
     private long copiedEnd;
 
     /** Creates an acceptor that stores up to {@code spoolMb} megabytes of messages in the directory. */
@@ -51,6 +52,11 @@ public final class FixAcceptor implements ProtocolServer, AutoCloseable {
         store = new ResendStore(directory, spoolMb);
         outboxes = new Outboxes(gateway.exchange(), store);
         logons = new Logons(gateway, settings, outboxes, remarks);
+        metrics = new FixRequestMetrics(gateway.metrics());
+    }
+
+    FixRequestMetrics metrics() {
+        return metrics;
     }
 
     FixSettings settings() {

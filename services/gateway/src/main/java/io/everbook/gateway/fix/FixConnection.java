@@ -34,6 +34,7 @@ final class FixConnection extends SimpleChannelInboundHandler<FixFrameDecoder.Fr
     private State state = State.CONNECTED;
     private long sinceNs = System.nanoTime();
     private InboundMessage logon;
+    private long logonNs;
     private FixMessageWriter writer;
     private Service service;
     private SessionLayer layer;
@@ -71,6 +72,10 @@ final class FixConnection extends SimpleChannelInboundHandler<FixFrameDecoder.Fr
 
     Channel channel() {
         return channel;
+    }
+
+    FixRequestMetrics metrics() {
+        return acceptor.metrics();
     }
 
     FixMessageWriter writer() {
@@ -139,6 +144,7 @@ final class FixConnection extends SimpleChannelInboundHandler<FixFrameDecoder.Fr
     protected void channelRead0(final ChannelHandlerContext context, final FixFrameDecoder.Frame frame) {
         if (state == State.CONNECTED) {
             advance(State.AUTHENTICATING);
+            logonNs = sinceNs;
             logon = acceptor.parser().parse(frame);
             writer = new FixMessageWriter(channel, logon, acceptor.settings().hasMicroseconds(), this::onWritten);
             acceptor.logons().take(this, logon);
@@ -171,6 +177,7 @@ final class FixConnection extends SimpleChannelInboundHandler<FixFrameDecoder.Fr
                 layer = new SessionLayer(this, chosen, logon, expected, System.nanoTime());
                 layer.acceptLogon(logon);
                 acceptor.onLoggedOn(this);
+                metrics().record(MsgTypes.LOGON, logonNs, null);
             }
         });
     }
@@ -221,6 +228,9 @@ final class FixConnection extends SimpleChannelInboundHandler<FixFrameDecoder.Fr
     void refuse(final String reason) {
         if (isOpen()) {
             warn((layer == null ? "logon refused: " : "disconnected: ") + reason);
+            if (layer == null && logon != null) {
+                metrics().record(MsgTypes.LOGON, logonNs, FixRequestMetrics.Rejection.LOGON_REFUSED);
+            }
             if (layer == null && explainsRefusal) {
                 writer.send(MsgTypes.LOGOUT, 1, new Body().add(Tags.TEXT, Memo.printable(reason)).toString());
             }

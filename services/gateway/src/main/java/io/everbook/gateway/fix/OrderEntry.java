@@ -135,9 +135,15 @@ final class OrderEntry extends PersistentService implements RequestCallback {
         }
     }
 
+    @Override
+    public boolean measures(final char type) {
+        return type != 'e' && type != 'g';
+    }
+
     private void onOrderRequest(final char type, final Message request) throws FieldNotFound, UnsupportedMessageType {
         final OrderRequest step = new OrderRequest(gateway.exchange(), session, queue, type, request,
-            numbered(OrderRequest.memoType(type), request.getHeader().getInt(Tags.MSG_SEQ_NUM) + 1));
+            numbered(OrderRequest.memoType(type), request.getHeader().getInt(Tags.MSG_SEQ_NUM) + 1),
+            connection.metrics());
         if (request.getHeader().getInt(Tags.MSG_SEQ_NUM) < outbox.lostBelow()) {
             step.refuseIfTrading(ReportCorrections.LOST);
         } else if (connection.isStale(request)) {

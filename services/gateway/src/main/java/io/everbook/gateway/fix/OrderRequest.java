@@ -5,10 +5,13 @@ import io.everbook.api.MassCancel;
 import io.everbook.api.Remark;
 import io.everbook.gateway.state.ClientIds;
 import io.everbook.gateway.state.CommandResult;
+import io.everbook.gateway.state.Decision;
 import io.everbook.gateway.state.ExchangeView;
 import io.everbook.gateway.state.Memo;
 import io.everbook.gateway.state.Order;
 import io.everbook.gateway.state.SessionOrderCache;
+import io.everbook.gateway.transport.RequestMetrics;
+import io.everbook.gateway.upstream.RequestCallback;
 import io.everbook.protocol.Reason;
 import io.everbook.protocol.Side;
 import quickfix.FieldException;
@@ -40,7 +43,7 @@ import static io.everbook.gateway.fix.RequestRefusal.require;
  * the message's sequence number. If the gateway dies before that command is decided, the next gateway asks the customer
  * for the message again, so a mass cancel is never left half done.
  */
-final class OrderRequest implements BooleanSupplier {
+final class OrderRequest implements BooleanSupplier, RequestCallback {
     private static final char MASS_STATUS = 'A' << 8 | 'F';
     private static final int STATUS_WINDOW = 256;
     /** The room for a memo in a Remark, less the ticket and the tag of one field. */
@@ -54,6 +57,8 @@ final class OrderRequest implements BooleanSupplier {
     private final Message message;
     private final RequestFields fields;
     private final Memo memo;
+    private final FixRequestMetrics metrics;
+    private final long receivedNs = System.nanoTime();
     private RequestRefusal refusal;
     private Deque<Command<?>> cancels;
     private boolean isCancelling;
@@ -63,7 +68,9 @@ final class OrderRequest implements BooleanSupplier {
     /** The memo has the message's sequence number and its {@link #memoType}. */
     OrderRequest(
         final ExchangeView exchange, final int session, final RequestQueue queue, final char type,
-        final Message message, final Memo memo) throws FieldNotFound, UnsupportedMessageType {
+        final Message message, final Memo memo, final FixRequestMetrics metrics)
+        throws FieldNotFound, UnsupportedMessageType {
+        this.metrics = metrics;
         this.exchange = exchange;
         this.queue = queue;
         this.type = type;
@@ -107,6 +114,18 @@ final class OrderRequest implements BooleanSupplier {
         }
     }
 
+    @Override
+    public void onDecided(final Decision decision) {
+        final Reason reason = decision.result().reason();
+        metrics.record(type, receivedNs, refusal != null ? refusal.label() : reason == Reason.NONE ? null : reason);
+    }
+
+    @Override
+    public void onFailed(final String reason, final boolean isInDoubt) {
+        metrics.record(
+            type, receivedNs, isInDoubt ? RequestMetrics.Failure.IN_DOUBT : RequestMetrics.Failure.UNAVAILABLE);
+    }
+
     private boolean proceed() {
         return switch (type) {
             case 'D' -> enter();
@@ -134,7 +153,7 @@ final class OrderRequest implements BooleanSupplier {
     }
 
     private boolean submit(final Command<?> command) {
-        queue.finish(command, memo.add(Memo.PARTIES, type == 'F' ? null : Parties.packParties(fields)), keys());
+        queue.finish(command, memo.add(Memo.PARTIES, type == 'F' ? null : Parties.packParties(fields)), keys(), this);
         return true;
     }
 
@@ -143,7 +162,7 @@ final class OrderRequest implements BooleanSupplier {
         final Memo brief = new Memo();
         IntStream.of(Memo.MSG_TYPE, Outboxes.NEXT_INCOMING, Memo.QUOTE_ID, QUOTE_RESPONSE_LEVEL)
             .forEach(tag -> brief.add(tag, memo.get(tag)));
-        queue.finish(new QuoteRequest(exchange.symbols(), message).quotes(), brief, List.of());
+        queue.finish(new QuoteRequest(exchange.symbols(), message).quotes(), brief, List.of(), this);
         return true;
     }
 
@@ -214,6 +233,7 @@ final class OrderRequest implements BooleanSupplier {
     }
 
     private boolean refuse(final RequestRefusal reason) {
+        refusal = reason;
         return remark(memo.add(Tags.ORD_REJ_REASON, reason.code()).add(Memo.TEXT, reason.getMessage()));
     }
 
@@ -226,7 +246,7 @@ final class OrderRequest implements BooleanSupplier {
             addIfRoom(last, tag, fields.text(tag).substring(0, Math.min(fields.text(tag).length(), ECHO_MAX)));
         }
         addIfRoom(last, Memo.PARTIES, Parties.packParties(fields));
-        queue.finish(new Remark(), last, keys());
+        queue.finish(new Remark(), last, keys(), this);
         return true;
     }
 

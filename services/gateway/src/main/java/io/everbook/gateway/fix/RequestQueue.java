@@ -80,6 +80,12 @@ final class RequestQueue {
     void submit(
         final Command<?> command, final Memo memo, final List<?> keys, final Predicate<Order> awaited,
         final Consumer<Decision> then) {
+        submit(command, memo, keys, awaited, then, null);
+    }
+
+    private void submit(
+        final Command<?> command, final Memo memo, final List<?> keys, final Predicate<Order> awaited,
+        final Consumer<Decision> then, final RequestCallback request) {
         undecided++;
         keys.forEach(key -> undecidedKeys.merge(key, 1, Integer::sum));
         correlator.submit(session, command, memo, isWanted, new RequestCallback() {
@@ -87,6 +93,9 @@ final class RequestQueue {
             public void onDecided(final Decision decision) {
                 undecided--;
                 keys.forEach(key -> undecidedKeys.compute(key, (same, count) -> count == 1 ? null : count - 1));
+                if (request != null) {
+                    request.onDecided(decision);
+                }
                 then.accept(decision);
                 advance();
             }
@@ -99,13 +108,16 @@ final class RequestQueue {
             @Override
             public void onFailed(final String reason, final boolean isInDoubt) {
                 hasFailed = true;
+                if (request != null) {
+                    request.onFailed(reason, isInDoubt);
+                }
                 owner.onFailed(reason, isInDoubt);
             }
         });
     }
 
-    /** Submits the last command of a request, and notifies the owner of its decision. */
-    void finish(final Command<?> command, final Memo memo, final List<?> keys) {
-        submit(command, memo, keys, owner::onDecided);
+    /** Submits the last command of a request, and notifies the request and the owner of its outcome. */
+    void finish(final Command<?> command, final Memo memo, final List<?> keys, final RequestCallback request) {
+        submit(command, memo, keys, null, owner::onDecided, request);
     }
 }

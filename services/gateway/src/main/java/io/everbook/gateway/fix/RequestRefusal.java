@@ -19,19 +19,38 @@ final class RequestRefusal extends RuntimeException {
     private static final long serialVersionUID = 1;
 
     private final int code;
+    private final Reason reason;
 
     RequestRefusal(final int code, final String text) {
+        this(code, text, null);
+    }
+
+    private RequestRefusal(final int code, final String text, final Reason reason) {
         super(text, null, false, false);
+        this.reason = reason;
         this.code = code;
     }
 
     RequestRefusal(final Reason reason) {
-        this(codeOf(reason), reason.name());
+        this(codeOf(reason), reason.name(), reason);
     }
 
     /** The OrdRejReason (103), from which the reject codes of other messages are derived. */
     int code() {
         return code;
+    }
+
+    /** The reason in the metrics. */
+    Enum<?> label() {
+        return reason != null ? reason : switch (code) {
+            case UNKNOWN_SYMBOL -> FixRequestMetrics.Rejection.UNKNOWN_SYMBOL;
+            case UNSUPPORTED -> FixRequestMetrics.Rejection.UNSUPPORTED;
+            case UNKNOWN_ORDER -> Reason.UNKNOWN_ORDER;
+            case DUPLICATE -> Reason.DUPLICATE_CLIENT_ORDER_ID;
+            case STALE -> Reason.STALE;
+            case UNKNOWN_ACCOUNT -> Reason.UNKNOWN_ACCOUNT;
+            default -> FixRequestMetrics.Rejection.MALFORMED;
+        };
     }
 
     static void require(final boolean holds, final int code, final String otherwise) {

@@ -28,6 +28,11 @@ interface Service {
 
     void onRequest(char type, Message request) throws FieldNotFound, UnsupportedMessageType;
 
+    /** Whether the service records a request that it has taken in the metrics, once the request is decided. */
+    default boolean measures(final char type) {
+        return false;
+    }
+
     /** Both limits are inclusive. An upper limit of 0 means the newest message. */
     void onResendRequest(long from, long to);
 

@@ -1,5 +1,6 @@
 package io.everbook.gateway.fix;
 
+import io.everbook.gateway.transport.RequestMetrics;
 import quickfix.FieldException;
 import quickfix.FieldNotFound;
 import quickfix.UnsupportedMessageType;
@@ -298,8 +299,12 @@ final class SessionLayer {
     }
 
     private void onRequest(final InboundMessage message) {
+        final long receivedNs = System.nanoTime();
         try {
             service.onRequest(message.type(), message.fields());
+            if (!service.measures(message.type())) {
+                connection.metrics().record(message.type(), receivedNs, null);
+            }
         } catch (final FieldException ex) {
             reject(message, ex);
         } catch (final FieldNotFound ex) {
@@ -320,6 +325,7 @@ final class SessionLayer {
             connection.warn("ignored an invalid reject: " + fault.getMessage());
             return;
         }
+        connection.metrics().record(message.type(), System.nanoTime(), FixRequestMetrics.Rejection.MALFORMED);
         final Map<Integer, String> fields = referenceTo(message, fault.getMessage());
         fields.put(SessionRejectReason.FIELD, Integer.toString(fault.getSessionRejectReason()));
         if (fault.getField() != MessageParser.NO_TAG) {
@@ -329,6 +335,12 @@ final class SessionLayer {
     }
 
     private void rejectRequest(final InboundMessage message, final int reason, final String text) {
+        final Enum<?> rejection = switch (reason) {
+            case BusinessRejectReason.OTHER -> RequestMetrics.Failure.INTERNAL_ERROR;
+            case BusinessRejectReason.UNSUPPORTED_MESSAGE_TYPE -> FixRequestMetrics.Rejection.UNSUPPORTED;
+            default -> FixRequestMetrics.Rejection.MALFORMED;
+        };
+        connection.metrics().record(message.type(), System.nanoTime(), rejection);
         final Map<Integer, String> fields = referenceTo(message, text);
         fields.put(Tags.BUSINESS_REJECT_REASON, Integer.toString(reason));
         connection.originate(MsgTypes.BUSINESS_REJECT, fields);

@@ -4,6 +4,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.everbook.gateway.state.Memo;
 import io.everbook.gateway.transport.GatewayContext;
+import io.everbook.gateway.transport.RequestMetrics;
 import io.everbook.gateway.transport.Source;
 import io.netty.channel.Channel;
 
@@ -212,6 +213,7 @@ final class Api {
     void take(final String name, final ApiRequest call) {
         final Method method = methods.get(name);
         call.isProtected = PROTECTED.contains(name) || method != null && name.startsWith("DELETE ");
+        call.kind = method == null ? RequestMetrics.Kind.OTHER : kind(name, method, call.isProtected);
         call.params.isForFutures = name.contains(" /fapi/");
         if (!call.isProtected) {
             requireWithinLimit(call.connection);
@@ -233,6 +235,14 @@ final class Api {
             orders.take(call.session(), method.orders(), ApiError.TOO_MANY_ORDERS, "Too many new orders.");
             method.handler().accept(call);
         });
+    }
+
+    private static RequestMetrics.Kind kind(final String name, final Method method, final boolean isProtected) {
+        if (isProtected) {
+            return "session.logon".equals(name) ? RequestMetrics.Kind.LOGON : RequestMetrics.Kind.CANCEL;
+        }
+        return method.orders() > 0 || name.startsWith("PUT ") || "order.amend.keepPriority".equals(name)
+            ? RequestMetrics.Kind.ORDER : RequestMetrics.Kind.OTHER;
     }
 
     void weigh(final String address, final int weight) {

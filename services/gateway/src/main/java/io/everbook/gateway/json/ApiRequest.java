@@ -3,6 +3,8 @@ package io.everbook.gateway.json;
 import com.google.gson.JsonElement;
 import io.everbook.api.KeyRight;
 import io.everbook.api.ParticipantKey;
+import io.everbook.gateway.transport.RequestMetrics;
+import io.everbook.protocol.Reason;
 import io.netty.channel.Channel;
 
 import java.util.function.UnaryOperator;
@@ -22,6 +24,10 @@ public abstract class ApiRequest {
     boolean isPartlyDone;
     /** Whether it is a cancel or a logon, which the traffic of other customers must not get refused. */
     boolean isProtected;
+    /** Null for a request that the metrics leave out. */
+    RequestMetrics.Kind kind = RequestMetrics.Kind.OTHER;
+    private final RequestMetrics metrics;
+    private final long receivedNs = System.nanoTime();
     private UnaryOperator<ApiException> errors = UnaryOperator.identity();
 
     /** A trading session and the key that authenticated it. */
@@ -35,7 +41,8 @@ public abstract class ApiRequest {
         }
     }
 
-    ApiRequest(final Channel connection, final String address) {
+    ApiRequest(final Channel connection, final String address, final RequestMetrics metrics) {
+        this.metrics = metrics;
         this.connection = connection;
         this.address = address;
     }
@@ -81,12 +88,24 @@ public abstract class ApiRequest {
 
     /** Sends an error response. */
     public final void fail(final ApiException cause) {
-        final ApiException error = errors.apply(cause);
+        failUntranslated(errors.apply(cause));
+    }
+
+    final void failUntranslated(final ApiException error) {
+        record(error.reason() == Reason.NONE ? error.fault() : error.reason());
         respond(error.status(), error.json());
     }
 
     /** Sends a successful response. */
     public final void reply(final JsonElement result) {
+        record(null);
         respond(200, result);
+    }
+
+    private void record(final Enum<?> rejection) {
+        if (kind != null) {
+            metrics.of(socket() == null ? RequestMetrics.Protocol.HTTP : RequestMetrics.Protocol.WEBSOCKET, kind)
+                .record(System.nanoTime() - receivedNs, rejection);
+        }
     }
 }

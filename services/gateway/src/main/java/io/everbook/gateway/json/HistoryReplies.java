@@ -47,7 +47,7 @@ public final class HistoryReplies {
     public void fromMemory(final ApiRequest call, final Supplier<JsonElement> result) {
         final boolean usesMicros = call.usesMicros();
         queries.compute(caller(call), () -> encode(call, result, usesMicros), Runnable::run,
-            failure -> refuse(call, error(failure)));
+            failure -> call.failUntranslated(error(failure)));
     }
 
     /** Replies with a result from the database. */
@@ -60,7 +60,7 @@ public final class HistoryReplies {
         final Function<HistoryException, ApiException> error) {
         final boolean usesMicros = call.usesMicros();
         queries.read(caller(call), reader -> encode(call, () -> result.apply(reader), usesMicros), Runnable::run,
-            failure -> refuse(call, error.apply(failure)));
+            failure -> call.failUntranslated(error.apply(failure)));
     }
 
     private static Runnable encode(
@@ -71,7 +71,7 @@ public final class HistoryReplies {
             Json.text(encoded, usesMicros);
             return () -> call.reply(encoded);
         } catch (final ApiException ex) {
-            return () -> refuse(call, ex);
+            return () -> call.failUntranslated(ex);
         }
     }
 
@@ -88,9 +88,5 @@ public final class HistoryReplies {
             case INCOMPLETE -> ApiError.ARCHIVED.of(failure.getMessage())
                 .with("completeSince", Json.timeMs(failure.completeSinceMs()));
         };
-    }
-
-    private static void refuse(final ApiRequest call, final ApiException error) {
-        call.respond(error.status(), error.json());
     }
 }

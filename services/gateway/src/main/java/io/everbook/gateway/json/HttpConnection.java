@@ -3,6 +3,7 @@ package io.everbook.gateway.json;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.everbook.gateway.state.Memo;
+import io.everbook.gateway.transport.RequestMetrics;
 import io.everbook.gateway.transport.Source;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -160,6 +161,7 @@ final class HttpConnection extends Peer<FullHttpRequest> {
     private void end(final ApiException error) {
         if (lastError == null) {
             lastError = error;
+            server.metrics().of(RequestMetrics.Protocol.HTTP, RequestMetrics.Kind.OTHER).record(0, error.fault());
             serveNext();
         }
     }
@@ -233,7 +235,7 @@ final class HttpConnection extends Peer<FullHttpRequest> {
         private boolean usesMicros;
 
         private Request(final FullHttpRequest request, final String sender) {
-            super(channel, sender);
+            super(channel, sender, server.metrics());
             method = request.method().name();
             uri = ORIGIN.matcher(request.uri()).replaceFirst("");
             timeUnit = request.headers().get("X-MBX-TIME-UNIT");
@@ -254,6 +256,7 @@ final class HttpConnection extends Peer<FullHttpRequest> {
             if (isPreflight) {
                 reply(new JsonObject());
             } else if ("GET /health".equals(route) || "HEAD /health".equals(route)) {
+                kind = null;
                 ApiError.UNAVAILABLE.unless(server.unhealthy() == null, "Not ready: " + server.unhealthy() + ".");
                 reply(Json.object("status", "READY"));
             } else {

@@ -12,6 +12,7 @@ import io.everbook.gateway.transport.Deadlines;
 import io.everbook.gateway.transport.GatewayContext;
 import io.everbook.gateway.transport.KeyWatch;
 import io.everbook.gateway.transport.ProtocolServer;
+import io.everbook.gateway.transport.RequestMetrics;
 import io.everbook.protocol.Side;
 import io.netty.channel.Channel;
 import org.agrona.concurrent.SystemEpochNanoClock;
@@ -75,6 +76,10 @@ public final class JsonServer implements ProtocolServer {
 
     Api api() {
         return api;
+    }
+
+    RequestMetrics metrics() {
+        return gateway.metrics();
     }
 
     Cors cors() {

@@ -51,7 +51,7 @@ final class WebSocketConnection extends Peer<WebSocketFrame> implements Subscrib
 
     private final Map<String, Integer> streams = new TreeMap<>();
     private final Map<Long, UserStreams.Subscription> subscriptions = new TreeMap<>();
-    private final Deque<String> held = new ArrayDeque<>();
+    private final Deque<Request> held = new ArrayDeque<>();
     private final long sinceMs = System.currentTimeMillis();
     private final String path;
     private ApiRequest.Customer customer;
@@ -103,8 +103,8 @@ final class WebSocketConnection extends Peer<WebSocketFrame> implements Subscrib
 
     private void serveHeld() {
         while (!isVerifying && !held.isEmpty() && !isDismissed) {
-            final Request request = new Request();
-            request.attempt(() -> request.take(held.removeFirst()));
+            final Request request = held.removeFirst();
+            request.attempt(request::take);
         }
     }
 
@@ -119,7 +119,7 @@ final class WebSocketConnection extends Peer<WebSocketFrame> implements Subscrib
             if (++unanswered == UNANSWERED_MAX) {
                 channel.config().setAutoRead(false);
             }
-            held.addLast(text.text());
+            held.addLast(new Request(text.text()));
             serveHeld();
         } else if (frame instanceof PingWebSocketFrame) {
             write(new PongWebSocketFrame(frame.content().retain()));
@@ -277,16 +277,18 @@ final class WebSocketConnection extends Peer<WebSocketFrame> implements Subscrib
 
     private final class Request extends ApiRequest {
         private final boolean isOfApi = path.startsWith("/ws-api");
+        private final String text;
         private JsonElement id = JsonNull.INSTANCE;
         private String signed;
         private boolean wantsLimits = returnsLimits;
 
-        private Request() {
-            super(channel, WebSocketConnection.this.address);
+        private Request(final String text) {
+            super(channel, WebSocketConnection.this.address, server.metrics());
+            this.text = text;
         }
 
-        private void take(final String text) {
-            final JsonObject request = parse(text);
+        private void take() {
+            final JsonObject request = parse();
             id = request.get("id") instanceof JsonPrimitive given ? given : id;
             ApiError.MISSING.unless(request.get("method") instanceof JsonPrimitive, "A request must have a 'method'.");
             final String method = request.get("method").getAsString();
@@ -303,7 +305,7 @@ final class WebSocketConnection extends Peer<WebSocketFrame> implements Subscrib
             }
         }
 
-        private JsonObject parse(final String text) {
+        private JsonObject parse() {
             try {
                 if (JsonParser.parseString(text) instanceof JsonObject request) {
                     return request;

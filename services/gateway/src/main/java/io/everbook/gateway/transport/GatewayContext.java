@@ -14,7 +14,7 @@ import java.util.function.Supplier;
  * @param messages receives warnings for the operator.
  */
 public record GatewayContext(ExchangeView exchange, RequestCorrelator correlator, CustomerAuthenticator customers,
-    Supplier<String> notReady, Consumer<String> messages) {
+    Supplier<String> notReady, Consumer<String> messages, RequestMetrics metrics) {
     /** {@return the IP address from which a connection comes, as a trusted proxy states it if there is one} */
     public static String address(final Channel channel) {
         return Source.of(channel).address();

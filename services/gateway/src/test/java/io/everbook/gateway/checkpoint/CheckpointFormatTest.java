@@ -37,7 +37,7 @@ class CheckpointFormatTest {
     @Test
     void shouldKeepEveryStoredKey(@TempDir final Path directory) throws IOException {
         final ExchangeView venue = new ExchangeView(Map.of(), 1);
-        final GatewayContext gateway = new GatewayContext(venue, null, null, () -> null, text -> { });
+        final GatewayContext gateway = new GatewayContext(venue, null, null, () -> null, text -> { }, null);
         new FixAcceptor(gateway, null, null, directory, 1).close();
         try (HistoryQueries queries = new HistoryQueries(venue, null, null, text -> { })) {
             final JsonSettings settings = new JsonSettings(0, 0, 0, new Cors(List.of()), () -> 0);

@@ -46,7 +46,7 @@ class RecentNamesTest implements ExchangeViewListener {
     private long gatewayErrorNs;
     private final RecentNames names = new RecentNames(statuses, LIMIT, () -> nowNs + gatewayErrorNs, () -> nowNs);
     private final OrderChecks checks = new OrderChecks(
-        new GatewayContext(venue, null, null, null, null), names, new OrderLists(venue),
+        new GatewayContext(venue, null, null, null, null, null), names, new OrderLists(venue),
         new OrderJsonEncoder(venue, statuses));
     private long unreadRecords;
     private EmbeddedExchange exchange;

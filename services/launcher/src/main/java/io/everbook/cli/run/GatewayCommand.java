@@ -38,7 +38,7 @@ public final class GatewayCommand implements Callable<Integer> {
     public Integer call() {
         try (Gateway gateway = Gateway.launch(GatewayConfig.load(config));
             MetricsServer server = metrics == null ? null
-                : GatewayMetrics.serve(metrics, gateway::status, gateway::limitsUsed)) {
+                : GatewayMetrics.serve(metrics, gateway::status, gateway::limitsUsed, gateway.requests())) {
             Runtime.getRuntime().addShutdownHook(new Thread(gateway::drain, "gateway-drain"));
             if (server != null) {
                 report.line("METRICS port=%d", server.port());

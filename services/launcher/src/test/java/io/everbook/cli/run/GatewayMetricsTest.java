@@ -3,6 +3,8 @@ package io.everbook.cli.run;
 import io.everbook.cli.support.ListenAddress;
 import io.everbook.console.MetricsServer;
 import io.everbook.gateway.GatewayStatus;
+import io.everbook.gateway.transport.RequestMetrics;
+import io.everbook.protocol.Reason;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -22,8 +24,12 @@ class GatewayMetricsTest {
 
     @Test
     void shouldServeWhatTheGatewaySaysNow() throws IOException, InterruptedException {
+        final RequestMetrics requests = new RequestMetrics();
+        final RequestMetrics.Series orders = requests.of(RequestMetrics.Protocol.FIX, RequestMetrics.Kind.ORDER);
+        orders.record(1_000_000, null);
+        orders.record(499_000_000, Reason.THROTTLED);
         try (MetricsServer server = GatewayMetrics.serve(new ListenAddress().convert("0"), () -> status,
-            () -> Map.of("engine.maxSessions", 0.5))) {
+            () -> Map.of("engine.maxSessions", 0.5), requests)) {
             assertThat(ask(server, "GET", "/health/ready")).isEqualTo("503 reading the journal\n");
             status = new GatewayStatus("", 9, 2, 0, 0, 4);
 
@@ -31,6 +37,13 @@ class GatewayMetricsTest {
             assertThat(ask(server, "GET", "/metrics"))
                 .contains("everbook_gateway_connections 2.0", "everbook_gateway_commands_total 4.0",
                     "everbook_gateway_limit_used_ratio{limit=\"engine.maxSessions\"} 0.5");
+            assertThat(ask(server, "GET", "/metrics").replace('"', '\'')).contains(
+                "everbook_gateway_requests_total{kind='order',protocol='fix'} 2.0",
+                "everbook_gateway_rejections_total{kind='order',protocol='fix',reason='THROTTLED'} 1.0",
+                "everbook_gateway_rejections_total{kind='order',protocol='http',reason='IN_DOUBT'} 0.0",
+                "everbook_gateway_request_seconds_bucket{kind='order',protocol='fix',le='0.001'} 1",
+                "everbook_gateway_request_seconds_bucket{kind='order',protocol='fix',le='0.5'} 2",
+                "everbook_gateway_request_seconds_sum{kind='order',protocol='fix'} 0.5");
             assertThat(ask(server, "POST", "/health/ready")).startsWith("405 ");
         }
     }
