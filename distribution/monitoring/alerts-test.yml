@@ -377,6 +377,91 @@ tests:
         eval_time: 30m
         exp_samples: [{labels: '{alertname="EverbookLongAuction"}', value: 1}]
 
+  - name: a gateway that restarts, is not ready for long, and disappears
+    interval: 30s
+    input_series:
+      - {series: 'everbook_leader_present', values: '1x200'}
+      - {series: 'everbook_gateway_ready{instance="a"}', values: '1x9 0 0 1x17 0x19 1x9 stale'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 6m
+        exp_samples: []
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 20m
+        exp_samples: [{labels: '{alertname="EverbookGatewayDown"}', value: 1}]
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 28m
+        exp_samples: []
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 40m
+        exp_samples: [{labels: '{alertname="EverbookGatewayDown"}', value: 1}]
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 95m
+        exp_samples: []
+
+  - name: ordinary rejections and a failover, and then lasting failures
+    interval: 30s
+    input_series:
+      - {series: 'everbook_leader_present', values: '1x200'}
+      - {series: 'everbook_gateway_requests_total{instance="a",kind="order"}', values: '0+1000x80'}
+      - {series: 'everbook_gateway_rejections_total{instance="a",kind="order",reason="INSUFFICIENT_BALANCE"}', values: '0+300x80'}
+      - {series: 'everbook_gateway_rejections_total{instance="a",kind="order",reason="IN_DOUBT"}', values: '0x19 200x19 200+50x40'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 10m30s
+        exp_samples: []
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 12m
+        exp_samples: []
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 30m
+        exp_samples: [{labels: '{alertname="EverbookRequestsFailing"}', value: 1}]
+
+  - name: most orders are rejected
+    interval: 30s
+    input_series:
+      - {series: 'everbook_leader_present', values: '1x200'}
+      - {series: 'everbook_gateway_requests_total{instance="a",kind="order"}', values: '0+1000x80'}
+      - {series: 'everbook_gateway_rejections_total{instance="a",kind="order",reason="WRONG_STATE"}', values: '0x39 0+900x40'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 19m
+        exp_samples: []
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 35m
+        exp_samples: [{labels: '{alertname="EverbookOrdersRejected"}', value: 1}]
+
+  - name: orders become slow
+    interval: 30s
+    input_series:
+      - {series: 'everbook_leader_present', values: '1x200'}
+      - {series: 'everbook_gateway_request_seconds_bucket{instance="a",kind="order",le="0.5"}', values: '0+1000x39 39000+900x40'}
+      - {series: 'everbook_gateway_request_seconds_bucket{instance="a",kind="order",le="1.0"}', values: '0+1000x39 39000+1000x40'}
+      - {series: 'everbook_gateway_request_seconds_bucket{instance="a",kind="order",le="+Inf"}', values: '0+1000x39 39000+1000x40'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 19m
+        exp_samples: []
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 35m
+        exp_samples: [{labels: '{alertname="EverbookOrdersSlow"}', value: 1}]
+
+  - name: events are dropped once, and then continuously
+    interval: 30s
+    input_series:
+      - {series: 'everbook_leader_present', values: '1x200'}
+      - {series: 'everbook_egress_dropped_total{site="a"}', values: '0x9 50x29 50+5x40'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 6m
+        exp_samples: []
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 11m
+        exp_samples: []
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 35m
+        exp_samples: [{labels: '{alertname="EverbookEventsDropped"}', value: 1}]
+
   - name: no console
     interval: 1m
     input_series:

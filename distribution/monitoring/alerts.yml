@@ -166,7 +166,78 @@ groups:
             Correct the clocks, and decide whether to wait or to restore. Dead man's switches do not fire meanwhile.
           runbook: docs/operate/troubleshooting.md#engine-time-is-ahead
 
-      # The range keeps the alert firing when the site that was backed up no longer responds.
+      # A gateway that was retired on purpose leaves this alert after an hour.
+      - alert: EverbookGatewayDown
+        expr: >-
+          max by (instance) (last_over_time(everbook_gateway_ready[1h]))
+          unless on (instance) everbook_gateway_ready == 1
+        for: 2m
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            The gateway {{ $labels.instance }} is not ready or does not respond.
+          action: >-
+            Read its log and its /health/ready, and check that its customers have moved to another gateway.
+          runbook: docs/operate/monitor.md#requests-of-customers
+
+      # Orders and cancels are separate kinds, so that many successful queries do not hide their failures.
+      - alert: EverbookRequestsFailing
+        expr: >-
+          sum by (instance, kind)
+          (rate(everbook_gateway_rejections_total{reason=~"UNAVAILABLE|IN_DOUBT|BUSY|INTERNAL_ERROR",kind!="other"}[1m]))
+          / sum by (instance, kind) (rate(everbook_gateway_requests_total[1m])) > 0.01
+        for: 2m
+        labels:
+          severity: critical
+        annotations:
+          summary: >-
+            The gateway {{ $labels.instance }} fails {{ $value | humanizePercentage }} of its {{ $labels.kind }} requests.
+          action: >-
+            Read the gateway's log, and run 'everbook status --config FILE'.
+          runbook: docs/operate/monitor.md#requests-of-customers
+
+      - alert: EverbookOrdersRejected
+        expr: >-
+          sum by (reason) (rate(everbook_gateway_rejections_total{kind="order"}[5m])) > 1
+          > scalar(sum(rate(everbook_gateway_requests_total{kind="order"}[5m]))) / 2
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            More than half of all orders are rejected with {{ $labels.reason }}.
+          action: >-
+            Check recent changes of instruments, limits and keys. A single customer's faulty program can also cause this.
+          runbook: docs/operate/monitor.md#requests-of-customers
+
+      # Keep the threshold well above the round trips from a gateway to the leader and from there to a majority.
+      - alert: EverbookOrdersSlow
+        expr: >-
+          histogram_quantile(0.99,
+          sum by (instance, le) (rate(everbook_gateway_request_seconds_bucket{kind=~"order|cancel"}[2m]))) > 0.5
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            More than 1% of the orders and cancels at the gateway {{ $labels.instance }} take longer than 500 ms.
+          action: >-
+            Compare the leader's latency by stage. If that is normal, check the gateway's CPU and its link to the leader.
+          runbook: docs/operate/monitor.md#command-latency-by-stage
+
+      - alert: EverbookEventsDropped
+        expr: max by (site) (rate(everbook_egress_dropped_total[2m])) > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            The leader {{ $labels.site }} keeps dropping events, because a client does not receive them fast enough.
+          action: >-
+            Check the CPU, the garbage collection and the links of the gateways and the Java clients.
+          runbook: docs/operate/monitor.md#status
+
       - alert: EverbookHistoryLagging
         expr: >-
           min(everbook_history_lag_seconds) > 5
@@ -181,6 +252,7 @@ groups:
             Read the log of 'everbook history', and check the database. Act before the sites delete the missing records.
           runbook: docs/operate/history.md#when-something-fails
 
+      # The range keeps the alert firing when the site that was backed up no longer responds.
       - alert: EverbookBackupOld
         expr: time() - (max(max_over_time(everbook_backup_timestamp_seconds[7d])) > 0) > 900
         labels:

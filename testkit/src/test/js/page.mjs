@@ -120,9 +120,11 @@ async function hostileText() {
   const markup = '<img src=x onerror=alert(1)>';
   const state = JSON.stringify({...await (await page.request.get(url + 'state')).json(),
     market: {instruments: [1], symbols: [leader]}, gateways: [{address: leader, state: 'ready', connections: 12}],
+    historyWriters: [{address: leader, state: 'lagging', lagMs: 7000}],
     recovery: {drillAgeMs: 7_200_000, drillSite: leader}});
   await page.route('**/state*', route => route.fulfill({body: state.replaceAll(leader, markup)}));
   for (const place of ['#sites td', '#hosts td', '#gateways td', '#instrument option']) await shows(place, markup);
+  await shows('#writers td', '7,000');
   await shows('#recovery td', `2 h ago, on ${markup}`);
   assert.equal(await page.locator('img').count(), 0);
   await page.route('**/state*', route => route.abort());

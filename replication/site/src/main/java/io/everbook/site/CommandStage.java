@@ -7,8 +7,8 @@ import java.util.Locale;
 import java.util.stream.IntStream;
 
 /**
- * The stages of a command's latency at the leader. The leader samples one command in 1,024 and reports a histogram for
- * each stage in its status.
+ * The stages of a command's latency at the leader. The leader samples commands and reports a histogram for each stage
+ * in its status.
  *
  * <p><b>Deprecated:</b> this type is internal, and stays public only for compatibility. Read the metrics of the console
  * instead.

@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
@@ -43,6 +44,14 @@ record ClusterView(SiteConfig config, Map<Integer, PeerStatus> answers) {
 
     boolean votes(final SiteMember member) {
         return of(member).filter(status -> status.keepsUp() && status.generation() == generation()).isPresent();
+    }
+
+    /** Returns the time without records before a site's term, or 0 if no member has been running since before it. */
+    long failoverUs(final PeerStatus status) {
+        final long gapUs = figure(status, "termGapUs");
+        final long lastRecordMs = figure(status, "termBeganMs") - TimeUnit.MICROSECONDS.toMillis(gapUs);
+        return answers.values().stream()
+            .anyMatch(site -> site.standby() == null && figure(site, "startedMs") <= lastRecordMs) ? gapUs : 0;
     }
 
     /** Uses only the site's own status, because the statuses of two sites are taken at different times. */

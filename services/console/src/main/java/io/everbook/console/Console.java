@@ -19,7 +19,8 @@ import java.util.Objects;
 public final class Console implements AutoCloseable {
     private final StatusPoller poller;
     private final Books books;
-    private final GatewayPoller gateways;
+    private final ServicePoller gateways;
+    private final ServicePoller writers;
     private final PerpetualsFollower perpetuals;
     private MetricsServer server;
 
@@ -28,7 +29,8 @@ public final class Console implements AutoCloseable {
             new StatusPoller(config.sites.get(0), Objects.requireNonNullElse(config.host, config.sites.get(0).host()));
         books = new Books(config.sites, poller::cluster);
         perpetuals = new PerpetualsFollower(config.sites, poller::cluster, config.perpetuals);
-        gateways = new GatewayPoller(config.gateways);
+        gateways = new ServicePoller(ServicePoller.Kind.GATEWAY, config.gateways);
+        writers = new ServicePoller(ServicePoller.Kind.HISTORY_WRITER, config.historyWriters);
     }
 
     /**
@@ -57,7 +59,7 @@ public final class Console implements AutoCloseable {
         new SiteMetrics(config.registry, poller::cluster).register();
         new MachineMetrics(config.registry, local).register();
         new PerpetualMetrics(config.registry, perpetuals::panel).register();
-        final Page page = new Page(poller, gateways, books, perpetuals, local);
+        final Page page = new Page(poller, gateways, writers, books, perpetuals, local);
         server = new MetricsServer(config.address, config.registry, () -> poller.cluster().notReady(local),
             Map.of("/", page::file, "/state", page::state));
     }
@@ -69,6 +71,6 @@ public final class Console implements AutoCloseable {
 
     @Override
     public void close() {
-        CloseHelper.quietCloseAll(server, gateways, books, perpetuals, poller);
+        CloseHelper.quietCloseAll(server, gateways, writers, books, perpetuals, poller);
     }
 }

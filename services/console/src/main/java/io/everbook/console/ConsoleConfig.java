@@ -21,6 +21,7 @@ public final class ConsoleConfig {
 
     final List<SiteConfig> sites = new ArrayList<>();
     final Set<InetSocketAddress> gateways = new LinkedHashSet<>();
+    final Set<InetSocketAddress> historyWriters = new LinkedHashSet<>();
     InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), PORT);
     PrometheusRegistry registry = new PrometheusRegistry();
     PerpetualsDetail perpetuals = PerpetualsDetail.MARKETS;
@@ -58,6 +59,17 @@ public final class ConsoleConfig {
      */
     public ConsoleConfig gateway(final InetSocketAddress metrics) {
         gateways.add(Objects.requireNonNull(metrics));
+        return this;
+    }
+
+    /**
+     * Adds a history writer, whose state and lag the page then shows.
+     *
+     * @param metrics the address at which the writer serves its metrics.
+     * @return this.
+     */
+    public ConsoleConfig historyWriter(final InetSocketAddress metrics) {
+        historyWriters.add(Objects.requireNonNull(metrics));
         return this;
     }
 

@@ -23,7 +23,6 @@ final class History {
     private final Deque<Sample> samples = new ArrayDeque<>();
     private final Deque<Failover> failovers = new ArrayDeque<>();
     private PeerStatus before;
-    private long epoch = -1;
     private long sampledMs;
 
     /** One sample. The latency is null if no command was timed in the interval. */
@@ -34,7 +33,7 @@ final class History {
     }
 
     synchronized void add(final ClusterView cluster, final long nowMs) {
-        cluster.leader().filter(leader -> leader.epoch() > epoch).ifPresent(this::onTerm);
+        cluster.leader().ifPresent(leader -> onTerm(leader, cluster.failoverUs(leader)));
         if (Math.abs(nowMs - sampledMs) >= STEP_MS) { // the clock may be set back
             sampledMs = nowMs;
             final PeerStatus now = cluster.leader().orElse(null);
@@ -51,11 +50,9 @@ final class History {
         return List.copyOf(failovers);
     }
 
-    /** Records a failover. The first term of an exchange has no failover time and is skipped. */
-    private void onTerm(final PeerStatus leader) {
-        final long gapUs = ClusterView.figure(leader, "termGapUs");
+    /** Records a failover once. A cold start has no failover time and is skipped. */
+    private void onTerm(final PeerStatus leader, final long gapUs) {
         final long atMs = ClusterView.figure(leader, "termBeganMs");
-        epoch = leader.epoch();
         if (gapUs > 0 && failovers.stream().noneMatch(known -> known.atMs() == atMs)) {
             keep(failovers, new Failover(atMs, leader.name(), TimeUnit.MICROSECONDS.toMillis(gapUs)), FAILOVERS);
         }

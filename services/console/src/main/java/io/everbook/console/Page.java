@@ -30,16 +30,18 @@ final class Page {
 
     private final Reply file = read();
     private final StatusPoller poller;
-    private final GatewayPoller gateways;
+    private final ServicePoller gateways;
+    private final ServicePoller writers;
     private final Books books;
     private final PerpetualsFollower perpetuals;
     private final List<SiteConfig> local;
 
     Page(
-        final StatusPoller poller, final GatewayPoller gateways, final Books books,
+        final StatusPoller poller, final ServicePoller gateways, final ServicePoller writers, final Books books,
         final PerpetualsFollower perpetuals, final List<SiteConfig> local) {
         this.poller = poller;
         this.gateways = gateways;
+        this.writers = writers;
         this.books = books;
         this.perpetuals = perpetuals;
         this.local = local;
@@ -57,16 +59,17 @@ final class Page {
         }
         final ClusterView cluster = poller.cluster();
         final PerpetualsPanel panel = perpetuals.panel();
-        return new Reply(200, "application/json", Reply.NOTHING, JSON.toJson(Map.of(
-            "leader", cluster.leader().map(PeerStatus::name).orElse(""), "spare", cluster.spare(),
-            "concerns", Stream.of(HealthWarnings.of(cluster, local).stream(), gateways.concerns(), panel.concerns())
-                .flatMap(concerns -> concerns).toList(),
-            "perpetuals", new PerpetualsState(panel, perpetuals.positions(Objects.toString(asked.group(2), ""))),
-            "gateways", gateways.statuses(),
-            "recovery", RecoveryView.of(cluster),
-            "sites", cluster.sites().stream().map(site -> describe(cluster, site)).toList(),
-            "samples", poller.history().samples(), "failovers", poller.history().failovers(),
-            "market", books.describe(Objects.toString(asked.group(1), "")))));
+        return new Reply(200, "application/json", Reply.NOTHING, JSON.toJson(Map.ofEntries(
+            Map.entry("leader", cluster.leader().map(PeerStatus::name).orElse("")), Map.entry("spare", cluster.spare()),
+            Map.entry("concerns", Stream.of(HealthWarnings.of(cluster, local).stream(), gateways.concerns(),
+                writers.concerns(), panel.concerns()).flatMap(concerns -> concerns).toList()),
+            Map.entry("perpetuals",
+                new PerpetualsState(panel, perpetuals.positions(Objects.toString(asked.group(2), "")))),
+            Map.entry("gateways", gateways.statuses()), Map.entry("historyWriters", writers.statuses()),
+            Map.entry("recovery", RecoveryView.of(cluster)),
+            Map.entry("sites", cluster.sites().stream().map(site -> describe(cluster, site)).toList()),
+            Map.entry("samples", poller.history().samples()), Map.entry("failovers", poller.history().failovers()),
+            Map.entry("market", books.describe(Objects.toString(asked.group(1), ""))))));
     }
 
     private static Map<String, Object> describe(final ClusterView cluster, final SiteMember site) {

@@ -73,7 +73,8 @@ final class SiteMetrics {
         add("term", "Leadership term of the site's last record.", status -> Epoch.term(status.epoch()));
         add("logic_version", "Version of the matching rules in force.", PeerStatus::logicVersion);
         add("logic_version_supported", "Newest logic version that the site supports.", PeerStatus::maxLogicVersion);
-        figure("termGapUs", US, "failover_gap_seconds", "Time without a record before the current term began.");
+        add("failover_gap_seconds", "Time without a record before the current term began, or 0 after a cold start.",
+            status -> status.figures().containsKey("termGapUs"), status -> cluster.get().failoverUs(status) * US);
         figure("termsLostAlive", 1, "terms_lost_alive_total", "Unplanned elections while the site was the leader.");
         figure("silenceLimitMs", MS, "silence_limit_seconds", "Current heartbeat timeout.");
         figure("clockAheadUs", US, "clock_ahead_seconds", "Offset of the site's clock from its peers' median.");
@@ -174,7 +175,7 @@ final class SiteMetrics {
         final double[] bounds = DoubleStream.concat(CommandStage.BOUNDS_US.stream().mapToDouble(us -> us / 1e6),
             DoubleStream.of(Double.POSITIVE_INFINITY)).toArray();
         final HistogramSnapshot.Builder stages = HistogramSnapshot.builder().name("everbook_command_stage_seconds")
-            .help("Latency of each processing stage at the leader, sampled for one command in 1,024.");
+            .help("Latency of each processing stage at the leader, for a sample of the commands.");
         for (final PeerStatus status : cluster.get().answers().values()) {
             for (final CommandStage stage : CommandStage.values()) {
                 stages.dataPoint(HistogramSnapshot.HistogramDataPointSnapshot.builder()

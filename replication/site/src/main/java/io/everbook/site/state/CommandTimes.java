@@ -15,11 +15,12 @@ import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.function.LongSupplier;
 
 /**
- * Measures the stage latencies of one command in 1,024 on the service's thread. Other commands only increment a
- * counter. Any thread may read the results.
+ * Measures the stage latencies of one command in 1,024 on the service's thread, and of the first command after 100 ms
+ * without a sample. Other commands only increment a counter. Any thread may read the results.
  */
 public final class CommandTimes {
     private static final int EVERY = 1_024;
+    private static final long INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long[] BOUNDS_NS =
         CommandStage.BOUNDS_US.stream().mapToLong(TimeUnit.MICROSECONDS::toNanos).toArray();
     /** A stage's buckets, and its sum. */
@@ -33,6 +34,7 @@ public final class CommandTimes {
     private LongSupplier clock = SystemEpochNanoClock.INSTANCE::nanoTime;
     private CommandStage running;
     private long sinceNs;
+    private long sampledNs;
     private int commands;
 
     /** Sets the clock that timestamps the log. Call it before the service starts. */
@@ -42,10 +44,11 @@ public final class CommandTimes {
 
     /** The leader is about to decide a command. */
     public void onCommand(final long timestamp, final DirectBuffer buffer, final int offset, final int length) {
-        if (++commands < EVERY || running != null || length < STAMP_END) {
+        if (++commands < EVERY && timestamp - sampledNs < INTERVAL_NS || running != null || length < STAMP_END) {
             return;
         }
         commands = 0;
+        sampledNs = timestamp;
         final long travelledNs = timestamp - header.wrap(buffer, offset + MessageHeaderDecoder.ENCODED_LENGTH)
             .sendTimeNs();
         if (travelledNs >= 0 && travelledNs < OLDEST_NS) {

@@ -40,6 +40,10 @@ public final class ConsoleCommand implements Callable<Integer> {
         description = "The --metrics address of a gateway to show on the page. Repeat the option for each gateway.")
     private List<InetSocketAddress> gateways = new ArrayList<>();
 
+    @Option(names = "--history", paramLabel = "[IP:]PORT", converter = ListenAddress.class,
+        description = "The --metrics address of the history writer, whose lag the page then shows.")
+    private List<InetSocketAddress> historyWriters = new ArrayList<>();
+
     @Option(names = "--perpetuals", paramLabel = "DETAIL", defaultValue = "MARKETS",
         description = "What to show of perpetual futures: OFF, MARKETS, or POSITIONS to add any account's positions"
             + " (default: ${DEFAULT-VALUE}).")
@@ -57,6 +61,7 @@ public final class ConsoleCommand implements Callable<Integer> {
         final ConsoleConfig config = new ConsoleConfig().listen(listen).host(host).perpetuals(perpetuals);
         configs.forEach(file -> config.site(SiteConfig.load(file)));
         gateways.forEach(config::gateway);
+        historyWriters.forEach(config::historyWriter);
         try (Console console = Console.launch(config)) {
             Runtime.getRuntime().addShutdownHook(new Thread(console::close, "console-close"));
             report.line("READY http://%s:%d/", listen.getHostString(), console.port());

@@ -38,12 +38,15 @@ public final class AlertDrill {
     public static final String NAME = "alerts";
 
     private static final List<String> SITES = List.of("aws-tokyo", "azure-singapore", "onprem-equinix", "standby-a");
+    /** With the drill's short durations, any change of the leader may raise this alert. */
+    private static final String EVENTS_DROPPED = "EverbookEventsDropped";
     /** The drill does not cause these alerts, so only the promtool tests cover them. */
     private static final Set<String> NOT_CAUSED =
         Set.of("EverbookLimitNear", "EverbookEngineTimeAhead", "EverbookMemberLagging",
             "EverbookBackupOld", "EverbookWithdrawalsWaiting", "EverbookChannelClosed", "EverbookDiskShort",
             "EverbookOrdersRefused", "EverbookLogicOutdated", "EverbookHistoryLagging",
-            "EverbookExtensionFailed", "EverbookInstrumentUnpriced");
+            "EverbookExtensionFailed", "EverbookInstrumentUnpriced", "EverbookGatewayDown", "EverbookRequestsFailing",
+            "EverbookOrdersRejected", "EverbookOrdersSlow", EVENTS_DROPPED);
     private static final long PATIENCE_MS = 45_000;
     private static final long AFTER_MS = 3_000;
     private static final long POLL_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(250);
@@ -220,6 +223,7 @@ public final class AlertDrill {
     private Set<String> pollAlerts(final Set<String> seen) {
         LockSupport.parkNanos(POLL_INTERVAL_NS);
         seen.addAll(prometheus.firing());
+        seen.remove(EVENTS_DROPPED);
         return seen;
     }
 }

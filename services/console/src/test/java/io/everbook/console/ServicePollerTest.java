@@ -13,7 +13,7 @@ import java.util.function.BooleanSupplier;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-class GatewayPollerTest {
+class ServicePollerTest {
     @Test
     void shouldFollowAGatewayUntilItFails() {
         final InetAddress loopback = InetAddress.getLoopbackAddress();
@@ -24,11 +24,32 @@ class GatewayPollerTest {
         metrics.add("gateway_connections", "Connections.", to -> to.add(12));
         metrics.add("gateway_records_total", "Sequence.", to -> to.add(123_456_789_012L));
         try (MetricsServer server = new MetricsServer(new InetSocketAddress(loopback, 0), registry, () -> "");
-            GatewayPoller poller = new GatewayPoller(List.of(new InetSocketAddress(loopback, server.port())))) {
+            ServicePoller poller = new ServicePoller(
+                ServicePoller.Kind.GATEWAY, List.of(new InetSocketAddress(loopback, server.port())))) {
             await(() -> poller.statuses().toString().contains("state=ready, connections=12, sequence=123456789012"));
             await(() -> poller.concerns().findAny().isEmpty());
             isReady.set(false);
             await(() -> poller.concerns().anyMatch(concern -> concern.what().endsWith("is not ready.")));
+        }
+    }
+
+    @Test
+    void shouldShowTheLagOfAHistoryWriterAndWarnWhenItGrows() {
+        final InetAddress loopback = InetAddress.getLoopbackAddress();
+        final PrometheusRegistry registry = new PrometheusRegistry();
+        final AtomicBoolean isBehind = new AtomicBoolean();
+        final MetricFamily metrics = new MetricFamily(registry);
+        metrics.add("history_ready", "Ready.", to -> to.add(1));
+        metrics.add("history_lag_seconds", "Lag.", to -> to.add(isBehind.get() ? 7.25 : 0.0007));
+        metrics.add("history_sequence", "Sequence.", to -> to.add(42));
+
+        try (MetricsServer server = new MetricsServer(new InetSocketAddress(loopback, 0), registry, () -> "");
+            ServicePoller poller = new ServicePoller(
+                ServicePoller.Kind.HISTORY_WRITER, List.of(new InetSocketAddress(loopback, server.port())))) {
+            await(() -> poller.statuses().toString().contains("state=ready, connections=null, sequence=42, lagMs=1]"));
+            isBehind.set(true);
+            await(() -> poller.statuses().toString().contains("lagMs=7250"));
+            await(() -> poller.concerns().anyMatch(concern -> concern.what().matches("History writer .* is lagging.")));
         }
     }
 
