@@ -187,8 +187,8 @@ public final class Backup {
         return unpacker.unpack(settings, base, timeline.pieces(first, last), last);
     }
 
-    /** Prunes the whole target, and returns the number of deleted objects. */
-    int prune(final long keepNs, final long nowNs, final Path scratch) {
+    /** Prunes the whole target. */
+    Pruning.Result prune(final long keepNs, final long nowNs, final Path scratch) {
         return new Pruning(branches, keepNs, nowNs).run(scratch);
     }
 }

@@ -65,9 +65,7 @@ public final class BackupCommand implements Callable<Integer> {
         }
         OptionRange.within(spec, 1, MAX_INTERVAL_SECONDS, "--interval");
         final Path source = directory == null ? SiteConfig.load(config).directory() : directory;
-        final ObjectStore store = target.open(to);
-        final BackupWriter writer = new BackupWriter(source,
-            store instanceof DirectoryStore local ? local.apartFrom(source, this::warn) : store, this::warn);
+        final BackupWriter writer = new BackupWriter(source, target.openFor(source, to, this::warn), this::warn);
         try {
             final long last = follow ? follow(writer) : writer.copy();
             report.line("%s holds sequences up to %d.", to, last);

@@ -35,9 +35,15 @@ final class BackupPruneCommand implements Callable<Integer> {
     public Integer call() {
         OptionRange.within(spec, 0, MAX_DAYS, "--keep-days");
         return options.run(report, null, (backup, scratch) -> {
-            final int deleted = backup.prune(
+            final Pruning.Result result = backup.prune(
                 TimeUnit.DAYS.toNanos(keepDays), TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis()), scratch);
-            report.field("deleted", deleted).line("%d objects deleted.", deleted);
+            report.field("deleted", result.deleted()).field("freedBytes", result.freedBytes())
+                .field("retained", result.retained())
+                .line("%d objects deleted. %d bytes freed.", result.deleted(), result.freedBytes());
+            if (result.retained() > 0) {
+                report.field("retainedReason", result.obstacle())
+                    .line("%d obsolete objects still take space: %s.", result.retained(), result.obstacle());
+            }
         });
     }
 }

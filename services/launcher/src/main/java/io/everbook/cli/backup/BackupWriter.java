@@ -5,16 +5,16 @@ import io.everbook.site.generation.BackupMarker;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Copies to a target what it lacks of an exchange's directory. Progress is derived from the target at the start and
- * after every failure, so a writer can be killed at any time, and several can share a target. Not thread-safe.
+ * Copies to a target what it lacks of an exchange's directory. Progress is derived from the target at the start,
+ * so a writer can be killed at any time, and several can share a target. Not thread-safe.
  */
 public final class BackupWriter {
     private static final int OBJECT_BYTES = 8 << 20;
@@ -32,6 +32,8 @@ public final class BackupWriter {
     private Set<String> storedParts;
     private long exchange;
     private long next;
+    /** The journal's end when the target was listed, or null if it has to be listed. */
+    private Point listedAt;
     private Point copied;
     private Path copiedSnapshot;
     private BranchException refusal;
@@ -67,14 +69,15 @@ public final class BackupWriter {
      */
     public long copy() {
         try {
-            if (copied == null || !source.holds(copied.sequence(), copied.checksum())
-                || store.read(copied.name()) == null) {
+            if (!canContinue()) {
                 resume();
             }
             copyRecords();
             copyNewestSnapshot();
+        } catch (final TargetException ex) {
+            throw ex;
         } catch (final RuntimeException ex) {
-            copied = null;
+            listedAt = null;
             throw ex;
         }
         if (refusal != null) {
@@ -88,7 +91,18 @@ public final class BackupWriter {
         return copied.sequence();
     }
 
+    /** Listing a target takes long, so it is repeated only if the journal or the target has lost what it held. */
+    private boolean canContinue() {
+        if (listedAt == null || copied != null && !source.holds(copied.sequence(), copied.checksum())) {
+            return false;
+        }
+        final boolean usesListing = copied == null || !stored.isEmpty();
+        return (!usesListing || source.holds(listedAt.sequence(), listedAt.checksum()))
+            && store.read(copied == null ? Catalogue.HEADER : copied.name()) != null;
+    }
+
     private void resume() {
+        listedAt = null;
         final Source.Extent extent = source.extent();
         final long owner = Catalogue.exchangeOf(store);
         if (owner == 0 && exchange != 0) {
@@ -98,21 +112,28 @@ public final class BackupWriter {
         final Catalogue catalogue = new Catalogue(store);
         stored.clear();
         stored.addAll(source.matching(catalogue.segments, Segment::last, segment -> segment.end().checksum()));
-        exchange = claim(catalogue, owner);
-        storedParts = catalogue.snapshotParts;
+        exchange = claim(catalogue, owner, extent);
+        storedParts = new HashSet<>(catalogue.snapshotParts);
         copied = null;
         copiedSnapshot = null;
         next = Math.max(extent.first(), start(catalogue, extent));
+        listedAt = extent.end();
     }
 
     /** A shared record proves that the exchange is the same, even if its id is no longer known. */
-    private long claim(final Catalogue catalogue, final long found) {
+    private long claim(final Catalogue catalogue, final long found, final Source.Extent extent) {
         final long known = source.exchange();
         final long own = known != 0 ? known : BackupMarker.read(directory).exchange();
-        final boolean isUnused = catalogue.segments.isEmpty();
-        final long owner = found == 0 && (isUnused || !stored.isEmpty())
-            ? Catalogue.claim(store, own != 0 ? own : new SecureRandom().nextLong() | 1) : found;
-        if (stored.isEmpty() && (own == 0 ? !isUnused : own != owner)) {
+        final long proposed = own != 0 ? own
+            : exchange != 0 ? exchange : source.read(extent.first(), extent.first(), 1).segment().end().checksum();
+        if (found == 0 && store.keyId() != null && !catalogue.points.isEmpty()
+            && catalogue.settings(catalogue.points.stream()).isEmpty()) {
+            throw new ForeignTargetException(store + " has lost its header, and holds no object that this key can"
+                + " read; use an empty directory or prefix");
+        }
+        final long owner = found == 0 && (catalogue.segments.isEmpty() || !stored.isEmpty())
+            ? Catalogue.claim(store, proposed) : found;
+        if (stored.isEmpty() && proposed != owner) {
             throw new ForeignTargetException(store + " holds the backup of another exchange: its id is " + id(owner)
                 + ", and that of " + directory + " is " + id(own) + "; use an empty directory or prefix");
         }
@@ -147,6 +168,7 @@ public final class BackupWriter {
         final List<Path> files = source.snapshots(extent.end().sequence());
         for (int i = files.size() - 1; i >= 0; i--) {
             final StoredSnapshot snapshot = describe(files.get(i));
+            copiedSnapshot = files.get(i);
             if (snapshot != null) {
                 upload(files.get(i), snapshot, () -> { });
                 snapshot.declareStart(store);
@@ -207,12 +229,12 @@ public final class BackupWriter {
             if (snapshot != null) {
                 upload(files.get(0), snapshot, this::copyRecords);
             }
+            copiedSnapshot = files.get(0);
         }
     }
 
-    /** Returns null if the snapshot is unusable. Either way it is not examined again. */
+    /** Returns null if the snapshot is unusable. */
     private StoredSnapshot describe(final Path file) {
-        copiedSnapshot = file;
         try {
             return source.describe(file, objectBytes);
         } catch (final EverbookException ex) {
@@ -226,6 +248,7 @@ public final class BackupWriter {
             if (!storedParts.contains(snapshot.partName(part))) {
                 store.create(snapshot.partName(part),
                     Gzip.compress(Source.read(file, (long) part * objectBytes, objectBytes)));
+                storedParts.add(snapshot.partName(part));
                 if ((part + 1) % PARTS_PER_TURN == 0) {
                     betweenTurns.run();
                 }

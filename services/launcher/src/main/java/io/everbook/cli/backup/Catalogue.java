@@ -23,9 +23,10 @@ import java.util.stream.Stream;
 final class Catalogue {
     static final String HEADER = "everbook-backup";
 
-    private static final String FORMAT = "1";
-    private static final Pattern HEADER_TEXT =
-        Pattern.compile("(?s)format=(\\d+)\\R(?:exchange=(\\p{XDigit}{16})\\R)?.*");
+    private static final String PLAIN = "1";
+    private static final String ENCRYPTED = "2";
+    private static final Pattern HEADER_TEXT = Pattern.compile(
+        "(?s)format=(\\d+)\\R(?:exchange=(\\p{XDigit}{16})\\R)?(?:key=(\\p{XDigit}{16})\\R)?.*");
 
     final ObjectStore store;
     /** The newest comes first. The other lists are in the order of their first sequences. */
@@ -56,27 +57,51 @@ final class Catalogue {
             .map(name -> parser.apply(List.of(name.group(1).split("-"))));
     }
 
-    /** Returns the id of the exchange to which a target belongs, or 0 if the target is not in use. */
+    /** Whether an object is the header or a vote on it. These are the first objects of a target. */
+    static boolean isHeader(final String name) {
+        return name.equals(HEADER) || name.startsWith(Votes.prefix(HEADER));
+    }
+
+    /** Returns the id of the exchange to which a target belongs, or 0 if it is not in use. Also checks the key. */
     static long exchangeOf(final ObjectStore store) {
-        final byte[] header = store.read(HEADER);
-        if (header == null) {
-            return 0;
-        }
+        return Objects.requireNonNullElse(store.read(HEADER, header -> parseHeader(store, header)), 0L);
+    }
+
+    private static long parseHeader(final ObjectStore store, final byte[] header) {
         final Matcher text = HEADER_TEXT.matcher(new String(header, UTF_8));
-        if (text.matches() && !text.group(1).equals(FORMAT)) {
+        if (text.matches() && !List.of(PLAIN, ENCRYPTED).contains(text.group(1))) {
             throw new EverbookException("the backup in " + store + " has format " + text.group(1)
-                + ", but this build knows only format " + FORMAT + "; use the release that wrote it");
+                + ", but this build knows only formats 1 and 2; use the release that wrote it");
         }
-        if (!text.matches() || text.group(2) == null) {
+        if (!text.matches() || text.group(2) == null || text.group(1).equals(ENCRYPTED) == (text.group(3) == null)) {
             throw new EverbookException("the object " + HEADER + " in " + store + " is damaged; delete it");
+        }
+        if (!Objects.equals(text.group(3), store.keyId())) {
+            throw keyMismatch(store, text.group(3));
         }
         return Long.parseUnsignedLong(text.group(2), 16);
     }
 
-    /** Assigns a target to an exchange, and returns the id of the exchange that did so first. */
+    private static ForeignTargetException keyMismatch(final ObjectStore store, final String needed) {
+        if (store.keyId() == null) {
+            return missingKey(store);
+        }
+        return new ForeignTargetException("the backup in " + store + (needed == null
+            ? " is not encrypted; leave out --encryption-key, or begin an encrypted backup in an empty target"
+            : " is encrypted with another key: it needs the key with the fingerprint " + needed
+                + ", but that of --encryption-key is " + store.keyId()));
+    }
+
+    static ForeignTargetException missingKey(final ObjectStore store) {
+        return new ForeignTargetException(
+            "the backup in " + store + " is encrypted; specify its key with --encryption-key FILE");
+    }
+
+    /** Assigns a target to an exchange and a key, and returns the id of the exchange that did so first. */
     static long claim(final ObjectStore store, final long exchange) {
-        final String text = String.format(Locale.ROOT, "format=%s\nexchange=%016x\n", FORMAT, exchange);
-        store.create(HEADER, text.getBytes(UTF_8));
+        final String key = store.keyId();
+        Votes.create(store, HEADER, String.format(Locale.ROOT, "format=%s\nexchange=%016x\n%s",
+            key == null ? PLAIN : ENCRYPTED, exchange, key == null ? "" : "key=" + key + '\n'));
         return exchangeOf(store);
     }
 

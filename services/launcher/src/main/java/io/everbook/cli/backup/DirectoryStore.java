@@ -64,10 +64,13 @@ public final class DirectoryStore implements ObjectStore {
         final Path file = root.resolve(name);
         final Path draft = root.resolve(name + '.' + UUID.randomUUID() + UNFINISHED);
         try {
-            createDirectory(file.getParent());
-            if (reserveBytes > 0 && root.toFile().getUsableSpace() - content.length < reserveBytes) {
+            if (Catalogue.isHeader(name)) {
+                createDirectory(root);
+            }
+            if (reserveBytes > 0 && diskOf(root).getUsableSpace() - content.length < reserveBytes) {
                 throw new IOException("the last " + (reserveBytes >> 20) + " MiB of the disk are left to the exchange");
             }
+            createDirectory(file.getParent());
             AtomicFiles.force(Files.write(draft, content));
             final boolean isNew = publish(draft, file);
             AtomicFiles.force(file.getParent());
@@ -126,16 +129,17 @@ public final class DirectoryStore implements ObjectStore {
     }
 
     @Override
-    public void delete(final String name) {
+    public Deletion delete(final String name) {
         try {
-            Files.deleteIfExists(root.resolve(name));
+            final long bytes = root.resolve(name).toFile().length();
+            return new Deletion(true, Files.deleteIfExists(root.resolve(name)) ? bytes : 0, null);
         } catch (final IOException ex) {
             throw failure("delete", name, ex);
         }
     }
 
-    private EverbookException failure(final String action, final String name, final Exception cause) {
-        return new EverbookException("cannot " + action + ' ' + root.resolve(name) + ": " + cause, cause);
+    private TargetException failure(final String action, final String name, final Exception cause) {
+        return new TargetException("cannot " + action + ' ' + root.resolve(name) + ": " + cause, cause);
     }
 
     @Override

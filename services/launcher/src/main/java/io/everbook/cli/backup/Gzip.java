@@ -29,9 +29,22 @@ final class Gzip {
 
     /** Reads an object. If it is missing or damaged, the exception names the given sequences. */
     static byte[] read(final ObjectStore store, final String name, final long first, final long last) {
-        final byte[] stored = store.read(name);
-        if (stored == null) {
+        final byte[] content;
+        try {
+            content = store.read(name, stored -> expand(store, stored, name, first, last));
+        } catch (final EncryptedStore.NotAuthenticException ex) {
+            throw new DamagedBackupException(first, last, ex.getMessage());
+        }
+        if (content == null) {
             throw new DamagedBackupException(first, last, name + " is missing");
+        }
+        return content;
+    }
+
+    private static byte[] expand(
+        final ObjectStore store, final byte[] stored, final String name, final long first, final long last) {
+        if (EncryptedStore.isEncrypted(stored)) {
+            throw Catalogue.missingKey(store);
         }
         try (InputStream in = new GZIPInputStream(new ByteArrayInputStream(stored), BUFFER)) {
             return in.readAllBytes();

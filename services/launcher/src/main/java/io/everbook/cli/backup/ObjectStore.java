@@ -1,14 +1,26 @@
 package io.everbook.cli.backup;
 
 import java.util.List;
+import java.util.function.Function;
 
 /**
- * The target of a backup: named objects that are written once. Every method blocks, and throws an
- * {@link io.everbook.api.EverbookException} if the target fails.
+ * The target of a backup: named objects that are written once. Reads and listings must show every finished write.
+ * Every method blocks, and throws an {@link io.everbook.api.EverbookException} if the target fails.
  */
 public interface ObjectStore {
     /**
-     * Stores an object atomically and durably, unless one of that name exists.
+     * The result of a deletion.
+     *
+     * @param isGone whether listings no longer show the object.
+     * @param freedBytes the space that the target has released.
+     * @param obstacle why the target still stores the object or a version of it, or null if it does not.
+     */
+    record Deletion(boolean isGone, long freedBytes, String obstacle) {
+    }
+
+    /**
+     * Stores an object atomically and durably, unless one of that name exists. Of two simultaneous writes either may
+     * remain, so writers whose contents for a name can conflict must first agree on one.
      *
      * @param name the object's name, with at most one slash.
      * @param content the object's bytes.
@@ -25,6 +37,19 @@ public interface ObjectStore {
     byte[] read(String name);
 
     /**
+     * Reads and parses an object. A target that keeps versions returns the newest one that the parser accepts.
+     *
+     * @param <T> the type of the result.
+     * @param name the object's name.
+     * @param parser throws an {@link io.everbook.api.EverbookException} if the bytes are damaged.
+     * @return the parser's result, or null if the object does not exist.
+     */
+    default <T> T read(final String name, final Function<byte[], T> parser) {
+        final byte[] content = read(name);
+        return content == null ? null : parser.apply(content);
+    }
+
+    /**
      * Lists a folder.
      *
      * @param folder the part of the names before the slash.
@@ -33,9 +58,15 @@ public interface ObjectStore {
     List<String> list(String folder);
 
     /**
-     * Deletes an object if it exists.
+     * Deletes an object with all its versions, if it exists and is not locked.
      *
      * @param name the object's name.
+     * @return the result.
      */
-    void delete(String name);
+    Deletion delete(String name);
+
+    /** {@return the fingerprint of the key that encrypts the objects, or null if they are not encrypted} */
+    default String keyId() {
+        return null;
+    }
 }

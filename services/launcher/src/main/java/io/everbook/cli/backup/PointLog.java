@@ -1,5 +1,7 @@
 package io.everbook.cli.backup;
 
+import io.everbook.logging.Log;
+
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.List;
@@ -8,6 +10,8 @@ import java.util.stream.Collectors;
 
 /** A folder of numbered objects that list points. The numbers order the objects without a clock. */
 record PointLog(ObjectStore store, String folder) {
+    private static final Log LOGGER = Log.of(PointLog.class);
+
     /** Each entry is the record that a writer had just stored when its branch may have been new to the others. */
     static PointLog heads(final ObjectStore store) {
         return new PointLog(store, "heads");
@@ -31,9 +35,13 @@ record PointLog(ObjectStore store, String folder) {
 
     /** Returns the points of an entry without its damaged lines, or null if the entry does not exist. */
     List<Point> read(final long number) {
-        final byte[] text = store.read(name(number));
-        return text == null ? null : new String(text, UTF_8).lines().filter(line -> line.matches(Point.ID))
-            .map(line -> Point.parse(List.of(line.split("-")))).toList();
+        try {
+            return store.read(name(number), text -> new String(text, UTF_8).lines()
+                .filter(line -> line.matches(Point.ID)).map(line -> Point.parse(List.of(line.split("-")))).toList());
+        } catch (final EncryptedStore.NotAuthenticException ex) {
+            LOGGER.warn(ex.getMessage() + "; it is ignored");
+            return List.of();
+        }
     }
 
     List<Point> newest() {
@@ -45,10 +53,10 @@ record PointLog(ObjectStore store, String folder) {
     /** Adds an entry, and returns its number. */
     long append(final List<Point> points) {
         long number = lastNumber();
-        final byte[] text = points.stream().map(each -> each.id() + '\n').collect(Collectors.joining()).getBytes(UTF_8);
+        final String text = points.stream().map(each -> each.id() + '\n').collect(Collectors.joining());
         do {
             number++;
-        } while (!store.create(name(number), text));
+        } while (!Votes.create(store, name(number), text));
         return number;
     }
 

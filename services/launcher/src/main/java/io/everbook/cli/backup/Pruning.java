@@ -1,12 +1,14 @@
 package io.everbook.cli.backup;
 
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
+import java.util.TreeSet;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.agrona.IoUtil;
 
 /** Deletes the objects that no restore to a recent time needs, on any branch. Use an instance once. */
@@ -21,6 +23,13 @@ final class Pruning {
     /** The older branches that separated before those snapshots. */
     private final List<Timeline> expired;
     private final long first;
+    private int deleted;
+    private long freedBytes;
+    private String obstacle;
+
+    /** {@code retained} counts the obsolete objects that still take space, and {@code obstacle} says why they do. */
+    record Result(int deleted, long freedBytes, int retained, String obstacle) {
+    }
 
     /** The period ends with the last record of the default branch, so there has to be one. */
     Pruning(final Branches branches, final long keepNs, final long nowNs) {
@@ -34,34 +43,69 @@ final class Pruning {
             && bases.keySet().stream().allMatch(kept -> each.sharedWith(kept) < firstKept(kept))).toList();
     }
 
-    /** Verifies what remains, deletes the rest, and returns its size. An interruption leaves a valid backup. */
-    int run(final Path scratch) {
-        final List<String> names = obsolete();
-        if (!names.isEmpty()) {
-            bases.forEach((branch, base) -> {
-                new Backup(branches, branch).verifyFrom(scratch.resolve("branch"), base);
-                IoUtil.delete(scratch.resolve("branch").toFile(), false);
-            });
-            bases.values().forEach(base -> base.declareStart(catalogue.store));
-            final List<String> heads = PointLog.heads(catalogue.store).names();
-            names.addAll(heads.subList(0, Math.max(0, heads.size() - KEPT_HEADS)));
-            names.forEach(catalogue.store::delete);
+    /** Verifies what remains, and deletes the rest. An interruption or a locked object leaves a valid backup. */
+    Result run(final Path scratch) {
+        final List<List<String>> folders = obsolete();
+        if (folders.stream().allMatch(List::isEmpty)) {
+            return new Result(0, 0, 0, null);
         }
-        return names.size();
+        bases.forEach((branch, base) -> {
+            new Backup(branches, branch).verifyFrom(scratch.resolve("branch"), base);
+            IoUtil.delete(scratch.resolve("branch").toFile(), false);
+        });
+        bases.values().forEach(base -> base.declareStart(catalogue.store));
+        final List<List<String>> all = Stream.concat(folders.stream(), Stream.of(oldHeads())).toList();
+        for (final List<String> names : all) {
+            final List<String> left = deleteUntilRefused(names);
+            // A branch that lost its records but not its end would count as used, and could become a rival.
+            if (expired.stream().anyMatch(each -> left.contains(each.end.name()))) {
+                break;
+            }
+        }
+        return new Result(deleted, freedBytes, all.stream().mapToInt(List::size).sum() - deleted, obstacle);
+    }
+
+    /** Returns the objects that are left. Deleting those after a locked one would leave a gap. */
+    private List<String> deleteUntilRefused(final List<String> names) {
+        for (int i = 0; i < names.size(); i++) {
+            final ObjectStore.Deletion deletion = catalogue.store.delete(names.get(i));
+            freedBytes += deletion.freedBytes();
+            if (deletion.obstacle() == null) {
+                deleted++;
+            } else {
+                obstacle = deletion.obstacle();
+            }
+            if (!deletion.isGone()) {
+                return names.subList(i, names.size());
+            }
+        }
+        return List.of();
     }
 
     /** A branch's last point outlives its other points, so an interruption leaves no new end of a branch. */
-    private List<String> obsolete() {
-        final List<String> names = new ArrayList<>();
-        catalogue.starts.stream().filter(this::isObsolete).forEach(each -> names.add(each.startName()));
-        catalogue.points.stream().filter(each -> isObsolete(each.sequence(), each.checksum()))
-            .sorted(Comparator.comparingLong(Point::sequence)).forEach(each -> names.add(each.name()));
-        catalogue.segments.stream().filter(each -> each.last() < first || isObsolete(each.last(), each.end().checksum())
-            && bases.keySet().stream().noneMatch(kept -> kept.uses(each))).forEach(each -> names.add(each.name()));
-        catalogue.snapshots.stream().filter(this::isObsolete)
-            .flatMap(each -> IntStream.range(0, each.parts()).mapToObj(each::partName))
-            .filter(catalogue.snapshotParts::contains).forEach(names::add);
-        return names;
+    private List<List<String>> obsolete() {
+        return List.of(
+            catalogue.starts.stream().filter(this::isObsolete).map(StoredSnapshot::startName).toList(),
+            catalogue.points.stream().filter(each -> isObsolete(each.sequence(), each.checksum()))
+                .sorted(Comparator.comparingLong(Point::sequence)).map(Point::name).toList(),
+            catalogue.segments.stream().filter(this::isObsolete).map(Segment::name).toList(),
+            catalogue.snapshots.stream().filter(this::isObsolete)
+                .flatMap(each -> IntStream.range(0, each.parts()).mapToObj(each::partName))
+                .filter(catalogue.snapshotParts::contains).toList());
+    }
+
+    /** Returns the announcements that no running backup reads, each after the votes on it. */
+    private List<String> oldHeads() {
+        final List<String> heads = PointLog.heads(catalogue.store).names();
+        final NavigableSet<String> votes = new TreeSet<>(catalogue.store.list(Votes.FOLDER));
+        return heads.stream().limit(Math.max(0, heads.size() - KEPT_HEADS)).flatMap(head -> Stream.concat(
+            votes.subSet(Votes.prefix(head), Votes.prefix(head) + Character.MAX_VALUE).stream(), Stream.of(head)))
+            .toList();
+    }
+
+    private boolean isObsolete(final Segment segment) {
+        return segment.last() < first || isObsolete(segment.last(), segment.end().checksum())
+            && bases.keySet().stream().noneMatch(kept -> kept.uses(segment));
     }
 
     private boolean isObsolete(final StoredSnapshot snapshot) {

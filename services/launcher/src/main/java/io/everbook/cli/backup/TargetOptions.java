@@ -1,19 +1,21 @@
 package io.everbook.cli.backup;
 
 import io.everbook.api.EverbookException;
+import io.everbook.logging.Log;
 import io.everbook.site.access.SavedText;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Option;
-import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
-import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
+import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
 
 /** A mixin that opens a backup's target. An S3 target has no default endpoint and no implicit credentials. */
 public final class TargetOptions {
+    private static final Log LOGGER = Log.of(TargetOptions.class);
     private static final Pattern BUCKET = Pattern.compile("(?i)s3://(\\w[\\w.-]*)((?:/[\\w=-][\\w.=-]*)*)/?");
     private static final Pattern ENDPOINT =
         Pattern.compile("https?://([a-zA-Z0-9.-]+|\\[[\\p{XDigit}:]+])(:\\d{1,5})?/?");
@@ -30,8 +32,23 @@ public final class TargetOptions {
 
     @Option(names = "--s3-credentials", paramLabel = "FILE",
         description = "File that sets AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY and the other variables (default: the"
-            + " environment).")
+            + " environment). Changed keys take effect at once.")
     private Path file;
+
+    @Option(names = "--s3-role", paramLabel = "KIND",
+        description = "Get credentials from the role of this 'instance' or 'container' (default: use keys, and contact"
+            + " no metadata service).")
+    private String role;
+
+    @Option(names = "--s3-credentials-command", paramLabel = "COMMAND",
+        description = "Shell command that prints credentials as an AWS 'credential_process' does. It runs again before"
+            + " they expire.")
+    private String command;
+
+    @Option(names = "--encryption-key", paramLabel = "FILE",
+        description = "File with the key that encrypts the backup, from 'openssl rand -hex 32' (default: no"
+            + " encryption).")
+    private Path keyFile;
 
     /** Creates the options. */
     public TargetOptions() {
@@ -45,22 +62,55 @@ public final class TargetOptions {
      * @throws EverbookException if a setting is missing or invalid.
      */
     public ObjectStore open(final String target) {
-        if (!target.isBlank() && !target.matches("\\w{2,}:.*")) {
-            return new DirectoryStore(Path.of(target));
-        }
+        return withKey(isDirectory(target) ? new DirectoryStore(Path.of(target)) : bucket(target, true, LOGGER::warn));
+    }
+
+    /** Opens a target for the backup of a directory. */
+    ObjectStore openFor(final Path source, final String target, final Consumer<String> warnings) {
+        return withKey(isDirectory(target) ? new DirectoryStore(Path.of(target)).apartFrom(source, warnings)
+            : bucket(target, false, warnings));
+    }
+
+    private static boolean isDirectory(final String target) {
+        return !target.isBlank() && !target.matches("\\w{2,}:.*");
+    }
+
+    private ObjectStore withKey(final ObjectStore store) {
+        return keyFile == null ? store : new EncryptedStore(store, keyFile);
+    }
+
+    private ObjectStore bucket(final String target, final boolean isReader, final Consumer<String> warnings) {
         final Matcher parts = BUCKET.matcher(target);
         if (!parts.matches()) {
             throw new EverbookException("the target is '" + target + "', but must be a directory or s3://BUCKET/PREFIX"
                 + " with letters, digits and . _ = - between the slashes");
         }
         final Map<String, String> settings = file == null ? System.getenv() : read(file);
-        final String url = endpoint(settings);
-        final String id = credential(settings, "AWS_ACCESS_KEY_ID");
-        final String secret = credential(settings, "AWS_SECRET_ACCESS_KEY");
-        return new S3Store(url, region(settings),
-            settings.getOrDefault("AWS_SESSION_TOKEN", "").isEmpty() ? AwsBasicCredentials.create(id, secret)
-                : AwsSessionCredentials.create(id, secret, credential(settings, "AWS_SESSION_TOKEN")),
-            parts.group(1), (parts.group(2) + '/').substring(1));
+        return new S3Store(new S3Bucket(endpoint(settings), region(settings), credentials(settings), parts.group(1)),
+            (parts.group(2) + '/').substring(1), isReader, warnings);
+    }
+
+    private AwsCredentialsProvider credentials(final Map<String, String> settings) {
+        if (role == null) {
+            return command == null ? S3Credentials.ofKeys(settings, file) : S3Credentials.ofCommand(command);
+        }
+        if (command != null) {
+            throw new EverbookException("specify --s3-role or --s3-credentials-command, but not both");
+        }
+        return switch (role.toLowerCase(Locale.ROOT)) {
+            case "instance" -> S3Credentials.ofInstance(metadataEndpoint(settings));
+            case "container" -> S3Credentials.ofContainer();
+            default -> throw new EverbookException("--s3-role is '" + role + "', but must be instance or container");
+        };
+    }
+
+    private static String metadataEndpoint(final Map<String, String> settings) {
+        final String url = settings.get("AWS_EC2_METADATA_SERVICE_ENDPOINT");
+        if (url != null && !ENDPOINT.matcher(url).matches()) {
+            throw new EverbookException(
+                "AWS_EC2_METADATA_SERVICE_ENDPOINT is '" + url + "', but must be http://HOST[:PORT]");
+        }
+        return url == null ? null : url.replaceFirst("/$", "");
     }
 
     private String endpoint(final Map<String, String> settings) {
@@ -81,15 +131,6 @@ public final class TargetOptions {
                 "the region is '" + name + "', but --region or AWS_REGION must be a name such as eu-west-1");
         }
         return name;
-    }
-
-    private String credential(final Map<String, String> settings, final String name) {
-        final String value = settings.getOrDefault(name, "");
-        if (!value.matches("\\p{Graph}+")) {
-            throw new EverbookException(name + (value.isEmpty() ? " is not set" : " is not one word of ASCII") + " in "
-                + (file == null ? "the environment; set it there or in the file of --s3-credentials" : file));
-        }
-        return value;
     }
 
     /** Accepts an environment file, a shell script of exports, or a credentials file with one profile. */

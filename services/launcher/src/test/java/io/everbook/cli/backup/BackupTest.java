@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
 import org.junit.jupiter.api.AfterEach;
@@ -34,6 +35,8 @@ class BackupTest {
     private Path root;
     private final List<BackedUpExchange> opened = new ArrayList<>();
     private final List<String> written = new ArrayList<>();
+    private final List<String> listed = new ArrayList<>();
+    private Predicate<String> isLocked = name -> false;
     private Consumer<String> beforeChange = name -> { };
     private Path target;
     private ObjectStore store;
@@ -102,10 +105,68 @@ class BackupTest {
             assertThat(++attempts).isLessThan(100);
         }
 
-        assertThat(written).filteredOn(name -> !name.startsWith("points")).doesNotHaveDuplicates()
+        assertThat(written).filteredOn(name -> !name.matches("(points|votes)/.*")).doesNotHaveDuplicates()
             .filteredOn(name -> name.startsWith("snapshots")).hasSizeGreaterThan(1);
         assertRestores(site, ALL);
         assertThat(Backup.open(store).verify(scratch(), true).records()).isZero();
+    }
+
+    @Test
+    void shouldNotListTheTargetAgainAfterItHasFailed() {
+        final BackedUpExchange site = open("site", 0, null);
+        final BackupWriter writer = site.writer(store);
+        writer.copy();
+        listed.clear();
+        written.clear();
+        site.nextDay();
+        final Set<String> failed = new HashSet<>();
+        beforeChange = name -> {
+            if (failed.add(name)) {
+                throw new TargetException("full", null);
+            }
+        };
+        while (!succeeds(writer::copy)) {
+            assertThat(failed).hasSizeLessThan(100);
+        }
+
+        assertThat(listed).isEmpty();
+        assertThat(written).filteredOn(name -> name.startsWith("snapshots")).doesNotHaveDuplicates();
+        assertRestores(site, ALL);
+        assertThat(Backup.open(store).verify(scratch(), true).records()).isZero();
+    }
+
+    @Test
+    void shouldGiveAnEmptyTargetToOneOfTwoExchangesThatNoLongerKnowTheirIds() {
+        final BackedUpExchange site = open("site", 0, ONE_SNAPSHOT);
+        final BackedUpExchange other = open("other", 1, ONE_SNAPSHOT);
+        site.nextDay();
+        other.nextDay();
+        beforeChange = name -> {
+            if (name.equals(Catalogue.HEADER)) {
+                throw new EverbookException("full");
+            }
+        };
+        assertThat(succeeds(site.writer(store)::copy)).isFalse();
+        beforeChange = name -> { };
+
+        assertThatThrownBy(other.writer(store)::copy).isInstanceOf(ForeignTargetException.class);
+        site.writer(store).copy();
+        assertRestores(site, ALL);
+    }
+
+    @Test
+    void shouldPruneOldAnnouncementsWithTheirVotes() {
+        final BackedUpExchange site = open("site", 0, null);
+        site.nextDay();
+        site.writer(store).copy();
+        for (int number = 2; number <= 101; number++) {
+            store.create("heads/%010d".formatted(number), store.read("heads/0000000001"));
+        }
+
+        Backup.open(store).prune(0, ALL, scratch());
+
+        assertThat(store.list("heads")).hasSize(100);
+        assertThat(store.list(Votes.FOLDER)).isNotEmpty().allMatch(Catalogue::isHeader);
     }
 
     @Test
@@ -259,6 +320,11 @@ class BackupTest {
         assertThat(Commands.run("backup verify --from " + target + " --branch " + deadId)).endsWith("exit 0");
 
         final Segment lastOfDead = branches.catalogue.segments.get(branches.catalogue.segments.size() - 1);
+        final List<Segment> kept = new Catalogue(store).segments;
+        isLocked = lastOfDead.end().name()::equals;
+        assertThat(Backup.open(store).prune(0, ALL, scratch()).retained()).isGreaterThan(1);
+        assertThat(new Catalogue(store).segments).isEqualTo(kept);
+        isLocked = name -> false;
         beforeChange = name -> {
             if (name.equals(lastOfDead.end().name())) {
                 throw new EverbookException("full");
@@ -315,9 +381,9 @@ class BackupTest {
             .contains("another exchange").endsWith("exit 2");
         other.nextDay();
         assertThatThrownBy(other.writer(store)::copy).hasMessageContainingAll("another exchange", "is unknown");
-        Files.writeString(target.resolve(Catalogue.HEADER), "format=2\n");
-        assertThatThrownBy(other.writer(store)::copy).hasMessageContaining("has format 2");
-        assertThat(verify()).contains("has format 2").endsWith("exit 2");
+        Files.writeString(target.resolve(Catalogue.HEADER), "format=3\n");
+        assertThatThrownBy(other.writer(store)::copy).hasMessageContaining("has format 3");
+        assertThat(verify()).contains("has format 3").endsWith("exit 2");
         Generation.supersede(other.directory, "superseded by generation 35");
         assertThatThrownBy(other.writer(store)::copy).hasMessageContaining("is superseded");
         assertThat(written).isEmpty();
@@ -434,13 +500,14 @@ class BackupTest {
 
         @Override
         public List<String> list(final String folder) {
+            listed.add(folder);
             return real.list(folder);
         }
 
         @Override
-        public void delete(final String name) {
+        public Deletion delete(final String name) {
             beforeChange.accept(name);
-            real.delete(name);
+            return isLocked.test(name) ? new Deletion(false, 0, "locked") : real.delete(name);
         }
     }
 }

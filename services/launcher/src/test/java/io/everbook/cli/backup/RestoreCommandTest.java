@@ -84,6 +84,16 @@ class RestoreCommandTest {
     }
 
     @Test
+    void shouldGiveWayToARestoreThatHasWonTheVoteButNotRecordedItsGeneration() throws IOException {
+        restore("--force");
+        Files.delete(target.resolve("restores/288"));
+
+        assertThat(again("--json")).contains("another restore").endsWith("exit 2");
+        assertThat(site).doesNotExist();
+        assertThat(again("--json")).contains("\"generation\":576");
+    }
+
+    @Test
     void shouldNameTheMissingRangeAndChangeNothing() {
         deleteSecondUpload();
 

@@ -59,7 +59,8 @@ final class S3Server implements AutoCloseable {
     }
 
     ObjectStore store(final String secret) {
-        return new S3Store(endpoint(), "us-east-1", AwsBasicCredentials.create("id", secret), "bucket", "other/");
+        return new S3Store(new S3Bucket(endpoint(), "us-east-1", () -> AwsBasicCredentials.create("id", secret),
+            "bucket"), "other/", true, text -> { });
     }
 
     /** Returns once an object can be written. The server creates the bucket with the first one. */
