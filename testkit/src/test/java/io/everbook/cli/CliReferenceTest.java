@@ -30,7 +30,7 @@ class CliReferenceTest {
     private static final List<Group> GROUPS = List.of(
         Group.of("admin options", "AdminCommandRunner"), Group.of("lookup options", "QueryOptions"),
         Group.of("standby options", "StandbyOptions"), Group.of("drill options", "DrillOptions"),
-        Group.of("S3 options", "TargetOptions"), Group.of("engine options", "EngineSettings"),
+        Group.of("target options", "TargetOptions"), Group.of("engine options", "EngineSettings"),
         Group.of("feed options", "SubscriberOptions"), Group.of("order filters", "OrderFilter"),
         Group.of("record filters", "RecordFilter"));
 
