@@ -6,6 +6,9 @@ import io.everbook.protocol.NameKind;
 import io.everbook.protocol.SetNameEncoder;
 import org.agrona.MutableDirectBuffer;
 
+import java.nio.charset.StandardCharsets;
+import java.text.Normalizer;
+
 /**
  * Names an asset, instrument, participant, account or calendar (NAM-1). {@link NameSyntax} checks a name.
  *
@@ -17,7 +20,7 @@ public final class SetName extends Command<SetName> {
     private final SetNameEncoder encoder = new SetNameEncoder();
     private NameKind kind = NameKind.NULL_VAL;
     private int id;
-    private String name = "";
+    private byte[] name = new byte[SetNameEncoder.nameLength()];
 
     /** Creates the command with every field at its default. */
     public SetName() {
@@ -48,11 +51,15 @@ public final class SetName extends Command<SetName> {
     /**
      * Sets the name.
      *
-     * @param name at most 40 ASCII characters, or empty, the default, to remove the name.
+     * @param name at most 40 bytes of UTF-8, or empty, the default, to remove the name. Accents are composed (NFC).
      * @return this.
      */
     public SetName name(final String name) {
-        this.name = FieldText.ascii("a name", name, SetNameEncoder.nameLength());
+        if (name.chars().anyMatch(code -> code < ' ') || !StandardCharsets.UTF_8.newEncoder().canEncode(name)) {
+            throw new EverbookException("a name must consist of printable characters");
+        }
+        this.name =
+            FieldText.utf8("a name", Normalizer.normalize(name, Normalizer.Form.NFC), SetNameEncoder.nameLength());
         return this;
     }
 
@@ -68,7 +75,7 @@ public final class SetName extends Command<SetName> {
 
     @Override
     CommandHeaderEncoder encodeBody(final MutableDirectBuffer buffer, final int offset) {
-        encoder.wrapAndApplyHeader(buffer, offset, messageHeader).id(id).kind(kind).name(name);
+        encoder.wrapAndApplyHeader(buffer, offset, messageHeader).id(id).kind(kind).putName(name, 0);
         return encoder.header();
     }
 

@@ -79,8 +79,8 @@ final class EntryWriter {
 
     private void instrument(final Subject subject, final Listing listing) {
         final InstrumentRules rules = listing.rules();
-        final String base = assetName(rules.baseAsset());
-        final String quote = assetName(rules.quoteAsset());
+        final Object base = assetName(rules.baseAsset());
+        final Object quote = assetName(rules.quoteAsset());
         if (!state.nameOrId(subject).equals(base + "/" + quote)
             || !state.names.containsKey(Kind.ASSET.of(rules.baseAsset()))
             || !state.names.containsKey(Kind.ASSET.of(rules.quoteAsset()))) {
@@ -115,8 +115,9 @@ final class EntryWriter {
             limits.parkedOrders() == CountLimits.NONE.parkedOrders() ? Notation.NONE : limits.parkedOrders());
     }
 
-    private String assetName(final int id) {
-        return id == 0 ? Notation.NONE : state.nameOrId(Kind.ASSET.of(id));
+    private Object assetName(final int id) {
+        final Object reference = state.reference(Kind.ASSET.of(id));
+        return id == 0 ? Notation.NONE : Notation.NONE.equals(reference) ? id : reference;
     }
 
     private void filters(final Filters filters, final Scale scale, final TickTable ticks) {
@@ -155,12 +156,12 @@ final class EntryWriter {
     private void account(final int id) {
         put("trade-group", state.accounts.get(id).tradeGroup(), 0);
         fees(id, 0);
-        final Map<String, Object> byInstrument = new LinkedHashMap<>();
+        final Map<Object, Object> byInstrument = new LinkedHashMap<>();
         final long end = VenueState.feeKey(id, Integer.MAX_VALUE) + 1;
         state.fees.subMap(VenueState.feeKey(id, 1), end).forEach((key, own) -> {
             final Subject instrument = Kind.INSTRUMENT.of(key.intValue());
             if (state.has(instrument)) {
-                byInstrument.put(state.nameOrId(instrument), rates(own));
+                byInstrument.put(state.reference(instrument), rates(own));
             }
         });
         put("instrument-fees", byInstrument, Map.of());

@@ -8,6 +8,7 @@ import java.util.TreeMap;
 /** Reads fee schedules and their uses. The engine stores only rates, so a schedule's name exists only in the file. */
 final class FeeReader {
     private final Map<String, Rates> schedules = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    private final Map<String, Value> unused = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     private final Target target;
 
     FeeReader(final Target target) {
@@ -21,13 +22,21 @@ final class FeeReader {
         if (name.is("default")) {
             target.declare(Subject.DEFAULT_FEES, name);
             set(0, 0, rates);
+        } else {
+            unused.put(name.text(), value);
         }
+    }
+
+    void reportUnused() {
+        unused.values().forEach(schedule -> target.notes.add(schedule.remark(
+            "nothing uses this schedule; name it in a 'fees' setting, or call it 'default' to apply it to all")));
     }
 
     Rates rates(final Value value) {
         if (value.isText()) {
             value.expect(schedules.containsKey(value.text()),
                 "{maker: RATE, taker: RATE} or one of the schedules under 'fees': " + schedules.keySet());
+            unused.remove(value.text());
             return schedules.get(value.text());
         }
         final Fields fields = new Fields(value, "maker", "taker");

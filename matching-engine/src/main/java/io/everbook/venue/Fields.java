@@ -18,6 +18,8 @@ final class Fields {
             if (entry.value().isEmpty() && !key.text().isEmpty()) {
                 key.expect(!Character.isDigit(key.text().charAt(0)), "a setting; write numbers without commas");
                 key.expect(!key.text().contains(":"), "a space after the colon");
+                key.expect(!has("name") || known.stream().anyMatch(key::is),
+                    "a setting; put a name that has a comma in quotes");
             }
             final Value first = values.put(known.get(key.index(known)), entry.value());
             if (first != null) {

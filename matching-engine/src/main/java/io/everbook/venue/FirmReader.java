@@ -48,6 +48,9 @@ final class FirmReader {
         if (target.errorCount() == errors) {
             target.each(fields.entries("sessions"), (id, session) -> session(firm, accounts, id, session));
         }
+        if (rates != null && accounts.isEmpty()) {
+            target.notes.add(fields.get("fees").remark("nothing uses these fees, because the firm lists no account"));
+        }
         keys.put(firm, fields.entries("keys"));
     }
 

@@ -62,7 +62,7 @@ final class InstrumentReader {
     }
 
     void read(final Value key, final Value value) {
-        value.require(symbols.add(NameSyntax.key(NameKind.INSTRUMENT, key.text())),
+        value.require(symbols.add(NameSyntax.key(NameKind.INSTRUMENT, key.spelling())),
             "the symbol is already declared; symbols are compared without the slash");
         if (value.is("removed")) {
             remove(key);
@@ -86,6 +86,8 @@ final class InstrumentReader {
         if (target.wanted.instruments.remove(id) != null) {
             target.declare(Kind.INSTRUMENT.of(id), key);
             target.wanted.removedInstruments.add(id);
+        } else {
+            target.notes.add(key.remark("there is no instrument " + key.text() + " to remove"));
         }
     }
 

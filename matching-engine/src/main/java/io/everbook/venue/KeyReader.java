@@ -42,6 +42,9 @@ final class KeyReader {
         final Subject subject = target.declare(Subject.ofKey(firm, name), value);
         final ParticipantKey live = target.live.keys.get(subject);
         final ParticipantKey key = value.is("revoked") ? null : key(firm, name, value, defaultRights);
+        if (live == null && key == null) {
+            target.notes.add(value.remark("there is no key of this name to revoke"));
+        }
         if (Objects.equals(live, key)) {
             return;
         }

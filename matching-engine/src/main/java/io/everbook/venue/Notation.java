@@ -28,6 +28,14 @@ final class Notation {
 
     private static final Pattern PLAIN = Pattern.compile("(?!null$)-?\\w[\\w./%-]*");
 
+    /** A symbol of digits, which would be read as an id without its quotes. */
+    record Quoted(String text) {
+        @Override
+        public String toString() {
+            return text;
+        }
+    }
+
     private Notation() {
     }
 
@@ -60,7 +68,7 @@ final class Notation {
         return ns / unit.getValue() + unit.getKey();
     }
 
-    /** Writes maps, lists and printable ASCII on one line. */
+    /** Writes maps, lists and printable text on one line. */
     static String inline(final Object value) {
         if (value instanceof Map<?, ?> map) {
             return map.entrySet().stream().map(each -> inline(each.getKey()) + ": " + inline(each.getValue()))
@@ -70,6 +78,7 @@ final class Notation {
             return list.stream().map(Notation::inline).collect(Collectors.joining(", ", "[", "]"));
         }
         final String text = value.toString();
-        return PLAIN.matcher(text).matches() ? text : "'" + text.replace("'", "''") + "'";
+        return PLAIN.matcher(text).matches() && !(value instanceof Quoted) ? text
+            : "'" + text.replace("'", "''") + "'";
     }
 }

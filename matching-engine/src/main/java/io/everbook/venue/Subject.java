@@ -24,6 +24,10 @@ record Subject(Kind kind, int id, String key) implements Comparable<Subject> {
             this.names = names;
         }
 
+        boolean hasSymbols() {
+            return this == ASSET || this == INSTRUMENT;
+        }
+
         Subject of(final int id) {
             return new Subject(this, id, "");
         }

@@ -1,7 +1,9 @@
 package io.everbook.venue;
 
 import io.everbook.api.NameSyntax;
+import io.everbook.api.internal.Feature;
 import io.everbook.venue.Subject.Kind;
+import java.text.Normalizer;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -28,6 +30,8 @@ final class Target {
 
     private final Map<String, Integer> idsByName = new HashMap<>();
     private final Set<Subject> reserved = new HashSet<>();
+    /** The ids that symbols of digits take if they are free. */
+    private final Set<Subject> preferred = new HashSet<>();
     private final Map<Kind, Integer> lastAssigned = new EnumMap<>(Kind.class);
     private final Set<String> errors = new LinkedHashSet<>();
 
@@ -53,9 +57,10 @@ final class Target {
     /** Reads entries whose ids are optional. It first reserves the given ids, so that none of them is assigned. */
     void each(final Kind kind, final List<Value.Entry> entries, final BiConsumer<Value, Value> reader) {
         each(entries, (key, value) -> {
-            if (key.isId()) {
+            if (isId(kind, key)) {
                 reserved.add(kind.of(key.id()));
             } else if (value.isMapping()) {
+                preferred.add(kind.of(number(key)));
                 value.mapping().stream().filter(setting -> setting.key().is("id"))
                     .forEach(setting -> reserved.add(kind.of(setting.value().id())));
             }
@@ -85,15 +90,37 @@ final class Target {
     /** Declares an entry whose key is a name or an id. An id of 0 is replaced by the lowest free one. */
     int declare(final Kind kind, final int id, final Value key) {
         final Subject subject = declare(kind.of(id == 0 ? assign(kind) : id), key);
-        if (!key.isId()) {
+        if (!isId(kind, key)) {
             name(subject, key);
+        } else if (kind.hasSymbols() && !live.ids(kind).contains(subject.id())) {
+            notes.add(key.remark(key.text() + " is read as an id, so this " + Notation.word(kind) + " gets no symbol; "
+                + (key.isQuotedNumber() ? "a symbol of digits" + needsFreeNames() : "write a symbol in quotes")));
         }
         return subject.id();
     }
 
+    private boolean isId(final Kind kind, final Value value) {
+        return value.isId() && !(value.isQuotedNumber() && kind.hasSymbols() && hasFreeNames());
+    }
+
+    private boolean hasFreeNames() {
+        return Feature.FREE_NAMES.isIn(live.logicVersion);
+    }
+
+    private String needsFreeNames() {
+        return " needs logic version " + Feature.FREE_NAMES.since() + ", but the exchange runs version "
+            + live.logicVersion;
+    }
+
+    /** Returns the id that a symbol of digits resembles, or 0. */
+    private static int number(final Value symbol) {
+        return symbol.text().matches("\\d{1,18}") && Long.parseLong(symbol.text()) <= Integer.MAX_VALUE
+            ? Integer.parseInt(symbol.text()) : 0;
+    }
+
     private int assign(final Kind kind) {
         int id = lastAssigned.getOrDefault(kind, 0) + 1;
-        while (live.ids(kind).contains(id) || reserved.contains(kind.of(id))) {
+        while (live.ids(kind).contains(id) || reserved.contains(kind.of(id)) || preferred.contains(kind.of(id))) {
             id++;
         }
         lastAssigned.put(kind, id);
@@ -107,12 +134,23 @@ final class Target {
     /** Returns the id that an entry states or that its name has, or 0. */
     int idOf(final Kind kind, final Value key, final Fields fields) {
         final int id = fields.get("id", Value::id, find(kind, key));
-        fields.at("id").expect(!key.isId() || id == key.id(), key.text());
+        fields.at("id").expect(!isId(kind, key) || id == key.id(), key.text());
+        final String current = live.names.get(kind.of(id));
+        if (current != null && kind.hasSymbols() && !fields.has("id") && !key.isId()) {
+            // Clients compare symbols exactly, so a slip in the case must not rename one.
+            key.expect(current.replace("/", "").equals(key.text().replace("/", "")),
+                current + ", as the exchange spells it; to rename it, also set 'id: " + id + "'");
+        }
         return id;
     }
 
+    /** A new symbol of digits stands for the id of the same number, unless something else has or wants that id. */
     int find(final Kind kind, final Value reference) {
-        return reference.isId() ? reference.id() : find(kind, reference.text());
+        if (isId(kind, reference)) {
+            return reference.id();
+        }
+        final int named = find(kind, reference.text());
+        return named == 0 && isUnclaimed(kind.of(number(reference))) ? number(reference) : named;
     }
 
     /** Returns 0 for a name that the file has replaced, because it would not resolve once the file is applied. */
@@ -123,18 +161,27 @@ final class Target {
     }
 
     int resolve(final Kind kind, final Value reference) {
-        final int id = find(kind, reference);
+        int id = find(kind, reference);
+        if (reference.isId() && !wanted.ids(kind).contains(id)) {
+            id = isId(kind, reference) ? find(kind, reference.text()) : number(reference);
+            notes.add(reference.remark(reference.text() + " is read as " + wanted.title(kind.of(id)) + " with the id "
+                + id + "; write a symbol in quotes, and an id without them"));
+        }
         reference.expect(wanted.ids(kind).contains(id), "one of the declared " + Notation.word(kind) + "s");
         return id;
     }
 
     void name(final Subject subject, final Value name) {
         final Kind kind = subject.kind();
-        name.expect(NameSyntax.isValid(kind.names, name.text()), NameSyntax.expected(kind.names));
-        final int holder = idsByName.computeIfAbsent(nameKey(kind, name.text()), free -> subject.id());
+        final String text = Normalizer.normalize(name.text(), Normalizer.Form.NFC);
+        name.require(text.indexOf('\uFFFD') < 0, "the name is not in UTF-8; save the file in that encoding");
+        name.expect(NameSyntax.isValid(kind.names, text), NameSyntax.expected(kind.names));
+        name.require(hasFreeNames() || NameSyntax.isBasic(kind.names, text),
+            "the name " + text + needsFreeNames() + "; raise the version first");
+        final int holder = idsByName.computeIfAbsent(nameKey(kind, text), free -> subject.id());
         name.require(holder == subject.id(),
-            "the name " + name.text() + " belongs to " + Notation.word(kind) + " " + holder);
-        wanted.names.put(subject, name.text());
+            "the name " + text + " belongs to " + Notation.word(kind) + " " + holder);
+        wanted.names.put(subject, text);
     }
 
     private static String nameKey(final Kind kind, final String name) {

@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
-/** Reads text as editors save it. Only comments can hold more than ASCII, so legacy code pages need no decoding. */
+/** Reads text as editors save it. A legacy code page is harmless in a comment, and is refused in a name. */
 final class TextFiles {
     private TextFiles() {
     }

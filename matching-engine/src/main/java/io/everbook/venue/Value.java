@@ -4,7 +4,11 @@ import io.everbook.api.EverbookException;
 import io.everbook.engine.risk.FeeRates;
 import java.math.BigDecimal;
 import java.time.DateTimeException;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -59,7 +63,11 @@ final class Value {
     }
 
     VenueFileException error(final String cause) {
-        return new VenueFileException(place() + ": " + (path.isEmpty() ? "" : path + ": ") + cause);
+        return new VenueFileException(remark(cause));
+    }
+
+    String remark(final String text) {
+        return place() + ": " + (path.isEmpty() ? "" : path + ": ") + text;
     }
 
     void require(final boolean condition, final String cause) {
@@ -124,6 +132,41 @@ final class Value {
         return isText() && text().chars().allMatch(Character::isDigit);
     }
 
+    /** Quotes turn a number into a symbol, where one is expected. */
+    boolean isQuotedNumber() {
+        return isId() && !((ScalarNode) node).isPlain();
+    }
+
+    /** Tells the symbol {@code '5'} from the id {@code 5}. */
+    String spelling() {
+        return isQuotedNumber() ? "'" + text() : text();
+    }
+
+    /** Returns the nodes of this value. An alias is the same node as its anchor. */
+    Set<Node> nodes() {
+        final Set<Node> all = Collections.newSetFromMap(new IdentityHashMap<>());
+        final Deque<Node> open = new ArrayDeque<>(node == null ? List.of() : List.of(node));
+        while (!open.isEmpty()) {
+            final Node next = open.pop();
+            if (!all.add(next)) {
+                continue;
+            }
+            if (next instanceof SequenceNode sequence) {
+                open.addAll(sequence.getValue());
+            } else if (next instanceof MappingNode mapping) {
+                mapping.getValue().forEach(tuple -> open.addAll(List.of(tuple.getKeyNode(), tuple.getValueNode())));
+            }
+        }
+        return all;
+    }
+
+    /** Returns the values of a mapping or list, without the checks of {@link #mapping}. */
+    List<Value> parts() {
+        return node instanceof MappingNode mapping ? mapping.getValue().stream().map(tuple -> new Value(file,
+            tuple.getKeyNode() instanceof ScalarNode key ? path + "." + printable(key.getValue()) : path,
+            YamlText.line(tuple.getKeyNode().getStartMark()), tuple.getValueNode())).toList() : list();
+    }
+
     String text() {
         expect(isText(), "a single value");
         return ((ScalarNode) node).getValue().strip();
@@ -172,7 +215,7 @@ final class Value {
         final Map<String, Entry> own = new LinkedHashMap<>();
         for (final NodeTuple tuple : ((MappingNode) node).getValue()) {
             final Entry entry = entry(tuple.getKeyNode(), tuple.getValueNode());
-            final Entry first = own.put(entry.key.text(), entry);
+            final Entry first = own.put(entry.key.spelling(), entry);
             if (first != null) {
                 throw entry.value.error("already given on line " + first.key.line);
             }

@@ -1,13 +1,20 @@
 package io.everbook.venue;
 
+import io.everbook.api.extension.ExtensionHost;
+import io.everbook.engine.directory.Names;
 import io.everbook.engine.partition.Limits;
 import io.everbook.engine.risk.Assets;
 import io.everbook.engine.session.Role;
+import io.everbook.engine.store.ExtensionStates;
 import io.everbook.venue.Subject.Kind;
 import io.everbook.venue.VenueState.Asset;
 import io.everbook.venue.VenueState.Channel;
 import io.everbook.venue.VenueState.Session;
 import org.agrona.BitUtil;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
 
 /** Reads the sections of a file in the order of their dependencies, and checks them against the live state. */
 final class VenueReader {
@@ -44,6 +51,31 @@ final class VenueReader {
             keys.readGatewayKey(root.get("gateway-key"));
         }
         raiseLimits(file.root());
+        checkFixedLimits(file.root());
+        fees.reportUnused();
+        reportUnusedDefinitions();
+        if (root.has("templates")) {
+            reportUnusedTemplates(file.root(), root.get("templates"));
+        }
+    }
+
+    private void reportUnusedDefinitions() {
+        final Set<Subject> used = new HashSet<>();
+        target.wanted.instruments.values().forEach(listing -> used.addAll(List.of(Kind.CALENDAR.of(listing.calendar()),
+            Kind.ASSET.of(listing.rules().baseAsset()), Kind.ASSET.of(listing.rules().quoteAsset()))));
+        target.declared.keySet().stream().filter(subject -> !used.contains(subject))
+            .filter(subject -> subject.kind() == Kind.ASSET || subject.kind() == Kind.CALENDAR).sorted()
+            .forEach(subject -> target.notes.add(
+                target.declared.get(subject).remark("no instrument uses " + target.wanted.title(subject))));
+    }
+
+    /** A template is used if the rest of the file has an alias of it, or of a part of it. */
+    private void reportUnusedTemplates(final Value root, final Value templates) {
+        final Set<Object> used = new HashSet<>();
+        root.mapping().stream().filter(section -> !section.key().is("templates"))
+            .forEach(section -> used.addAll(section.value().nodes()));
+        templates.parts().stream().filter(template -> template.nodes().stream().noneMatch(used::contains))
+            .forEach(template -> target.notes.add(template.remark("nothing uses this template")));
     }
 
     private void asset(final Value key, final Value value) {
@@ -82,6 +114,22 @@ final class VenueReader {
         root.require(wanted.limits.areValid(), "an exchange can have at most " + Limits.MOST
             + " firms, sessions and instruments each, and " + Limits.MAX_ACCOUNTS + " accounts");
         target.declare(Subject.LIMITS, root);
+    }
+
+    /** No command raises these limits, and the engine would reach them only in the middle of an apply. */
+    private void checkFixedLimits(final Value root) {
+        final VenueState wanted = target.wanted;
+        requireAtMost(root, "named assets", Names.MAX_ASSETS,
+            wanted.names.keySet().stream().filter(subject -> subject.kind() == Kind.ASSET).count());
+        requireAtMost(root, "active extensions", ExtensionStates.MAX, wanted.activeExtensions.size());
+        wanted.extensions.forEach((id, extension) -> requireAtMost(root,
+            "instruments with the section '" + extension.key() + "', including those that this file removes",
+            ExtensionHost.MAX_INSTRUMENTS,
+            wanted.sections.values().stream().filter(section -> section.extension() == id).count()));
+    }
+
+    private static void requireAtMost(final Value root, final String what, final int max, final long needed) {
+        root.require(needed <= max, "an exchange can have at most " + max + " " + what + ", but would have " + needed);
     }
 
     private static int raised(final int limit, final int needed) {

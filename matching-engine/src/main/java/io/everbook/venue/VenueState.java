@@ -199,6 +199,12 @@ final class VenueState {
         return names.getOrDefault(subject, Integer.toString(subject.id()));
     }
 
+    /** Returns the name or id as a file must write it. */
+    Object reference(final Subject subject) {
+        final String text = nameOrId(subject);
+        return names.containsKey(subject) && text.matches("\\d+") ? new Notation.Quoted(text) : text;
+    }
+
     String title(final Subject subject) {
         return switch (subject.kind()) {
             case LIMITS -> "capacity limits";

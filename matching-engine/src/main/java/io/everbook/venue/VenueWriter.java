@@ -62,7 +62,7 @@ final class VenueWriter {
             case FEES -> "default";
             case KEY -> state.keys.get(subject).name();
             case ACCOUNT -> subject.id();
-            default -> state.nameOrId(subject);
+            default -> state.reference(subject);
         };
     }
 

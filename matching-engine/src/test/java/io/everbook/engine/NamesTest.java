@@ -7,12 +7,14 @@ import io.everbook.api.DefineAccount;
 import io.everbook.api.EventDispatcher;
 import io.everbook.api.EventListener;
 import io.everbook.api.InstrumentDecimals;
+import io.everbook.api.NameSyntax;
 import io.everbook.api.RemoveInstrument;
 import io.everbook.api.SetName;
 import io.everbook.engine.rules.Rule;
 import io.everbook.protocol.CommandRejectedDecoder;
 import io.everbook.protocol.NameChangedDecoder;
 import io.everbook.protocol.NameKind;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,9 +28,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** The engine is restored from a snapshot after every command. */
 class NamesTest {
-    private static final EngineConfig CONFIG = EngineConfig.builder().logicVersion(7).maxOrders(64).conclude();
+    private EngineConfig config;
+    private EngineRig rig;
 
-    private final EngineRig rig = new EngineRig(CONFIG).readyToTrade();
+    @BeforeEach
+    void startWithTheFirstNames() {
+        start(7);
+    }
 
     @ParameterizedTest
     @Rule("NAM-1")
@@ -41,6 +47,32 @@ class NamesTest {
         final long before = rig.engine().businessHash();
         assertThat(name(kind, id, name)).isEqualTo(reason == null ? kind + " " + id + "=" + name : reason);
         assertThat(rig.engine().businessHash() != before).isEqualTo(reason == null);
+    }
+
+    @ParameterizedTest
+    @Rule("NAM-1")
+    @CsvSource({"ASSET, 9, stETH", "INSTRUMENT, 7, 0700", "INSTRUMENT, 7, stETH/USDT", "PARTICIPANT, 10, 'Acme, Inc.'",
+        "PARTICIPANT, 10, M\u00fcller & Co.", "PARTICIPANT, 10, (\u682a)\u65e5\u672c"})
+    void shouldAcceptFreeNamesFromVersionEight(final NameKind kind, final int id, final String name) {
+        assertThat(name(kind, id, name)).isEqualTo("INVALID_FIELD");
+        start(8);
+
+        assertThat(name(kind, id, name)).isEqualTo(kind + " " + id + "=" + name);
+        assertThat(rig.engine().venue().name(kind, id)).isEqualTo(name);
+    }
+
+    @Test
+    @Rule("NAM-2")
+    void shouldCompareNamesWithoutCaseOrCompositionAndRefuseInvisibleOnes() {
+        start(8);
+        name(NameKind.PARTICIPANT, 10, "M\u00fcller");
+        name(ASSET, 1, "stETH");
+
+        assertThat(name(NameKind.PARTICIPANT, 1, "MU\u0308LLER")).isEqualTo("NAME_TAKEN");
+        assertThat(rig.engine().venue().id(NameKind.PARTICIPANT, "mu\u0308ller")).isEqualTo(10);
+        assertThat(name(ASSET, 2, "STETH")).isEqualTo("NAME_TAKEN");
+        assertThat(Stream.of("A\u202eB", "A\u200bB", "A\u0085", "A\ufffd", "=A", "123"))
+            .map(text -> name(NameKind.PARTICIPANT, 1, text)).containsOnly("INVALID_FIELD");
     }
 
     @Test
@@ -85,6 +117,11 @@ class NamesTest {
         assertThat(InstrumentDecimals.of(0, 1, 1, 2, 1_250, 1)).isEqualTo(InstrumentDecimals.WHOLE);
     }
 
+    private void start(final int logicVersion) {
+        config = EngineConfig.builder().logicVersion(logicVersion).maxOrders(64).conclude();
+        rig = new EngineRig(config).readyToTrade();
+    }
+
     private String name(final NameKind kind, final int id, final String name) {
         return send(new SetName().kind(kind).id(id).name(name));
     }
@@ -96,7 +133,7 @@ class NamesTest {
             new EventListener() {
                 @Override
                 public void onNameChanged(final NameChangedDecoder event) {
-                    told.append(event.kind() + " " + event.id() + "=" + event.name());
+                    told.append(event.kind() + " " + event.id() + "=" + NameSyntax.nameOf(event));
                 }
 
                 @Override
@@ -104,7 +141,7 @@ class NamesTest {
                     told.append(event.reason());
                 }
             });
-        rig.engine(SnapshotCopy.of(rig.engine(), CONFIG));
+        rig.engine(SnapshotCopy.of(rig.engine(), config));
         return told.toString();
     }
 }

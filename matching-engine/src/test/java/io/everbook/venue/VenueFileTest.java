@@ -8,6 +8,7 @@ import io.everbook.engine.VenueRig;
 import io.everbook.testing.Suite;
 import java.io.IOException;
 import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -15,6 +16,8 @@ import java.util.Random;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -48,7 +51,8 @@ class VenueFileTest {
         taker: 5bps        | taker: 0.05          | such as 0.05% or 5bps
         maker: -0.01%      | maker: -1%           | must not be negative
         BTC: {decimals: 8  | BTC: {decimals: 6    | decimals cannot change
-        ACME: {decimals    | acme: {decimals      | up to 16 capitals
+        ACME: {decimals    | acme: {decimals      | as the exchange spells it
+        ACME: {decimals    | A$: {decimals        | up to 16 ASCII letters
         ACME: {quote: USD  | ACME: {quote: BTC    | the quote asset cannot change from USD to BTC
         ACME: {quote       | ETH: {quote          | the asset ETH is not declared
         ACME: {quote       | BTCUSD: {quote       | the symbol is already declared
@@ -94,6 +98,89 @@ class VenueFileTest {
         assertThatThrownBy(() -> rig.venue(1).apply(VenueFile.parse(FULL.replace(old, renamed))))
             .isInstanceOf(VenueFileException.class).hasMessageContaining(cause);
         assertThat(rig.engine().sequence()).isEqualTo(sequence);
+    }
+
+    @Test
+    void shouldReportWhatNothingUses() {
+        assertThat(VENUE.plan(VenueFile.parse("""
+            templates:
+              base: &base {tick: 1, lot: 1}
+              used: &used {<<: *base, quote: USD, fees: Low}
+              spare: &spare {tick: 2}
+            assets: {NEW: {decimals: 0}, IDLE: {decimals: 0}}
+            calendars: {Tokyo: {zone: UTC, hours: {9:00: continuous, 15:00: closed}}}
+            fees: {defualt: {maker: 0, taker: 1bps}, low: {maker: 0, taker: 0}}
+            instruments: {NEW: *used, BTC/UDS: removed}
+            firms: {20: {fees: low, keys: {tradnig: revoked}}}
+            """)).notes()).map(note -> note.replaceAll("[;,].*", "")).containsExactlyInAnyOrder(
+                "venue:4: templates.spare: nothing uses this template",
+                "venue:5: assets: no instrument uses asset IDLE",
+                "venue:6: calendars: no instrument uses calendar Tokyo",
+                "venue:7: fees.defualt: nothing uses this schedule",
+                "venue:8: instruments: there is no instrument BTC/UDS to remove",
+                "venue:9: firms.20.fees: nothing uses these fees",
+                "venue:9: firms.20.keys.tradnig: there is no key of this name to revoke");
+    }
+
+    @Test
+    void shouldKeepNamesAndTickersOfDigitsThroughAnExport() {
+        final VenueRig rig = new VenueRig();
+        final VenueFile file = VenueFile.parse("""
+            assets: {HKD: {id: 5, decimals: 2}, '0700': {decimals: 0}, '5': {decimals: 0}, stETH: {decimals: 2}}
+            instruments:
+              '0700': {quote: HKD, tick: 1, lot: 1}
+              '700': {base: '5', quote: 5, tick: 1, lot: 1}
+              700: {base: stETH, quote: '5', tick: 1, lot: 1}
+              stETH/HKD: {tick: 1, lot: 1}
+            firms:
+              7: {name: Mu\u0308ller AG, accounts: {70: {instrument-fees: {'700': {maker: 0, taker: 1%}}}}}
+              8: {name: "Acme, Inc. #1 'A'"}
+            """);
+        assertThat(rig.venue(1).plan(file).notes()).singleElement().asString().contains("700 is read as an id");
+        rig.venue(1).apply(file);
+        rig.restart();
+
+        final String export = rig.venue(1).export();
+        assertThat(export).contains("'0700': {id: 700, decimals: 0}", "base: '5'", "stETH/HKD: ", "{'700': {maker",
+            "name: 'M\u00fcller AG'", "name: 'Acme, Inc. #1 ''A'''");
+        assertThat(rig.venue(1).plan(file).changes()).isEmpty();
+        final Venue copy = new VenueRig().venue(1);
+        copy.apply(VenueFile.parse(export));
+        assertThat(copy.export()).isEqualTo(export);
+    }
+
+    @Test
+    void shouldNameTheInstrumentThatAnEarlierReleaseListedUnderTheTickerAsItsId() {
+        final Venue venue = new VenueRig().venue(1);
+        final String text = "assets: {A: {decimals: 0}, B: {decimals: 0}}\n"
+            + "instruments: {7203: {base: A, quote: B, tick: 1, lot: 1}}";
+        venue.apply(VenueFile.parse(text));
+
+        assertThat(venue.plan(VenueFile.parse(text.replace("7203", "'7203'"))).changes()).map(Object::toString)
+            .containsExactly("~ instrument 7203: name unset -> 7203");
+    }
+
+    @Test
+    void shouldExplainANameThatCannotBeRead() throws IOException {
+        final Path file = Files.writeString(
+            directory.resolve("venue.yaml"), "firms: {20: {name: M\u00fcller}}", StandardCharsets.ISO_8859_1);
+
+        assertThatThrownBy(() -> VENUE.plan(VenueFile.read(file))).hasMessageContaining("not in UTF-8");
+        assertThatThrownBy(() -> VENUE.plan(VenueFile.parse("firms: {20: {name: Acme, Inc.}}")))
+            .hasMessageContaining("comma in quotes");
+        assertThatThrownBy(() -> VENUE.plan(VenueFile.parse("firms: {20: {name: " + "\u00fc".repeat(21) + "}}")))
+            .hasMessageContaining("40 bytes");
+    }
+
+    @Test
+    void shouldCheckALimitThatCannotBeRaisedBeforeAnyChange() {
+        final long sequence = RIG.engine().sequence();
+        final String assets = IntStream.range(0, 65_534).mapToObj(i -> " A" + i + ": {decimals: 0}\n")
+            .collect(Collectors.joining("", "assets:\n", ""));
+
+        assertThatThrownBy(() -> VENUE.apply(VenueFile.parse(assets))).isInstanceOf(VenueFileException.class)
+            .hasMessageContaining("at most 65536 named assets, but would have 65537");
+        assertThat(RIG.engine().sequence()).isEqualTo(sequence);
     }
 
     @Test

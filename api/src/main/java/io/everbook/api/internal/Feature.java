@@ -90,6 +90,8 @@ public enum Feature {
     REDUCED_ORDERS(8),
     /** A maker gets no rebate from a forced order, which pays no fee. */
     FUNDED_REBATES(8),
+    /** A name can be any printable text, and a symbol can have lower case or only digits. */
+    FREE_NAMES(8),
     /** A take-profit or stop-loss can be tied to a position. */
     POSITION_ORDERS(8),
     /** Under position risk, a trade that overflows disables an account instead of halting the instrument. */

@@ -1,6 +1,7 @@
 package io.everbook.engine.admin;
 
 import io.everbook.api.NameSyntax;
+import io.everbook.api.internal.Feature;
 import io.everbook.engine.book.Instrument;
 import io.everbook.engine.command.IncomingCommand;
 import io.everbook.engine.directory.Calendar;
@@ -22,7 +23,6 @@ import java.util.Arrays;
 /** Handles the commands that set names and that define and assign calendars (NAM-1 to NAM-3, CAL-1). */
 public final class DirectoryCommands {
     /** Every other kind is bounded by the number of its objects. */
-    private static final int MAX_ASSET_NAMES = 65_536;
 
     private final EngineState state;
     private final Calendars calendars;
@@ -45,7 +45,9 @@ public final class DirectoryCommands {
     /** Sets or removes a name. */
     public Reason setName(final IncomingCommand command) {
         naming.wrap(command.buffer(), command.bodyOffset(), SetNameDecoder.BLOCK_LENGTH, command.version());
-        final String name = naming.name();
+        final byte[] field = new byte[SetNameDecoder.nameLength()];
+        naming.getName(field, 0);
+        final String name = NameSyntax.decode(field);
         final Reason reason = nameFault(naming.kind(), naming.id(), name);
         if (reason == Reason.NONE) {
             state.directory().names(naming.kind()).set(naming.id(), name);
@@ -56,7 +58,9 @@ public final class DirectoryCommands {
     }
 
     private Reason nameFault(final NameKind kind, final int id, final String name) {
-        if (id <= 0 || !name.isEmpty() && !NameSyntax.isValid(kind, name)) {
+        final boolean isValid =
+            state.has(Feature.FREE_NAMES) ? NameSyntax.isValid(kind, name) : NameSyntax.isBasic(kind, name);
+        if (id <= 0 || !name.isEmpty() && !isValid) {
             return Reason.INVALID_FIELD;
         }
         final Names names = state.directory().names(kind);
@@ -65,7 +69,7 @@ public final class DirectoryCommands {
             case PARTICIPANT -> state.participants().contains(id) ? Reason.NONE : Reason.UNKNOWN_PARTICIPANT;
             case ACCOUNT -> state.accounts().keyOf(id) == Accounts.NONE ? Reason.UNKNOWN_ACCOUNT : Reason.NONE;
             case CALENDAR -> calendars.find(id) == null ? Reason.UNKNOWN_CALENDAR : Reason.NONE;
-            default -> names.count() == MAX_ASSET_NAMES && names.nameOf(id) == null ? Reason.TOO_MANY : Reason.NONE;
+            default -> names.count() == Names.MAX_ASSETS && names.nameOf(id) == null ? Reason.TOO_MANY : Reason.NONE;
         };
         final int holder = names.idOf(name);
         return reason == Reason.NONE && holder != 0 && holder != id ? Reason.NAME_TAKEN : reason;

@@ -16,6 +16,9 @@ import java.util.function.LongSupplier;
 
 /** The names of one kind of object (NAM-1, NAM-2). Both look-ups take constant time. */
 public final class Names {
+    /** The most assets that can have a name. The number of other objects is itself limited. */
+    public static final int MAX_ASSETS = 65_536;
+
     private final NameKind kind;
     private final ObjectTable<Entry> rows = new ObjectTable<>();
     private final LongIndex byId = new LongIndex();

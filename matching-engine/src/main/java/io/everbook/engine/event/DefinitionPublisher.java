@@ -13,6 +13,9 @@ import io.everbook.protocol.NameKind;
 import io.everbook.protocol.ParticipantDefinedEncoder;
 import io.everbook.protocol.SessionDefinedEncoder;
 
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+
 /**
  * Encodes the responses to definitions and to mass actions. Every byte is written, padding too.
  */
@@ -112,7 +115,8 @@ public final class DefinitionPublisher {
     /** NameChanged, which follows the command's response. */
     public void nameChanged(final IncomingCommand command, final NameKind kind, final int id, final String name) {
         final int offset = frame.claimZeroed(NameChangedEncoder.BLOCK_LENGTH);
-        nameChanged.wrapAndApplyHeader(frame.buffer(), offset, messageHeader).id(id).kind(kind).name(name);
+        nameChanged.wrapAndApplyHeader(frame.buffer(), offset, messageHeader).id(id).kind(kind)
+            .putName(Arrays.copyOf(name.getBytes(StandardCharsets.UTF_8), NameChangedEncoder.nameLength()), 0);
         frame.event(nameChanged.header(), command.session());
     }
 }

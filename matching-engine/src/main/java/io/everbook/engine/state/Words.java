@@ -1,5 +1,7 @@
 package io.everbook.engine.state;
 
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
@@ -42,17 +44,18 @@ public final class Words {
     }
 
     /**
-     * Writes a text of ASCII, eight characters a word.
+     * Writes a text in UTF-8, eight bytes a word.
      *
      * @param out  takes the words.
      * @param text any.
      */
     public static void writeText(final LongConsumer out, final String text) {
-        out.accept(text.length());
-        for (int from = 0; from < text.length(); from += Long.BYTES) {
+        final byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+        out.accept(bytes.length);
+        for (int from = 0; from < bytes.length; from += Long.BYTES) {
             long word = 0;
-            for (int i = Math.min(text.length(), from + Long.BYTES) - 1; i >= from; i--) {
-                word = word << Byte.SIZE | text.charAt(i);
+            for (int i = Math.min(bytes.length, from + Long.BYTES) - 1; i >= from; i--) {
+                word = word << Byte.SIZE | Byte.toUnsignedInt(bytes[i]);
             }
             out.accept(word);
         }
@@ -63,17 +66,19 @@ public final class Words {
      *
      * @param what      it is, for the message.
      * @param in        gives the words.
-     * @param maxLength in characters.
+     * @param maxLength in bytes.
      * @return the text.
-     * @throws IllegalStateException if it is longer.
+     * @throws IllegalStateException if it is longer or malformed.
      */
     public static String text(final String what, final LongSupplier in, final int maxLength) {
-        final char[] text = new char[within(what, in, 0, maxLength)];
+        final byte[] bytes = new byte[within(what, in, 0, maxLength)];
         long word = 0;
-        for (int i = 0; i < text.length; i++) {
+        for (int i = 0; i < bytes.length; i++) {
             word = i % Long.BYTES == 0 ? in.getAsLong() : word >>> Byte.SIZE;
-            text[i] = (char) Byte.toUnsignedInt((byte) word);
+            bytes[i] = (byte) word;
         }
-        return new String(text);
+        final String text = new String(bytes, StandardCharsets.UTF_8);
+        Invariant.that(Arrays.equals(bytes, text.getBytes(StandardCharsets.UTF_8)), what, word);
+        return text;
     }
 }

@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 final class DirectoryGenerator {
     private static final int HOUR = 3_600;
     private static final List<String> NAMES = List.of("", "AB", "AB", "AB", "A/B", "ab", "A B", "A ", "7", "7/8",
-        "A/B/C", "-A", "A/", "X".repeat(17), "X".repeat(40), "\u00c4");
+        "A/B/C", "-A", "A/", "X".repeat(17), "X".repeat(40), "\u00c4", "A, B", "\u00c3\u00a4", "\u00c3\u0084");
 
     private final Chance chance;
     private final ReferenceState state;

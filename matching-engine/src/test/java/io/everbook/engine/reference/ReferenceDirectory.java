@@ -37,7 +37,8 @@ final class ReferenceDirectory {
     Outcome setName(final CommandBytes c) {
         final NameKind kind = NameKind.get((short) c.u8(52));
         final int id = c.i32(48);
-        final String name = c.text(56, 40);
+        final String name =
+            new String(c.text(56, 40).getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
         final Outcome outcome = parts.state.carryOut(c, nameReason(kind, id, name),
             () -> names.get(kind).compute(id, (key, old) -> name.isEmpty() ? null : bare(kind, name)));
         if (outcome.isAccepted()) {
@@ -48,7 +49,7 @@ final class ReferenceDirectory {
 
     private Reason nameReason(final NameKind kind, final int id, final String name) {
         final ReferenceState state = parts.state;
-        if (id < 1 || !name.isEmpty() && !isName(kind, name)) {
+        if (id < 1 || !name.isEmpty() && !(state.logicVersion >= 8 ? isFreeName(kind, name) : isName(kind, name))) {
             return Reason.INVALID_FIELD;
         }
         final Set<Integer> existing = switch (kind) {
@@ -70,6 +71,14 @@ final class ReferenceDirectory {
         return kind == NameKind.INSTRUMENT ? name.replace("/", "") : name;
     }
 
+    private static boolean isFreeName(final NameKind kind, final String name) {
+        if (kind == NameKind.ASSET || kind == NameKind.INSTRUMENT) {
+            return isName(kind, name.replaceAll("[a-z0-9]", "A"));
+        }
+        return !name.matches("\\d*") && name.equals(name.strip()) && name.matches("(?s)[(\\p{Alnum}\\P{ASCII}].*")
+            && !name.matches("(?s).*[\\p{Cc}\\p{Co}\\xA0\\xAD\\x{61C}\\x{FEFF}\\x{FFFD}].*");
+    }
+
     private static boolean isName(final NameKind kind, final String name) {
         final String[] words = kind == NameKind.INSTRUMENT ? name.split("/", 2) : new String[] {name};
         final boolean isCode = kind == NameKind.ASSET || kind == NameKind.INSTRUMENT;
@@ -85,7 +94,7 @@ final class ReferenceDirectory {
     }
 
     private void tell(final NameKind kind, final int id, final String name) {
-        final byte[] field = Arrays.copyOf(name.getBytes(StandardCharsets.US_ASCII), 40);
+        final byte[] field = Arrays.copyOf(name.getBytes(StandardCharsets.UTF_8), 40);
         parts.state.event("NameChanged", parts.state.deciding).with("id", id).with("kind", kind.value())
             .with("name", Xxh64.hash(new UnsafeBuffer(field), 0, field.length, 0));
     }

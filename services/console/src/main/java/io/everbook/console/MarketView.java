@@ -41,8 +41,10 @@ final class MarketView implements MarketDataListener {
         if (instruments.isEmpty()) {
             return Map.of("missing", "No instrument is defined yet.");
         }
-        final FollowedInstrument shown = instruments.values().stream().filter(each -> isMeant(each.facts(), wanted))
-            .findFirst().orElse(instruments.firstEntry().getValue());
+        final FollowedInstrument shown = instruments.values().stream()
+            .filter(each -> wanted.equals(Integer.toString(each.facts().id()))).findFirst()
+            .or(() -> instruments.values().stream().filter(each -> hasSymbol(each.facts(), wanted)).findFirst())
+            .orElse(instruments.firstEntry().getValue());
         final InstrumentFacts facts = shown.facts();
         return Map.of("instruments", List.copyOf(instruments.keySet()), "instrument", facts.id(),
             "symbols", instruments.values().stream().map(each -> each.facts().symbol()).toList(),
@@ -51,9 +53,9 @@ final class MarketView implements MarketDataListener {
             "trades", List.copyOf(trades.getOrDefault(facts.id(), new ArrayDeque<>())));
     }
 
-    private static boolean isMeant(final InstrumentFacts facts, final String symbolOrId) {
-        return symbolOrId.equals(Integer.toString(facts.id())) || !facts.symbol().isEmpty() && NameSyntax
-            .key(NameKind.INSTRUMENT, facts.symbol()).equals(NameSyntax.key(NameKind.INSTRUMENT, symbolOrId));
+    private static boolean hasSymbol(final InstrumentFacts facts, final String symbol) {
+        return !facts.symbol().isEmpty() && NameSyntax
+            .key(NameKind.INSTRUMENT, facts.symbol()).equals(NameSyntax.key(NameKind.INSTRUMENT, symbol));
     }
 
     private static String auction(final AuctionFacts auction, final InstrumentDecimals places) {

@@ -61,6 +61,29 @@ class LoggedSymbolsTest extends GatewayFixture {
     }
 
     @Test
+    void shouldServeSymbolsInMixedCaseAndOfDigits() {
+        final FixClient ann = trader(ANN);
+        served.administer(new DefineInstrument().instrument(9));
+        served.administer(new ChangeInstrumentTerms().instrument(9).decimals(2, 8, 8, 6));
+        served.administer(new ChangeInstrumentRules().instrument(9).assets(1, 3));
+        name(NameKind.INSTRUMENT, 9, "BTC/USDT");
+        expect(ann.send("D", FixClient.order("a", 2, "101")), "150=0");
+
+        name(NameKind.INSTRUMENT, 9, "stETH/USDT");
+        final JsonClient trades = socket("/ws/stethusdt@trade");
+        assertThat(get("exchangeInfo")).contains("'symbol':'stETHUSDT'", "'baseAsset':'stETH'");
+        assertThat(get("depth?symbol=STETHUSDT")).contains("'101.00'");
+        call(BOB, "POST", "order", "symbol=stETHUSDT&side=BUY&type=MARKET&quantity=0.0005");
+        expect(ann, "150=F|55=stETH/USDT");
+        assertThat(next(trades)).contains("'s':'stETHUSDT'");
+
+        name(NameKind.INSTRUMENT, 9, "0700");
+        assertThat(call(BOB, "POST", "order", "symbol=0700&side=BUY&type=MARKET&quantity=0.0005"))
+            .contains("'symbol':'0700'");
+        expect(ann, "150=F|55=0700");
+    }
+
+    @Test
     void shouldPreferASettingAndReturnToTheLogFromACheckpoint() throws IOException {
         name(NameKind.INSTRUMENT, 1, "XBT/USDT");
         name(NameKind.INSTRUMENT, 2, "BTC/USDT");

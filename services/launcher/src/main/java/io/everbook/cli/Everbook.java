@@ -53,6 +53,8 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.Spec;
 
+import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
@@ -105,7 +107,9 @@ public final class Everbook implements Runnable {
      */
     public static void main(final String[] args) {
         final Profile profile = new Profile(System.getenv(), Path.of("/etc/everbook/profile"));
-        System.exit(profile.applyTo(commandLineFor(args)).execute(args));
+        // Without a locale, as under cron, the default would replace letters in exports and JSON with question marks.
+        final PrintWriter out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
+        System.exit(profile.applyTo(commandLineFor(args)).setOut(out).execute(args));
     }
 
     /**

@@ -1,14 +1,18 @@
 package io.everbook.site.access;
 
+import io.everbook.api.NameSyntax;
 import io.everbook.api.ParticipantKey;
 import io.everbook.api.Quota;
 import io.everbook.engine.AccessView;
 import io.everbook.files.AtomicFiles;
+import io.everbook.protocol.NameKind;
 
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.OutputStreamWriter;
 import java.io.Writer;
+import java.net.URLDecoder;
+import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -97,8 +101,8 @@ public final class KeyFile {
     public Map<Integer, String> names() {
         final Map<Integer, String> names = new TreeMap<>();
         if (parsed != null && followed != Keyring.UNKNOWN) {
-            rows(parsed, "name")
-                .forEach(row -> names.put(parseInt(row[1]), join(List.of(row).subList(2, row.length), " ")));
+            rows(parsed, "name").forEach(row -> names.put(parseInt(row[1]),
+                URLDecoder.decode(join(List.of(row).subList(2, row.length), " "), StandardCharsets.UTF_8)));
         }
         return names;
     }
@@ -145,7 +149,9 @@ public final class KeyFile {
         }
         out.write("approvals " + join(view.approvals(), ",") + '\n');
         for (final Map.Entry<Integer, String> name : names.entrySet()) {
-            out.write("name " + name.getKey() + ' ' + name.getValue() + '\n');
+            // Readers of earlier releases compute the checksum over ASCII.
+            out.write("name " + name.getKey() + ' ' + (NameSyntax.isBasic(NameKind.PARTICIPANT, name.getValue())
+                ? name.getValue() : URLEncoder.encode(name.getValue(), StandardCharsets.UTF_8)) + '\n');
         }
     }
 

@@ -9,6 +9,7 @@ import org.agrona.collections.Int2ObjectHashMap;
 
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -37,7 +38,12 @@ public final class Symbols {
         final Integer configured = ids.get(name);
         final int id = configured == null ? engine.id(NameKind.INSTRUMENT, name) : configured;
         final Symbol symbol = id == 0 || engine.instrument(id) == null ? null : of(id);
-        return symbol != null && (symbol.name().equals(name) || symbol.pair().equals(name)) ? symbol : null;
+        return symbol != null && (isSpelling(name, symbol.name()) || isSpelling(name, symbol.pair())) ? symbol : null;
+    }
+
+    /** Stream names have no case, and many clients send every symbol in capitals. */
+    private static boolean isSpelling(final String given, final String name) {
+        return name.equals(given) || name.toUpperCase(Locale.ROOT).equals(given);
     }
 
     /** {@return the symbols that customers can trade, by ascending id} */

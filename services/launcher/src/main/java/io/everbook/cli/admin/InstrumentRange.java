@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 record InstrumentRange(int first, int last, String symbol) {
     static final InstrumentRange ALL = new InstrumentRange(0, 0, null);
 
-    private static final Pattern FORM = Pattern.compile("(\\d{1,10})(?:\\s*[-\u2013]\\s*(\\d{1,10}))?");
+    private static final Pattern FORM = Pattern.compile("\\+?(\\d{1,10})(?:\\s*[-\u2013]\\s*(\\d{1,10}))?");
 
     /** Parses {@code all} or a list such as {@code 1-20, 35, BTC/USDT}. The function returns 0 for no symbol. */
     static List<InstrumentRange> parseAll(final String text, final ToIntFunction<String> symbols) {
@@ -30,12 +30,14 @@ record InstrumentRange(int first, int last, String symbol) {
     private static InstrumentRange parse(final String text, final ToIntFunction<String> symbols) {
         final Matcher ids = FORM.matcher(text);
         final String symbol = text.toUpperCase(Locale.ROOT);
-        if (!ids.matches() && NameSyntax.isValid(NameKind.INSTRUMENT, symbol)) {
+        if ((!ids.matches() || ids.group(2) == null) && NameSyntax.isValid(NameKind.INSTRUMENT, symbol)) {
             final int id = symbols.applyAsInt(symbol);
-            if (id == 0) {
+            if (id == 0 && !ids.matches()) {
                 throw new EverbookException("there is no instrument with the symbol '" + symbol + "'");
             }
-            return new InstrumentRange(id, id, symbol);
+            if (id != 0 && !symbol.equals(Integer.toString(id))) {
+                return new InstrumentRange(id, id, symbol);
+            }
         }
         final long first = ids.matches() ? Long.parseLong(ids.group(1)) : 0;
         final long last = first == 0 || ids.group(2) == null ? first : Long.parseLong(ids.group(2));

@@ -1,6 +1,8 @@
 package io.everbook.cli.admin;
 
+import io.everbook.api.EverbookException;
 import io.everbook.api.SteerReopening;
+import io.everbook.cli.support.VenueNames;
 import io.everbook.protocol.Steering;
 import io.everbook.site.query.StateClient;
 import org.agrona.CloseHelper;
@@ -30,6 +32,7 @@ public final class ReopenCommand implements Callable<Integer> {
     private AdminCommandRunner runner;
 
     private StateClient state;
+    private boolean isUnanswered;
 
     private static final class What {
         @Option(names = "--plan", paramLabel = "FILE|PRESET",
@@ -59,10 +62,22 @@ public final class ReopenCommand implements Callable<Integer> {
         return runner.run();
     }
 
-    /** Connects only for a symbol, because ids also work with sites that answer no state queries. */
+    /** A number may be a symbol, but counts as an id with sites that answer no state queries. */
     private int idOf(final String symbol) {
-        state = state == null ? runner.state() : state;
-        return state.rows("instrument", symbol).stream().mapToInt(row -> row.integer("id")).findFirst().orElse(0);
+        final boolean isNumber = VenueNames.number(symbol).isPresent();
+        if (isNumber && isUnanswered) {
+            return 0;
+        }
+        try {
+            state = state == null ? runner.state() : state;
+            return state.rows("instrument", symbol).stream().mapToInt(row -> row.integer("id")).findFirst().orElse(0);
+        } catch (final EverbookException ex) {
+            if (!isNumber) {
+                throw ex;
+            }
+            isUnanswered = true;
+            return 0;
+        }
     }
 
     private void addSteps() {

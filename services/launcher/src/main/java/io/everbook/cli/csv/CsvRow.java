@@ -3,6 +3,7 @@ package io.everbook.cli.csv;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -26,6 +27,11 @@ public final class CsvRow {
     private static final Pattern DECIMAL = Pattern.compile(
         "([-+]?(?:\\d*|[1-9]\\d{0,2}([\\h'\u2019,.])\\d{3}(?:\\2\\d{3})*))(?:(?!\\2)[.,](\\d+))?");
 
+    private static final Pattern SCIENTIFIC = Pattern.compile("[-+]?\\d{1,40}(?:[.,]\\d{1,40})?[Ee][-+]?\\d{1,3}");
+
+    /** From here on, a spreadsheet rounds a number to a few digits and an exponent. */
+    private static final BigDecimal ROUNDED = new BigDecimal("1E+11");
+
     private final CsvLayout layout;
     private final long line;
     private final String[] cells;
@@ -37,6 +43,24 @@ public final class CsvRow {
         for (int i = layout.heading().size(); i > 0 && i < cells.length; i++) {
             if (!cells[i].isEmpty() && !layout.places().containsValue(i)) {
                 throw fault(i + 1, "the header has no column for the value", cells[i]);
+            }
+        }
+    }
+
+    /**
+     * Refuses a row in which a separator inside a number may have shifted the cells.
+     *
+     * @param column the name of the column with such numbers.
+     */
+    public void requireAligned(final String column) {
+        final List<String> heading = layout.heading();
+        final int next = layout.places().get(column) + 1;
+        for (int i = next; i < cells.length; i++) {
+            final boolean isUnnamed = i >= heading.size() || heading.get(i).isEmpty();
+            final boolean isGroup = i == next && cells.length > heading.size() && cells[i].matches("\\d{3}(\\.\\d+)?");
+            if (isUnnamed && !cells[i].isEmpty() || isGroup) {
+                throw fault(i + 1, "the row has more fields than the header; remove any thousands separator before",
+                    cells[i]);
             }
         }
     }
@@ -145,6 +169,24 @@ public final class CsvRow {
      */
     public BigInteger units(final String column, final int decimals) {
         final String text = text(column).replace('\u2212', '-');
+        final BigDecimal amount =
+            SCIENTIFIC.matcher(text).matches() ? scientific(column, text) : decimal(column, text, decimals);
+        final BigDecimal units = amount.movePointRight(decimals);
+        if (units.stripTrailingZeros().scale() > 0) {
+            throw fault(column, "expected at most " + decimals + " decimals, not", text);
+        }
+        return units.toBigInteger();
+    }
+
+    private BigDecimal scientific(final String column, final String text) {
+        final BigDecimal amount = new BigDecimal(text.replace(',', '.'));
+        if (amount.scale() < 0 && amount.abs().compareTo(ROUNDED) >= 0) {
+            throw fault(column, "write all digits, because a spreadsheet may have rounded", text);
+        }
+        return amount;
+    }
+
+    private BigDecimal decimal(final String column, final String text, final int decimals) {
         final Matcher parts = DECIMAL.matcher(text);
         if (!parts.matches() || !text.matches(".*\\d")) {
             throw fault(column, "expected an amount in plain digits, such as 1234.5, not", text);
@@ -154,12 +196,7 @@ public final class CsvRow {
         if (text.matches("[-+]?[1-9]\\d{0,2}[.,]\\d{3}") && !hasDecimalPoint) {
             throw fault(column, "remove the thousands separator, or add a zero after the decimals, in", text);
         }
-        final BigDecimal units = new BigDecimal(parts.group(1).replaceAll("[^-\\d]", "") + '.'
-            + Objects.toString(parts.group(3), "0")).movePointRight(decimals);
-        if (units.stripTrailingZeros().scale() > 0) {
-            throw fault(column, "expected at most " + decimals + " decimals, not", text);
-        }
-        return units.toBigInteger();
+        return new BigDecimal(parts.group(1).replaceAll("[^-\\d]", "") + '.' + Objects.toString(parts.group(3), "0"));
     }
 
     /**

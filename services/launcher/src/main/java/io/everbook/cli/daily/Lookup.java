@@ -42,6 +42,11 @@ final class Lookup implements AutoCloseable {
             "there is no " + kind + " with the name or id '" + nameOrId + "'"));
     }
 
+    /** Writes an id so that no symbol of digits can take its place. */
+    static String id(final Object id) {
+        return "+" + id;
+    }
+
     /** Also finds the exchange's own accounts. Their words must not silently select a customer's account. */
     Row anyAccount(final String nameOrId) {
         for (final Map.Entry<String, Integer> internal : INTERNAL.entrySet()) {

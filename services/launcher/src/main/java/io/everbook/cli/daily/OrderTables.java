@@ -19,7 +19,7 @@ final class OrderTables {
         final ResultTable table = new ResultTable(">orderId", "clientOrderId", "status", ">session", "account",
             "instrument", "side", "type", "timeInForce", ">price", ">stopPrice", ">quantity", ">open");
         for (final Row order : orders) {
-            final Row instrument = lookup.find("instrument", order.text("instrument"));
+            final Row instrument = lookup.find("instrument", Lookup.id(order.text("instrument")));
             table.row(order.text("id"), order.text("clientId"), "OPEN", order.integer("session"),
                 order.integer("account") == 0 ? null : Lookup.label(lookup.find("account", order.text("account"))),
                 Lookup.label(instrument), order.text("side"), order.text("type"), order.text("timeInForce"),
@@ -59,7 +59,8 @@ final class OrderTables {
     }
 
     private static ResultTable ended(final Lookup lookup, final OrderAnswerDecoder order) {
-        final Row instrument = lookup.rows("instrument", order.instrument()).stream().findFirst().orElse(new Row(
+        final Row instrument = lookup.rows("instrument", Lookup.id(order.instrument())).stream().findFirst()
+            .orElse(new Row(
             Map.of("id", order.instrument() + " (removed; in units)", "priceDecimals", "0", "quantityDecimals", "0")));
         return new ResultTable("orderId", "clientOrderId", "status", "endReason", "session", "instrument", "side",
             "type", "timeInForce", "price", "quantity", "open", "executed", "averagePrice")

@@ -33,7 +33,7 @@ record PerpetualTables(Lookup lookup) {
         final Set<String> assets = new HashSet<>();
         forEach(0, (instrument, market) -> {
             if (assets.add(instrument.text("quote"))) {
-                table.row(Lookup.label(lookup.find("asset", instrument.text("quote"))),
+                table.row(Lookup.label(lookup.find("asset", Lookup.id(instrument.text("quote")))),
                     money(instrument, market.number("fund")), money(instrument, market.number("negativeEquity")),
                     market.number("suspended") == 0 ? "ALLOWED" : "SUSPENDED");
             }

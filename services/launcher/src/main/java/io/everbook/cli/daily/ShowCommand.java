@@ -48,7 +48,7 @@ public final class ShowCommand {
             balances(lookup, lookup.rows("balances", found.text("id"))).print(report, "balances");
             final ResultTable positions = new ResultTable("instrument", ">position");
             for (final Row row : lookup.rows("positions", found.text("id"))) {
-                final Row instrument = lookup.find("instrument", row.text("instrument"));
+                final Row instrument = lookup.find("instrument", Lookup.id(row.text("instrument")));
                 positions.row(Lookup.label(instrument), DecimalText.quantity(instrument, row.number("quantity")));
             }
             report.line("");

@@ -69,9 +69,11 @@ final class BookPrinter implements MarketDataListener {
     }
 
     private List<FollowedInstrument> selected() {
+        final List<FollowedInstrument> named = instruments.values().stream()
+            .filter(each -> only == null || VenueNames.isSame(NameKind.INSTRUMENT, each.facts().symbol(), only))
+            .toList();
         final int id = only == null ? 0 : VenueNames.number(only).orElse(0);
-        return instruments.values().stream().filter(each -> only == null || each.facts().id() == id
-            || VenueNames.isSame(NameKind.INSTRUMENT, each.facts().symbol(), only)).toList();
+        return named.isEmpty() ? instruments.values().stream().filter(each -> each.facts().id() == id).toList() : named;
     }
 
     /** Returns the symbol and the decimals of every book. */

@@ -52,7 +52,7 @@ final class AuditLabels {
     /** Reads the whole journal, and returns every instrument that has had a symbol. */
     static Set<Integer> instrumentsNamed(final String symbol, final Path journal, final JournalReader reader) {
         final Set<Integer> ids = new HashSet<>();
-        new AuditLabels(journal, reader).names.find(NameKind.INSTRUMENT, symbol).ifPresent(ids::add);
+        new AuditLabels(journal, reader).names.named(NameKind.INSTRUMENT, symbol).ifPresent(ids::add);
         final EventListener listener = new EventListener() {
             @Override
             public void onNameChanged(final NameChangedDecoder event) {

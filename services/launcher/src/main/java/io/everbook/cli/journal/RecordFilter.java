@@ -1,6 +1,7 @@
 package io.everbook.cli.journal;
 
 import io.everbook.api.EverbookException;
+import io.everbook.api.NameSyntax;
 import io.everbook.cli.support.VenueNames;
 import io.everbook.journal.JournalReader;
 import io.everbook.protocol.NameKind;
@@ -52,8 +53,9 @@ final class RecordFilter {
      */
     long seek(final Path journal, final JournalReader reader) {
         if (instrument != null) {
-            instruments = VenueNames.number(instrument).map(Set::of)
-                .orElseGet(() -> AuditLabels.instrumentsNamed(instrument, journal, reader));
+            final Set<Integer> named = NameSyntax.isValid(NameKind.INSTRUMENT, instrument)
+                ? AuditLabels.instrumentsNamed(instrument, journal, reader) : Set.of();
+            instruments = named.isEmpty() ? VenueNames.number(instrument).map(Set::of).orElse(named) : named;
             if (instruments.isEmpty()) {
                 throw new EverbookException("--instrument is '" + instrument + "'; expected an id, or a symbol that"
                     + " occurs in " + journal);

@@ -5,7 +5,6 @@ import io.everbook.protocol.NameKind;
 
 import java.math.BigInteger;
 import java.nio.file.Path;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -14,7 +13,7 @@ import java.util.TreeMap;
 /**
  * What the wallets and bank accounts really hold, according to a CSV file.
  *
- * @param totals the sum of all channels per asset, in units.
+ * @param totals the sum of all rows per asset, in units.
  * @param entries per channel, the last entry of its log that the amounts include, if the file gives it.
  */
 record Holdings(Map<Integer, BigInteger> totals, Map<Integer, Long> entries) {
@@ -22,20 +21,22 @@ record Holdings(Map<Integer, BigInteger> totals, Map<Integer, Long> entries) {
 
     static Holdings read(final Path file, final Amounts amounts, final Set<Integer> channels) {
         final Holdings holdings = new Holdings(new TreeMap<>(), new TreeMap<>());
-        final Set<List<Integer>> seen = new HashSet<>();
         CsvFile.read(file, COLUMNS, COLUMNS.size() - 1, row -> {
+            row.requireAligned("amount");
             final int channel = row.index("channel");
             final int asset = amounts.names().find(NameKind.ASSET, row.text("asset"))
                 .orElseGet(() -> row.text("asset").matches("(?s).*\\p{L}.*") ? 0 : row.index("asset"));
             if (channel != 0 && !channels.contains(channel)) {
                 throw row.unexpected("channel", "0 or one of the channels " + channels);
             }
-            if (asset <= 0 || !seen.add(List.of(channel, asset))) {
-                throw row.unexpected("asset", "a known name or an id above 0 that has no other row for channel "
-                    + channel);
+            if (asset <= 0) {
+                throw row.unexpected("asset", "a known name or an id above 0");
             }
             if (row.has("entry")) {
                 final long entry = row.number("entry");
+                if (channel == 0 && entry != 0) {
+                    throw row.unexpected("entry", "an empty cell, because channel 0 has no log");
+                }
                 if (entry < 0 || holdings.entries.computeIfAbsent(channel, any -> entry) != entry) {
                     throw row.unexpected("entry", "the same number, at least 0, in all rows of channel " + channel);
                 }

@@ -67,14 +67,24 @@ public final class VenueNames {
     }
 
     /**
-     * {@return the id that a number or a name stands for}
+     * {@return the id that a name stands for, or else a number}
      *
      * @param kind what is named
      * @param nameOrId a name or a decimal id
      */
     public Optional<Integer> find(final NameKind kind, final String nameOrId) {
-        return number(nameOrId).or(() -> names.get(kind).entrySet().stream()
-            .filter(entry -> isSame(kind, entry.getValue(), nameOrId)).map(Map.Entry::getKey).findAny());
+        return named(kind, nameOrId).or(() -> number(nameOrId));
+    }
+
+    /**
+     * {@return the id that a name stands for}
+     *
+     * @param kind what is named
+     * @param name the name
+     */
+    public Optional<Integer> named(final NameKind kind, final String name) {
+        return names.get(kind).entrySet().stream().filter(entry -> isSame(kind, entry.getValue(), name))
+            .map(Map.Entry::getKey).findAny();
     }
 
     /**

@@ -21,7 +21,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 class ReopenPlanTest {
     private static final List<InstrumentRange> ALL = List.of(InstrumentRange.ALL);
-    private static final ToIntFunction<String> SYMBOLS = symbol -> "BTC_X/USDT".equals(symbol) ? 4 : 0;
+    private static final ToIntFunction<String> SYMBOLS =
+        symbol -> Map.of("BTC_X/USDT", 4, "700", 5).getOrDefault(symbol, 0);
 
     @TempDir
     private Path directory;
@@ -57,6 +58,8 @@ class ReopenPlanTest {
     void shouldAcceptSymbols() throws IOException {
         assertThat(read("instruments btc_x/usdt, 7|post_only"))
             .containsOnlyKeys(new InstrumentRange(4, 4, "BTC_X/USDT"), new InstrumentRange(7, 7, null));
+        assertThat(read("instruments 700, +700|post_only"))
+            .containsOnlyKeys(new InstrumentRange(5, 5, "700"), new InstrumentRange(700, 700, null));
         assertThatThrownBy(() -> read("instruments 1-5, BTC_X/USDT")).hasMessageEndingWith("instrument BTC_X/USDT");
         assertThatThrownBy(() -> read("instruments ETH")).hasMessageContaining("line 1: there is no instrument");
     }

@@ -57,6 +57,21 @@ class NamesInReportsTest {
     }
 
     @Test
+    void shouldPreferASymbolOfDigitsToAnIdAndShowAnyName() {
+        final Path journal = directory.resolve("journal");
+        books.operator(new SetName().kind(NameKind.ASSET).id(1).name("3"),
+            new SetName().kind(NameKind.ACCOUNT).id(5).name("M\u00fcller,\"A\""),
+            new DefineInstrument().instrument(8), new SetName().kind(NameKind.INSTRUMENT).id(8).name("7"));
+
+        assertThat(books.run("statement --account 5 --asset 3")).contains("account M\u00fcller,\"A\"", "3 10.50");
+        assertThat(books.run("statement --account 5 --asset +3")).doesNotContain("10.50");
+        assertThat(Commands.run("audit --instrument 7 " + journal)).contains("DefineInstrument instrument=8")
+            .doesNotContain("DefineInstrument instrument=7");
+        assertThat(Commands.run("audit --instrument +7 " + journal)).contains("DefineInstrument instrument=7");
+        assertThat(Commands.run("audit " + journal)).contains("name=M\u00fcller,\"A\"");
+    }
+
+    @Test
     void shouldExplainAuditedFieldsAlsoAfterRetention() {
         final Path journal = directory.resolve("journal");
         books.operator(new DefineInstrument().instrument(8),

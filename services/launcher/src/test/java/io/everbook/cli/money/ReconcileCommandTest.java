@@ -169,14 +169,22 @@ class ReconcileCommandTest {
         try (Books books = new Books(directory.resolve("exchange"))) {
             books.wallet(deposit(1, 5, 123_450));
 
-            for (final String amount : List.of("1234.500", "1,234.50", "1.234,5", "1 234,50")) {
+            for (final String amount
+                : List.of("1234.500", "1,234.50", "1.234,5", "1 234,50", "1.2345E+3", "12345e-1")) {
                 assertThat(books.run(holdings("1,1,\"" + amount + '"'))).endsWith("exit 0");
             }
-            for (final String amount : List.of("1,230", "1.230", "1234.501", "1.2E+3", "1.234.5", "-", "")) {
+            for (final String amount : List.of("1,230", "1.230", "1234.501", "1.2E+11", "1E-08", "1.234.5",
+                "-", "")) {
                 assertThat(books.run(holdings("1,1,\"" + amount + '"'))).contains("line 2, column amount", "exit 2");
             }
             assertThat(books.run(holdings("2,1,1"))).contains("line 2, column channel", "exit 2");
-            assertThat(books.run(holdings("1,1,1\n1,1,1"))).contains("line 3, column asset", "exit 2");
+            assertThat(books.run(holdings("1,1,617.24\n1,1,617.24\n0,1,1E-02\n0,1,1E-02"))).endsWith("exit 0");
+            assertThat(books.run(holdings("0,1,1,234"))).contains("line 2, column entry", "exit 2");
+            for (final String end : List.of("amount\n1,1,1,234.50", "amount,\n1,1,1,5", "amount,note\n1,1,1,234,")) {
+                assertThat(books.run("reconcile --holdings "
+                    + Files.writeString(directory.resolve("holdings.csv"), "channel,asset," + end)))
+                    .contains("line 2, column 4: the row has more fields than the header", "exit 2");
+            }
             assertThat(books.run(holdings("1,1,1,1\n1,2,1,2"))).contains("line 3, column entry", "exit 2");
         }
     }

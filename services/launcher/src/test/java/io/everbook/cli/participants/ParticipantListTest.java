@@ -27,6 +27,9 @@ class ParticipantListTest {
 
             assertThat(Commands.run(list)).contains("7 (Acme Trading)");
             assertThat(Commands.run(list + " --json")).contains("\"participant\":7,\"name\":\"Acme Trading\"");
+
+            new KeyFile(sites.directory(0)).write(Keyring.NONE.next(view), Map.of(7, "M\u00fcller + Co, 100%"));
+            assertThat(Commands.run(list)).contains("7 (M\u00fcller + Co, 100%)");
             sites.succeeded();
         }
     }
