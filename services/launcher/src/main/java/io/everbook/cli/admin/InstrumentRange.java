@@ -54,7 +54,10 @@ record InstrumentRange(int first, int last, String symbol) {
 
     @Override
     public String toString() {
-        return first == 0 ? "all instruments" : first == last ? "instrument " + (symbol == null ? first : symbol)
+        if (symbol != null) {
+            return "instrument " + symbol + (FORM.matcher(symbol).matches() ? " (id " + first + ")" : "");
+        }
+        return first == 0 ? "all instruments" : first == last ? "instrument " + first
             : "instruments " + first + "-" + last;
     }
 }

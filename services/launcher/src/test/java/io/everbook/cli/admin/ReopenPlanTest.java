@@ -60,6 +60,8 @@ class ReopenPlanTest {
             .containsOnlyKeys(new InstrumentRange(4, 4, "BTC_X/USDT"), new InstrumentRange(7, 7, null));
         assertThat(read("instruments 700, +700|post_only"))
             .containsOnlyKeys(new InstrumentRange(5, 5, "700"), new InstrumentRange(700, 700, null));
+        assertThat(InstrumentRange.parseAll("700, +700", SYMBOLS)).map(Object::toString)
+            .containsExactly("instrument 700 (id 5)", "instrument 700");
         assertThatThrownBy(() -> read("instruments 1-5, BTC_X/USDT")).hasMessageEndingWith("instrument BTC_X/USDT");
         assertThatThrownBy(() -> read("instruments ETH")).hasMessageContaining("line 1: there is no instrument");
     }
