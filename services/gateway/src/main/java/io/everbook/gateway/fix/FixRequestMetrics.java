@@ -7,7 +7,8 @@ import io.everbook.gateway.transport.RequestMetrics.Kind;
 record FixRequestMetrics(RequestMetrics metrics) {
     /** The reasons for which neither the engine nor {@link RequestMetrics.Failure} has a name. */
     enum Rejection {
-        MALFORMED, UNSUPPORTED, UNKNOWN_SYMBOL, LOGON_REFUSED
+        MALFORMED, UNSUPPORTED, UNKNOWN_SYMBOL, LOGON_REFUSED, DUPLICATE_REQUEST_ID, UNKNOWN_REQUEST_ID,
+        TOO_MANY_SUBSCRIPTIONS
     }
 
     /** Counts a request that ends now. The rejection is null if it has succeeded. */

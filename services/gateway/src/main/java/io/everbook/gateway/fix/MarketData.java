@@ -1,6 +1,7 @@
 package io.everbook.gateway.fix;
 
 import io.everbook.engine.VenueView;
+import io.everbook.gateway.fix.FixRequestMetrics.Rejection;
 import io.everbook.gateway.state.ExchangeView;
 import io.everbook.gateway.state.ExchangeViewListener;
 import io.everbook.gateway.state.Market;
@@ -48,18 +49,20 @@ final class MarketData extends TransientService implements ExchangeViewListener 
 
     @Override
     public void onRequest(final char type, final Message request) throws FieldNotFound, UnsupportedMessageType {
-        switch (type) {
+        final long receivedNs = System.nanoTime();
+        final Rejection rejection = switch (type) {
             case 'V' -> onMarketDataRequest(request, Memo.printable(request.getString(Tags.MD_REQ_ID)));
             case 'x' -> onSecurityListRequest(request);
             case 'e' -> status.onSecurityRequest(request);
             case 'g' -> status.onSessionRequest(request);
             default -> throw new UnsupportedMessageType();
-        }
+        };
         drain();
         onQueued();
+        connection.metrics().record(type, receivedNs, rejection);
     }
 
-    private void onMarketDataRequest(final Message request, final String id) throws FieldNotFound {
+    private Rejection onMarketDataRequest(final Message request, final String id) throws FieldNotFound {
         final char kind = request.getChar(Tags.SUBSCRIPTION_REQUEST_TYPE);
         final String types = String.join("", values(request, Tags.NO_MD_ENTRY_TYPES, Tags.MD_ENTRY_TYPE));
         final List<Symbol> symbols =
@@ -67,25 +70,26 @@ final class MarketData extends TransientService implements ExchangeViewListener 
                 .toList();
         final int depth = request.getInt(Tags.MARKET_DEPTH);
         if (kind == '2') {
-            unsubscribe(id);
+            return unsubscribe(id);
         } else if (byRequest.containsKey(id)) {
-            reject(id, "1", "MDReqID (262) is in use");
+            return reject(id, "1", Rejection.DUPLICATE_REQUEST_ID, "MDReqID (262) is in use");
         } else if (symbols.isEmpty() || symbols.stream().anyMatch(Objects::isNull)) {
-            reject(id, "0", "unknown Symbol (55)");
+            return reject(id, "0", Rejection.UNKNOWN_SYMBOL, "unknown Symbol (55)");
         } else if (depth < 0 || depth > DEPTH_MAX) {
-            reject(id, "5", "MarketDepth (264) must be from 0 to " + DEPTH_MAX);
+            return reject(id, "5", Rejection.UNSUPPORTED, "MarketDepth (264) must be from 0 to " + DEPTH_MAX);
         } else if (!types.matches("[012]+")) {
-            reject(id, "8", "MDEntryType (269) must be 0, 1 or 2");
+            return reject(id, "8", Rejection.UNSUPPORTED, "MDEntryType (269) must be 0, 1 or 2");
         } else if ("N".equals(request.getOptionalString(Tags.AGGREGATED_BOOK).orElse(""))) {
-            reject(id, "7", "books are aggregated by price");
+            return reject(id, "7", Rejection.UNSUPPORTED, "books are aggregated by price");
         } else if (kind == '1'
             && symbols.stream().anyMatch(symbol -> subscriptions(symbol.id()).size() == SUBSCRIPTIONS_PER_SYMBOL)) {
-            reject(id, "2", "at most " + SUBSCRIPTIONS_PER_SYMBOL + " subscriptions to one symbol are allowed");
-        } else {
-            final BookSubscription.Terms terms = new BookSubscription.Terms(
-                id, types, depth, depth == 0 && !"0".equals(request.getOptionalString(Tags.MD_UPDATE_TYPE).orElse("")));
-            symbols.forEach(symbol -> subscribe(terms, symbol, kind == '1'));
+            return reject(id, "2", Rejection.TOO_MANY_SUBSCRIPTIONS,
+                "at most " + SUBSCRIPTIONS_PER_SYMBOL + " subscriptions to one symbol are allowed");
         }
+        final BookSubscription.Terms terms = new BookSubscription.Terms(
+            id, types, depth, depth == 0 && !"0".equals(request.getOptionalString(Tags.MD_UPDATE_TYPE).orElse("")));
+        symbols.forEach(symbol -> subscribe(terms, symbol, kind == '1'));
+        return null;
     }
 
     private static List<String> values(final Message request, final int group, final int tag) {
@@ -93,8 +97,9 @@ final class MarketData extends TransientService implements ExchangeViewListener 
             .toList();
     }
 
-    private void reject(final String id, final String code, final String text) {
+    private Rejection reject(final String id, final String code, final Rejection rejection, final String text) {
         enqueue('Y', new Body().add(Tags.MD_REQ_ID, id).add(Tags.MD_REQ_REJ_REASON, code).add(Tags.TEXT, text));
+        return rejection;
     }
 
     private void subscribe(final BookSubscription.Terms terms, final Symbol symbol, final boolean wantsUpdates) {
@@ -107,14 +112,14 @@ final class MarketData extends TransientService implements ExchangeViewListener 
         }
     }
 
-    private void unsubscribe(final String id) {
+    private Rejection unsubscribe(final String id) {
         final List<BookSubscription> ended = byRequest.remove(id);
         if (ended == null) {
-            reject(id, null, "unknown MDReqID (262)");
-        } else {
-            ended.forEach(subscription -> subscriptions(subscription.instrument()).remove(subscription));
-            queue.discard(Set.copyOf(ended));
+            return reject(id, null, Rejection.UNKNOWN_REQUEST_ID, "unknown MDReqID (262)");
         }
+        ended.forEach(subscription -> subscriptions(subscription.instrument()).remove(subscription));
+        queue.discard(Set.copyOf(ended));
+        return null;
     }
 
     private List<BookSubscription> subscriptions(final int instrument) {
@@ -149,15 +154,16 @@ final class MarketData extends TransientService implements ExchangeViewListener 
         status.onState(symbol, state, reason);
     }
 
-    private void onSecurityListRequest(final Message request) throws FieldNotFound {
+    private Rejection onSecurityListRequest(final Message request) throws FieldNotFound {
         final String id = Memo.printable(request.getString(Tags.SECURITY_REQ_ID));
         final int type = request.getInt(Tags.SECURITY_LIST_REQUEST_TYPE);
         if (type == 4 || type == 0 && !request.isSetField(Tags.SYMBOL)) {
             queue.addList('y', exchange.symbols().all().size(), () -> securityList(id, true, exchange.symbols().all()));
-        } else {
-            final Symbol named = type == 0 ? exchange.symbols().find(request.getString(Tags.SYMBOL)) : null;
-            queue.addMessage('y', securityList(id, type == 0, named == null ? List.of() : List.of(named)));
+            return null;
         }
+        final Symbol named = type == 0 ? exchange.symbols().find(request.getString(Tags.SYMBOL)) : null;
+        queue.addMessage('y', securityList(id, type == 0, named == null ? List.of() : List.of(named)));
+        return type != 0 ? Rejection.UNSUPPORTED : named == null ? Rejection.UNKNOWN_SYMBOL : null;
     }
 
     private String securityList(final String id, final boolean isSupported, final List<Symbol> symbols) {

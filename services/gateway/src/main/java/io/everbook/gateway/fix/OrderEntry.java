@@ -129,15 +129,10 @@ final class OrderEntry extends PersistentService implements RequestCallback {
     @Override
     public void onRequest(final char type, final Message request) throws FieldNotFound, UnsupportedMessageType {
         switch (type) {
-            case 'e' -> status.onSecurityRequest(request);
-            case 'g' -> status.onSessionRequest(request);
+            case 'e' -> connection.metrics().record(type, System.nanoTime(), status.onSecurityRequest(request));
+            case 'g' -> connection.metrics().record(type, System.nanoTime(), status.onSessionRequest(request));
             default -> onOrderRequest(type, request);
         }
-    }
-
-    @Override
-    public boolean measures(final char type) {
-        return type != 'e' && type != 'g';
     }
 
     private void onOrderRequest(final char type, final Message request) throws FieldNotFound, UnsupportedMessageType {

@@ -26,12 +26,8 @@ interface Service {
     /** Numbers and sends a message of the session layer. All its fields, also those of the header, are in the body. */
     void originate(char type, Message message, int nextIncoming);
 
+    /** Unless this throws, the service records the request in the metrics, now or once it is decided. */
     void onRequest(char type, Message request) throws FieldNotFound, UnsupportedMessageType;
-
-    /** Whether the service records a request that it has taken in the metrics, once the request is decided. */
-    default boolean measures(final char type) {
-        return false;
-    }
 
     /** Both limits are inclusive. An upper limit of 0 means the newest message. */
     void onResendRequest(long from, long to);

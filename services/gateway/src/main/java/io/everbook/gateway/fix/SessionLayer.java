@@ -299,12 +299,8 @@ final class SessionLayer {
     }
 
     private void onRequest(final InboundMessage message) {
-        final long receivedNs = System.nanoTime();
         try {
             service.onRequest(message.type(), message.fields());
-            if (!service.measures(message.type())) {
-                connection.metrics().record(message.type(), receivedNs, null);
-            }
         } catch (final FieldException ex) {
             reject(message, ex);
         } catch (final FieldNotFound ex) {

@@ -1,5 +1,6 @@
 package io.everbook.gateway.fix;
 
+import io.everbook.gateway.fix.FixRequestMetrics.Rejection;
 import io.everbook.gateway.state.ExchangeView;
 import io.everbook.gateway.state.Memo;
 import io.everbook.gateway.state.Symbol;
@@ -77,40 +78,44 @@ final class TradingStatus {
             || "h".equals(type) && memo.get(TRAD_SES_REQ_ID) != null;
     }
 
-    void onSecurityRequest(final Message request) throws FieldNotFound {
+    /** Responds, and returns the reason for a rejection, or null. */
+    Rejection onSecurityRequest(final Message request) throws FieldNotFound {
         final String id = Memo.printable(request.getString(SECURITY_STATUS_REQ_ID));
         final char kind = request.getChar(Tags.SUBSCRIPTION_REQUEST_TYPE);
         final String name = request.getString(Tags.SYMBOL);
         final Symbol symbol = exchange.symbols().find(name);
         if (kind == '2') {
-            unsubscribe(id);
+            return unsubscribe(id);
         } else if (instrumentById.containsKey(id)) {
             rejectSecurityRequest(id, 0, "SecurityStatusReqID (324) is in use");
+            return Rejection.DUPLICATE_REQUEST_ID;
         } else if (symbol == null) {
             output.accept('f', new Body().add(SECURITY_STATUS_REQ_ID, id).add(Tags.SYMBOL, Memo.printable(name))
                 .add(Tags.SECURITY_TRADING_STATUS, SECURITY_UNKNOWN)
                 .add(Tags.TEXT, "unknown Symbol (55)"));
+            return Rejection.UNKNOWN_SYMBOL;
         } else if (kind == '1' && ids(symbol).size() == SUBSCRIPTIONS_MAX) {
             rejectSecurityRequest(id, 0, "at most " + SUBSCRIPTIONS_MAX + " subscriptions to one symbol are allowed");
-        } else {
-            if (kind == '1') {
-                instrumentById.put(id, symbol.id());
-                idsByInstrument.computeIfAbsent(symbol.id(), first -> new ArrayList<>()).add(id);
-            }
-            output.accept('f', current(id, symbol).add(UNSOLICITED_INDICATOR, 'N'));
+            return Rejection.TOO_MANY_SUBSCRIPTIONS;
+        } else if (kind == '1') {
+            instrumentById.put(id, symbol.id());
+            idsByInstrument.computeIfAbsent(symbol.id(), first -> new ArrayList<>()).add(id);
         }
+        output.accept('f', current(id, symbol).add(UNSOLICITED_INDICATOR, 'N'));
+        return null;
     }
 
     private List<String> ids(final Symbol symbol) {
         return idsByInstrument.getOrDefault(symbol.id(), List.of());
     }
 
-    private void unsubscribe(final String id) {
+    private Rejection unsubscribe(final String id) {
         if (instrumentById.containsKey(id)) {
             idsByInstrument.get(instrumentById.remove(id)).remove(id);
-        } else {
-            rejectSecurityRequest(id, 1, "unknown SecurityStatusReqID (324)");
+            return null;
         }
+        rejectSecurityRequest(id, 1, "unknown SecurityStatusReqID (324)");
+        return Rejection.UNKNOWN_REQUEST_ID;
     }
 
     private void rejectSecurityRequest(final String id, final int reason, final String text) {
@@ -142,7 +147,8 @@ final class TradingStatus {
             .add(Tags.TEXT, reason == StateReason.NOT_TOLD ? state.name() : state + " " + reason);
     }
 
-    void onSessionRequest(final Message request) throws FieldNotFound {
+    /** Responds, and returns the reason for a rejection, or null. */
+    Rejection onSessionRequest(final Message request) throws FieldNotFound {
         final String id = Memo.printable(request.getString(TRAD_SES_REQ_ID));
         final String session = Memo.printable(request.getOptionalString(TRADING_SESSION_ID).orElse(SESSION_ID));
         final char kind = request.getChar(Tags.SUBSCRIPTION_REQUEST_TYPE);
@@ -150,14 +156,18 @@ final class TradingStatus {
         if (!session.equals(SESSION_ID)) {
             output.accept('h', rejection.add(TRAD_SES_STATUS_REJ_REASON, 1)
                 .add(Tags.TEXT, "TradingSessionID (336) must be " + SESSION_ID));
+            return Rejection.UNSUPPORTED;
         } else if (kind == '2') {
             if (reportedSessionStatus.remove(id) == null) {
                 output.accept('h', rejection.add(Tags.TEXT, "unknown TradSesReqID (335)"));
+                return Rejection.UNKNOWN_REQUEST_ID;
             }
         } else if (reportedSessionStatus.containsKey(id)) {
             output.accept('h', rejection.add(Tags.TEXT, "TradSesReqID (335) is in use"));
+            return Rejection.DUPLICATE_REQUEST_ID;
         } else if (kind == '1' && reportedSessionStatus.size() == SUBSCRIPTIONS_MAX) {
             output.accept('h', rejection.add(Tags.TEXT, "at most " + SUBSCRIPTIONS_MAX + " subscriptions are allowed"));
+            return Rejection.TOO_MANY_SUBSCRIPTIONS;
         } else {
             final int status = sessionStatus();
             if (kind == '1') {
@@ -165,6 +175,7 @@ final class TradingStatus {
             }
             output.accept('h', sessionMessage(id, session, status).add(UNSOLICITED_INDICATOR, 'N'));
         }
+        return null;
     }
 
     /** Reports a change of the trading session's status. Listing or removing an instrument can change it too. */

@@ -31,6 +31,23 @@ class RequestMetricsTest extends GatewayFixture {
     }
 
     @Test
+    void shouldCountRejectedRequestsForMarketData() {
+        final FixClient line = line("ANY", "EVERBOOK-MD").send("A", "98=0|108=300|141=Y");
+        expect(line, "35=A");
+        expect(line.send("V", "262=a|263=0|264=1|267=1|269=0|146=1|55=BTC/USDT"), "35=W");
+        expect(line.send("V", "262=b|263=1|264=0|267=1|269=0|146=1|55=NONE"), "35=Y");
+        expect(line.send("V", "262=c|263=2|264=0|267=1|269=0|146=1|55=BTC/USDT"), "35=Y");
+        expect(line.send("x", "320=d|559=1"), "35=y|560=1");
+        expect(line.send("e", "324=e|55=NONE|263=0"), "35=f|326=20");
+        expect(line.send("g", "335=f|263=1"), "35=h|340=2");
+        expect(line.send("g", "335=f|263=1"), "35=h|340=6");
+        expect(line.send("1", "112=t"), "35=0");
+
+        assertThat(counted()).containsExactly("FIX LOGON 1 {}",
+            "FIX OTHER 7 {DUPLICATE_REQUEST_ID=1, UNKNOWN_REQUEST_ID=1, UNKNOWN_SYMBOL=2, UNSUPPORTED=1}");
+    }
+
+    @Test
     void shouldCountEachJsonRequestOnceExceptHealthChecks() {
         final String buy = "side=BUY&type=LIMIT&timeInForce=GTC&quantity=0.001&price=100&newClientOrderId=a";
         assertThat(order(ANN, buy)).startsWith("200");
