@@ -126,7 +126,7 @@ public final class WriterAgent implements ExchangeViewListener, AutoCloseable {
         }
         rows.batch().begin(record);
         if (record.sequence() == firstAfterGap) {
-            rows.restate();
+            sql.withLongTimeout(rows::restate);
         }
     }
 
