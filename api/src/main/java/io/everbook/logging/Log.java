@@ -32,7 +32,7 @@ public final class Log implements System.Logger {
      * @param stream receives all levels.
      */
     public static Log to(final PrintStream stream) {
-        return new Log(new LineLogger(Log.class.getName(), level -> stream));
+        return new Log(new LineLogger(Log.class.getName(), level -> new LineLogger.Output(stream, LogFormat.DEFAULT)));
     }
 
     /**

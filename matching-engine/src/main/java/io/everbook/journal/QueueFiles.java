@@ -2,6 +2,9 @@ package io.everbook.journal;
 
 import io.everbook.api.EverbookException;
 import io.everbook.files.PrivateDirectories;
+import net.openhft.chronicle.core.Jvm;
+import net.openhft.chronicle.core.onoes.ExceptionHandler;
+import net.openhft.chronicle.core.onoes.ThreadLocalisedExceptionHandler;
 import net.openhft.chronicle.core.time.TimeProvider;
 import net.openhft.chronicle.queue.impl.TableStore;
 import net.openhft.chronicle.queue.impl.single.SingleChronicleQueue;
@@ -56,10 +59,20 @@ final class QueueFiles {
     }
 
     static SingleChronicleQueue readOnly(final Path directory, final JournalCycle cycleOfNew) {
-        return builder(directory, cycle(directory, cycleOfNew))
-            .blockSize(READ_BLOCK_SIZE)
-            .readOnly(true)
-            .build();
+        final SingleChronicleQueueBuilder builder =
+            builder(directory, cycle(directory, cycleOfNew)).blockSize(READ_BLOCK_SIZE).readOnly(true);
+        if (Files.exists(directory.resolve(METADATA))
+            || !(Jvm.warn() instanceof ThreadLocalisedExceptionHandler warn)) {
+            return builder.build();
+        }
+        // Chronicle warns of a missing table, which is normal before the writer's first start and is not needed here.
+        final ExceptionHandler own = warn.threadLocalHandler();
+        warn.threadLocalHandler(Jvm.debug());
+        try {
+            return builder.build();
+        } finally {
+            warn.threadLocalHandler(own);
+        }
     }
 
     /** As the queue's table says, or else the names of its files. */

@@ -43,6 +43,7 @@ public final class JournalClient implements AutoCloseable {
     private long probedNs;
     private long keptAliveNs;
     private long holdNs;
+    private int connectionsWithoutRecord;
     private boolean hasMoved;
 
     /**
@@ -99,8 +100,7 @@ public final class JournalClient implements AutoCloseable {
         final ClientTimeouts timeouts = config.timeouts();
         if (hasMoved || nowNs - receivedNs >= timeouts.testIntervalNs() + timeouts.silenceTimeoutNs()) {
             link.disconnect();
-            fromLink.onLost(hasMoved ? "the exchange has moved to other sites"
-                : "the leader sends no records; if this persists, check that the key has the JOURNAL right");
+            fromLink.onLost(hasMoved ? "the exchange has moved to other sites" : whySilent());
             return;
         }
         final boolean isQuiet = !records.hasReceived() || nowNs - receivedNs >= timeouts.testIntervalNs();
@@ -111,6 +111,12 @@ public final class JournalClient implements AutoCloseable {
             keptAliveNs = nowNs;
             link.keepAlive();
         }
+    }
+
+    /** A failed leader accepts no further connection, so only repeated silence after connecting suggests the key. */
+    private String whySilent() {
+        return connectionsWithoutRecord < 2 ? "the leader has stopped responding; connecting again"
+            : "the leader accepts connections but sends no records; check that the key has the JOURNAL right";
     }
 
     /** {@return whether the client has caught up: it has a leader and has delivered every record that it knows of} */
@@ -165,6 +171,7 @@ public final class JournalClient implements AutoCloseable {
         @Override
         public void onConnected(final long connection, final int leader, final long term) {
             backoff.reset();
+            connectionsWithoutRecord++;
             hasMoved = false;
             onNewLeader(leader, term);
         }
@@ -203,6 +210,7 @@ public final class JournalClient implements AutoCloseable {
         private void take(final int template, final DirectBuffer buffer, final int offset, final int length) {
             if (template == LiveRecordsDecoder.TEMPLATE_ID && length >= LIVE_HEADER) {
                 receivedNs = nowNs;
+                connectionsWithoutRecord = 0;
                 records.onLive(live.wrapAndApplyHeader(buffer, offset, header).lastSequence(),
                     buffer, offset + LIVE_HEADER, length - LIVE_HEADER);
             } else if (template == LeaderMovingDecoder.TEMPLATE_ID) {

@@ -1,5 +1,8 @@
 package io.everbook.publish;
 
+import io.aeron.exceptions.DriverTimeoutException;
+import io.everbook.api.EverbookException;
+import io.everbook.logging.Log;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.Agent;
 
@@ -13,12 +16,15 @@ import java.util.function.Supplier;
  */
 final class RestartingAgent implements Agent {
     private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(1);
+    /** A reader that fails again sooner has not recovered. */
+    private static final long RECOVERED_NS = TimeUnit.SECONDS.toNanos(5);
 
     private final String name;
     private final Supplier<ReaderPart> parts;
     private final Consumer<String> messages;
     private ReaderPart part;
     private long nextTryNs = System.nanoTime();
+    private long openedNs;
     private String lastMessage = "";
 
     RestartingAgent(final String name, final Supplier<ReaderPart> parts, final Consumer<String> messages) {
@@ -31,7 +37,7 @@ final class RestartingAgent implements Agent {
     public int doWork() {
         final long nowNs = System.nanoTime();
         try {
-            return part == null ? open(nowNs) : part.doWork(nowNs);
+            return part == null ? open(nowNs) : work(nowNs);
         } catch (final RuntimeException | InternalError e) {
             abandon(e, nowNs);
             return 0;
@@ -43,14 +49,25 @@ final class RestartingAgent implements Agent {
             return 0;
         }
         part = parts.get();
+        openedNs = System.nanoTime();
         return 1;
+    }
+
+    private int work(final long nowNs) {
+        final int work = part.doWork(nowNs);
+        if (!lastMessage.isEmpty() && nowNs - openedNs >= RECOVERED_NS) {
+            lastMessage = "";
+            Log.of(Readers.class).info(name + " is running again");
+        }
+        return work;
     }
 
     private void abandon(final Throwable reason, final long nowNs) {
         CloseHelper.quietClose(part);
         part = null;
         nextTryNs = nowNs + RETRY_NS;
-        final String message = name + " is restarting: " + reason;
+        final String message = name + " is restarting: " + (reason instanceof EverbookException ? reason.getMessage()
+            : reason instanceof DriverTimeoutException ? "its media driver is not running" : reason);
         if (!message.equals(lastMessage)) {
             lastMessage = message;
             messages.accept(message);

@@ -1,6 +1,7 @@
 package io.everbook.publish;
 
 import io.everbook.protocol.FeedChannel;
+import io.everbook.site.driver.DriverSpace;
 
 import java.util.List;
 
@@ -23,7 +24,7 @@ final class Streams {
     private static final int LIVE = 30;
     private static final int IPC_ANSWERS = 1 << 24;
 
-    private static final String LIVE_PARAMETERS = "term-length=16m";
+    private static final String LIVE_PARAMETERS = "term-length=" + (DriverSpace.LIVE_TERM_LENGTH >> 20) + "m";
 
     private Streams() {
     }

@@ -9,6 +9,7 @@ import io.everbook.journal.Platform;
 import io.everbook.logging.FatalErrors;
 import io.everbook.logging.Log;
 import io.everbook.site.aeron.AeronRelease;
+import io.everbook.site.driver.DriverSpace;
 import io.everbook.site.lifecycle.JitWarmUp;
 import io.everbook.site.lifecycle.MemberRuntime;
 import io.everbook.site.lifecycle.ReaderLauncher;
@@ -32,6 +33,7 @@ import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * A running site: one replica of the exchange in one process.
@@ -52,6 +54,7 @@ public final class Site implements AutoCloseable {
 
     private Site(final SiteConfig config, final SiteParts parts) {
         JvmFlags.require();
+        DriverSpace.require(config);
         Platform.loadLibraries(config.directory());
         AeronRelease.require();
         config.engine().requirePolicies();
@@ -173,14 +176,23 @@ public final class Site implements AutoCloseable {
      * Runs a site like {@link #run(Path, StopPoints)}, but also ends it when an operator resolves a fork against it.
      *
      * @param configFile  the site's properties.
+     * @param onStarted   receives a thread-safe function that returns why the site is not ready, or an empty string.
      * @param onAbandoned then receives the name of a site to seed it from.
      * @return the exit code.
      * @hidden
      */
     @Internal
-    public static int runUntilAbandoned(final Path configFile, final Consumer<String> onAbandoned) {
-        return run(configFile, SiteParts.real(StopPoints.NONE, Halt.PROCESS, System.out),
-            site -> site.awaitAbandonment(onAbandoned));
+    public static int runUntilAbandoned(
+        final Path configFile, final Consumer<Supplier<String>> onStarted, final Consumer<String> onAbandoned) {
+        return run(configFile, SiteParts.real(StopPoints.NONE, Halt.PROCESS, LOGGER), site -> {
+            onStarted.accept(site::whyNotReady);
+            site.awaitAbandonment(onAbandoned);
+        });
+    }
+
+    private String whyNotReady() {
+        final String reason = resources.isClosing() ? "stopping" : resources.state.notReady();
+        return reason.isEmpty() && !resources.state.caughtUp() ? "catching up with the leader" : reason;
     }
 
     static int run(final Path configFile, final SiteParts parts) {
@@ -275,9 +287,10 @@ public final class Site implements AutoCloseable {
     private void start() {
         new TunnelCheck().run(resources.config, resources.reporter, LOGGER);
         resources.claimDriverDirectory();
-        readers = ReaderLauncher.launchConfigured(resources.config);
         warmUp();
         resources.launchDriver();
+        // The outcome queries use the site's driver.
+        readers = ReaderLauncher.launchConfigured(resources.config);
         final boolean isStandby = roleAgent.start();
         if (isStandby && !resources.warmsUp()) {
             // This only loads a member's classes, which a promotion would otherwise wait for.

@@ -112,7 +112,7 @@ public final class SiteProperties {
     private static final KeyTable AUTH = new KeyTable("Authentication", ROLLING);
     private static final ConfigKey<String> SECRET = AUTH.add("cluster.secret", TEXT,
         "The secret that the sites share. Alternatively, set `cluster.secretFile` or the environment variable"
-            + " `EVERBOOK_CLUSTER_SECRET`.").orVariable("EVERBOOK_CLUSTER_SECRET").whenAbsent("Required");
+            + " `EVERBOOK_CLUSTER_SECRET`.").prefersFile().whenAbsent("Required");
     private static final ConfigKey<Path> SECRET_PATH = AUTH.add("cluster.secretFile", PATH,
         "A file whose only line is the cluster secret.");
     private static final ConfigKey<String> SECOND_SECRET = AUTH.add("cluster.secretAlso", TEXT,

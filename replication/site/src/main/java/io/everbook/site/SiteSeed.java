@@ -2,6 +2,7 @@ package io.everbook.site;
 
 import io.everbook.api.EverbookException;
 import io.everbook.logging.Log;
+import io.everbook.site.driver.DriverSpace;
 import io.everbook.site.generation.Generation;
 import io.everbook.site.state.Roster;
 import io.everbook.site.state.Seed;
@@ -45,6 +46,7 @@ public final class SiteSeed {
      */
     public static void prepare(final SiteConfig config, final String peer) {
         config.engine().requirePolicies();
+        DriverSpace.require(config);
         final SiteMember from = Roster.of(config).others().stream().filter(each -> each.name().equals(peer))
             .findFirst()
             .orElseThrow(() -> new EverbookException("--seed-from " + peer + ": there is no other site of that name"));

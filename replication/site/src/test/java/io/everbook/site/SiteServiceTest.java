@@ -66,8 +66,8 @@ class SiteServiceTest {
         assertThat(errors.toString(StandardCharsets.UTF_8))
             .contains("FATAL").contains("in start, sequence=0 logPosition=4711").contains("the disk is gone");
         try (Stream<Path> files = Files.list(failures)) {
-            assertThat(files).singleElement().satisfies(file ->
-                assertThat(Files.readString(file)).isEqualTo(errors.toString(StandardCharsets.UTF_8)));
+            assertThat(files).singleElement().satisfies(file -> assertThat(Files.readString(file))
+                .startsWith("FATAL ").contains("in start, sequence=0 logPosition=4711", "the disk is gone", "\tat "));
         }
     }
 

@@ -60,7 +60,7 @@ class SwitchoverTest {
             sites.await(() -> "the leader to hand over", () -> {
                 pause(sites.process(leader), TimeUnit.MILLISECONDS.toNanos(90));
                 LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(200));
-                return sites.process(leader).err().contains("WARN the leader hands over to member ");
+                return sites.process(leader).err().contains("Z the leader hands over to member ");
             });
             sites.await(() -> "another leader", () -> "FOLLOWER".equals(sites.process(leader).role()));
             TestFlow.trade(sites, "trader-2", 21, 20);

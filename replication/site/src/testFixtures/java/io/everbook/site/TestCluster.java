@@ -218,7 +218,7 @@ public final class TestCluster implements AutoCloseable {
     public void succeeded(final String... expected) {
         final List<String> errors = started.stream()
             .flatMap(process -> process.err().lines())
-            .filter(line -> line.startsWith("ERROR ") || line.startsWith("FATAL "))
+            .filter(line -> line.matches("(ERROR|FATAL) (?!\\S+Z \\| ).*"))
             .filter(line -> !line.contains(ASKED_TWICE))
             .filter(line -> Stream.of(expected).noneMatch(line::contains))
             .toList();

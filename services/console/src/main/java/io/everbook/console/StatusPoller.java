@@ -1,5 +1,6 @@
 package io.everbook.console;
 
+import io.everbook.logging.Log;
 import io.everbook.site.SiteConfig;
 import io.everbook.site.SiteSurvey;
 import org.agrona.CloseHelper;
@@ -12,6 +13,7 @@ import java.util.concurrent.locks.LockSupport;
  * Polls the status of all sites on its own thread, and publishes the latest view and the history to other threads.
  */
 final class StatusPoller implements AutoCloseable {
+    private static final Log LOGGER = Log.of(Console.class);
     private static final long REST_NS = TimeUnit.MILLISECONDS.toNanos(20);
     private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(1);
 
@@ -20,6 +22,7 @@ final class StatusPoller implements AutoCloseable {
     private final SiteConfig config;
     private final String host;
     private SiteSurvey survey;
+    private boolean isFailing;
     private volatile ClusterView cluster;
     private volatile boolean isClosed;
 
@@ -45,8 +48,10 @@ final class StatusPoller implements AutoCloseable {
             try {
                 poll();
             } catch (final RuntimeException ex) {
-                System.getLogger(Console.class.getName())
-                    .log(System.Logger.Level.WARNING, "polling the sites failed and will be retried", ex);
+                if (!isFailing) {
+                    isFailing = true;
+                    LOGGER.log(System.Logger.Level.WARNING, "polling the sites failed and will be retried", ex);
+                }
                 cluster = new ClusterView(config, Map.of());
                 CloseHelper.quietClose(survey);
                 survey = null;
@@ -61,6 +66,10 @@ final class StatusPoller implements AutoCloseable {
             survey = new SiteSurvey(config, host);
         }
         if (survey.poll() == 0) {
+            if (isFailing) {
+                isFailing = false;
+                LOGGER.info("polling the sites works again");
+            }
             cluster = new ClusterView(config, survey.statuses());
             history.add(cluster, System.currentTimeMillis());
             LockSupport.parkNanos(REST_NS);

@@ -155,13 +155,13 @@ public final class GatewayProperties {
         values.find(KEY_WEIGHT).ifPresent(config::jsonKeyWeight);
         values.find(ORIGINS).ifPresent(config::corsOrigins);
         // Even an empty key asks for its feature, so that an unfilled template cannot silently disable TLS.
-        if (values.mentions("tls.")) {
+        if (values.mentions(KEYS, "tls.")) {
             config.tls(values.get(CERTIFICATE), values.get(PRIVATE_KEY));
         }
-        if (values.mentions("admin.")) {
+        if (values.mentions(KEYS, "admin.")) {
             config.admin(values.get(ADMIN), values.get(ADMIN_SESSION), values.byName(ADMIN_TOKENS));
         }
-        if (values.mentions("history.")) {
+        if (values.mentions(KEYS, "history.")) {
             config.history(history(values));
         }
         return config;

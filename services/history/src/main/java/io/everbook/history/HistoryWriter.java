@@ -16,6 +16,7 @@ import io.everbook.history.write.RestartException;
 import io.everbook.history.write.Timeline;
 import io.everbook.history.write.WriterAgent;
 import io.everbook.journal.OsLock;
+import io.everbook.logging.Log;
 import org.agrona.CloseHelper;
 
 import java.io.IOException;
@@ -152,6 +153,9 @@ public final class HistoryWriter implements AutoCloseable {
             while (!isClosing) {
                 final int work = agent.poll();
                 if (agent.hasCaughtUp() && !problem.isEmpty()) {
+                    if (!lastWarning.isEmpty()) {
+                        Log.of(HistoryWriter.class).info("the history writer has recovered and caught up");
+                    }
                     problem = "";
                     lastWarning = "";
                     retryNs = MIN_RETRY_NS;

@@ -101,7 +101,7 @@ class QuarantineTest {
         TestFlow.ALL.forEach(site -> sites.process(site).kill());
         final List<Long> sequences = new ArrayList<>();
         TestFlow.ALL.forEach(site -> sites.process(site).err().lines()
-            .filter(line -> line.startsWith("FATAL ") && line.contains("sequence="))
+            .filter(line -> line.matches("FATAL \\S+ in .* sequence=.*"))
             .forEach(line -> sequences.add(Long.parseLong(line.replaceAll(".* sequence=(\\d+) .*", "$1")))));
         assertThat(sequences).hasSizeGreaterThanOrEqualTo(2).allMatch(each -> each.equals(sequences.get(0)));
         return sequences.get(0);

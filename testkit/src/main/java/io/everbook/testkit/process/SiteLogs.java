@@ -16,7 +16,8 @@ import java.util.stream.Stream;
  * routinely. The exception is the warning that a site truncated committed log entries.
  */
 public final class SiteLogs {
-    /** Matches the continuation lines of a stack trace. */
+    private static final Pattern FURTHER_LINE = Pattern.compile("(WARN|ERROR|FATAL) \\S+Z \\| ");
+    /** Matches the lines of a stack trace as released sites print them. */
     private static final Pattern CONTINUATION = Pattern.compile(
         "\\s+(at |\\.\\.\\. |Suppressed: ).*|Caused by: .*|"
             + "[a-z]\\w*(\\.[\\w$]*)*(Exception|Error|Event|StackTrace)\\b.*");
@@ -89,6 +90,9 @@ public final class SiteLogs {
         boolean inError = false;
         for (int number = 0; number < lines.size(); number++) {
             final String line = lines.get(number);
+            if (FURTHER_LINE.matcher(line).lookingAt()) {
+                continue;
+            }
             if (!inError || !CONTINUATION.matcher(line).matches()) {
                 inError = line.startsWith("ERROR ") || line.startsWith("FATAL ")
                     || LIBRARY_WARNING.matcher(line).matches();

@@ -32,6 +32,13 @@ class SiteLogsTest {
     }
 
     @Test
+    void shouldSkipTheFurtherLinesOfARecord() {
+        assertThat(SiteLogs.unexplained(List.of(
+            "ERROR 2026-11-21T18:02:53.000Z odd",
+            "ERROR 2026-11-21T18:02:53.000Z | java.io.IOException: why"))).hasSize(1);
+    }
+
+    @Test
     void shouldReportAStackTraceThatNoErrorAnnounces() {
         assertThat(SiteLogs.unexplained(List.of(
             "WARN odd",

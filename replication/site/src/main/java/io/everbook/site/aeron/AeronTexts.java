@@ -22,6 +22,9 @@ public final class AeronTexts {
     /** The error of an archive that has less than 128 MiB free when a recording starts. */
     public static final String LOW_STORAGE = "low storage threshold";
 
+    /** Errors of a full file system. The JVM reports the last one when a sparse mapped file cannot grow. */
+    public static final Set<String> NO_SPACE = Set.of(
+        "insufficient usable storage", LOW_STORAGE, "No space left", "Disk quota exceeded", "unsafe memory access");
     /** The error of a service's request to a consensus module that has closed. */
     public static final String MODULE_CLOSED = "publication is not connected";
     /** The alias of a leader's log channel. */

@@ -14,7 +14,8 @@ public final class ConfigKey<T> {
     /** The name without its placeholder, or null if it has none. */
     final String prefix;
     String defaultText;
-    String variable;
+    boolean prefersFile;
+    boolean namesSetting;
     boolean isRequired;
     boolean parsesEmpty;
     private final String name;
@@ -53,9 +54,15 @@ public final class ConfigKey<T> {
         return whenAbsent;
     }
 
-    /** Takes the value from an environment variable if the file has none. */
-    public ConfigKey<T> orVariable(final String environmentVariable) {
-        variable = environmentVariable;
+    /** Takes the value from the environment only if the file has none. */
+    public ConfigKey<T> prefersFile() {
+        prefersFile = true;
+        return this;
+    }
+
+    /** States that the placeholder stands for a setting's name, which a variable spells in capitals. */
+    public ConfigKey<T> namesSetting() {
+        namesSetting = true;
         return this;
     }
 

@@ -16,23 +16,34 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
- * The values of a configuration. Only this class knows where they come from: the file, then the key's environment
- * variable, then its default. An empty value counts as absent. Immutable.
+ * The values of a configuration. Only this class knows where they come from: the key's environment variable, then
+ * the file, then its default. An empty value counts as absent. Immutable.
  */
 public final class ConfigValues {
     private static final Log LOGGER = Log.of(ConfigValues.class);
     private static final int MAX_TYPING_ERRORS = 2;
 
     private final Map<String, String> written = new TreeMap<>();
+    private final Environment environment = new Environment(System.getenv());
+    private final boolean isOverridden;
 
-    /** Takes the values from properties. */
+    /** A value with the name of its key or variable, which error messages show. */
+    private record Text(String source, String value) {
+    }
+
+    /** Takes the values from properties that a program has assembled, which the environment does not override. */
     public ConfigValues(final Properties properties) {
+        this(properties, false);
+    }
+
+    private ConfigValues(final Properties properties, final boolean isOverridden) {
+        this.isOverridden = isOverridden;
         properties.stringPropertyNames().forEach(name -> written.put(name, properties.getProperty(name).trim()));
     }
 
     /** Reads a properties file. */
     public static ConfigValues load(final Path file) {
-        return new ConfigValues(SavedText.properties("the configuration", file));
+        return new ConfigValues(SavedText.properties("the configuration", file), true);
     }
 
     /** Throws if a key is in none of the tables, so that a misspelt setting is not silently ignored. */
@@ -48,7 +59,7 @@ public final class ConfigValues {
                 LOGGER.warn("the configuration has the unknown key " + name + ", which is ignored as it has no value");
             } else {
                 unknown.add(name);
-                nearest(name, keys).ifPresent(
+                nearestKey(name, keys).ifPresent(
                     near -> suggestions.append("; did you mean " + near + " instead of " + name + "?"));
             }
         });
@@ -58,26 +69,49 @@ public final class ConfigValues {
         return this;
     }
 
-    /** Returns whether the file gives the key a value. */
+    /** Returns whether the file, or a variable that overrides it, gives the key a value. */
     public boolean has(final ConfigKey<?> key) {
-        final String text = written.get(key.name());
-        return text != null && (!text.isEmpty() || key.parsesEmpty);
+        return given(key).containsKey(key.name());
     }
 
-    /** Returns whether the file has a key with the prefix, even one with an empty value. */
-    public boolean mentions(final String prefix) {
-        return written.keySet().stream().anyMatch(name -> name.startsWith(prefix));
+    /** Returns whether a key of the table with the prefix is present, even with an empty value. */
+    public boolean mentions(final KeyTable table, final String prefix) {
+        return written.keySet().stream().anyMatch(name -> name.startsWith(prefix))
+            || table.keys().stream().anyMatch(key -> key.name().startsWith(prefix) && !overrides(key).isEmpty());
     }
 
     /** Returns the key's value or its default, if it has either. */
     public <T> Optional<T> find(final ConfigKey<T> key) {
-        final Optional<String> text = has(key) ? Optional.of(written.get(key.name()))
-            : Optional.ofNullable(key.variable).map(System::getenv).map(String::trim).filter(value -> !value.isEmpty())
-                .or(() -> Optional.ofNullable(key.defaultText));
+        final Optional<Text> text = Optional.ofNullable(given(key).get(key.name()))
+            .or(() -> Optional.ofNullable(environment.of(key).get(key.name())).filter(variable -> key.prefersFile)
+                .map(this::textOf).filter(fallback -> !fallback.value().isEmpty()))
+            .or(() -> Optional.ofNullable(key.defaultText).map(value -> new Text(key.name(), value)));
         if (text.isEmpty() && key.isRequired) {
             throw missing(key);
         }
-        return text.map(value -> key.type.parse(key.name(), value));
+        return text.map(each -> key.type.parse(each.source(), each.value()));
+    }
+
+    /** Returns the texts of a key by their names in a file. */
+    private Map<String, Text> given(final ConfigKey<?> key) {
+        final Map<String, Text> texts = new TreeMap<>();
+        written.forEach((name, value) -> {
+            if (key.matches(name)) {
+                texts.put(name, new Text(name, value));
+            }
+        });
+        overrides(key).forEach((name, variable) ->
+            texts.merge(name, textOf(variable), (ofFile, other) -> other.value().isEmpty() ? ofFile : other));
+        texts.values().removeIf(text -> text.value().isEmpty() && !key.parsesEmpty);
+        return texts;
+    }
+
+    private Map<String, String> overrides(final ConfigKey<?> key) {
+        return isOverridden && !key.prefersFile ? environment.of(key) : Map.of();
+    }
+
+    private Text textOf(final String variable) {
+        return new Text(variable, environment.value(variable));
     }
 
     /** Returns the key's value or its default, and throws if it has neither. */
@@ -88,11 +122,8 @@ public final class ConfigValues {
     /** Returns the values of a key with a placeholder, by the text that stands in its place. */
     public <T> Map<String, T> byName(final ConfigKey<T> key) {
         final Map<String, T> values = new TreeMap<>();
-        written.forEach((name, text) -> {
-            if (key.matches(name) && !text.isEmpty()) {
-                values.put(name.substring(key.prefix.length()), key.type.parse(name, text));
-            }
-        });
+        given(key).forEach((name, text) ->
+            values.put(name.substring(key.prefix.length()), key.type.parse(text.source(), text.value())));
         return values;
     }
 
@@ -113,10 +144,15 @@ public final class ConfigValues {
         return new EverbookException(key.name() + " is required");
     }
 
-    private static Optional<String> nearest(final String name, final List<ConfigKey<?>> keys) {
+    private static Optional<String> nearestKey(final String name, final List<ConfigKey<?>> keys) {
         final String lastPart = name.substring(name.lastIndexOf('.') + 1);
-        return keys.stream().map(key -> key.prefix == null ? key.name() : key.prefix + lastPart)
-            .min(Comparator.comparingInt(known -> editDistance(name, known)))
+        return nearest(name,
+            keys.stream().map(key -> key.prefix == null ? key.name() : key.prefix + lastPart).toList());
+    }
+
+    /** Returns the known name that differs from the given one only by a typing error. */
+    public static Optional<String> nearest(final String name, final List<String> names) {
+        return names.stream().min(Comparator.comparingInt(known -> editDistance(name, known)))
             .filter(known -> editDistance(name, known) <= MAX_TYPING_ERRORS);
     }
 

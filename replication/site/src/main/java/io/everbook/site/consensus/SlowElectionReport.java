@@ -4,7 +4,6 @@ import io.aeron.cluster.ElectionState;
 import io.everbook.logging.Log;
 import io.everbook.site.TimerProfile;
 
-import java.time.Instant;
 import java.util.StringJoiner;
 
 /**
@@ -47,7 +46,7 @@ final class SlowElectionReport {
      */
     void end(final long nowNs, final long promisedNs) {
         if (nowNs - beganNs > promisedNs) {
-            errors.warn(Instant.now() + " this site was in an election for "
+            errors.warn("this site was in an election for "
                 + TimerProfile.millis(nowNs - beganNs) + " ms: " + course
                 + (states > MOST_STATES ? " and " + (states - MOST_STATES) + " states more" : ""));
         }

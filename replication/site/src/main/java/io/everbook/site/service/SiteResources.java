@@ -36,8 +36,6 @@ import org.agrona.concurrent.CompositeAgent;
 import org.agrona.concurrent.SystemNanoClock;
 import org.agrona.concurrent.status.CountersReader;
 
-import java.time.Instant;
-
 /**
  * The resources that a site holds for its whole lifetime, as a member or a standby: its directory, media driver,
  * records and inquiry thread.
@@ -61,6 +59,7 @@ public final class SiteResources implements AutoCloseable {
     private final Slot watch = new Slot();
     private final PartThreads driverThreads = new PartThreads(() -> partEnded("driver"));
     private volatile boolean isTerminated;
+    private volatile boolean hasLackedSpace;
     private DriverDirectory driverDirectory;
     private SocketSleeper driverSleeper;
     private MediaDriver driver;
@@ -194,7 +193,7 @@ public final class SiteResources implements AutoCloseable {
 
     /** Creates the error handler of the named component. */
     public SiteErrors errors(final String part) {
-        return new SiteErrors(part, LOGGER, halt, new DeletedLog());
+        return new SiteErrors(part, LOGGER, halt, new DeletedLog()).onShortage(() -> hasLackedSpace = true);
     }
 
     /** Records that the site has terminated and notifies its owner. */
@@ -206,8 +205,9 @@ public final class SiteResources implements AutoCloseable {
     /** Treats the end of a component as fatal, unless the site is stopping. */
     public void partEnded(final String part) {
         if (!isTerminated) {
-            fail("the " + part + " ended because of the error logged above: the site halts. If its files are damaged,"
-                + " move its directory away, keep it as evidence, and start the site with --seed-from");
+            fail("the " + part + " ended because of the error logged above: the site halts. "
+                + (hasLackedSpace ? SiteErrors.FREE_SPACE : "If its files are damaged, move its directory away, keep it"
+                + " as evidence, and start the site with --seed-from"));
         }
     }
 
@@ -215,7 +215,7 @@ public final class SiteResources implements AutoCloseable {
     public void fail(final String reason) {
         if (!halt.isClosing() && !halt.hasFailed()) {
             try {
-                LOGGER.fatal(Instant.now() + " " + reason);
+                LOGGER.fatal(reason);
             } finally {
                 halt.report(1, new EverbookException(EverbookException.Category.FATAL, reason));
             }

@@ -32,10 +32,10 @@ public final class FailureLog {
         if (cause instanceof FatalSiteError) {
             return;
         }
-        final String text = Instant.now() + " in " + where + ", sequence=" + sequence + " logPosition="
+        final String text = "in " + where + ", sequence=" + sequence + " logPosition="
             + logPosition + ": the site halts";
         log.fatal(text, cause);
-        write("FATAL " + text + System.lineSeparator() + stackTrace(cause));
+        write("FATAL " + Instant.now() + " " + text + System.lineSeparator() + stackTrace(cause));
         NumberedFiles.prune(directory, "failure-[0-9]{1,18}[.]txt", OLDEST_KEPT, NEWEST_KEPT);
     }
 

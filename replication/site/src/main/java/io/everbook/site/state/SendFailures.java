@@ -7,7 +7,6 @@ import org.agrona.ErrorHandler;
 import org.agrona.concurrent.NanoClock;
 
 import java.net.InetSocketAddress;
-import java.time.Instant;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -72,7 +71,7 @@ public final class SendFailures implements ErrorHandler {
         outages.values().removeIf(outage -> nowNs - outage.lastNs > FORGOTTEN_NS);
         if (outages.size() < MAX_HOSTS) {
             outages.put(host, new Outage(nowNs));
-            warn(what + "; these packets are counted as lost until sending succeeds again");
+            log.warn("driver: " + what + "; these packets are counted as lost until sending succeeds again");
         }
     }
 
@@ -80,13 +79,9 @@ public final class SendFailures implements ErrorHandler {
         final Outage outage = outages.get(host);
         if (outage != null && clock.nanoTime() - outage.lastNs > QUIET_NS) {
             outages.remove(host);
-            warn("datagrams to " + host + " are sent again; " + outage.packets + " were lost in "
+            log.info("driver: datagrams to " + host + " are sent again; " + outage.packets + " were lost in "
                 + TimeUnit.NANOSECONDS.toMillis(outage.lastNs - outage.sinceNs) + " ms");
         }
-    }
-
-    private void warn(final String what) {
-        log.warn(Instant.now() + " driver: " + what);
     }
 
     private static final class Outage {

@@ -13,7 +13,6 @@ import org.agrona.concurrent.AgentTerminationException;
 import java.io.IOException;
 import java.net.BindException;
 import java.nio.channels.ClosedByInterruptException;
-import java.time.Instant;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.Objects;
@@ -42,6 +41,10 @@ import java.util.stream.Stream;
  */
 public final class SiteErrors implements ErrorHandler {
 
+    /** The advice when a site halts for lack of space. */
+    public static final String FREE_SPACE = "Check the file systems of site.aeronDir and site.dir, free space or"
+        + " enlarge them, and restart the site on its present data";
+
     private static final int LOG_BURST = 100;
     private static final int LOGGED_PER_SECOND = 1;
     /** Causes can form a cycle. */
@@ -54,6 +57,7 @@ public final class SiteErrors implements ErrorHandler {
     private final Halt halt;
     private final DeletedLog deleted;
     private final TokenBucket logBudget = new TokenBucket(LOG_BURST, LOGGED_PER_SECOND);
+    private Runnable onShortage = () -> { };
     private long suppressed;
 
     /** Creates the error handler of the named component; fatal errors call {@code halt}. */
@@ -62,6 +66,12 @@ public final class SiteErrors implements ErrorHandler {
         this.log = log;
         this.halt = halt;
         this.deleted = deleted;
+    }
+
+    /** Sets what runs at each error that a full file system causes. Call it before the handler is used. */
+    public SiteErrors onShortage(final Runnable listener) {
+        onShortage = listener;
+        return this;
     }
 
     @Override
@@ -73,12 +83,15 @@ public final class SiteErrors implements ErrorHandler {
             halt.halt(1, error);
             return;
         }
-        final String when = Instant.now() + " " + part + ": ";
+        final String when = part + ": ";
         if (isWarning(error)) {
             if (mayLog()) {
                 log.warn(when + PlainText.of(error.getMessage()));
             }
             return;
+        }
+        if (isOutOfSpace(error)) {
+            onShortage.run();
         }
         final String why = whyFatal(error);
         final boolean isEnd = why != null || error instanceof Error || error instanceof AgentTerminationException;
@@ -145,7 +158,7 @@ public final class SiteErrors implements ErrorHandler {
             return "the site's disk has too little space for a snapshot: the site halts. Free disk space and restart"
                 + " the site";
         }
-        if (isOutOfFiles(error)) {
+        if (mentions(error, NO_FILES)) {
             return "this process has reached its limit of open files: the site halts. Raise the limit (ulimit -n) and"
                 + " restart the site";
         }
@@ -153,15 +166,24 @@ public final class SiteErrors implements ErrorHandler {
             return "the service did not read the whole log and cannot rejoin it: the site halts. Restart the site";
         }
         final boolean isDamaged = passed(error, AeronTexts.LOG_REPLAY) && isDamaged(error);
-        return isDamaged || passed(error, AeronTexts.LOG_READERS) || passed(error, AeronTexts.LOG_RECORDING)
+        final boolean isOfLog =
+            isDamaged || passed(error, AeronTexts.LOG_READERS) || passed(error, AeronTexts.LOG_RECORDING);
+        if (isOutOfSpace(error) && (isOfLog || error instanceof Error || error instanceof AgentTerminationException)) {
+            return "a file system seems to be full: the site halts. " + FREE_SPACE;
+        }
+        return isOfLog
             ? "the log cannot be read or continued because its recording is damaged: the site halts. Move its"
                 + " directory away, keep it as evidence, and start the site with --seed-from" : null;
     }
 
-    /** Aeron wraps it where a log buffer cannot be mapped. */
-    private static boolean isOutOfFiles(final Throwable error) {
+    private static boolean isOutOfSpace(final Throwable error) {
+        return AeronTexts.NO_SPACE.stream().anyMatch(text -> mentions(error, text));
+    }
+
+    /** Searches the causes too, because Aeron wraps the error where a log buffer cannot be mapped. */
+    private static boolean mentions(final Throwable error, final String text) {
         return Stream.iterate(error, Objects::nonNull, Throwable::getCause).limit(MOST_CAUSES)
-            .anyMatch(each -> each.toString().contains(NO_FILES));
+            .anyMatch(each -> each.toString().contains(text));
     }
 
     private static boolean passed(final Throwable error, final Set<String> classes) {

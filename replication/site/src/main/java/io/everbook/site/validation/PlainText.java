@@ -1,5 +1,7 @@
 package io.everbook.site.validation;
 
+import io.everbook.logging.LogFormat;
+
 /**
  * Escapes untrusted text for logs and terminals. Characters that could start a new line, move the cursor or change the
  * writing direction are replaced with Unicode escapes. Stateless.
@@ -15,26 +17,6 @@ public final class PlainText {
      * @return a single line; the same text if nothing needs escaping.
      */
     public static String of(final Object text) {
-        final String given = String.valueOf(text);
-        if (given.codePoints().noneMatch(PlainText::isHidden)) {
-            return given;
-        }
-        final StringBuilder plain = new StringBuilder();
-        given.codePoints().forEach(code -> {
-            if (isHidden(code)) {
-                Character.toString(code).chars().forEach(half -> plain.append(String.format("\\u%04x", half)));
-            } else {
-                plain.appendCodePoint(code);
-            }
-        });
-        return plain.toString();
-    }
-
-    private static boolean isHidden(final int code) {
-        return switch (Character.getType(code)) {
-            case Character.CONTROL, Character.FORMAT, Character.LINE_SEPARATOR, Character.PARAGRAPH_SEPARATOR,
-                Character.SURROGATE -> true;
-            default -> false;
-        };
+        return LogFormat.escape(String.valueOf(text));
     }
 }

@@ -58,8 +58,8 @@ class AdaptiveTimeoutsTest {
         timeouts.onHeartbeatInterval(110 * MS, nowNs);
         timeouts.onHeartbeatInterval(105 * MS, nowNs);
 
-        assertThat(said.toString().lines()).containsExactly("WARN a live member sent no heartbeat for 110 ms: "
-            + "the heartbeat timeout is now 500 ms (was 200 ms)");
+        assertThat(said.toString().lines()).singleElement().asString().startsWith("WARN ").endsWith(
+            "Z a live member sent no heartbeat for 110 ms: the heartbeat timeout is now 500 ms (was 200 ms)");
     }
 
     @Test

@@ -137,7 +137,7 @@ class InquiryAgentTest {
         }
 
         awaitStatus();
-        assertThat(printed.toString()).contains("WARN 1 inquiries refused");
+        assertThat(printed.toString()).containsPattern("WARN \\S+ 1 inquiries refused");
     }
 
     /** A question that comes before the last is answered gets a publication of its own. */

@@ -58,14 +58,14 @@ class TunnelCheckTest {
         routes.put("10.9.0.3", "eth0");
         run(ownAddress());
         assertThat(said.toString().lines()).singleElement().asString()
-            .startsWith(WARNS + "c is reached through eth0, which is not a tunnel");
+            .startsWith(WARNS).contains("c is reached through eth0, which is not a tunnel");
     }
 
     @Test
     void shouldWarnWhereNoRouteLeads() throws IOException {
         run(ownAddress());
         assertThat(said.toString().lines()).singleElement().asString()
-            .startsWith(WARNS + "there is no route to b at 10.9.0.2:9001");
+            .startsWith(WARNS).contains("there is no route to b at 10.9.0.2:9001");
     }
 
     @Test

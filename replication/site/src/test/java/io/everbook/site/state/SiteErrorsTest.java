@@ -148,6 +148,18 @@ class SiteErrorsTest {
     }
 
     @Test
+    void shouldNotAdviseSeedingWhenSharedMemoryIsFull() {
+        for (final Throwable error : List.of(new AeronException("insufficient usable storage for new log of length=1"),
+            new InternalError("a fault occurred in a recent unsafe memory access operation"))) {
+            error.setStackTrace(stack("io.aeron.cluster.service.BoundedLogAdapter"));
+            errors.onError(error);
+        }
+
+        assertThat(halts).containsExactly(1, 1);
+        assertThat(printed.toString()).contains("site.aeronDir").doesNotContain("damaged", "--seed-from");
+    }
+
+    @Test
     void shouldHaltWhereNoMoreFilesCanBeOpened() {
         final FileSystemException refused = new FileSystemException("1.logbuffer", null, "Too many open files");
         errors.onError(new UncheckedIOException(refused));

@@ -19,6 +19,7 @@ import io.everbook.gateway.state.ExchangeView;
 import io.everbook.journal.Platform;
 import io.everbook.journal.RecordLayout;
 import io.everbook.journal.RecordView;
+import io.everbook.logging.Log;
 import io.everbook.protocol.CommandHeaderDecoder;
 import io.everbook.protocol.CommandRefusedDecoder;
 import io.everbook.protocol.LogonAcceptedDecoder;
@@ -26,12 +27,14 @@ import io.everbook.protocol.LogonDecoder;
 import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.site.IpOnlyResolver;
 import io.everbook.site.driver.DriverDirectory;
+import io.everbook.site.driver.DriverSpace;
 import io.everbook.site.validation.GuardedEndpoint;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.IoUtil;
 import org.agrona.collections.Int2ObjectHashMap;
 
+import java.io.File;
 import java.io.IOException;
 import java.net.StandardSocketOptions;
 import java.nio.channels.DatagramChannel;
@@ -111,10 +114,11 @@ public final class ClusterExchangeLink extends ExchangeLink implements ResumingJ
 
     private void connect(final ClientConfig config, final Path directory) {
         final String name = directory.resolve("aeron").toString();
+        DriverSpace.require("the gateway's driver directory", DriverSpace.DRIVER, new File(name));
         driverDirectory = DriverDirectory.claim("the gateway's driver directory", name);
         driver = MediaDriver.launch(new MediaDriver.Context()
             .aeronDirectoryName(name).dirDeleteOnStart(true).dirDeleteOnShutdown(false)
-            .performStorageChecks(Platform.hasFileStores())
+            .performStorageChecks(Platform.hasFileStores()).lowStorageWarningThreshold(WINDOW)
             .threadingMode(ThreadingMode.INVOKER).termBufferSparseFile(true).nameResolver(new IpOnlyResolver())
             .clientLivenessTimeoutNs(DRIVER_TIMEOUT_NS).publicationUnblockTimeoutNs(2 * DRIVER_TIMEOUT_NS)
             .socketRcvbufLength(receiveBuffer()).initialWindowLength(receiveBuffer())
@@ -147,6 +151,10 @@ public final class ClusterExchangeLink extends ExchangeLink implements ResumingJ
         if (aeron.isClosed()) {
             throw new EverbookException("the gateway was paused for so long that its media driver timed it out:"
                 + " restart the gateway");
+        }
+        if (!trouble.isEmpty() && recordNs == polledNs && client.isLevel()) {
+            trouble = "";
+            Log.of(ClusterExchangeLink.class).info("the leader's records arrive again");
         }
         polledNs = System.nanoTime();
         caughtUpNs = client.isLevel() ? polledNs : caughtUpNs;
@@ -290,7 +298,6 @@ public final class ClusterExchangeLink extends ExchangeLink implements ResumingJ
 
     @Override
     public void onLeader() {
-        trouble = "";
         batch.clear();
         remarks().onLeader();
         queues.values().forEach(SessionSendQueue::unbind);

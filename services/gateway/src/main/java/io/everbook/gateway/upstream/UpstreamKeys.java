@@ -48,7 +48,7 @@ public final class UpstreamKeys {
             .whenAbsent("The symbol in the log");
         engine = table.add("engine.NAME", TEXT,
             "The sites' [engine settings](#engine). Limits apply only with sites of release e0f4ec1, which do not send"
-                + " theirs.");
+                + " theirs.").namesSetting();
     }
 
     /** Returns the configuration of the connection to the sites, which is not yet concluded. */

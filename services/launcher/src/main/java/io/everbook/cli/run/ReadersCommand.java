@@ -4,6 +4,7 @@ import io.everbook.api.EverbookException;
 import io.everbook.cli.support.ExitCode;
 import io.everbook.cli.support.JavaRuntime;
 import io.everbook.cli.support.Report;
+import io.everbook.logging.Log;
 import io.everbook.publish.Readers;
 import io.everbook.publish.ReadersConfig;
 import io.everbook.site.ReaderKind;
@@ -64,7 +65,7 @@ public final class ReadersCommand implements Callable<Integer> {
         if (areAlone) {
             throw new EverbookException(why);
         }
-        System.err.println("WARN " + why);
+        Log.of(Readers.class).warn(why);
     }
 
     /**
@@ -75,7 +76,6 @@ public final class ReadersCommand implements Callable<Integer> {
      * @return the running readers.
      */
     public static Readers launch(final SiteConfig site, final Set<ReaderKind> kinds) {
-        return Readers.launch(ReadersConfig.of(site, kinds)
-            .messages(message -> System.err.println("WARN " + message)).conclude());
+        return Readers.launch(ReadersConfig.of(site, kinds).messages(Log.of(Readers.class)::warn).conclude());
     }
 }

@@ -1,15 +1,20 @@
 package io.everbook.cli.run;
 
 import io.everbook.api.EverbookException;
+import io.everbook.cli.support.ListenAddress;
 import io.everbook.cli.support.Report;
+import io.everbook.console.MetricsServer;
+import io.everbook.logging.Log;
 import io.everbook.site.Site;
 import io.everbook.site.SiteBeginning;
 import io.everbook.site.SiteConfig;
 import io.everbook.site.SiteSeed;
+import io.everbook.site.driver.DriverSpace;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 
@@ -20,6 +25,8 @@ import java.util.concurrent.Callable;
     name = "site",
     description = "Run a site: a voting member or a standby.")
 public final class SiteCommand implements Callable<Integer> {
+    private final SiteHealth health = new SiteHealth();
+
     @Option(names = "--config", paramLabel = "FILE", required = true, description = "Configuration file of the site.")
     private Path config;
 
@@ -33,6 +40,12 @@ public final class SiteCommand implements Callable<Integer> {
             + " Give every member a copy of the same directory.")
     private Path beginning;
 
+    @Option(names = "--health", paramLabel = "[IP:]PORT", converter = ListenAddress.class,
+        defaultValue = "${env:EVERBOOK_HEALTH}",
+        description = "Serve /health/live and /health/ready at this address. The default IP is 127.0.0.1 (default: the"
+            + " environment variable EVERBOOK_HEALTH, or no server).")
+    private InetSocketAddress healthAddress;
+
     @Mixin
     private Report report;
 
@@ -44,8 +57,18 @@ public final class SiteCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        final MetricsServer server =
+            healthAddress == null ? null : health.serve(healthAddress, System.getenv("EVERBOOK_HEALTH_FILE"));
+        try (server) {
+            return prepareAndRun();
+        }
+    }
+
+    private int prepareAndRun() {
         if (beginning != null) {
-            SiteBeginning.prepare(SiteConfig.load(config), beginning);
+            final SiteConfig site = SiteConfig.load(config);
+            DriverSpace.require(site);
+            SiteBeginning.prepare(site, beginning);
         }
         if (peer != null) {
             SiteSeed.prepare(SiteConfig.load(config), peer);
@@ -62,14 +85,14 @@ public final class SiteCommand implements Callable<Integer> {
     /** Sets {@link #peer} if the site has ended because an operator has chosen another branch of the history. */
     private int run() {
         peer = null;
-        return Site.runUntilAbandoned(config, chosen -> peer = chosen);
+        return Site.runUntilAbandoned(config, health::follow, chosen -> peer = chosen);
     }
 
     private void seedAfterFork() {
         try {
             SiteSeed.prepare(SiteConfig.load(config), peer);
         } catch (final EverbookException ex) {
-            System.err.println("WARN the site stays superseded: " + ex.getMessage());
+            Log.of(Site.class).warn("the site stays superseded: " + ex.getMessage());
         }
     }
 }

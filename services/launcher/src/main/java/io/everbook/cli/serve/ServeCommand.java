@@ -14,6 +14,7 @@ import io.everbook.gateway.sandbox.SandboxExchange;
 import io.everbook.gateway.sandbox.SandboxMarket;
 import io.everbook.history.HistoryConfig;
 import io.everbook.history.HistoryWriter;
+import io.everbook.logging.Log;
 import io.everbook.perpetuals.Perpetuals;
 import io.everbook.protocol.PolicyKind;
 import io.everbook.site.access.NewKey;
@@ -152,7 +153,8 @@ public final class ServeCommand implements Callable<Integer> {
             report.line("%s: FIX 4.4 at 127.0.0.1:%d, JSON at http://127.0.0.1:%d", venue, gateway.fixPort(),
                 gateway.jsonPort());
             secrets.startAdmin(served, report);
-            report.line("%ncurl http://127.0.0.1:%d/api/v3/exchangeInfo%n%nREADY", gateway.jsonPort());
+            report.line("%ncurl http://127.0.0.1:%d/api/v3/exchangeInfo%n", gateway.jsonPort());
+            report.line("READY");
             report.field("fixPort", gateway.fixPort()).field("jsonPort", gateway.jsonPort()).end();
             gateway.awaitEnd();
             return ExitCode.DONE;
@@ -191,7 +193,7 @@ public final class ServeCommand implements Callable<Integer> {
     }
 
     private static void warn(final String message) {
-        System.err.println("WARN " + message);
+        Log.of(ServeCommand.class).warn(message);
     }
 
     private void addTraders(final SandboxExchange served) throws IOException {
@@ -233,7 +235,8 @@ public final class ServeCommand implements Callable<Integer> {
             + " x.urls['api'].items()}; print(x.create_order('BTC/USDT', 'limit', 'buy', 0.01, 50000))\" < '%s'",
             SandboxMarket.FIRST_TRADER, SandboxMarket.KEY, url,
             pem(SandboxMarket.FIRST_TRADER).toString().replace("'", "'\\''"));
-        report.line("%nREADY");
+        report.line("");
+        report.line("READY");
         report.field("fixPort", gateway.fixPort()).field("jsonPort", gateway.jsonPort())
             .field("keys", keys().toString()).end();
     }

@@ -64,7 +64,7 @@ public enum FaultKind {
     ONE_MEGABIT(Where.SITE, NetworkFault::oneMegabit),
     /** A follower is started with another configuration. */
     OTHER_CONFIGURATION(Where.SITE, ConfigurationFault::of,
-        "FATAL this site, .* and .* are configured differently: .*"),
+        "FATAL .*this site, .* and .* are configured differently: .*"),
     /** A site's machine has its clock stepped. */
     CLOCK_STEP(Where.SITE, ClockStepFault::of),
     /** The leader is killed while the clock of a follower is behind. */
@@ -78,7 +78,7 @@ public enum FaultKind {
     /** A site's disk becomes read-only. */
     DISK_READ_ONLY(Where.SITE, DiskFault::readOnly, DiskFault.EXPECTED),
     /** A site's disk is lost. */
-    DISK_LOST(Where.SITE, DiskFault::lost, "FATAL (cannot|can't) seed from .*"),
+    DISK_LOST(Where.SITE, DiskFault::lost, "FATAL .*(cannot|can't) seed from .*"),
     /** A site's disk is slow. */
     SLOW_DISK(Where.SITE, SlowDiskFault::of),
     /** Other programs saturate a site's CPUs and disk. */

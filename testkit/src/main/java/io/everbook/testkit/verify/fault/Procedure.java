@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
  */
 abstract class Procedure extends Fault {
     /** The error of a site whose peer was not ready; the operator tries again. */
-    static final String SEED_REFUSED = "FATAL (cannot|can't) seed from .*";
+    static final String SEED_REFUSED = "FATAL .*(cannot|can't) seed from .*";
     /** The grace period in which new members do not monitor each other. */
     private static final long GRACE_MS = 2_000;
     private final Deque<Step> steps = new ArrayDeque<>();

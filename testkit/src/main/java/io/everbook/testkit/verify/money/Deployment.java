@@ -239,7 +239,7 @@ final class Deployment implements AutoCloseable {
     /** Returns the errors that the processes have logged. A site whose peer was not ready for seeding tries again. */
     List<String> unexpectedErrors() {
         return Stream.concat(SITES.stream(), Stream.of(WALLET)).flatMap(name -> SiteLogs
-            .unexplained(name, workspace.logs(), (number, line) -> line.startsWith("FATAL cannot seed from"))
+            .unexplained(name, workspace.logs(), (number, line) -> line.matches("FATAL .*cannot seed from.*"))
             .stream().map(line -> name + ": " + line)).toList();
     }
 
