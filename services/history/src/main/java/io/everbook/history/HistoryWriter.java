@@ -46,6 +46,7 @@ public final class HistoryWriter implements AutoCloseable {
     private final CompletableFuture<Void> ready = new CompletableFuture<>();
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private final Progress progress = new Progress();
+    private final ResponseTimeout responseTimeout = new ResponseTimeout();
     private final HistoryConfig config;
     private final HistoryDatabase database;
     private final RecordSource source;
@@ -130,6 +131,7 @@ public final class HistoryWriter implements AutoCloseable {
     private boolean attempt() {
         try (Connection opened = database.connect(true)) {
             connection = opened;
+            responseTimeout.onConnected(opened);
             Schema.migrate(opened);
             final Sql sql = new Sql(opened);
             final Timeline timeline = new Timeline(sql, progress, config.acceptsGap, config::warn);
@@ -138,14 +140,14 @@ public final class HistoryWriter implements AutoCloseable {
             }
             write(sql, timeline);
         } catch (final SQLException | DatabaseException ex) {
-            retryAfter("the history database " + database + " is not available: " + ex.getMessage());
+            retryAfter("the history database " + database + " is not available: " + responseTimeout.onFailure(ex));
         } catch (final RestartException ex) {
             retryAfter(ex.getMessage() + "; the history writer rebuilds its state");
         }
         return false;
     }
 
-    private void write(final Sql sql, final Timeline timeline) {
+    private void write(final Sql sql, final Timeline timeline) throws SQLException {
         problem = CATCHING_UP;
         try (WriterAgent agent = new WriterAgent(
             sql, timeline, new ExchangeView(config.symbols, partition), source, progress, config::warn)) {
@@ -159,6 +161,7 @@ public final class HistoryWriter implements AutoCloseable {
                     problem = "";
                     lastWarning = "";
                     retryNs = MIN_RETRY_NS;
+                    responseTimeout.reset(connection);
                     ready.complete(null);
                 }
                 if (work == 0) {

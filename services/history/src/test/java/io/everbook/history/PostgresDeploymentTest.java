@@ -142,6 +142,21 @@ class PostgresDeploymentTest extends WriterFixture {
         }
     }
 
+    @Test
+    void shouldCompleteAStatementThatTakesLongerThanTheTimeout() {
+        database = at(postgres.address());
+        write();
+        rows("CREATE FUNCTION slow() RETURNS trigger LANGUAGE plpgsql"
+            + " AS 'BEGIN PERFORM pg_sleep(1.5); RETURN NULL; END'");
+        rows("CREATE TRIGGER slow AFTER INSERT ON history_checksums EXECUTE FUNCTION slow()");
+        trade(random, 1);
+
+        caughtUp(launch(config("writer").database(HistoryDatabase.of(url + "&socketTimeout=1"))));
+
+        assertThat(warnings).anyMatch(warning -> warning.endsWith("is not available: it has not responded for 1 s"));
+        assertThat(contents(database)).isEqualTo(fresh());
+    }
+
     private HistoryDatabase at(final String hosts) {
         return HistoryDatabase.of(url.replace(postgres.address(), hosts));
     }

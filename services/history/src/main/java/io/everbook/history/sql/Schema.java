@@ -41,7 +41,7 @@ public final class Schema {
             throw new EverbookException(mismatch(found));
         }
         final Sql sql = new Sql(connection);
-        sql.withLongTimeout(() -> sql.transaction(() -> sql.call(unused -> runScripts(connection, found))));
+        sql.transaction(() -> sql.call(unused -> runScripts(connection, found)));
     }
 
     private static Void runScripts(final Connection connection, final int found) throws SQLException {

@@ -17,8 +17,6 @@ import java.util.Map;
  * connection must be closed; that rolls an open transaction back.
  */
 public final class Sql {
-    private static final int LONG_TIMEOUT_MS = 300_000;
-
     private final Map<String, PreparedStatement> statements = new HashMap<>();
     private final Map<Table, List<String>> columnTypes = new EnumMap<>(Table.class);
     private final Connection connection;
@@ -59,18 +57,6 @@ public final class Sql {
             work.run();
             connection.commit();
             connection.setAutoCommit(true);
-        } catch (final SQLException ex) {
-            throw new DatabaseException(ex);
-        }
-    }
-
-    /** Runs work whose statements may take minutes, with a longer network timeout. */
-    public void withLongTimeout(final Runnable work) {
-        try {
-            final int usualMs = connection.getNetworkTimeout();
-            connection.setNetworkTimeout(Runnable::run, usualMs == 0 ? 0 : Math.max(usualMs, LONG_TIMEOUT_MS));
-            work.run();
-            connection.setNetworkTimeout(Runnable::run, usualMs);
         } catch (final SQLException ex) {
             throw new DatabaseException(ex);
         }

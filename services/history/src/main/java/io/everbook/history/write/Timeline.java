@@ -153,7 +153,7 @@ public final class Timeline {
 
     private void voidAfter(final Position kept) {
         final Position lost = position;
-        sql.withLongTimeout(() -> commit(kept, () -> new Rollback(sql, kept).run(lost)));
+        commit(kept, () -> new Rollback(sql, kept).run(lost));
         checksums = sql.call(Checksums::new);
         progress.onLoss();
         messages.accept("the exchange has lost the records from sequence " + (kept.sequence() + 1) + " to "

@@ -126,7 +126,7 @@ public final class WriterAgent implements ExchangeViewListener, AutoCloseable {
         }
         rows.batch().begin(record);
         if (record.sequence() == firstAfterGap) {
-            sql.withLongTimeout(rows::restate);
+            rows.restate();
         }
     }
 
