@@ -29,7 +29,7 @@ import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.ObjectLockLegalHoldStatus;
 import software.amazon.awssdk.services.s3.model.ObjectVersion;
 
-/** Backs up to MinIO with object lock, and through rclone to Microsoft's emulator of Azure Blob Storage. */
+/** Backs up to SeaweedFS, to MinIO with object lock, and through rclone to the emulator of Azure Blob Storage. */
 @Tag(Suite.SYSTEM)
 @Tag(Suite.SLOW)
 class ProvidersTest {
@@ -103,6 +103,19 @@ class ProvidersTest {
         assertThat(assertPruneReportsFreedBytes().toString()).contains("\"deleted\":2", "\"retained\":0");
         assertThat(bucket.send("list", s3 -> s3.listObjectVersions(it -> it.bucket(BUCKET))).deleteMarkers()).isEmpty();
         assertRestores();
+    }
+
+    @Test
+    void shouldBackUpPruneAndRestoreWithoutVersioning() throws IOException {
+        Tools.assumeInstalled("weed");
+        try (S3Server server = new S3Server(root.resolve("s3"))) {
+            server.start();
+            target = " s3://bucket/venue --json --s3-credentials " + server.settings();
+            backUpDays(3);
+
+            assertThat(prune().toString()).contains("\"deleted\":6", "\"retained\":0");
+            assertRestores();
+        }
     }
 
     @Test
