@@ -1,0 +1,24 @@
+# Brings up whatever does not run yet. Running sites and services are left to restart.yml and services.yml.
+- ansible.builtin.import_tasks: install.yml
+
+- name: Activate the release on a host that runs nothing yet
+  ansible.builtin.include_tasks: activate.yml
+  when: not eb_host.running and inventory_hostname in groups.everbook
+
+- name: Create the missing sites
+  ansible.builtin.include_tasks: init.yml
+  when: eb_configured | length < eb_sites | length
+
+- name: Configure the sites that do not run
+  ansible.builtin.include_tasks: settings.yml
+  when: eb_is_site and not eb_host.running
+
+- ansible.builtin.import_tasks: operator.yml
+- ansible.builtin.import_tasks: tunnel.yml
+
+- name: Start the site
+  ansible.builtin.systemd:
+    name: "{{ eb_unit }}"
+    state: started
+    enabled: true
+  when: eb_is_site
