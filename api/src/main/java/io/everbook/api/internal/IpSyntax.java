@@ -3,7 +3,7 @@ package io.everbook.api.internal;
 import java.util.regex.Pattern;
 
 /**
- * The syntax of literal IP addresses in the settings of clients, gateways and sites. The patterns exclude host names,
+ * The syntax of IP addresses and host names in the settings of clients, gateways and sites. The patterns exclude names,
  * but do not check the ranges of the numbers. Any thread may use them.
  */
 public final class IpSyntax {
@@ -16,7 +16,19 @@ public final class IpSyntax {
     /** An address and a port, in the groups {@code host} and {@code port}. */
     public static final Pattern ENDPOINT = Pattern.compile("(?<host>" + ADDRESS.pattern() + "):(?<port>\\d{1,5})");
 
+    /** The last label starts with a letter, so that a mistyped address is not taken for a name. */
+    private static final Pattern NAME = Pattern.compile("(?=.{1,254}$)(\\w[\\w-]{0,62}\\.)*[a-zA-Z][\\w-]{0,62}\\.?");
+
     private IpSyntax() {
+    }
+
+    /**
+     * {@return whether a text is a host name}
+     *
+     * @param host a text without a port.
+     */
+    public static boolean isName(final String host) {
+        return NAME.matcher(host).matches();
     }
 
     /**

@@ -28,7 +28,7 @@ final class AeronClusterLink implements ClusterLink {
     /** Well above the several seconds for which the publications of an ended search linger. */
     private static final int TIMEOUTS_WITHOUT_SITE = 20;
 
-    private final ConnectionToken token = new ConnectionToken();
+    private final ConnectionToken token;
     private final AeronHolder holder;
     private final ClientConfig config;
     private final Credentials credentials;
@@ -44,6 +44,7 @@ final class AeronClusterLink implements ClusterLink {
     AeronClusterLink(final AeronHolder holder, final ClientConfig config) {
         this.holder = holder;
         this.config = config;
+        token = holder.path().token();
         credentials = config.credentials();
     }
 
@@ -71,7 +72,7 @@ final class AeronClusterLink implements ClusterLink {
             return failed("the media driver is not available");
         }
         try {
-            final List<SiteAddress> movedTo = holder.sites().takeMovedTo();
+            final List<SiteAddress> movedTo = holder.sites().takeMovedTo().stream().map(SiteAddress::resolved).toList();
             search = movedTo.isEmpty() ? searchAll(aeron) : follow(aeron, movedTo);
             search.shun(shunned);
             shunned = LeaderSearch.NO_MEMBER;
@@ -86,7 +87,7 @@ final class AeronClusterLink implements ClusterLink {
             return searchSlowly(aeron);
         }
         final long timeoutNs = config.timeouts().connectTimeoutNs();
-        final List<SiteAddress> sites = holder.sites().all();
+        final List<SiteAddress> sites = holder.resolvedSites();
         final LeaderSearch all = search(aeron, sites, sites, 3 * timeoutNs);
         all.limit(timeoutNs);
         return all;
@@ -97,7 +98,7 @@ final class AeronClusterLink implements ClusterLink {
         final long baseNs = config.timeouts().connectTimeoutNs();
         final long timeoutNs = baseNs << Math.max(0, unanswered - 1);
         final long patienceNs = baseNs * TIMEOUTS_WITHOUT_SITE;
-        final List<SiteAddress> sites = holder.sites().all();
+        final List<SiteAddress> sites = holder.resolvedSites();
         final LeaderSearch all = search(aeron, sites, sites.subList(0, 1), patienceNs + 2 * timeoutNs);
         all.limit(timeoutNs);
         all.awaitSite(patienceNs);
@@ -130,8 +131,8 @@ final class AeronClusterLink implements ClusterLink {
             .newLeaderTimeoutNs(config.timeouts().newLeaderTimeoutNs())
             .ingressChannel(IngressStream.CHANNEL + "|mtu=" + Mtu.aligned(config.mtu))
             .ingressEndpoints(endpoints)
-            .egressChannel("aeron:udp?endpoint=" + config.localAddress() + ":0|alias=" + token.alias()
-                + Mtu.request(config.mtu) + (config.hasStandbys() ? FAR : ""))
+            .egressChannel(holder.path().channel() + Mtu.request(config.mtu) + (config.hasStandbys() ? FAR : ""))
+            .egressStreamId(ConnectionToken.streamOf(token.alias()))
             .credentialsSupplier(credentials);
     }
 

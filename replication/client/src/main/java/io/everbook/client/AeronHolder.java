@@ -5,14 +5,18 @@ import io.aeron.CommonContext;
 import io.aeron.RethrowingErrorHandler;
 import io.aeron.exceptions.AeronException;
 import java.io.File;
+import java.util.List;
+import java.util.stream.Stream;
+import io.everbook.client.connection.HostNames;
+import io.everbook.client.connection.ReturnPath;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 
 /**
- * Holds the Aeron client and the site addresses that all links of one client share. If the application has not supplied
- * an Aeron client, this class creates one, and recreates it after the media driver has been restarted. It is used only
- * by the client's thread.
+ * Holds the Aeron client, the site addresses and the return path that all links of one client share. If the application
+ * has not supplied an Aeron client, this class creates one, and recreates it after the media driver has been restarted.
+ * It is used only by the client's thread.
  */
 final class AeronHolder implements AutoCloseable {
     private static final long RETRY_INTERVAL_NS = 100_000_000L;
@@ -22,11 +26,17 @@ final class AeronHolder implements AutoCloseable {
     private final boolean owned;
     private final NanoClock clock;
     private final KnownAddresses sites;
+    private final ReturnPath path;
+    private List<SiteAddress> named;
+    private List<SiteAddress> resolved;
+    private int nameChanges;
     private Aeron aeron;
     private long nextAttemptNs;
 
     AeronHolder(final ClientConfig config) {
         sites = new KnownAddresses(config.members());
+        HostNames.SYSTEM.await(sites.all().stream().flatMap(site -> Stream.of(site.ingress(), site.inquiry())));
+        path = new ReturnPath(config.localAddress());
         aeron = config.aeron();
         owned = null == aeron;
         directory = config.aeronDirectory();
@@ -36,6 +46,21 @@ final class AeronHolder implements AutoCloseable {
 
     KnownAddresses sites() {
         return sites;
+    }
+
+    ReturnPath path() {
+        return path;
+    }
+
+    /** Returns the sites at their present addresses. The list is the same instance until they may have changed. */
+    List<SiteAddress> resolvedSites() {
+        if (named != sites.all() || nameChanges != HostNames.SYSTEM.changes()) {
+            nameChanges = HostNames.SYSTEM.changes();
+            named = sites.all();
+            resolved = named.stream().map(SiteAddress::resolved).toList();
+            path.from(resolved.stream().map(SiteAddress::inquiry).toList());
+        }
+        return resolved;
     }
 
     /** Returns the Aeron client, or null while none is available. */
@@ -66,6 +91,7 @@ final class AeronHolder implements AutoCloseable {
 
     @Override
     public void close() {
+        path.close();
         if (owned) {
             CloseHelper.close(aeron);
         }

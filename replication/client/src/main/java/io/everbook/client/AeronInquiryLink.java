@@ -93,7 +93,7 @@ final class AeronInquiryLink implements InquiryLink {
      * work during the outage of a planned migration.
      */
     private void address() {
-        sites = holder.sites().all();
+        sites = holder.resolvedSites();
         for (int i = 0; i < sites.size(); i++) {
             if (i == routes.size()) {
                 routes.add(new Route(sites.get(i)));
@@ -135,7 +135,7 @@ final class AeronInquiryLink implements InquiryLink {
             start();
             return 0;
         }
-        if (sites != holder.sites().all()) {
+        if (sites != holder.resolvedSites()) {
             address();
         }
         if (null == responseChannel) {
@@ -152,9 +152,8 @@ final class AeronInquiryLink implements InquiryLink {
         address();
         aeron = holder.aeron();
         if (null != aeron) {
-            subscriptionId = aeron.asyncAddSubscription(
-                "aeron:udp?endpoint=" + config.localAddress() + ":0|alias=everbook-answers" + Mtu.request(config.mtu),
-                responseStream());
+            subscriptionId =
+                aeron.asyncAddSubscription(holder.path().channel() + Mtu.request(config.mtu), responseStream());
             routes.forEach(Route::open);
         }
     }

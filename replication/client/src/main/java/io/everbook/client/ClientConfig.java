@@ -256,7 +256,7 @@ public final class ClientConfig {
     /**
      * Sets this host's address, to which the sites send events on an ephemeral port. The default is 127.0.0.1.
      *
-     * @param localAddress an IP address; host names are not resolved.
+     * @param localAddress an IP address or a host name. Behind NAT, it is the private address.
      * @return this.
      */
     public ClientConfig localAddress(final String localAddress) {
@@ -462,8 +462,8 @@ public final class ClientConfig {
             + " be ASCII");
         check(isForJournal || null != listener, "listener is required");
         check(null != aeron || null != aeronDirectory, "either aeron or aeronDirectory is required");
-        check(IpSyntax.ADDRESS.matcher(localAddress).matches(),
-            "localAddress must be an IP address, but is " + localAddress);
+        check(IpSyntax.ADDRESS.matcher(localAddress).matches() || IpSyntax.isName(localAddress),
+            "localAddress must be an IP address or a host name, but is " + localAddress);
     }
 
     private void checkNumbers() {

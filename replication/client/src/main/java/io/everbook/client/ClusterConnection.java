@@ -116,7 +116,7 @@ final class ClusterConnection implements EgressListener, AutoCloseable {
         if (EventCode.CLOSED == code) {
             end = "closed by the cluster: " + detail;
         } else if (EventCode.REDIRECT == code) {
-            ingress.onInvited(SiteAddress.ingressOf(leaderMemberId, detail), sender);
+            ingress.onInvited(sites.ingressOf(leaderMemberId, detail), sender);
         }
     }
 
@@ -128,7 +128,7 @@ final class ClusterConnection implements EgressListener, AutoCloseable {
         final String ingressEndpoints) {
         leader = sender;
         assembler.clear();
-        ingress.turnTo(SiteAddress.ingressOf(leaderMemberId, ingressEndpoints), leadershipTermId);
+        ingress.turnTo(sites.ingressOf(leaderMemberId, ingressEndpoints), leadershipTermId);
         await(connectTimeoutNs);
         listener.onNewLeader(leaderMemberId, leadershipTermId);
     }

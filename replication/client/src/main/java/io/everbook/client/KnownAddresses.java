@@ -1,6 +1,7 @@
 package io.everbook.client;
 
 import io.everbook.api.EverbookException;
+import io.everbook.client.connection.HostNames;
 import io.everbook.protocol.ExchangeMovedDecoder;
 import io.everbook.protocol.MessageHeaderDecoder;
 import org.agrona.DirectBuffer;
@@ -30,6 +31,13 @@ final class KnownAddresses {
     /** Returns the sites. The list is the same instance until its content changes. */
     List<SiteAddress> all() {
         return all;
+    }
+
+    /** Resolves an endpoint that the cluster has named. While its name is unknown here, the configured one is used. */
+    String ingressOf(final int member, final String endpoints) {
+        final String named = SiteAddress.ingressOf(member, endpoints);
+        return HostNames.SYSTEM.literal(HostNames.SYSTEM.socketAddress(named).getAddress() != HostNames.UNKNOWN ? named
+            : all.stream().filter(site -> site.id() == member).map(SiteAddress::ingress).findFirst().orElse(named));
     }
 
     /** Returns and clears the members to which the exchange has just migrated. The list is otherwise empty. */

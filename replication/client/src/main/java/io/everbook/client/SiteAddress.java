@@ -1,6 +1,7 @@
 package io.everbook.client;
 
 import io.everbook.api.internal.IpSyntax;
+import io.everbook.client.connection.HostNames;
 
 import java.util.List;
 import java.util.regex.Matcher;
@@ -24,6 +25,11 @@ record SiteAddress(int id, String ingress, String inquiry) {
     /** Reads a setting of the sites' configuration. */
     static List<SiteAddress> parseAll(final String key, final String text) {
         return Stream.of(text.trim().split(";")).map(entry -> parse(key, entry)).toList();
+    }
+
+    /** Replaces host names with their last known addresses, so that the media driver need not resolve them. */
+    SiteAddress resolved() {
+        return new SiteAddress(id, HostNames.SYSTEM.literal(ingress), HostNames.SYSTEM.literal(inquiry));
     }
 
     /** Formats the ingress endpoints for Aeron's cluster client. */
@@ -57,8 +63,9 @@ record SiteAddress(int id, String ingress, String inquiry) {
     }
 
     private static void check(final String endpoint) {
-        ClientConfig.check(IpSyntax.ENDPOINT.matcher(endpoint).matches(),
-            "an endpoint must be ip:port (host names are not resolved), but is " + endpoint
-                + "; examples are 10.9.0.1:9000 and [::1]:9000");
+        ClientConfig.check(IpSyntax.ENDPOINT.matcher(endpoint).matches()
+                || endpoint.matches(".+:\\d{1,5}") && IpSyntax.isName(endpoint.substring(0, endpoint.lastIndexOf(':'))),
+            "an endpoint must be ip:port or name:port, but is " + endpoint
+                + "; examples are 10.9.0.1:9000, [::1]:9000 and aws.example.com:9000");
     }
 }

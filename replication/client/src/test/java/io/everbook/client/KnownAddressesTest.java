@@ -31,7 +31,7 @@ class KnownAddressesTest {
     void shouldLearnNothingOfWhatIsCutOrUnreadable() {
         final List<SiteAddress> before = known.all();
 
-        assertThat(known.inspect(buffer, 8, moved("c=2@example.org:9000"))).isEqualTo(FIXED_LENGTH);
+        assertThat(known.inspect(buffer, 8, moved("c=2@10.0.0:9000"))).isEqualTo(FIXED_LENGTH);
         assertThat(known.inspect(buffer, 8, moved("c=2@10.0.0.3:9000") - 1)).isEqualTo(FIXED_LENGTH);
         assertThat(known.inspect(buffer, 8, FIXED_LENGTH)).isEqualTo(FIXED_LENGTH);
 

@@ -7,13 +7,15 @@ import io.everbook.client.connection.Mtu;
 import io.everbook.journal.Platform;
 import io.everbook.outcome.OutcomeConfig;
 import io.everbook.outcome.OutcomeStore;
-import io.everbook.site.IpOnlyResolver;
+import io.everbook.site.IpEndpoint;
 import io.everbook.site.OutcomeLimits;
 import io.everbook.site.ReaderKind;
 import io.everbook.site.aeron.AeronRelease;
 import io.everbook.site.driver.DatagramSender;
 import io.everbook.site.driver.DriverDirectory;
+import io.everbook.site.driver.HostNameResolver;
 import io.everbook.site.validation.GuardedEndpoint;
+import io.everbook.site.validation.RelayRoutes;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentRunner;
@@ -168,6 +170,7 @@ public final class Readers implements AutoCloseable {
     }
 
     private MediaDriver.Context driver() {
+        final RelayRoutes routes = new RelayRoutes();
         return new MediaDriver.Context()
             .aeronDirectoryName(config.aeronDirectory())
             .dirDeleteOnStart(true)
@@ -181,10 +184,11 @@ public final class Readers implements AutoCloseable {
             .ipcMtuLength(Mtu.MAX_FRAME)
             .mtuLength(Mtu.frameLength(config.mtu()))
             .sendChannelEndpointSupplier((channel, status, context) ->
-                new DatagramSender(channel, status, context).mtu(config.mtu(), config.mtu()))
+                new DatagramSender(channel, status, context).mtu(config.mtu(), config.mtu()).relaying(routes))
             .timerIntervalNs(TIMER_INTERVAL_NS)
-            .nameResolver(new IpOnlyResolver())
-            .receiveChannelEndpointSupplier(GuardedEndpoint::new)
+            .nameResolver(new HostNameResolver(config.endpoints().map(IpEndpoint::host)))
+            .receiveChannelEndpointSupplier((channel, dispatcher, status, context) ->
+                new GuardedEndpoint(channel, dispatcher, status, context).relaying(routes))
             .errorHandler(error -> config.messages().accept("the readers' media driver: " + error));
     }
 

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
 
 /**
  * The immutable settings of {@link Readers}. Create them with {@link #builder()} or {@link #of}.
@@ -103,6 +104,10 @@ public final class ReadersConfig {
     boolean hasDriver() {
         return kinds().contains(ReaderKind.MARKET_DATA) || kinds().contains(ReaderKind.DROP_COPY)
             || settings.queryAeronDirectory == null;
+    }
+
+    Stream<String> endpoints() {
+        return Stream.of(settings.live, settings.requests, settings.queryEndpoint).filter(Objects::nonNull);
     }
 
     List<String> liveChannels() {

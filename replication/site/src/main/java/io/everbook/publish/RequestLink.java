@@ -5,11 +5,13 @@ import io.aeron.ExclusivePublication;
 import io.aeron.FragmentAssembler;
 import io.aeron.Subscription;
 import io.everbook.client.Credentials;
+import io.everbook.client.connection.ReturnPath;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 
 /**
  * A subscriber's request and response streams to a {@link RequestEndpoint}. It never blocks: the caller must repeat a
@@ -21,6 +23,7 @@ final class RequestLink implements AutoCloseable {
     private final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
     private final SubscriberConfig config;
     private final int answerStream;
+    private final ReturnPath path;
     private final ExclusivePublication requests;
     private final Subscription answers;
     private int addressLength;
@@ -28,8 +31,12 @@ final class RequestLink implements AutoCloseable {
     RequestLink(final Aeron aeron, final SubscriberConfig config, final int requestStream) {
         this.config = config;
         answerStream = config.isIpc() ? Streams.ipcAnswers(aeron.nextCorrelationId()) : Streams.ANSWERS;
+        path = config.returnPath();
         requests = aeron.addExclusivePublication(config.requestChannel(), requestStream);
-        answers = aeron.addSubscription(config.answerChannel(), answerStream);
+        answers = aeron.addSubscription(path == null ? "aeron:ipc" : path.channel(), answerStream);
+        if (path != null) {
+            path.from(List.of(config.requests()));
+        }
     }
 
     void send(final DirectBuffer request, final int offset, final int length) {
@@ -57,6 +64,6 @@ final class RequestLink implements AutoCloseable {
 
     @Override
     public void close() {
-        CloseHelper.quietCloseAll(answers, requests);
+        CloseHelper.quietCloseAll(path, answers, requests);
     }
 }

@@ -1,8 +1,13 @@
 package io.everbook.publish;
 
 import io.everbook.api.internal.IpSyntax;
+import io.everbook.client.connection.HostNames;
 import io.everbook.client.connection.Mtu;
+import io.everbook.client.connection.ReturnPath;
 import io.everbook.site.IpEndpoint;
+
+import java.util.Objects;
+import java.util.stream.Stream;
 
 /**
  * The settings with which a subscriber connects to a site's readers: over IPC if it shares their media driver, and
@@ -64,7 +69,7 @@ public record SubscriberConfig(
      */
     String liveChannel() {
         return isIpc() ? "aeron:ipc?tether=false"
-            : "aeron:udp?endpoint=" + localAddress + ":0|control=" + live
+            : "aeron:udp?endpoint=" + HostNames.SYSTEM.require(localAddress) + ":0|control=" + live
                 + "|control-mode=dynamic|reliable=false|tether=false";
     }
 
@@ -73,7 +78,12 @@ public record SubscriberConfig(
             : "aeron:udp?endpoint=" + requests + "|term-length=64k" + Mtu.SMALL_PARAMETER;
     }
 
-    String answerChannel() {
-        return isIpc() ? "aeron:ipc" : "aeron:udp?endpoint=" + localAddress + ":0";
+    /** Returns null for IPC. Waits for the first lookup of each host name. */
+    ReturnPath returnPath() {
+        if (isIpc()) {
+            return null;
+        }
+        HostNames.SYSTEM.await(Stream.of(live, requests).filter(Objects::nonNull));
+        return new ReturnPath(localAddress);
     }
 }

@@ -3,17 +3,17 @@ package io.everbook.site;
 import io.everbook.api.EverbookException;
 import io.everbook.api.internal.Internal;
 import io.everbook.api.internal.IpSyntax;
+import io.everbook.client.connection.HostNames;
 
 import java.net.InetSocketAddress;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Parses and validates endpoints. An endpoint is a literal IP address with a port, such as {@code 10.0.0.1:9000} or
- * {@code [fd00::1]:9000}. Host names are refused so that neither order entry nor failover depends on DNS. Stateless.
+ * Parses and validates endpoints. An endpoint is an IP address or a host name with a port, such as
+ * {@code 10.0.0.1:9000}, {@code [fd00::1]:9000} or {@code aws.example.com:9000}. No method waits for DNS. Stateless.
  */
 public final class IpEndpoint {
-    /** Also matches a host name, so that the error can say why it is refused. */
     private static final Pattern ENDPOINT = Pattern.compile("(?<host>[^\\[\\]:]+|\\[[^\\[\\]]+]):(?<port>[0-9]{1,5})");
     private static final Pattern IPV6 = Pattern.compile("[0-9a-fA-F]*:[0-9a-fA-F:.]*");
     private static final int MAX_OCTET = 255;
@@ -26,13 +26,12 @@ public final class IpEndpoint {
      *
      * @param key the setting's key, for the error message.
      * @param endpoint the setting's value.
-     * @throws EverbookException if the value is not an IP address with a port.
+     * @throws EverbookException if the value is not an IP address or a host name with a port.
      */
     public static void check(final String key, final String endpoint) {
         final Matcher matcher = match(key, endpoint);
-        if (!isAddress(matcher.group("host"))) {
-            throw new EverbookException(key + ": '" + endpoint + "' names a host; only IP addresses are accepted, so"
-                + " that sites do not depend on DNS");
+        if (!isAddress(matcher.group("host")) && !IpSyntax.isName(matcher.group("host"))) {
+            throw new EverbookException(key + ": '" + endpoint + "' has neither an IP address nor a host name");
         }
         if (Integer.parseInt(matcher.group("port")) > IpSyntax.MAX_PORT) {
             throw new EverbookException(key + ": the port of '" + endpoint + "' is above " + IpSyntax.MAX_PORT);
@@ -40,7 +39,7 @@ public final class IpEndpoint {
     }
 
     /**
-     * Tests whether a text is a valid endpoint.
+     * Tests whether a text is a valid endpoint with a literal IP address.
      *
      * @param endpoint the text.
      * @return true if it is address:port.
@@ -64,14 +63,15 @@ public final class IpEndpoint {
     }
 
     /**
-     * {@return the socket address of an endpoint, without a DNS lookup}
+     * {@return the socket address of an endpoint} A name stands for its last known address, or for an unused loopback
+     * address until it has one.
      *
-     * @param endpoint an IP address and a port.
+     * @param endpoint an IP address or a host name, and a port.
      * @throws EverbookException if the endpoint is not valid.
      */
     public static InetSocketAddress address(final String endpoint) {
         check("endpoint", endpoint);
-        return new InetSocketAddress(host(endpoint), Integer.parseInt(match("endpoint", endpoint).group("port")));
+        return HostNames.SYSTEM.socketAddress(endpoint);
     }
 
     static boolean isAddress(final String host) {

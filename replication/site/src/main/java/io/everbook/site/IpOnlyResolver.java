@@ -7,7 +7,8 @@ import java.net.UnknownHostException;
 
 /**
  * An Aeron name resolver that accepts only literal IP addresses. No channel, including a response channel that a client
- * names, can therefore make the media driver query DNS. Called by the driver's thread.
+ * names, can therefore make the media driver query DNS. Everbook's own drivers also accept the host names of sites, and
+ * do not use it. Called by the driver's thread.
  */
 public final class IpOnlyResolver implements NameResolverAgent {
     /**

@@ -2,6 +2,7 @@ package io.everbook.site;
 
 import io.everbook.api.EverbookException;
 import io.everbook.api.internal.Internal;
+import io.everbook.client.connection.HostNames;
 import io.everbook.client.connection.Mtu;
 import io.everbook.embedded.EmbeddedConfig;
 import io.everbook.embedded.Retention;
@@ -543,9 +544,9 @@ public final class SiteConfig {
         return agreement;
     }
 
-    /** {@return the IP address of this site's inquiry port} */
+    /** {@return the IP address of this site's inquiry port} It waits for the first lookup of a host name. */
     public String host() {
-        return self().inquiryHost();
+        return HostNames.SYSTEM.require(IpEndpoint.host(self().inquiry()));
     }
 
     private SiteTopology topology() {

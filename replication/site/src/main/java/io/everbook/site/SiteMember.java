@@ -2,6 +2,7 @@ package io.everbook.site;
 
 import io.everbook.api.EverbookException;
 import io.everbook.api.internal.Internal;
+import io.everbook.client.connection.HostNames;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -12,7 +13,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The identity and endpoints of a member or standby. Each endpoint is an IP address with a port.
+ * The identity and endpoints of a member or standby. Each endpoint is an IP address or a host name with a port.
  *
  * @param id the member's id, from 0.
  * @param name the site's name, such as its provider's.
@@ -141,7 +142,13 @@ public record SiteMember(
         return whole(brief).equals(render()) ? brief : render();
     }
 
-    Stream<String> endpoints() {
+    /**
+     * {@return the six endpoints}
+     *
+     * @hidden
+     */
+    @Internal
+    public Stream<String> endpoints() {
         return Stream.of(ingress, consensus, log, catchup, archive, inquiry);
     }
 
@@ -156,22 +163,22 @@ public record SiteMember(
     }
 
     /**
-     * {@return the IP address of the archive port}
+     * {@return the last known IP address of the archive port}
      *
      * @hidden
      */
     @Internal
     public String archiveHost() {
-        return IpEndpoint.host(archive);
+        return HostNames.SYSTEM.literal(IpEndpoint.host(archive));
     }
 
     /**
-     * {@return the IP address of the inquiry port}
+     * {@return the last known IP address of the inquiry port}
      *
      * @hidden
      */
     @Internal
     public String inquiryHost() {
-        return IpEndpoint.host(inquiry);
+        return HostNames.SYSTEM.literal(IpEndpoint.host(inquiry));
     }
 }

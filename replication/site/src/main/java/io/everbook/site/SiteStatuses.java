@@ -5,6 +5,7 @@ import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.everbook.client.Credentials;
 import io.everbook.logging.Log;
+import io.everbook.site.driver.HostNameResolver;
 import io.everbook.site.driver.PrivateDrivers;
 import io.everbook.site.inquiry.StatusInquiry;
 import org.agrona.concurrent.IdleStrategy;
@@ -100,6 +101,6 @@ public final class SiteStatuses {
             .dirDeleteOnStart(true)
             .dirDeleteOnShutdown(true)
             .publicationTermBufferLength(1 << 16)
-            .nameResolver(new IpOnlyResolver());
+            .nameResolver(new HostNameResolver());
     }
 }

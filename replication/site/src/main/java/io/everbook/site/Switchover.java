@@ -54,7 +54,7 @@ public final class Switchover implements AutoCloseable {
      */
     public Switchover(final SiteConfig config, final String ownHost, final String aeronDirectory) {
         this.config = config;
-        final String host = ownHost == null ? config.self().inquiryHost() : ownHost;
+        final String host = ownHost == null ? config.host() : ownHost;
         aeron = Aeron.connect(new Aeron.Context()
             .aeronDirectoryName(aeronDirectory)
             .useConductorAgentInvoker(true)

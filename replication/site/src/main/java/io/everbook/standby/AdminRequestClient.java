@@ -9,7 +9,9 @@ import io.aeron.driver.ThreadingMode;
 import io.aeron.logbuffer.Header;
 import io.everbook.api.internal.IpSyntax;
 import io.everbook.client.Credentials;
+import io.everbook.client.connection.HostNames;
 import io.everbook.client.connection.Mtu;
+import io.everbook.client.connection.ReturnPath;
 import io.everbook.logging.Log;
 import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.protocol.MessageHeaderEncoder;
@@ -17,12 +19,12 @@ import io.everbook.protocol.StandbyAction;
 import io.everbook.protocol.StandbyAnswerDecoder;
 import io.everbook.protocol.StandbyOrderEncoder;
 import io.everbook.site.ClusterSecret;
-import io.everbook.site.IpOnlyResolver;
 import io.everbook.site.KnownSites;
 import io.everbook.site.SiteConfig;
 import io.everbook.site.SiteList;
 import io.everbook.site.SiteMember;
 import io.everbook.site.driver.DatagramSender;
+import io.everbook.site.driver.HostNameResolver;
 import io.everbook.site.driver.PrivateDrivers;
 import io.everbook.site.generation.AdminRequest;
 import io.everbook.site.generation.MessageAuthenticator;
@@ -40,6 +42,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -64,7 +67,7 @@ final class AdminRequestClient implements AutoCloseable {
         .dirDeleteOnShutdown(true).termBufferSparseFile(true).publicationTermBufferLength(1 << 16)
         .sendChannelEndpointSupplier((channel, status, context) ->
             new DatagramSender(channel, status, context).mtu(Mtu.MIN, Mtu.MIN))
-        .asyncExecutorEnabled(false).nameResolver(new IpOnlyResolver()));
+        .asyncExecutorEnabled(false).nameResolver(new HostNameResolver()));
     private final Aeron aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(driver.aeronDirectoryName())
         .errorHandler(error -> Log.of(AdminRequestClient.class).warn("admin request: " + error)));
     private final SiteConfig config;
@@ -97,7 +100,8 @@ final class AdminRequestClient implements AutoCloseable {
         final SiteMember site, final AdminRequest order, final Predicate<ExclusivePublication> preamble) {
         answer = null;
         correlationId = new SecureRandom().nextLong();
-        try (Subscription answers = aeron.addSubscription("aeron:udp?endpoint=" + host + ":0", RESPONSE_STREAM);
+        try (ReturnPath path = new ReturnPath(host).from(List.of(site.inquiry()));
+            Subscription answers = aeron.addSubscription(path.channel(), RESPONSE_STREAM);
             ExclusivePublication to = toward(site)) {
             if (!holds(() -> preamble.test(to), REACH_NS)
                 || !holds(() -> send(to, answers.tryResolveChannelEndpointPort(), site, order), REACH_NS)) {
@@ -146,6 +150,7 @@ final class AdminRequestClient implements AutoCloseable {
     }
 
     private ExclusivePublication toward(final SiteMember site) {
+        HostNames.SYSTEM.await(Stream.of(site.inquiry()));
         return aeron.addExclusivePublication("aeron:udp?endpoint=" + site.inquiry(), INQUIRY_STREAM);
     }
 

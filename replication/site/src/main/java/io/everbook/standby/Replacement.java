@@ -4,6 +4,7 @@ import io.everbook.api.Epoch;
 import io.everbook.api.EverbookException;
 import io.everbook.client.Credentials;
 import io.everbook.protocol.StandbyAction;
+import io.everbook.site.IpEndpoint;
 import io.everbook.site.PeerStatus;
 import io.everbook.site.SiteConfig;
 import io.everbook.site.SiteList;
@@ -28,6 +29,7 @@ import static io.everbook.standby.Plan.require;
 public final class Replacement {
     /** Longer than an election takes. */
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
+    private static final int HOST_NAMES_VERSION = 8;
     private static final Duration ANSWERS = Duration.ofSeconds(3);
     private static final Duration PROGRESS = Duration.ofSeconds(5);
 
@@ -126,6 +128,10 @@ public final class Replacement {
         require(sites.leader().orElseThrow().logicVersion() >= SiteList.LOGIC_VERSION,
             "replacing sites requires logic version " + SiteList.LOGIC_VERSION + "; run 'everbook upgrade commit'");
         final Plan plan = change.plan(sites.list(), sites.members());
+        require(sites.leader().orElseThrow().logicVersion() >= HOST_NAMES_VERSION
+                || plan.coming().stream().flatMap(SiteMember::endpoints).allMatch(IpEndpoint::isEndpoint),
+            "host names require logic version " + HOST_NAMES_VERSION + ", because older sites cannot read them; use IP"
+                + " addresses, or upgrade every site and run 'everbook upgrade commit'");
         require(plan.members().stream().allMatch(site -> site.id() < Epoch.SITES),
             "only sites with ids up to " + (Epoch.SITES - 1) + " can vote in a new generation");
         requireWell(plan.staying());

@@ -138,9 +138,8 @@ public final class SiteChange {
         try {
             return SiteMember.parseAll(name + "=" + id + "@" + endpoint).get(0);
         } catch (final EverbookException ex) {
-            throw new EverbookException(name + "@" + endpoint + " must have an IP address and the first of six"
-                + " consecutive ports",
-                ex);
+            throw new EverbookException(name + "@" + endpoint + " must have an IP address or a host name, and the first"
+                + " of six consecutive ports", ex);
         }
     }
 

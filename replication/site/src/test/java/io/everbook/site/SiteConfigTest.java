@@ -85,16 +85,23 @@ public class SiteConfigTest {
                 + "2,gamma,[fd00::3]:9010,[fd00::3]:9011,[fd00::3]:9012,[fd00::3]:9013,[fd00::3]:9014,[fd00::3]:9015"));
     }
 
+    @Test
+    void shouldKeepAHostNameAsItIsWritten() {
+        final String members = "a=1@site-0.everbook.example:9000; b=2@localhost:9010";
+
+        assertThat(SiteMember.renderAll(SiteMember.parseAll(members))).isEqualTo(members);
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {
-        "a=1@site.example:1", "a=x@10.0.0.1:1", "a=1@10.0.0.1", "a=1@10.0.0.1:65531", "=1@10.0.0.1:1"})
+        "a=1@site..example:1", "a=x@10.0.0.1:1", "a=1@10.0.0.1", "a=1@10.0.0.1:65531", "=1@10.0.0.1:1"})
     void shouldRefuseABriefMemberThatIsNone(final String member) {
         assertThatThrownBy(() -> SiteMember.parseAll(member))
             .isInstanceOf(EverbookException.class).hasMessageContaining("cluster.members");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"site.example:1", "localhost:1", "10.0.0.256:1", "10.0.0.1", "10.0.0.1:70000", "fd00::1:1"})
+    @ValueSource(strings = {"a|b.example:1", "10.0.0:1", "10.0.0.256:1", "10.0.0.1", "10.0.0.1:70000", "fd00::1:1"})
     void shouldRefuseWhatIsNoAddress(final String endpoint) {
         assertThatThrownBy(() -> load("cluster.members", MEMBERS.replace("10.0.0.3:4", endpoint)))
             .isInstanceOf(EverbookException.class)
@@ -118,7 +125,7 @@ public class SiteConfigTest {
         "durability, NONE, durability=NONE",
         "cluster.initialLogicVersion, 0, cluster.initialLogicVersion=0 must be from 1 to",
         "readers, balances, there is no reader 'balances'",
-        "readers.live, exchange.example:1, readers.live",
+        "readers.live, exchange..example:1, readers.live",
         "readers.port, 1, readers.port",
         "outcomes.perSession, 1000, outcomes.perSession=1000",
         "snapshot.keep, 1, snapshot.keep=1",

@@ -18,6 +18,7 @@ class SiteChangeTest {
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
         a    | d@10.0.0.5:9000                 | false | b,c,d; d=4@10.0.0.5:9000; a
         a    | d=9@10.0.0.5:9000               | false | b,c,d; d=9@10.0.0.5:9000; a
+        a    | d@d.example:9000                | false | b,c,d; d=4@d.example:9000; a
         a    | oslo                            | false | b,c,oslo; oslo=3@10.0.0.4:9000; a
         a    | a@10.0.0.5:9000                 | false | b,c,a; a=0@10.0.0.5:9000;
              | d@10.0.0.5:9000 e@10.0.0.5:9006 | false | a,b,c,d,e; d=4@10.0.0.5:9000; e=5@10.0.0.5:9006;
@@ -40,7 +41,7 @@ class SiteChangeTest {
         a     |                                 | 2 members tolerate no more failures than 1
               | d@10.0.0.5:9000                 | 4 members tolerate no more failures than 3
         a b c |                                 | no member would be left
-        a     | d@example.org:9000              | must have an IP address
+        a     | d@10.0.0:9000                   | must have an IP address
         a     | d@10.0.0.5:65533                | must have an IP address
         a     | d@                              | NAME@ADDRESS:PORT
         a     | d@10.0.0.2:9003                 | d cannot have 10.0.0.2:9003

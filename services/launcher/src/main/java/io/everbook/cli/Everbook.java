@@ -56,6 +56,7 @@ import picocli.CommandLine.Spec;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.security.Security;
 import java.util.Comparator;
 import java.util.List;
 import java.util.ServiceLoader;
@@ -106,6 +107,9 @@ public final class Everbook implements Runnable {
      * @param args the command-line arguments.
      */
     public static void main(final String[] args) {
+        // The runtime's own cache would hide a host's new address for 30 s.
+        Security.setProperty("networkaddress.cache.ttl", "1");
+        Security.setProperty("networkaddress.cache.negative.ttl", "1");
         final Profile profile = new Profile(System.getenv(), Path.of("/etc/everbook/profile"));
         // Without a locale, as under cron, the default would replace letters in exports and JSON with question marks.
         final PrintWriter out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);

@@ -9,6 +9,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.util.HexFormat;
+import java.util.regex.Pattern;
 
 /**
  * A random number by which a new leader recognises the owner of a connection.
@@ -21,7 +22,11 @@ public final class ConnectionToken implements ReservedValueSupplier {
     /** How an alias that holds a digest begins. */
     public static final String ALIAS_PREFIX = "everbook-egress-";
 
+    /** The lowest result of {@link #streamOf}. */
+    public static final int FIRST_STREAM = 1 << 30;
+
     private static final int DIGEST_LENGTH = 12;
+    private static final Pattern ALIAS = Pattern.compile(ALIAS_PREFIX + "[0-9a-f]{" + 2 * DIGEST_LENGTH + "}");
     private static final SecureRandom RANDOM = new SecureRandom();
 
     private final long value;
@@ -52,6 +57,20 @@ public final class ConnectionToken implements ReservedValueSupplier {
         } catch (final NoSuchAlgorithmException ex) {
             throw new EverbookException("this Java runtime lacks SHA-256; use one that has it", ex);
         }
+    }
+
+    /** {@return whether an alias holds a digest} */
+    public static boolean isAlias(final String alias) {
+        return ALIAS.matcher(alias).matches();
+    }
+
+    /** {@return the egress stream id that belongs to an alias with a digest} */
+    public static int streamOf(final String alias) {
+        return FIRST_STREAM | HexFormat.fromHexDigits(alias, alias.length() - Integer.SIZE / 4, alias.length()) >>> 2;
+    }
+
+    long value() {
+        return value;
     }
 
     @Override

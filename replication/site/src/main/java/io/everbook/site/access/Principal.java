@@ -1,5 +1,6 @@
 package io.everbook.site.access;
 
+import io.everbook.client.connection.HostNames;
 import io.everbook.engine.Genesis;
 import io.everbook.site.IpEndpoint;
 import io.everbook.site.SiteMember;
@@ -36,8 +37,8 @@ public record Principal(int participant, int key, int voting, List<Integer> host
     }
 
     private static boolean isAt(final SiteMember member, final String source) {
-        return Stream.of(member.ingress(), member.consensus(), member.inquiry()).filter(IpEndpoint::isEndpoint)
-            .anyMatch(endpoint -> Networks.hold(Networks.address(endpoint), source));
+        return Stream.of(member.ingress(), member.consensus(), member.inquiry()).map(HostNames.SYSTEM::literal)
+            .filter(IpEndpoint::isEndpoint).anyMatch(endpoint -> Networks.hold(Networks.address(endpoint), source));
     }
 
     /** {@return the decoded principal; unauthenticated if the format is unknown} */

@@ -4,6 +4,7 @@ import io.aeron.FragmentAssembler;
 import io.aeron.cluster.ClusterMember;
 import io.aeron.logbuffer.FragmentHandler;
 import org.agrona.UnsafeApi;
+import org.agrona.concurrent.status.Position;
 
 import java.lang.reflect.Field;
 import java.util.List;
@@ -37,6 +38,8 @@ public enum AeronField {
     PENDING_SESSIONS("cluster.SessionManager", "pendingUserSessions", List.class),
     MAX_SESSIONS("cluster.SessionManager", "maxConcurrentSessions", int.class),
     DATAGRAM_LENGTH("driver.NetworkPublication", "mtuLength", int.class),
+    SENDER_POSITION("driver.NetworkPublication", "senderPosition", Position.class),
+    IS_EXCLUSIVE("driver.NetworkPublication", "isExclusive", boolean.class),
     SESSION_INFO("cluster.ClusterSession", "sessionInfo", String.class);
 
     private final String className;
@@ -74,6 +77,11 @@ public enum AeronField {
     /** Writes a {@code long} field, even a final one. */
     public void setLong(final Object owner, final long value) {
         UnsafeApi.putLong(owner, offset(owner, type == long.class), value);
+    }
+
+    /** Reads a {@code boolean} field. */
+    public boolean getBoolean(final Object owner) {
+        return UnsafeApi.getBoolean(owner, offset(owner, type == boolean.class));
     }
 
     /** Reads an {@code int} field. */

@@ -1,5 +1,6 @@
 package io.everbook.site.consensus;
 
+import io.everbook.client.connection.HostNames;
 import io.everbook.logging.Log;
 import io.everbook.site.IpEndpoint;
 import io.everbook.site.SiteMember;
@@ -11,7 +12,6 @@ import org.agrona.collections.Int2ObjectHashMap;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.ConnectException;
-import java.net.InetSocketAddress;
 import java.net.StandardSocketOptions;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
@@ -63,14 +63,14 @@ public final class LeaderProbe implements AutoCloseable {
 
     private static final class Peer {
         private final int id;
-        private final InetSocketAddress address;
+        private final String endpoint;
         /** Null until a probe has been accepted, which a site of an earlier release never does. */
         private volatile ProbeResults results;
         private long probedNs = System.nanoTime() - INTERVAL_NS;
 
         Peer(final SiteMember member) {
             id = member.id();
-            address = IpEndpoint.address(member.consensus());
+            endpoint = member.consensus();
         }
     }
 
@@ -192,7 +192,7 @@ public final class LeaderProbe implements AutoCloseable {
         try {
             // Closing then resets the connection, which leaves no socket in TIME_WAIT.
             attempt.socket().setOption(StandardSocketOptions.SO_LINGER, 0).configureBlocking(false);
-            if (attempt.socket().connect(attempt.peer().address)) {
+            if (attempt.socket().connect(HostNames.SYSTEM.socketAddress(attempt.peer().endpoint))) {
                 onAccepted(attempt);
             } else {
                 attempt.socket().register(selector, SelectionKey.OP_CONNECT, attempt);

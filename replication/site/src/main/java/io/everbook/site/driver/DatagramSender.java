@@ -4,7 +4,6 @@ import io.aeron.cluster.ConsensusModule;
 import io.aeron.driver.DriverConductorProxy;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.NetworkPublication;
-import io.aeron.driver.media.SendChannelEndpoint;
 import io.aeron.driver.media.UdpChannel;
 import io.aeron.logbuffer.FrameDescriptor;
 import io.aeron.protocol.DataHeaderFlyweight;
@@ -32,7 +31,7 @@ import java.util.concurrent.TimeUnit;
  * if every receiver is a {@link DatagramReceiver}, and whole otherwise. Retransmissions and beacons always use small
  * datagrams, so that a stream continues on a path that drops the configured length. Used by the sender's thread.
  */
-public class DatagramSender extends SendChannelEndpoint {
+public class DatagramSender extends RelayingSender {
     private static final int HEADER = DataHeaderFlyweight.HEADER_LENGTH;
     /** Longer than the interval between a receiver's status messages. */
     private static final long RECEIVER_GONE_NS = TimeUnit.SECONDS.toNanos(3);

@@ -2,6 +2,7 @@ package io.everbook.site.driver;
 
 import io.aeron.cluster.client.AeronCluster;
 import io.aeron.protocol.DataHeaderFlyweight;
+import io.everbook.client.connection.ConnectionToken;
 import io.everbook.site.replication.ReplicationAgent;
 
 import java.nio.ByteBuffer;
@@ -51,7 +52,8 @@ final class Heartbeats {
         }
         repeated++;
         // Clients wait ten seconds for a packet.
-        final boolean isToClient = stream(packet) == AeronCluster.Configuration.EGRESS_STREAM_ID_DEFAULT;
+        final boolean isToClient = stream(packet) == AeronCluster.Configuration.EGRESS_STREAM_ID_DEFAULT
+            || stream(packet) >= ConnectionToken.FIRST_STREAM;
         return repeated > ALL_OF_THE_FIRST && repeated % (isToClient ? USUALLY_ONE_IN : THEN_ONE_IN) != 0;
     }
 

@@ -3,11 +3,13 @@ package io.everbook.site.driver;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.everbook.api.EverbookException;
+import io.everbook.client.connection.HostNames;
 import io.everbook.client.connection.Mtu;
 import io.everbook.journal.Platform;
 import io.everbook.logging.Log;
-import io.everbook.site.IpOnlyResolver;
+import io.everbook.site.IpEndpoint;
 import io.everbook.site.SiteConfig;
+import io.everbook.site.SiteMember;
 import io.everbook.site.idle.CpuPlan;
 import io.everbook.site.idle.SocketSleeper;
 import io.everbook.site.metrics.StatusMetrics;
@@ -69,14 +71,16 @@ public final class SiteDriver {
             .mtuLength(Mtu.frameLength(config.clientMtu()))
             .unicastFlowControlRetransmitReceiverWindowMultiple(1)
             .multicastFlowControlRetransmitReceiverWindowMultiple(1)
-            .nameResolver(new IpOnlyResolver())
+            .nameResolver(resolver(config))
             .socketRcvbufLength(allowed(StandardSocketOptions.SO_RCVBUF))
             .socketSndbufLength(allowed(StandardSocketOptions.SO_SNDBUF))
             .sendChannelEndpointSupplier((channel, status, context) ->
-                new SiteSender(failures, liveness, channel, status, context).mtu(config.logMtu(), config.clientMtu()))
+                new SiteSender(failures, liveness, channel, status, context).mtu(config.logMtu(), config.clientMtu())
+                    .relaying(owners.routes()))
             .congestControlSupplier(new StreamLiveness(config.self().ingress(), config.timers()))
             .receiveChannelEndpointSupplier((channel, dispatcher, status, context) -> new CatchupEndpoint(
-                config.self().catchup(), config.logTermLength(), owners, channel, dispatcher, status, context))
+                config.self().catchup(), config.logTermLength(), owners, channel, dispatcher, status, context)
+                .relaying(owners.routes()))
             .sharedThreadFactory(threads)
             .errorHandler(failures);
     }
@@ -93,6 +97,11 @@ public final class SiteDriver {
             .receiverThreadFactory(threads)
             .senderThreadFactory(threads)
             .conductorThreadFactory(threads);
+    }
+
+    private static HostNameResolver resolver(final SiteConfig config) {
+        HostNames.SYSTEM.await(config.sites().stream().flatMap(SiteMember::endpoints));
+        return new HostNameResolver(config.self().endpoints().map(IpEndpoint::host));
     }
 
     /** Returns the buffer size that the kernel grants. */

@@ -83,7 +83,8 @@ public final class SiteSender extends WakingSender {
     }
 
     private void connect() {
-        if (connectAddress != null && sendDatagramChannel.isOpen() && !sendDatagramChannel.isConnected()) {
+        if (connectAddress != null && !isRelaying() && sendDatagramChannel.isOpen()
+            && !sendDatagramChannel.isConnected()) {
             try {
                 sendDatagramChannel.connect(connectAddress);
             } catch (final IOException ex) {

@@ -101,8 +101,9 @@ final class ClientWatch implements AutoCloseable {
     }
 
     private Probe open(final ClientStream client, final long nowNs, final long sinceNs) {
-        return new Probe(aeron.asyncAddExclusivePublication(
-            "aeron:udp?term-length=64k|linger=0|endpoint=" + client.endpoint(), client.stream()), nowNs, sinceNs);
+        return new Probe(aeron.asyncAddExclusivePublication("aeron:udp?term-length=64k|linger=0|endpoint="
+            + client.endpoint() + (client.alias().isEmpty() ? "" : "|alias=" + client.alias()), client.stream()),
+            nowNs, sinceNs);
     }
 
     private boolean leave(final Map.Entry<ClientStream, Probe> probe) {

@@ -7,6 +7,7 @@ import io.aeron.logbuffer.FragmentHandler;
 import io.aeron.logbuffer.FrameDescriptor;
 import io.aeron.logbuffer.Header;
 import io.everbook.api.EverbookException;
+import io.everbook.client.connection.HostNames;
 import io.everbook.journal.JournalReader;
 import io.everbook.logging.Log;
 import io.everbook.protocol.EventReplayRequestDecoder;
@@ -77,6 +78,7 @@ public final class InquiryAgent implements Agent {
     private JournalReader journal;
     private List<SiteMember> sites = List.of();
     private Set<String> siteHosts = Set.of();
+    private int nameChanges;
 
     /** Creates the agent that serves this site's inquiry port. */
     public InquiryAgent(
@@ -140,7 +142,8 @@ public final class InquiryAgent implements Agent {
     }
 
     private InquirySlots places(final String source) {
-        if (!sites.equals(config.sites())) {
+        if (!sites.equals(config.sites()) || nameChanges != HostNames.SYSTEM.changes()) {
+            nameChanges = HostNames.SYSTEM.changes();
             sites = config.sites();
             siteHosts = sites.stream().map(SiteMember::inquiryHost)
                 .map(host -> new InetSocketAddress(host, 0).getAddress().getHostAddress()).collect(Collectors.toSet());

@@ -11,6 +11,7 @@ import io.everbook.protocol.MessageHeaderEncoder;
 import io.everbook.protocol.Reason;
 import io.everbook.protocol.RecoverKeyEncoder;
 import io.everbook.site.SiteConfig;
+import io.everbook.site.driver.HostNameResolver;
 import io.everbook.site.driver.PrivateDrivers;
 import io.everbook.site.generation.Attribution;
 import io.everbook.site.generation.Generation;
@@ -55,6 +56,7 @@ public final class KeyRecovery {
             .member(config.member()).members(roster.members().size()).text(new Attribution("", reason).reason())
             .header().partition(config.engine().partition());
         try (MediaDriver driver = PrivateDrivers.launchEmbedded(new MediaDriver.Context().dirDeleteOnShutdown(true)
+                .nameResolver(new HostNameResolver())
                 .threadingMode(ThreadingMode.SHARED).sharedIdleStrategy(new SleepingMillisIdleStrategy(1)));
             Aeron aeron = Aeron.connect(
                 new Aeron.Context().aeronDirectoryName(driver.aeronDirectoryName()).errorHandler(error -> { }));

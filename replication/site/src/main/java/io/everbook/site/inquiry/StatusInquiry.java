@@ -5,8 +5,9 @@ import io.aeron.ExclusivePublication;
 import io.aeron.FragmentAssembler;
 import io.aeron.Subscription;
 import io.aeron.logbuffer.Header;
-import io.everbook.api.internal.IpSyntax;
+import io.everbook.client.connection.HostNames;
 import io.everbook.client.connection.Mtu;
+import io.everbook.client.connection.ReturnPath;
 import io.everbook.protocol.MessageHeaderEncoder;
 import io.everbook.protocol.ReturnAddressEncoder;
 import io.everbook.protocol.SiteStatusDecoder;
@@ -38,6 +39,7 @@ public final class StatusInquiry implements AutoCloseable {
     private static final MessageShape STATUS = MessageShape.of(SiteStatusDecoder.class);
     private static final int FRAGMENT_LIMIT = 8;
 
+    private final Map<Integer, SiteMember> known = new HashMap<>();
     private final Map<Integer, String> endpoints = new HashMap<>();
     private final Map<Integer, ExclusivePublication> publications = new LinkedHashMap<>();
     private final FragmentAssembler assembler = new FragmentAssembler(this::onFragment);
@@ -45,9 +47,11 @@ public final class StatusInquiry implements AutoCloseable {
     private final Aeron aeron;
     private final int responseStream;
     private final Consumer<PeerStatus> answers;
+    private final ReturnPath path;
     private final Subscription subscription;
     private UnaryOperator<byte[]> credentials;
     private String responseChannel;
+    private int nameChanges;
 
     /** Opens a response channel on {@code ownHost} and a request channel to each site. */
     public StatusInquiry(
@@ -59,29 +63,39 @@ public final class StatusInquiry implements AutoCloseable {
         this.aeron = aeron;
         this.responseStream = responseStream;
         this.answers = answers;
-        subscription =
-            aeron.addSubscription("aeron:udp?endpoint=" + IpSyntax.bracketed(ownHost) + ":0", responseStream);
+        path = new ReturnPath(ownHost);
+        subscription = aeron.addSubscription(path.channel(), responseStream);
         reach(sites);
     }
 
     /** Opens channels to the sites that are new or have changed their address. */
     public void reach(final List<SiteMember> sites) {
-        for (final SiteMember site : sites) {
-            if (!site.inquiry().equals(endpoints.put(site.id(), site.inquiry()))) {
+        nameChanges = HostNames.SYSTEM.changes();
+        sites.forEach(site -> known.put(site.id(), site));
+        for (final SiteMember site : known.values()) {
+            final String endpoint = HostNames.SYSTEM.literal(site.inquiry());
+            if (!endpoint.equals(endpoints.put(site.id(), endpoint))) {
                 CloseHelper.quietClose(publications.put(site.id(), aeron.addExclusivePublication(
-                    "aeron:udp?term-length=64k|endpoint=" + site.inquiry() + Mtu.SMALL_PARAMETER, StreamIds.INQUIRY)));
+                    "aeron:udp?term-length=64k|endpoint=" + endpoint + Mtu.SMALL_PARAMETER, StreamIds.INQUIRY)));
             }
+        }
+        if (credentials != null) {
+            path.from(List.copyOf(endpoints.values()));
         }
     }
 
-    /** Sets the credentials for the response channel, which a requester outside the sites' addresses needs. */
+    /** Sets the credentials and opens the return path, which a requester outside the sites' addresses needs. */
     public StatusInquiry showing(final UnaryOperator<byte[]> forChannel) {
         credentials = forChannel;
+        reach(List.of());
         return this;
     }
 
     /** Processes the received responses. */
     public int poll() {
+        if (nameChanges != HostNames.SYSTEM.changes()) {
+            reach(List.of());
+        }
         if (responseChannel == null) {
             responseChannel = subscription.tryResolveChannelEndpointPort();
         }
@@ -124,7 +138,7 @@ public final class StatusInquiry implements AutoCloseable {
     @Override
     public void close() {
         CloseHelper.quietCloseAll(publications.values());
-        CloseHelper.quietClose(subscription);
+        CloseHelper.quietCloseAll(subscription, path);
     }
 
     private void onFragment(final DirectBuffer message, final int offset, final int length, final Header header) {

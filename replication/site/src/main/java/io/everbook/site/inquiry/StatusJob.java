@@ -3,6 +3,7 @@ package io.everbook.site.inquiry;
 import io.aeron.Aeron;
 import io.aeron.ExclusivePublication;
 import io.aeron.logbuffer.LogBufferDescriptor;
+import io.everbook.client.Credentials;
 import io.everbook.client.connection.Mtu;
 import io.everbook.protocol.MessageHeaderEncoder;
 import io.everbook.protocol.SiteStatusEncoder;
@@ -46,8 +47,7 @@ final class StatusJob extends InquiryJob {
         final SiteState state,
         final RoleProbe probe,
         final SiteClock clock) {
-        super(aeron, ResponseChannels.reduce(responseChannel, responseStream) + Mtu.SMALL_PARAMETER,
-            responseStream, nowNs,
+        super(aeron, channel(config, responseChannel, responseStream) + Mtu.SMALL_PARAMETER, responseStream, nowNs,
             config.agreement().length() < SHORT ? LogBufferDescriptor.TERM_MIN_LENGTH : TERM_LENGTH);
         this.responseChannel = responseChannel;
         this.responseStream = responseStream;
@@ -56,6 +56,12 @@ final class StatusJob extends InquiryJob {
         this.state = state;
         this.probe = probe;
         this.clock = clock;
+    }
+
+    /** A response to a site's address needs no key, so it must go there and not along a return path. */
+    private static String channel(final SiteConfig config, final String named, final int stream) {
+        final String reduced = ResponseChannels.reduce(named, stream);
+        return Agreement.isAtSite(config, named) ? "aeron:udp?endpoint=" + Credentials.endpoint(reduced) : reduced;
     }
 
     /**

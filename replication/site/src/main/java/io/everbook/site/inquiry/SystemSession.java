@@ -3,13 +3,15 @@ package io.everbook.site.inquiry;
 import io.aeron.Aeron;
 import io.aeron.cluster.client.AeronCluster;
 import io.aeron.cluster.client.EgressListener;
-import io.everbook.api.internal.IpSyntax;
 import io.everbook.api.internal.NamedFields;
+import io.everbook.client.connection.ConnectionToken;
+import io.everbook.client.connection.ReturnPath;
 import io.everbook.protocol.DiskReportEncoder;
 import io.everbook.protocol.LeaderMoveEncoder;
 import io.everbook.protocol.MessageHeaderEncoder;
 import io.everbook.protocol.SiteReportEncoder;
 import io.everbook.site.SiteConfig;
+import io.everbook.site.SiteMember;
 import io.everbook.site.state.Roster;
 import io.everbook.site.state.SiteState;
 import org.agrona.CloseHelper;
@@ -36,7 +38,7 @@ public final class SystemSession implements AutoCloseable {
     private final SiteConfig config;
     private final Roster roster;
     private final Aeron aeron;
-    private final String ownHost;
+    private final ReturnPath path;
     private final EgressListener listener;
     private AeronCluster.AsyncConnect connecting;
     private AeronCluster cluster;
@@ -53,7 +55,7 @@ public final class SystemSession implements AutoCloseable {
     public SystemSession(
         final SiteConfig config, final Roster roster, final Aeron aeron, final String ownHost,
         final EgressListener listener) {
-        this.ownHost = IpSyntax.bracketed(ownHost);
+        path = new ReturnPath(ownHost, ingress.token());
         this.listener = listener;
         this.config = config;
         this.roster = roster;
@@ -144,6 +146,7 @@ public final class SystemSession implements AutoCloseable {
 
     @Override
     public void close() {
+        path.close();
         if (cluster != null) {
             // Aeron's close request carries no token, and a new leader may not have seen one yet.
             ingress.keepAlive(cluster);
@@ -187,6 +190,9 @@ public final class SystemSession implements AutoCloseable {
     }
 
     private AeronCluster.Context context() {
+        if (listener != DEAF) {
+            path.from(roster.members().stream().map(SiteMember::inquiry).toList());
+        }
         return new AeronCluster.Context()
             .aeron(aeron)
             .ownsAeronClient(false)
@@ -195,7 +201,8 @@ public final class SystemSession implements AutoCloseable {
             .ingressEndpoints(roster.members().stream()
                 .map(member -> member.id() + "=" + member.ingress())
                 .collect(Collectors.joining(",")))
-            .egressChannel("aeron:udp?term-length=64k|endpoint=" + ownHost + ":0|alias=" + ingress.alias())
+            .egressChannel(path.channel() + "|term-length=64k")
+            .egressStreamId(ConnectionToken.streamOf(path.token().alias()))
             .messageTimeoutNs(TimeUnit.SECONDS.toNanos(2))
             .newLeaderTimeoutNs(TimeUnit.SECONDS.toNanos(5))
             .credentialsSupplier(config.clusterSecret().supplier())

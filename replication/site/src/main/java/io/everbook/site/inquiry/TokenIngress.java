@@ -19,8 +19,8 @@ final class TokenIngress {
     private final SessionMessageHeaderEncoder message = new SessionMessageHeaderEncoder();
     private final SessionKeepAliveEncoder keepAlive = new SessionKeepAliveEncoder();
 
-    String alias() {
-        return token.alias();
+    ConnectionToken token() {
+        return token;
     }
 
     boolean offer(final AeronCluster cluster, final DirectBuffer body, final int length) {

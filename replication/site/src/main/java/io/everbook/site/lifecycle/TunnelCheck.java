@@ -1,6 +1,7 @@
 package io.everbook.site.lifecycle;
 
 import io.everbook.api.EverbookException;
+import io.everbook.client.connection.HostNames;
 import io.everbook.journal.Platform;
 import io.everbook.logging.Log;
 import io.everbook.site.IpEndpoint;
@@ -49,6 +50,8 @@ public final class TunnelCheck {
      * @throws EverbookException if this machine does not have the site's address.
      */
     public void run(final SiteConfig config, final SiteReporter reporter, final Log warnings) {
+        HostNames.SYSTEM.await(config.sites().stream().flatMap(SiteMember::endpoints));
+        config.self().endpoints().forEach(HostNames.SYSTEM::require);
         final InetSocketAddress own = address(config.self());
         if (own.getAddress().isLoopbackAddress()) {
             return;
@@ -72,6 +75,10 @@ public final class TunnelCheck {
             return null;
         }
         for (final SiteMember peer : Roster.of(config).others()) {
+            if (address(peer).getAddress().equals(HostNames.UNKNOWN)) {
+                return "the route to " + peer.name() + " was not checked, because " + peer.consensus()
+                    + " cannot be resolved";
+            }
             final String name = routes.interfaceTo(address(peer));
             if (name == null || !isTunnel(name)) {
                 return wrong(peer, name);

@@ -4,7 +4,9 @@ import io.aeron.Aeron;
 import io.aeron.ExclusivePublication;
 import io.aeron.FragmentAssembler;
 import io.aeron.Subscription;
+import io.everbook.client.connection.HostNames;
 import io.everbook.client.connection.Mtu;
+import io.everbook.client.connection.ReturnPath;
 import io.everbook.site.SiteMember;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.IdleStrategy;
@@ -34,8 +36,10 @@ final class Broadcast {
     private final Subscription subscription;
     private final List<ExclusivePublication> publications;
 
-    Broadcast(final Aeron aeron, final List<SiteMember> sites, final String ownHost, final int stream) {
-        subscription = aeron.addSubscription("aeron:udp?endpoint=" + ownHost + ":0", stream + 1);
+    Broadcast(final Aeron aeron, final List<SiteMember> sites, final ReturnPath path, final int stream) {
+        HostNames.SYSTEM.await(sites.stream().map(SiteMember::inquiry));
+        path.from(sites.stream().map(SiteMember::inquiry).toList());
+        subscription = aeron.addSubscription(path.channel(), stream + 1);
         publications = sites.stream().map(site -> aeron.addExclusivePublication(
             "aeron:udp?term-length=64k|endpoint=" + site.inquiry() + Mtu.SMALL_PARAMETER, stream)).toList();
     }

@@ -5,6 +5,7 @@ import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.everbook.api.EverbookException;
 import io.everbook.client.Credentials;
+import io.everbook.client.connection.ReturnPath;
 import io.everbook.logging.Log;
 import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.protocol.MessageHeaderEncoder;
@@ -14,8 +15,8 @@ import io.everbook.protocol.QueryResult;
 import io.everbook.protocol.ReturnAddressEncoder;
 import io.everbook.protocol.StatePageDecoder;
 import io.everbook.protocol.StateRequestEncoder;
-import io.everbook.site.IpOnlyResolver;
 import io.everbook.site.SiteMember;
+import io.everbook.site.driver.HostNameResolver;
 import io.everbook.site.driver.PrivateDrivers;
 import io.everbook.site.driver.StreamIds;
 import io.everbook.site.validation.MessageShape;
@@ -49,7 +50,7 @@ public final class StateClient implements AutoCloseable {
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final List<SiteMember> sites;
     private final Credentials credentials;
-    private final String ownHost;
+    private final ReturnPath path;
     private final MediaDriver driver;
     private final Broadcast inquiries;
     private Aeron aeron;
@@ -64,14 +65,14 @@ public final class StateClient implements AutoCloseable {
     public StateClient(final List<SiteMember> sites, final Credentials credentials, final String ownHost) {
         this.sites = sites;
         this.credentials = credentials;
-        this.ownHost = ownHost;
+        path = new ReturnPath(ownHost);
         driver = PrivateDrivers.launchEmbedded(new MediaDriver.Context().threadingMode(ThreadingMode.SHARED)
             .sharedIdleStrategy(new SleepingMillisIdleStrategy(1)).dirDeleteOnShutdown(true)
-            .termBufferSparseFile(true).nameResolver(new IpOnlyResolver()));
+            .termBufferSparseFile(true).nameResolver(new HostNameResolver()));
         try {
             aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(driver.aeronDirectoryName())
                 .errorHandler(error -> Log.of(StateClient.class).warn("state query: " + error)));
-            inquiries = new Broadcast(aeron, sites, ownHost, StreamIds.INQUIRY);
+            inquiries = new Broadcast(aeron, sites, path, StreamIds.INQUIRY);
         } catch (final RuntimeException ex) {
             close();
             throw new EverbookException("cannot receive responses at " + ownHost + "; the host must be an IP address of"
@@ -147,7 +148,7 @@ public final class StateClient implements AutoCloseable {
      * order id. Returns null if no reader that has caught up responds.
      */
     public OrderAnswerDecoder outcome(final long orderId, final int session, final UUID clientId) {
-        final Broadcast readers = new Broadcast(aeron, sites, ownHost, OUTCOMES_STREAM);
+        final Broadcast readers = new Broadcast(aeron, sites, path, OUTCOMES_STREAM);
         final Function<byte[], DirectBuffer> request = channel -> {
             final byte[] proof = credentials.forRequest(channel);
             final int start = new ReturnAddressEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder())
@@ -167,6 +168,6 @@ public final class StateClient implements AutoCloseable {
 
     @Override
     public void close() {
-        CloseHelper.quietCloseAll(aeron, driver);
+        CloseHelper.quietCloseAll(path, aeron, driver);
     }
 }

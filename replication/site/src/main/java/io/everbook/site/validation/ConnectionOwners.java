@@ -16,7 +16,8 @@ import java.util.function.Predicate;
  *
  * <p>A connection belongs to the image on which it logged on. A new leader has not seen those logons, so it assigns a
  * connection to the first image that presents its {@link ConnectionToken} from the address of its response channel. For
- * a client without a token, only the address is checked. All loopback addresses count as one.
+ * a client without a token, only the address is checked. All loopback addresses count as one. A client behind NAT
+ * sends from another address, and is recognised by its token if it has a {@linkplain RelayRoutes route}.
  *
  * <p>Updated by the consensus module's thread and read by the driver's receiver.
  */
@@ -24,6 +25,7 @@ public final class ConnectionOwners {
     /** For a port that no cluster listens to. */
     static final ConnectionOwners ANYBODY = new ConnectionOwners(null);
 
+    private final RelayRoutes routes = new RelayRoutes();
     private volatile Long2ObjectHashMap<Owner> all;
     private Predicate<byte[]> isSite = credentials -> false;
     private LogonBudget logons;
@@ -48,7 +50,7 @@ public final class ConnectionOwners {
     }
 
     /** The owner of one connection. */
-    private static final class Owner {
+    private final class Owner {
         private final InetAddress address;
         private final String alias;
         private boolean hasReceived;
@@ -69,7 +71,7 @@ public final class ConnectionOwners {
         }
 
         boolean is(final int session, final InetAddress source, final long token) {
-            if (!hasReceived && isAt(source) && accepts(token)) {
+            if (!hasReceived && (isAt(source) || routes.find(alias) != null) && accepts(token)) {
                 hasReceived = true;
                 image = session;
             }
@@ -98,6 +100,11 @@ public final class ConnectionOwners {
     public void guard(final Predicate<byte[]> isClusterSecret, final long sessionTimeoutNs) {
         isSite = isClusterSecret;
         logons = LogonBudget.ofProcess(sessionTimeoutNs);
+    }
+
+    /** {@return the routes to the site's clients behind NAT} */
+    public RelayRoutes routes() {
+        return routes;
     }
 
     boolean isSite(final byte[] credentials) {

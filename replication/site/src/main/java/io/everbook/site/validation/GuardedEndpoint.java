@@ -61,6 +61,7 @@ public class GuardedEndpoint extends ReceiveChannelEndpoint {
     private volatile Thread inSetup;
     private boolean isRequested;
     private long receiverId;
+    private RelayRoutes routes;
 
     /**
      * Creates an endpoint for a port that no cluster uses.
@@ -104,6 +105,17 @@ public class GuardedEndpoint extends ReceiveChannelEndpoint {
         naksSent = context.systemCounters().get(SystemCounterDescriptor.NAK_MESSAGES_SENT);
         refusals = new Refusals("packets to " + channel.originalUriString(),
             text -> context.errorHandler().onError(new AeronEvent(text)));
+    }
+
+    /**
+     * Accepts the announcements of requesters behind NAT.
+     *
+     * @param known the driver's routes, set before the endpoint is used.
+     * @return this.
+     */
+    public final GuardedEndpoint relaying(final RelayRoutes known) {
+        routes = known;
+        return this;
     }
 
     @Override
@@ -319,7 +331,8 @@ public class GuardedEndpoint extends ReceiveChannelEndpoint {
         final int length,
         final InetSocketAddress source,
         final int transport) {
-        if (length < RttMeasurementFlyweight.HEADER_LENGTH) {
+        if (length < RttMeasurementFlyweight.HEADER_LENGTH
+            || routes != null && routes.onPacket(this, buffer, length, source, realTimeNs())) {
             return;
         }
         final GuardedImage image = images.find(header.streamId(), header.sessionId());

@@ -4,6 +4,7 @@ import io.aeron.ChannelUri;
 import io.aeron.CommonContext;
 import io.aeron.cluster.ConsensusModule;
 import io.everbook.api.EverbookException;
+import io.everbook.client.connection.ConnectionToken;
 import io.everbook.site.IpEndpoint;
 import org.agrona.SystemUtil;
 
@@ -32,7 +33,7 @@ public final class ResponseChannels {
      *
      * @param channel that a request names.
      * @param stream  that it names.
-     * @return a UDP channel with no parameter but the endpoint.
+     * @return a UDP channel with no parameter but the endpoint and a token's alias, which selects a return path.
      * @throws EverbookException if no response may go there.
      */
     public static String reduce(final String channel, final int stream) {
@@ -42,7 +43,9 @@ public final class ResponseChannels {
                 + "; expected aeron:udp?endpoint=address:port with a unicast address, and a stream that sites do not"
                 + " use among themselves");
         }
-        return "aeron:udp?endpoint=" + uri.get(CommonContext.ENDPOINT_PARAM_NAME);
+        final String alias = uri.get(CommonContext.ALIAS_PARAM_NAME, "");
+        return "aeron:udp?endpoint=" + uri.get(CommonContext.ENDPOINT_PARAM_NAME)
+            + (ConnectionToken.isAlias(alias) ? "|alias=" + alias : "");
     }
 
     /** Whether Aeron's cluster or archive may open the channel as it is. */

@@ -42,7 +42,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * A site's driver and a client's, which listens as Aeron's client of a cluster does and can be cut off.
  */
 class ClientWatchTest {
-    private static final ClientStream CLIENT = new ClientStream(FreePorts.endpoint(), 102);
+    private static final ClientStream CLIENT = new ClientStream(FreePorts.endpoint(), 102, "");
 
     private final ByteArrayOutputStream said = new ByteArrayOutputStream();
     private final StatusMetrics metrics = new StatusMetrics();
@@ -89,7 +89,7 @@ class ClientWatchTest {
 
     @Test
     void shouldNotHandOverWhenItsLastLivingClientLeavesADeadOneBehind() {
-        final ClientStream dead = new ClientStream(FreePorts.endpoint(), 102);
+        final ClientStream dead = new ClientStream(FreePorts.endpoint(), 102, "");
         watch.poll(List.of(dead), System.nanoTime() - TimeUnit.SECONDS.toNanos(5));
         final PeerViews peers = peerThatHeardClients(0);
         Deadline.await(30, () -> "a sign of the client", () -> {

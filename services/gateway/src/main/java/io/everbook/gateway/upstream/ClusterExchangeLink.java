@@ -25,9 +25,9 @@ import io.everbook.protocol.CommandRefusedDecoder;
 import io.everbook.protocol.LogonAcceptedDecoder;
 import io.everbook.protocol.LogonDecoder;
 import io.everbook.protocol.MessageHeaderDecoder;
-import io.everbook.site.IpOnlyResolver;
 import io.everbook.site.driver.DriverDirectory;
 import io.everbook.site.driver.DriverSpace;
+import io.everbook.site.driver.HostNameResolver;
 import io.everbook.site.validation.GuardedEndpoint;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
@@ -119,7 +119,7 @@ public final class ClusterExchangeLink extends ExchangeLink implements ResumingJ
         driver = MediaDriver.launch(new MediaDriver.Context()
             .aeronDirectoryName(name).dirDeleteOnStart(true).dirDeleteOnShutdown(false)
             .performStorageChecks(Platform.hasFileStores()).lowStorageWarningThreshold(WINDOW)
-            .threadingMode(ThreadingMode.INVOKER).termBufferSparseFile(true).nameResolver(new IpOnlyResolver())
+            .threadingMode(ThreadingMode.INVOKER).termBufferSparseFile(true).nameResolver(new HostNameResolver())
             .clientLivenessTimeoutNs(DRIVER_TIMEOUT_NS).publicationUnblockTimeoutNs(2 * DRIVER_TIMEOUT_NS)
             .socketRcvbufLength(receiveBuffer()).initialWindowLength(receiveBuffer())
             .receiveChannelEndpointSupplier(GuardedEndpoint::new)

@@ -34,7 +34,8 @@ public final class UpstreamKeys {
 
     /** Declares the keys in a table. The service's own keys start with its name, as in {@code gateway.host}. */
     public UpstreamKeys(final KeyTable table, final String service) {
-        host = table.add(service + ".host", TEXT, "The IP address at which the sites reach this host.").required();
+        host = table.add(service + ".host", TEXT,
+            "The IP address or name of this host; behind NAT, its private address.").required();
         credentialsFile = table.add(service + ".credentialsFile", PATH,
             "The file with the key that this process presents to the sites.").required();
         mtu = table.add(service + ".mtu", MTU,

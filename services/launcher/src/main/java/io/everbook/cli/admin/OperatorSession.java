@@ -17,7 +17,7 @@ import io.everbook.protocol.CommandRefusedDecoder;
 import io.everbook.protocol.MassCancelledDecoder;
 import io.everbook.protocol.Reason;
 import io.everbook.protocol.TransferBookedDecoder;
-import io.everbook.site.IpOnlyResolver;
+import io.everbook.site.driver.HostNameResolver;
 import io.everbook.site.driver.PrivateDrivers;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.BackoffIdleStrategy;
@@ -41,7 +41,7 @@ public final class OperatorSession implements AutoCloseable, EventListener, Clie
     private final IdleStrategy idle = new BackoffIdleStrategy();
     private final MediaDriver driver = PrivateDrivers.launchEmbedded(new MediaDriver.Context()
         .dirDeleteOnShutdown(true).threadingMode(ThreadingMode.SHARED).termBufferSparseFile(true)
-        .publicationTermBufferLength(1 << 16).nameResolver(new IpOnlyResolver()));
+        .publicationTermBufferLength(1 << 16).nameResolver(new HostNameResolver()));
     /** The outcomes by command number while {@link #sendAll} runs, and otherwise null. */
     private Map<Long, Reason> outcomes;
     private ExchangeClient client;

@@ -39,6 +39,9 @@ import java.util.stream.Stream;
     description = "Show the role, epoch, sequence, lag and readiness of every site. Exits with 1 if there is no"
         + " leader, or a site is unreachable or not ready.")
 public final class StatusCommand implements Callable<Integer> {
+    private static final String NO_RESPONSE = "no site responded: check that the sites run, that a firewall admits UDP"
+        + " to their inquiry ports and from them to --host, and that the key is valid. Behind NAT, the sites must run"
+        + " this release or a later one";
     private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final Table table = new Table("site", "role", ">epoch", ">sequence", ">lag", ">chain", "ready");
@@ -81,6 +84,9 @@ public final class StatusCommand implements Callable<Integer> {
             addRow(sites.get(sites.size() - 1));
         }
         table.print(report);
+        if (answers.isEmpty()) {
+            report.line("%s", NO_RESPONSE);
+        }
         printOutdated(LogicVersions.of(answers.values()).filter(LogicVersions::isOutdated).orElse(null));
         answers.values().stream().filter(each -> each.standby() != null).forEach(this::printStandby);
         answers.values().stream().filter(each -> each.figures().getOrDefault(PeerStatus.BACKUP_MS, 0L) > 0)

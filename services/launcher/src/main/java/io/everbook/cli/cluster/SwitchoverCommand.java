@@ -14,6 +14,7 @@ import io.everbook.site.PeerStatus;
 import io.everbook.site.SiteConfig;
 import io.everbook.site.SiteList;
 import io.everbook.site.Switchover;
+import io.everbook.site.driver.HostNameResolver;
 import io.everbook.site.driver.PrivateDrivers;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import picocli.CommandLine.Command;
@@ -153,6 +154,7 @@ public final class SwitchoverCommand implements Callable<Integer> {
     /** The driver sleeps when idle, because it often shares a host with a site that needs the CPU for the election. */
     private static MediaDriver.Context driver() {
         return new MediaDriver.Context()
+            .nameResolver(new HostNameResolver())
             .dirDeleteOnShutdown(true)
             .threadingMode(ThreadingMode.SHARED)
             .sharedIdleStrategy(new SleepingMillisIdleStrategy(1))

@@ -2,6 +2,7 @@ package io.everbook.cli.doctor;
 
 import io.everbook.cli.support.EngineTime;
 import io.everbook.cli.support.LogicVersions;
+import io.everbook.client.connection.HostNames;
 import io.everbook.site.IpEndpoint;
 import io.everbook.site.PeerStatus;
 import io.everbook.site.SiteConfig;
@@ -59,6 +60,12 @@ final class NetworkChecks {
 
     /** Runs the checks and returns whether the local site is running. */
     boolean run(final long waitNs) {
+        final List<String> unresolved = HostNames.SYSTEM.await(config.sites().stream().flatMap(SiteMember::endpoints));
+        unresolved.forEach(name -> findings.wrong("address", "cannot resolve the host name " + name,
+            "check its spelling in cluster.members, the DNS server and /etc/hosts"));
+        if (config.self().endpoints().map(IpEndpoint::host).anyMatch(unresolved::contains)) {
+            return false;
+        }
         try (Probes probes = new Probes(config, machine)) {
             ask();
             ownPorts(probes);

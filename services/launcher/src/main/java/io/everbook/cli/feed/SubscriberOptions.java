@@ -7,9 +7,9 @@ import io.everbook.cli.support.VenueNames;
 import io.everbook.client.Credentials;
 import io.everbook.engine.Genesis;
 import io.everbook.publish.SubscriberConfig;
-import io.everbook.site.IpOnlyResolver;
 import io.everbook.site.ReaderSettings;
 import io.everbook.site.SiteConfig;
+import io.everbook.site.driver.HostNameResolver;
 import io.everbook.site.driver.PrivateDrivers;
 import io.everbook.site.query.StateClient;
 import org.agrona.concurrent.BackoffIdleStrategy;
@@ -60,7 +60,7 @@ final class SubscriberOptions {
             .dirDeleteOnShutdown(true)
             .threadingMode(ThreadingMode.SHARED)
             .sharedIdleStrategy(idleStrategy())
-            .nameResolver(new IpOnlyResolver()));
+            .nameResolver(new HostNameResolver()));
     }
 
     static IdleStrategy idleStrategy() {

@@ -1,5 +1,6 @@
 package io.everbook.cli.init;
 
+import io.everbook.site.IpEndpoint;
 import io.everbook.site.SiteConfig;
 import io.everbook.site.SiteMember;
 import io.everbook.site.access.NewKey;
@@ -45,7 +46,7 @@ record GatewayFiles(Path directory, Path data, UserPrincipal owner) {
         files.file(publicKey(), key.known() + "\n", owner);
         files.file(config(), "# Settings of a gateway. docs/operate/gateways.md describes every key.\n"
             + line("gateway.dir", data)
-            + line("gateway.host", site.host())
+            + line("gateway.host", IpEndpoint.host(site.self().inquiry()))
             + line("gateway.credentialsFile", privateKey)
             + line(ConfigDraft.MEMBERS, SiteMember.renderAll(site.members()))
             + line(ConfigDraft.STANDBYS, SiteMember.renderAll(site.standbys().sites()))

@@ -1,6 +1,7 @@
 package io.everbook.cli.tunnel;
 
 import io.everbook.api.EverbookException;
+import io.everbook.api.internal.IpSyntax;
 import io.everbook.client.connection.Mtu;
 import io.everbook.site.IpEndpoint;
 import io.everbook.site.SiteConfig;
@@ -139,6 +140,8 @@ final class TunnelPlan {
         require(all.size() == 1, "cluster.members lists " + member.name() + " at several addresses, " + all
             + "; all its ports must use one address inside the tunnel");
         final String address = all.iterator().next();
+        require(!IpSyntax.isName(address), "cluster.members lists " + member.name() + " by the host name " + address
+            + "; it needs an address inside the tunnel, such as 10.9.0.1, and the name belongs in --endpoint");
         require(!isLoopback(address), "cluster.members lists " + member.name() + " at the loopback address " + address
             + "; it needs an address inside the tunnel, such as 10.9.0.1");
         return address;

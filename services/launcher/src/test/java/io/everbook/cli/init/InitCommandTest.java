@@ -119,7 +119,7 @@ class InitCommandTest {
         "gcp|--readers|outcomes|everbook init --site gcp --like aws.properties",
         "oslo|--readers|outcomes|expected one of: aws, gcp, azure", "../aws|--readers|outcomes|use letters",
         "aws|--readers|outcome|no reader 'outcome'", "aws|--owner|no-such-user|no user no-such-user",
-        "aws|--standbys|oslo=3@oslo.example:9000|cluster.standbys: 'oslo.example:9000' names a host",
+        "aws|--standbys|oslo=3@10.9.0:9000|cluster.standbys: '10.9.0:9000' has neither an IP address nor a host name",
         "aws|--standbys|oslo=3@10.9.0.3:9005|10.9.0.3:9005 is used twice",
         "aws|--standbys|oslo=2@10.9.0.4:9000|oslo needs an id", "gcp|--like|no-such-file|no-such-file"})
     void shouldNameTheCauseAndLeaveNothing(

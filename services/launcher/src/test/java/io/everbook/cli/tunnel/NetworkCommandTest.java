@@ -191,7 +191,7 @@ class NetworkCommandTest {
     @CsvSource(delimiter = '|', value = {
         "--site d            | --site: unknown name d; expected one of [a, b, c]",
         "--endpoint d=1.2.3.4:5 | --endpoint: unknown name d; expected one of [a, b, c]",
-        "--endpoint a=one.example:5 | names a host; only IP addresses are accepted",
+        "--endpoint a=one..example:5 | has neither an IP address nor a host name",
         "--endpoint a=10.9.0.1:5 | cluster.members uses the public address of a",
         "--client d=10.9.0.2 | d shares the address 10.9.0.2",
         "--client ../d=10.9.0.9 | '../d' is not a valid directory name",
@@ -207,6 +207,7 @@ class NetworkCommandTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
         "a=0@127.0.0.1:9000; b=1@10.9.0.2:9000 | at the loopback address",
+        "a=0@10.9.0.1:9000; b=1@b.example:9000 | the name belongs in --endpoint",
         "a=0@10.9.0.1:9000; b=1@10.9.0.1:9010  | b shares the address",
         "0,a,1.2.3.4:1,10.9.0.1:2,10.9.0.1:3,10.9.0.1:4,10.9.0.1:5,10.9.0.1:6 | at several addresses"})
     void shouldNameMembersThatNoTunnelCanHave(final String members, final String message) throws IOException {
