@@ -13,6 +13,7 @@ import io.everbook.site.ReaderKind;
 import io.everbook.site.aeron.AeronRelease;
 import io.everbook.site.driver.DatagramSender;
 import io.everbook.site.driver.DriverDirectory;
+import io.everbook.site.driver.DriverSpace;
 import io.everbook.site.driver.HostNameResolver;
 import io.everbook.site.validation.GuardedEndpoint;
 import io.everbook.site.validation.RelayRoutes;
@@ -22,6 +23,7 @@ import org.agrona.concurrent.AgentRunner;
 import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 
+import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -103,6 +105,9 @@ public final class Readers implements AutoCloseable {
         running.push(() -> RUNNING.remove(key(config)));
         if (config.hasDriver()) {
             AeronRelease.require();
+            DriverSpace.require("readers.aeronDir", DriverSpace.ofReaders(
+                config.kinds().contains(ReaderKind.MARKET_DATA) ? config.liveChannels().size() : 0),
+                new File(config.aeronDirectory()));
             final DriverDirectory directory = DriverDirectory.claim("readers.aeronDir", config.aeronDirectory());
             running.push(directory);
             running.push(MediaDriver.launch(driver()));
@@ -179,6 +184,7 @@ public final class Readers implements AutoCloseable {
             .sharedIdleStrategy(idleStrategy())
             .termBufferSparseFile(true)
             .performStorageChecks(Platform.hasFileStores())
+            .lowStorageWarningThreshold(DriverSpace.ofStream(DriverSpace.LIVE_TERM_LENGTH))
             .publicationTermBufferLength(TERM_LENGTH)
             .ipcTermBufferLength(TERM_LENGTH)
             .ipcMtuLength(Mtu.MAX_FRAME)

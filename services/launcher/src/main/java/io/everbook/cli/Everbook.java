@@ -1,5 +1,6 @@
 package io.everbook.cli;
 
+import io.everbook.api.EverbookException;
 import io.everbook.cli.admin.LimitsCommand;
 import io.everbook.cli.admin.ReopenCommand;
 import io.everbook.cli.admin.SafetyCommand;
@@ -32,6 +33,7 @@ import io.everbook.cli.history.HistoryCommand;
 import io.everbook.cli.init.InitCommand;
 import io.everbook.cli.journal.AuditCommand;
 import io.everbook.cli.journal.JournalCommand;
+import io.everbook.cli.log.ProcessLog;
 import io.everbook.cli.money.ReconcileCommand;
 import io.everbook.cli.money.StatementCommand;
 import io.everbook.cli.participants.KeyCommand;
@@ -45,6 +47,7 @@ import io.everbook.cli.run.SiteCommand;
 import io.everbook.cli.serve.ServeCommand;
 import io.everbook.cli.support.ExitCode;
 import io.everbook.cli.tunnel.NetworkCommand;
+import io.everbook.logging.Log;
 import io.everbook.site.state.BuildVersion;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -91,6 +94,7 @@ public final class Everbook implements Runnable {
         DoctorCommand.class, LimitsCommand.class, ReplaceCommand.class, ConfigCommand.class, InitCommand.class,
         ClassesCommand.class, ServeCommand.class, VenueCommand.class, SafetyCommand.class,
         StatementCommand.class, ReconcileCommand.class, ExtensionsCommand.class, PerpetualCommand.class);
+    private static final List<String> OWN_EXCHANGES = List.of("demo", "verify", "bench", "plan", "replay");
 
     @Spec
     private CommandSpec spec;
@@ -111,9 +115,37 @@ public final class Everbook implements Runnable {
         Security.setProperty("networkaddress.cache.ttl", "1");
         Security.setProperty("networkaddress.cache.negative.ttl", "1");
         final Profile profile = new Profile(System.getenv(), Path.of("/etc/everbook/profile"));
+        final boolean isService = ProcessLog.isService(List.of(args));
+        try {
+            prepare(List.of(args), isService);
+        } catch (final EverbookException ex) {
+            Log.of(Everbook.class).fatal(ex.getMessage());
+            System.exit(ExitCode.NOT_ABLE);
+        }
         // Without a locale, as under cron, the default would replace letters in exports and JSON with question marks.
         final PrintWriter out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
-        System.exit(profile.applyTo(commandLineFor(args)).setOut(out).execute(args));
+        final CommandLine parser = profile.applyTo(commandLineFor(args)).setOut(out);
+        System.exit((isService ? parser.setExecutionExceptionHandler(Everbook::logEnd) : parser).execute(args));
+    }
+
+    private static void prepare(final List<String> args, final boolean isService) {
+        if (isService) {
+            ProcessLog.install(System.getenv(), args);
+        }
+        final EnvironmentCheck environment = new EnvironmentCheck(System.getenv());
+        environment.warnOfMisspelt();
+        if (isService && !args.contains("--json")) {
+            environment.logSettings();
+        } else if (!args.isEmpty() && OWN_EXCHANGES.contains(args.get(0))) {
+            environment.requireNoSettings(args.get(0));
+        }
+    }
+
+    private static int logEnd(final Exception cause, final CommandLine command, final CommandLine.ParseResult parsed) {
+        final boolean isExplained = cause instanceof EverbookException && !Boolean.getBoolean("everbook.stacktrace");
+        Log.of(Everbook.class).fatal(cause.getMessage() == null ? cause.toString() : cause.getMessage(),
+            isExplained ? null : cause);
+        return ExitCode.NOT_ABLE;
     }
 
     /**

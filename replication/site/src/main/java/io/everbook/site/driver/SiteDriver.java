@@ -66,6 +66,7 @@ public final class SiteDriver {
             .asyncExecutorEnabled(false)
             .termBufferSparseFile(true)
             .performStorageChecks(Platform.hasFileStores())
+            .lowStorageWarningThreshold(DriverSpace.ofStream(config.logTermLength()))
             .publicationTermBufferLength(TERM_LENGTH)
             .ipcTermBufferLength(TERM_LENGTH)
             .mtuLength(Mtu.frameLength(config.clientMtu()))
