@@ -24,9 +24,11 @@ public final class Participants {
     public static final int NOBODY = 0;
 
     private final Map<Integer, Proofs> proofs;
+    private final Map<Integer, String> texts;
 
-    private Participants(final Map<Integer, Proofs> proofs) {
+    private Participants(final Map<Integer, Proofs> proofs, final Map<Integer, String> texts) {
         this.proofs = proofs;
+        this.texts = Map.copyOf(texts);
     }
 
     /**
@@ -46,7 +48,18 @@ public final class Participants {
             }
             proofs.put(participant, Proofs.parse("auth." + participant, text));
         });
-        return new Participants(proofs);
+        return new Participants(proofs, texts);
+    }
+
+    /**
+     * {@return the value of a participant's {@code auth} key, or null if it has none}
+     *
+     * @param participant the participant's id.
+     * @hidden
+     */
+    @Internal
+    public String configured(final int participant) {
+        return texts.get(participant);
     }
 
     /**

@@ -2,6 +2,7 @@ package io.everbook.standby;
 
 import io.everbook.api.Epoch;
 import io.everbook.api.EverbookException;
+import io.everbook.client.Credentials;
 import io.everbook.embedded.SnapshotFile;
 import io.everbook.embedded.StopPoints;
 import io.everbook.engine.Genesis;
@@ -179,8 +180,15 @@ public final class Drill {
             .members(voting.get(true)).standbys(new StandbySettings(true, voting.get(false), List.of(), 1, false))
             .engine(config.engine()).timers(config.timers()).durability(config.durability())
             .logTermLength(config.logTermLength()).clusterSecret(secret).warmUpMs(0)
-            .participant(Genesis.OPERATOR_PARTICIPANT, Participants.digest(operatorsSecret))
+            .participant(Genesis.OPERATOR_PARTICIPANT, operatorsProof())
             .participant(TestTrade.ID, Participants.digest(secret)).conclude();
+    }
+
+    /** A private key has no digest. Its public key is either in the log or in the standby's configuration. */
+    private String operatorsProof() {
+        final String configured = config.participants().configured(Genesis.OPERATOR_PARTICIPANT);
+        return operatorsSecret.startsWith(Credentials.KEY) && configured != null ? configured
+            : Participants.digest(operatorsSecret);
     }
 
     private boolean votes(final int id, final Generation generation) {
