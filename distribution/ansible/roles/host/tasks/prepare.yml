@@ -1,7 +1,7 @@
 # Brings up whatever does not run yet. Running sites and services are left to restart.yml and services.yml.
 - ansible.builtin.import_tasks: install.yml
 
-- name: Activate the release on a host that runs nothing yet
+- name: Activate the release on a host without a running site
   ansible.builtin.include_tasks: activate.yml
   when: not eb_host.running and inventory_hostname in groups.everbook
 

@@ -41,7 +41,7 @@
         mode: "600"
       with_dict:
         conf: "{{ own.wireguard }}"
-        nft: "{{ own.nftables or '' }}"
+        nft: "{{ own.nftables | default('', true) }}"
         reload: "{{ lookup('ansible.builtin.file', 'reload-tunnel.sh') }}\n"
       loop_control:
         label: "{{ item.key }}"
