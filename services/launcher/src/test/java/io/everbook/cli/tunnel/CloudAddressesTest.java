@@ -35,7 +35,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 @Tag(Suite.SYSTEM)
 class CloudAddressesTest {
     private static final String PREFIX = "everbook-" + ProcessHandle.current().pid() + "-0-";
-    private static final String CLOUD = PREFIX + "cloud";
+    private static final List<String> HOSTS = List.of(PREFIX + "s0", PREFIX + "s1", PREFIX + "s2");
     private static final String ROUTER = PREFIX + "router";
     private static final String OFFICE = PREFIX + "office";
     private static final String PRIVATE = "192.168.50.2";
@@ -79,19 +79,22 @@ class CloudAddressesTest {
     void connect() throws IOException {
         assumeTrue(SystemCommand.isRoot(), "network namespaces need root");
         Tools.assumeInstalled("ip", "nft", "nsenter");
-        for (final String namespace : List.of(CLOUD, ROUTER, OFFICE)) {
+        for (final String namespace : List.of(HOSTS.get(0), HOSTS.get(1), HOSTS.get(2), ROUTER, OFFICE)) {
             SystemCommand.run("ip", "netns", "add", namespace);
             namespaces.add(namespace);
         }
-        ip(ROUTER, "link add wan type veth peer name eth0 netns " + CLOUD, "addr add 10.77.0.254/24 dev wan",
+        ip(ROUTER, "link add wan type bridge", "addr add 10.77.0.254/24 dev wan",
             "link add lan type veth peer name eth0 netns " + OFFICE, "addr add 192.168.50.1/24 dev lan",
             "link set wan up", "link set lan up");
-        ip(CLOUD, "link set lo up", "link set eth0 up", "addr add 10.77.0.100/24 dev eth0");
-        Stream.of(addresses).forEach(address -> ip(CLOUD, "addr add " + address + "/24 dev eth0"));
+        for (int i = 0; i < HOSTS.size(); i++) {
+            ip(ROUTER, "link add s" + i + " type veth peer name eth0 netns " + HOSTS.get(i),
+                "link set s" + i + " master wan up");
+            ip(HOSTS.get(i), "link set lo up", "link set eth0 up", "addr add " + addresses[i] + "/24 dev eth0");
+        }
         ip(OFFICE, "link set lo up", "link set eth0 up", "addr add " + PRIVATE + "/24 dev eth0",
             "route add 10.77.0.0/24 via 192.168.50.1");
         SystemCommand.feed("table ip nat {\nchain out {\ntype nat hook postrouting priority 100\n"
-                + "oifname wan masquerade random\n}\n}\n",
+                + "iifname lan masquerade random\n}\n}\n",
             "nsenter", "--net=/run/netns/" + ROUTER, "sh", "-c", "echo 1 > /proc/sys/net/ipv4/ip_forward; nft -f -");
         Files.writeString(directory.resolve("key"), "1:" + TestCluster.PRIVATE_KEY);
     }
@@ -137,13 +140,19 @@ class CloudAddressesTest {
 
         sites[0].kill();
         client.awaitLeader("12");
-        ip(CLOUD, "addr del " + addresses[0] + "/24 dev eth0", "addr add 10.77.0.11/24 dev eth0");
+        ip(HOSTS.get(0), "addr del " + addresses[0] + "/24 dev eth0", "addr add 10.77.0.11/24 dev eth0");
         addresses[0] = "10.77.0.11";
         publishNames(3);
         site(0).await("READY ");
         inOffice("status", "--config", config(0), "--host", PRIVATE, "--wait", "60");
         switchTo(0, client);
         assertThat(client.said()).as("a new leader has taken over the connection").containsPattern("changes=[1-9]");
+
+        switchTo(1, client);
+        publishNames(0);
+        sites[2].await("stays in use");
+        sites[1].kill();
+        client.awaitLeader("02");
     }
 
     private void switchTo(final int site, final Run client) throws Exception {
@@ -169,7 +178,7 @@ class CloudAddressesTest {
             "auth.1=" + Participants.digest(TestCluster.OPERATOR_SECRET) + "," + TestCluster.PUBLIC_KEY));
         lines.addAll(List.of(more));
         Files.write(Path.of(config(id)), lines);
-        return start(CLOUD, Everbook.class, "site", "--config", config(id));
+        return start(HOSTS.get(id), Everbook.class, "site", "--config", config(id));
     }
 
     private String config(final int id) {
