@@ -1,8 +1,10 @@
+# An apply is repeated if it fails, because an election can interrupt it.
 - name: Register the services' keys
   ansible.builtin.command:
     cmd: "{{ eb_apply }} /dev/stdin"
     stdin: "{{ lookup('ansible.builtin.template', 'keys.yaml.j2', template_vars={'revoked': []}) }}"
   register: eb_registered
+  until: eb_registered.rc == 0
   changed_when: eb_registered.rc == 0 and (eb_registered.stdout_lines[-1] | from_json).executed > 0
 
 - name: Revoke the keys of services that have left the inventory
@@ -13,6 +15,8 @@
     revoked: "{{ (eb_registered.stdout_lines[-1] | from_json).kept | select('search', 'firm 1\\b') | join(' ')
       | regex_findall('\\b(?:gateway|history)@[\\w.-]+') }}"
   when: revoked | length > 0
+  register: eb_revoked
+  until: eb_revoked.rc | default(0) == 0
 
 - name: Apply your venue file
   when: everbook_venue != ""
@@ -29,4 +33,5 @@
     - name: Apply the venue file
       ansible.builtin.command: "{{ eb_apply }} /etc/everbook/venue/{{ venue | basename | quote }}"
       register: eb_applied
+      until: eb_applied.rc == 0
       changed_when: eb_applied.rc == 0 and (eb_applied.stdout_lines[-1] | from_json).executed > 0
