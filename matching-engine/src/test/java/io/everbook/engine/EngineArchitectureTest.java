@@ -11,9 +11,12 @@ import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
 import org.junit.jupiter.api.Test;
 
+import java.nio.charset.StandardCharsets;
 import java.util.Set;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.equivalentTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
@@ -33,10 +36,10 @@ class EngineArchitectureTest {
     @Test
     void engineShouldReachItsOwnTheApiAndTheProtocolAlone() {
         classes().that().resideInAPackage(ENGINE)
-            .should().onlyDependOnClassesThat().resideInAnyPackage(
+            .should().onlyDependOnClassesThat(resideInAnyPackage(
                 ENGINE, "io.everbook.api", "io.everbook.protocol", "org.agrona", "org.agrona.concurrent",
                 "io.everbook.api.internal", "io.everbook.api.extension",
-                "java.lang..", "java.nio", "java.util", "java.util.function")
+                "java.lang..", "java.nio", "java.util", "java.util.function").or(equivalentTo(StandardCharsets.class)))
             .check(CLASSES);
     }
 

@@ -22,8 +22,6 @@ import java.util.Arrays;
 
 /** Handles the commands that set names and that define and assign calendars (NAM-1 to NAM-3, CAL-1). */
 public final class DirectoryCommands {
-    /** Every other kind is bounded by the number of its objects. */
-
     private final EngineState state;
     private final Calendars calendars;
     private final AccessPublisher responses;
