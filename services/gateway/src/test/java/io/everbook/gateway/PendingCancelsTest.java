@@ -91,6 +91,8 @@ class PendingCancelsTest extends FuturesFixture {
             bob.send(request("openOrders.cancelAll", "symbol=BTCUSDT"), true);
         });
 
+        // The sweep can take longer than a socket's timeout.
+        await(() -> call(ANN, "GET", "openOrders", "symbol=BTCUSDT"), "200 []");
         assertThat(next(ann)).contains("'code':-2011", "'status':'FILLED'");
         assertThat(next(ann)).contains("'status':'CANCELED'", "'origClientOrderId':'far'", "'clientOrderId':'c2'");
         assertThat(next(bob)).containsSubsequence("'bid'", "'CANCELED'", "'offer'", "'CANCELED'");
