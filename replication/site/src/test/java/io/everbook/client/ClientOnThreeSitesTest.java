@@ -105,9 +105,9 @@ class ClientOnThreeSitesTest {
     }
 
     private static void killTheLeader(final ExchangeClient buyer, final EventTape buys) {
-        final int leader = three.sites.awaitLeader();
         final long before = buyer.nextCommandNumber();
-        three.flowUntil("flow", () -> buyer.nextCommandNumber() > before + 500);
+        three.flowUntil("flow", () -> buyer.nextCommandNumber() > before + 500 && buyer.leader() >= 0);
+        final int leader = buyer.leader();
         final long logons = buyer.counter(ClientCounter.LOGONS);
         final Timing timing = Timing.start();
         final CompletableFuture<Void> killed =

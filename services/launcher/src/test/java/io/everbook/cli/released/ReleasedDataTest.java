@@ -121,7 +121,8 @@ class ReleasedDataTest {
                 ReleasedData.logOn(driver, config.getProperty("cluster.members"), ReleasedData.TRADER, executions)) {
             tradeAndCancelAll(command -> ReleasedData.submit(trader, command));
             assertThat(site.sequence()).isGreaterThan(sequence);
-            assertThat(status.toString().lines()).anyMatch(line -> line.contains("restored sequence=" + snapshot + " "));
+            assertThat(status.toString().lines())
+                .anyMatch(line -> line.contains("restored sequence=" + snapshot + " "));
         }
 
         // The site's new events, which name every order that it held, must be those of a replay from the first record.
