@@ -54,7 +54,10 @@ class ClientInPlannedMoveTest {
             client = three.add(new ExchangeClient(three.config(10, new EventTape()).aeron(aeron)
                 .timeouts(new ClientTimeouts().connectTimeoutNs(PATIENT_NS).logonTimeoutNs(PATIENT_NS)
                     .silenceTimeoutNs(2 * PATIENT_NS).newLeaderTimeoutNs(PATIENT_NS))));
+            until("a connection", () -> client.leader() >= 0);
+            final long searched = aeron.nextCorrelationId();
             until("the logon", () -> ClientState.LOGGED_ON == client.state());
+            until("streams to both followers", () -> connectedAfter(aeron.countersReader(), searched) >= 2);
             move(aeron);
             three.closeClients();
         }
@@ -96,6 +99,18 @@ class ClientInPlannedMoveTest {
             }
         });
         return streams;
+    }
+
+    /** Followers invite a client some time after its logon. A stream has a limit once it is connected. */
+    private static int connectedAfter(final CountersReader counters, final long registration) {
+        final Set<Integer> streams = new HashSet<>();
+        counters.forEach((id, type, key, label) -> {
+            if (type == AeronCounters.DRIVER_SENDER_LIMIT_TYPE_ID && label.contains("everbook-ingress")
+                && counters.getCounterRegistrationId(id) > registration && counters.getCounterValue(id) > 0) {
+                streams.add(id);
+            }
+        });
+        return streams.size();
     }
 
     private void until(final String what, final BooleanSupplier condition) {

@@ -13,7 +13,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** A leader that its machine holds up again and again is replaced by the first limits, and kept by those that fit. */
 @Tag(Suite.SYSTEM)
 class FittedTimersTest {
-    private static final Pattern WIDER = Pattern.compile("heartbeat timeout is now (500|1000) ms");
+    /** At least 500 ms. The measured round trip can add to the timeout. */
+    private static final Pattern WIDER = Pattern.compile("heartbeat timeout is now ([5-9]|\\d\\d)\\d\\d ms");
     private static final Pattern ELECTION = Pattern.compile("leader heartbeat timeout|inactive follower quorum");
 
     @Test
