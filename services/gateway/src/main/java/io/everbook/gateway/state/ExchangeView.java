@@ -48,6 +48,7 @@ public final class ExchangeView {
     private final CommandResultReader resultReader = new CommandResultReader(this);
     private final EventListener instruments = new Instruments();
     private final Map<Integer, SymbolName> names;
+    private final boolean listsOwnNames;
     private final IntHashSet paused = new IntHashSet();
     /** The instruments that cached orders may refer to. Listing another one needs no pass over the caches. */
     private final IntHashSet withOrders = new IntHashSet();
@@ -77,7 +78,13 @@ public final class ExchangeView {
 
     /** Creates a view that is empty until {@link #begin} is called. */
     public ExchangeView(final Map<Integer, SymbolName> names, final int partition) {
+        this(names, partition, false);
+    }
+
+    /** Creates a view with a choice of {@link Symbols#listsOwnNames}. */
+    public ExchangeView(final Map<Integer, SymbolName> names, final int partition, final boolean listsOwnNames) {
         this.names = names;
+        this.listsOwnNames = listsOwnNames;
         markets = new Markets(partition, listeners);
         checkpointed(new StatePart<>("orders", State.class, this::save, this::restore, this::salvage));
         checkpointed(new StatePart<>(
@@ -94,7 +101,7 @@ public final class ExchangeView {
         engine = own;
         view = own.venue();
         shadow = new ShadowEngine(own);
-        symbols = new Symbols(names, view);
+        symbols = new Symbols(names, view, this::isPerpetual, listsOwnNames);
     }
 
     /** Registers state that is derived from records, so that checkpoints hold it. */

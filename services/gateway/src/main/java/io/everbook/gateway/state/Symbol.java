@@ -1,6 +1,7 @@
 package io.everbook.gateway.state;
 
 import java.math.BigDecimal;
+import java.util.regex.Pattern;
 
 /**
  * An instrument's name and decimal places, as presented to customers.
@@ -26,6 +27,18 @@ public record Symbol(
     /** {@return its name without the slash} */
     public String pair() {
         return name.replace("/", "");
+    }
+
+    /** {@return the base of a perpetual, which needs no named base asset: BTC for BTCUSDT-PERP and for BTC-PERP} */
+    public String underlying() {
+        return !base.equals(name) ? base
+            : name.split("[-_.]", -1)[0].replaceFirst("(?<=.)" + Pattern.quote(quote) + "$", "");
+    }
+
+    /** {@return this perpetual under the name of its pair, as Binance would call it} */
+    public Symbol asPair() {
+        final String underlying = underlying();
+        return new Symbol(id, underlying + quote, underlying, quote, price, quantity, baseUnits, quoteUnits);
     }
 
     /** {@return price times quantity as a decimal amount} */

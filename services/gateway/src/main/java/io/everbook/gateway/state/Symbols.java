@@ -8,11 +8,14 @@ import io.everbook.protocol.NameKind;
 import org.agrona.collections.Int2ObjectHashMap;
 
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.IntPredicate;
 
 /**
  * Combines names with the engine's scales into {@link Symbol}s. Names come from the log. A setting takes precedence,
@@ -23,10 +26,18 @@ public final class Symbols {
     private final Map<String, Integer> ids = new HashMap<>();
     private final Map<Integer, SymbolName> names;
     private final VenueView engine;
+    private final IntPredicate isPerpetual;
+    private final boolean listsOwnNames;
+    /** The symbols whose own name or pair has a spelling in capitals; null after a change of names. */
+    private Map<String, Set<Symbol>> bySpelling;
 
-    Symbols(final Map<Integer, SymbolName> names, final VenueView engine) {
+    Symbols(
+        final Map<Integer, SymbolName> names, final VenueView engine, final IntPredicate isPerpetual,
+        final boolean listsOwnNames) {
         this.names = new TreeMap<>(names);
         this.engine = engine;
+        this.isPerpetual = isPerpetual;
+        this.listsOwnNames = listsOwnNames;
         names.forEach((id, name) -> {
             ids.put(name.base() + name.quote(), id);
             ids.put(name.base() + '/' + name.quote(), id);
@@ -39,6 +50,51 @@ public final class Symbols {
         final int id = configured == null ? engine.id(NameKind.INSTRUMENT, name) : configured;
         final Symbol symbol = id == 0 || engine.instrument(id) == null ? null : of(id);
         return symbol != null && (isSpelling(name, symbol.name()) || isSpelling(name, symbol.pair())) ? symbol : null;
+    }
+
+    /**
+     * Returns the perpetual with this name, or else the only one on this pair; null if there is none. The result has
+     * the name by which it was found.
+     */
+    public Symbol findPerpetual(final String name) {
+        final Symbol own = find(name);
+        if (own != null && isPerpetual.test(own.id())) {
+            return own;
+        }
+        final List<Symbol> candidates = perpetualsCalled(name);
+        final Symbol only = candidates.size() == 1 ? candidates.get(0).asPair() : null;
+        return only != null && isSpelling(name, only.name()) ? only : null;
+    }
+
+    /** {@return the perpetuals that a name could mean, under their own names} */
+    public List<Symbol> perpetualsCalled(final String name) {
+        if (bySpelling == null) {
+            bySpelling = new HashMap<>();
+            all().forEach(symbol -> List.of(symbol, symbol.asPair()).forEach(form -> bySpelling
+                .computeIfAbsent(form.pair().toUpperCase(Locale.ROOT), key -> new LinkedHashSet<>()).add(symbol)));
+        }
+        return bySpelling.getOrDefault(name.toUpperCase(Locale.ROOT), Set.of()).stream()
+            .filter(symbol -> isPerpetual.test(symbol.id())).toList();
+    }
+
+    /** {@return a symbol as the JSON API lists it: the only perpetual on a pair has the pair's name} */
+    public Symbol listed(final Symbol symbol) {
+        if (!symbol.isNamed() || !isPerpetual.test(symbol.id())) {
+            return symbol;
+        }
+        final Symbol own = of(symbol.id());
+        final Symbol asPair = own.asPair();
+        return !listsOwnNames && perpetualsCalled(asPair.name()).equals(List.of(own)) ? asPair : own;
+    }
+
+    /** {@return the name of the {@link #listed} symbol, which another instrument's listing or removal can change} */
+    public String listedName(final Symbol symbol) {
+        return listed(symbol).pair();
+    }
+
+    /** Whether the futures API lists perpetuals as version 0.2.0 did. */
+    public boolean listsOwnNames() {
+        return listsOwnNames;
     }
 
     /** Stream names have no case, and many clients send every symbol in capitals. */
@@ -80,6 +136,7 @@ public final class Symbols {
     boolean refresh(final int id) {
         final VenueView.Listing listing = engine.instrument(id);
         final Symbol before = known.get(id);
+        bySpelling = null;
         return listing != null && !make(id, listing).equals(before);
     }
 
