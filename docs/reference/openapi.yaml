@@ -1450,6 +1450,7 @@ paths:
         - $ref: '#/components/parameters/startTime'
         - $ref: '#/components/parameters/endTime'
         - $ref: '#/components/parameters/limit'
+        - $ref: '#/components/parameters/page'
       responses:
         '200':
           description: Success
@@ -1725,14 +1726,26 @@ paths:
         - name: type
           in: query
           required: true
-          schema: {type: string, enum: [STOP, STOP_MARKET, TAKE_PROFIT, TAKE_PROFIT_MARKET]}
+          schema: {type: string, enum: [STOP, STOP_MARKET, TAKE_PROFIT, TAKE_PROFIT_MARKET, TRAILING_STOP_MARKET]}
         - name: triggerPrice
           in: query
-          required: true
+          description: Required, except for a trailing stop.
           schema: {$ref: '#/components/schemas/Decimal'}
         - name: clientAlgoId
           in: query
           schema: {$ref: '#/components/schemas/ClientId'}
+        - name: callbackRate
+          in: query
+          description: The distance of a trailing stop, from 0.01 to 99.99 percent.
+          schema: {$ref: '#/components/schemas/Decimal'}
+        - name: activatePrice
+          in: query
+          description: The price at which a trailing stop begins to trail. By default it begins at once.
+          schema: {$ref: '#/components/schemas/Decimal'}
+        - name: activationPrice
+          in: query
+          description: Another name for activatePrice.
+          schema: {$ref: '#/components/schemas/Decimal'}
         - $ref: '#/components/parameters/timestamp'
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/signature'
@@ -1750,7 +1763,7 @@ paths:
       x-weight: 1
       security: [{apiKey: []}]
       parameters:
-        - $ref: '#/components/parameters/symbolRequired'
+        - $ref: '#/components/parameters/symbol'
         - name: algoId
           in: query
           schema: {$ref: '#/components/schemas/Id'}
@@ -1774,7 +1787,7 @@ paths:
       x-weight: 4
       security: [{apiKey: []}]
       parameters:
-        - $ref: '#/components/parameters/symbolRequired'
+        - $ref: '#/components/parameters/symbol'
         - name: algoId
           in: query
           schema: {$ref: '#/components/schemas/Id'}
@@ -1819,6 +1832,12 @@ paths:
       security: [{apiKey: []}]
       parameters:
         - $ref: '#/components/parameters/symbol'
+        - name: algoType
+          in: query
+          schema: {type: string, enum: [CONDITIONAL]}
+        - name: algoId
+          in: query
+          schema: {$ref: '#/components/schemas/Id'}
         - $ref: '#/components/parameters/timestamp'
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/signature'
@@ -2021,6 +2040,44 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/Done'}
         default: {$ref: '#/components/responses/Error'}
+  /fapi/v1/multiAssetsMargin:
+    get:
+      operationId: futuresAssetMode
+      summary: Get the asset mode
+      tags: [Futures]
+      x-weight: 1
+      security: [{apiKey: []}]
+      parameters:
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/AssetMode'}
+        default: {$ref: '#/components/responses/Error'}
+    post:
+      operationId: futuresSetAssetMode
+      summary: Confirm single-asset mode
+      tags: [Futures]
+      x-weight: 1
+      security: [{apiKey: []}]
+      parameters:
+        - name: multiAssetsMargin
+          in: query
+          schema: {type: boolean, const: false}
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Done'}
+        default: {$ref: '#/components/responses/Error'}
   /fapi/v1/leverage:
     post:
       operationId: futuresSetLeverage
@@ -2087,6 +2144,10 @@ paths:
         - name: positionSide
           in: query
           schema: {type: string, enum: [BOTH]}
+        - name: clientTranId
+          in: query
+          description: A session moves margin once for each id within 5 minutes.
+          schema: {$ref: '#/components/schemas/ClientId'}
         - $ref: '#/components/parameters/timestamp'
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/signature'
@@ -2136,6 +2197,7 @@ paths:
         - $ref: '#/components/parameters/startTime'
         - $ref: '#/components/parameters/endTime'
         - $ref: '#/components/parameters/limit'
+        - $ref: '#/components/parameters/page'
         - $ref: '#/components/parameters/timestamp'
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/signature'
@@ -2179,6 +2241,7 @@ paths:
         - $ref: '#/components/parameters/startTime'
         - $ref: '#/components/parameters/endTime'
         - $ref: '#/components/parameters/limit'
+        - $ref: '#/components/parameters/page'
         - $ref: '#/components/parameters/timestamp'
         - $ref: '#/components/parameters/recvWindow'
         - $ref: '#/components/parameters/signature'
@@ -2354,7 +2417,7 @@ components:
     limit:
       name: limit
       in: query
-      description: The number of rows, by default 500 and at most 1,000. For depth, 100 and 5,000.
+      description: The number of rows, by default 500 and at most 1,000. For depth, 100 and 5,000. For futures candles, at most 1,500.
       schema: {type: integer}
     limitClientOrderId:
       name: limitClientOrderId
@@ -2402,6 +2465,11 @@ components:
       name: origClientOrderId
       in: query
       schema: {$ref: '#/components/schemas/ClientId'}
+    page:
+      name: page
+      in: query
+      description: The number of the page, from 1. Pages count forward from startTime, and otherwise back from the last row.
+      schema: {type: integer}
     pegPriceType:
       name: pegPriceType
       in: query
@@ -3202,23 +3270,28 @@ components:
         msg: {type: string}
     FuturesInfo:
       type: object
-      required: [timezone, serverTime, rateLimits, symbols]
+      required: [timezone, serverTime, rateLimits, symbols, exchangeFilters]
       properties:
         timezone: {type: string}
         serverTime: {$ref: '#/components/schemas/Time'}
         rateLimits: {type: array, items: {$ref: '#/components/schemas/RateLimit'}}
         symbols: {type: array, items: {$ref: '#/components/schemas/Perpetual'}}
+        exchangeFilters: {type: array, maxItems: 0}
     Perpetual:
       type: object
       required: [symbol, pair, contractType, deliveryDate, status, state, baseAsset, quoteAsset, marginAsset,
         pricePrecision, quantityPrecision, baseAssetPrecision, quotePrecision, liquidationFee, orderTypes,
-        timeInForce, filters]
+        timeInForce, filters, name, onboardDate, underlyingType, underlyingSubType, triggerProtect,
+        maintMarginPercent, requiredMarginPercent, marketTakeBound]
       properties:
         symbol: {type: string}
         pair: {type: string}
         contractType: {type: string, enum: [PERPETUAL]}
         deliveryDate: {$ref: '#/components/schemas/Time'}
-        status: {$ref: '#/components/schemas/SymbolStatus'}
+        status:
+          type: string
+          description: The last four appear only with json.legacyFuturesNames.
+          enum: [TRADING, TRADING_HALT, PENDING_TRADING, CLOSE, HALT, PRE_TRADING, AUCTION_MATCH, BREAK]
         state: {type: string}
         baseAsset: {type: string}
         quoteAsset: {type: string}
@@ -3231,9 +3304,18 @@ components:
         orderTypes: {type: array, items: {type: string}}
         timeInForce: {type: array, items: {type: string}}
         filters: {type: array, items: {$ref: '#/components/schemas/Filter'}}
+        name: {type: string, description: The perpetual's own name.}
+        onboardDate: {type: integer, description: Always 0. The engine keeps no listing date.}
+        underlyingType: {type: string, enum: [COIN]}
+        underlyingSubType: {type: array, maxItems: 0}
+        triggerProtect: {$ref: '#/components/schemas/Decimal', description: Always 0.}
+        maintMarginPercent: {$ref: '#/components/schemas/Decimal', description: That of the first tier.}
+        requiredMarginPercent: {$ref: '#/components/schemas/Decimal', description: At the highest leverage.}
+        marketTakeBound: {$ref: '#/components/schemas/Decimal', description: The execution band; 0 if there is none.}
     PremiumIndex:
       type: object
-      required: [symbol, markPrice, indexPrice, priced, lastFundingRate, interestRate, nextFundingTime, time]
+      required: [symbol, markPrice, indexPrice, priced, lastFundingRate, interestRate, nextFundingTime, time,
+        estimatedSettlePrice]
       properties:
         symbol: {type: string}
         markPrice: {$ref: '#/components/schemas/Decimal'}
@@ -3243,6 +3325,7 @@ components:
         interestRate: {$ref: '#/components/schemas/Decimal'}
         nextFundingTime: {$ref: '#/components/schemas/Time'}
         time: {$ref: '#/components/schemas/Time'}
+        estimatedSettlePrice: {$ref: '#/components/schemas/Decimal', description: The index until final settlement begins.}
     FundingInfo:
       type: object
       required: [symbol, adjustedFundingRateCap, adjustedFundingRateFloor, fundingIntervalHours]
@@ -3316,6 +3399,8 @@ components:
         priceProtect: {type: boolean}
         workingType: {type: string, enum: [CONTRACT_PRICE, MARK_PRICE, INDEX_PRICE]}
         updateTime: {$ref: '#/components/schemas/Time'}
+        priceRate: {$ref: '#/components/schemas/Decimal'}
+        activatePrice: {$ref: '#/components/schemas/Decimal'}
     AlgoOrder:
       type: object
       required: [algoId, clientAlgoId, algoType, algoStatus, orderType, quantity, triggerPrice, actualOrderId,
@@ -3344,14 +3429,22 @@ components:
         priceProtect: {type: boolean}
         workingType: {type: string, enum: [CONTRACT_PRICE, MARK_PRICE, INDEX_PRICE]}
         updateTime: {$ref: '#/components/schemas/Time'}
+        callbackRate: {$ref: '#/components/schemas/Decimal'}
+        activatePrice: {$ref: '#/components/schemas/Decimal'}
+        code: {type: string, description: Only in the response to a cancel.}
+        msg: {type: string}
     FuturesAccount:
       type: object
-      required: [canTrade, multiAssetsMargin, assets, positions]
+      required: [canTrade, multiAssetsMargin, assets, positions, canDeposit, canWithdraw, feeTier, updateTime]
       properties:
         canTrade: {type: boolean}
         multiAssetsMargin: {type: boolean}
         assets: {type: array, items: {$ref: '#/components/schemas/Wallet'}}
         positions: {type: array, items: {$ref: '#/components/schemas/Position'}}
+        canDeposit: {type: boolean}
+        canWithdraw: {type: boolean}
+        feeTier: {type: integer, description: Always 0. The rates are in commissionRate.}
+        updateTime: {$ref: '#/components/schemas/Time'}
     Wallet:
       type: object
       required: [asset, balance, walletBalance, unrealizedProfit, marginBalance, maintMargin, initialMargin,
@@ -3412,6 +3505,11 @@ components:
       required: [dualSidePosition]
       properties:
         dualSidePosition: {type: boolean}
+    AssetMode:
+      type: object
+      required: [multiAssetsMargin]
+      properties:
+        multiAssetsMargin: {type: boolean}
     Leverage:
       type: object
       required: [symbol, leverage, maxNotionalValue]

@@ -87,7 +87,7 @@ final class GatewayAgent implements AutoCloseable {
         this.requests = requests;
         this.config = config;
         this.ready = ready;
-        exchange = new ExchangeView(config.symbols, partition);
+        exchange = new ExchangeView(config.symbols, partition, config.hasLegacyFuturesNames);
         capacity = new CapacityWatch(text -> config.messages.accept(text));
     }
 

@@ -60,6 +60,7 @@ public final class GatewayConfig {
     int weightLimit = 6_000;
     int orderLimit = 1_000;
     Integer keyWeightLimit;
+    boolean hasLegacyFuturesNames;
     LongSupplier rateClockMs = System::currentTimeMillis;
     Cors cors = new Cors(List.of());
     LoadBalancerSettings balancer = new LoadBalancerSettings();
@@ -348,6 +349,18 @@ public final class GatewayConfig {
     public GatewayConfig jsonKeyWeight(final int weight) {
         require(weight >= 0, "json.keyWeight=" + weight + " must not be negative");
         keyWeightLimit = weight;
+        return this;
+    }
+
+    /**
+     * Makes the futures API list perpetuals as version 0.2.0 did: under their own names, and with the status words of
+     * the spot API. By default it uses Binance's names, which trading programs expect.
+     *
+     * @param isEnabled whether to list the names of version 0.2.0.
+     * @return this.
+     */
+    public GatewayConfig jsonLegacyFuturesNames(final boolean isEnabled) {
+        hasLegacyFuturesNames = isEnabled;
         return this;
     }
 

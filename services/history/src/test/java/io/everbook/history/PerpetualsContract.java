@@ -91,6 +91,8 @@ abstract class PerpetualsContract extends WriterFixture {
             .map(row -> row.rate() + " " + row.markPrice()).containsExactly("0.001000 100.00");
         assertThat(history.forcedOrders(loser, symbols, null, all)).map(row -> row.order().origin())
             .containsExactly(Origin.LIQUIDATION, Origin.DELEVERAGING);
+        assertThat(history.forcedOrders(loser, symbols, null, new Page(Page.NONE, 0, Long.MAX_VALUE, 1, 0, 1)))
+            .map(row -> row.order().origin()).containsExactly(Origin.DELEVERAGING);
         assertThat(history.forcedOrders(loser, symbols, Origin.LIQUIDATION, all)).hasSize(1);
         assertThat(reader.fills(loser, SYMBOL, 0, all)).map(row -> row.fill().profit())
             .containsExactly(0L, -36_000_000L, -63_200_000L);

@@ -12,13 +12,14 @@ import io.everbook.gateway.state.ExchangeView;
 import io.everbook.gateway.state.Symbol;
 import io.everbook.perpetuals.MarketStatus;
 import io.everbook.perpetuals.PerpetualSettings;
+import io.everbook.perpetuals.Tier;
 import io.everbook.protocol.InstrumentState;
 
 import java.math.BigDecimal;
 import java.math.MathContext;
+import java.math.RoundingMode;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Handles the requests for the terms and current prices of perpetuals. It is used only by the gateway's thread. */
@@ -34,23 +35,30 @@ final class ContractApi {
         this.rateLimits = rateLimits;
     }
 
-    /** Returns the perpetuals that are listed and have a name. */
+    /** Returns the perpetuals that have a name, as the API lists them. */
     static Stream<Symbol> symbols(final ExchangeView exchange) {
         return exchange.perpetuals() == null ? Stream.empty() : exchange.perpetuals().markets().stream()
-            .map(market -> exchange.symbols().of(market.instrument())).filter(Symbol::isNamed);
+            .map(market -> exchange.symbols().of(market.instrument())).filter(Symbol::isNamed)
+            .map(exchange.symbols()::listed);
     }
 
     JsonElement exchangeInfo() {
         return Json.object("timezone", "UTC", "serverTime", Json.now(), "rateLimits", rateLimits,
-            "symbols", Json.array(symbols(exchange).map(this::describe)));
+            "exchangeFilters", new JsonArray(), "symbols", Json.array(symbols(exchange).map(this::describe)));
     }
 
     private JsonObject describe(final Symbol symbol) {
         final InstrumentState state = exchange.view().instrument(symbol.id()).state();
-        final String base = base(symbol);
-        return Json.object("symbol", symbol.pair(), "pair", base + symbol.quote(), "contractType", "PERPETUAL",
-            "deliveryDate", Json.timeMs(NO_DELIVERY_MS), "status", SharedHandlers.status(state), "state", state.name(),
-            "baseAsset", base, "quoteAsset", symbol.quote(), "marginAsset", symbol.quote(),
+        final Tier first = market(symbol).settings().tiers().get(0);
+        return Json.object("symbol", symbol.pair(), "pair", symbol.asPair().name(),
+            "name", exchange.symbols().of(symbol.id()).pair(), "contractType", "PERPETUAL",
+            "deliveryDate", Json.timeMs(NO_DELIVERY_MS), "status", status(state), "state", state.name(),
+            "onboardDate", 0, "underlyingType", "COIN", "underlyingSubType", new JsonArray(), "triggerProtect", "0",
+            "maintMarginPercent", FuturesJson.fraction(first.maintenanceRate()).movePointRight(2),
+            "requiredMarginPercent",
+            BigDecimal.valueOf(100).divide(BigDecimal.valueOf(first.maxLeverage()), 4, RoundingMode.UP),
+            "marketTakeBound", BigDecimal.valueOf(exchange.view().listingDetails(symbol.id()).executionBand(), 4),
+            "baseAsset", symbol.underlying(), "quoteAsset", symbol.quote(), "marginAsset", symbol.quote(),
             "pricePrecision", symbol.price().places(), "quantityPrecision", symbol.quantity().places(),
             "baseAssetPrecision", symbol.baseUnits().places(), "quotePrecision", symbol.quoteUnits().places(),
             "liquidationFee", FuturesJson.fraction(market(symbol).settings().penalty()),
@@ -61,10 +69,15 @@ final class ContractApi {
                 .map(each -> filter(each.getAsJsonObject())).filter(Objects::nonNull)));
     }
 
-    /** A perpetual needs no named base asset. BTCUSDT-PERP and BTC-PERP then both have the base BTC. */
-    private static String base(final Symbol symbol) {
-        return !symbol.base().equals(symbol.name()) ? symbol.base()
-            : symbol.name().split("[-_.]")[0].replaceFirst("(?<=.)" + Pattern.quote(symbol.quote()) + "$", "");
+    /** One of the spot API's words would make a strict client reject the whole list. */
+    private String status(final InstrumentState state) {
+        final String spot = SharedHandlers.status(state);
+        return exchange.symbols().listsOwnNames() ? spot : switch (spot) {
+            case "HALT" -> "TRADING_HALT";
+            case "PRE_TRADING", "AUCTION_MATCH" -> "PENDING_TRADING";
+            case "BREAK" -> "CLOSE";
+            default -> spot;
+        };
     }
 
     private static JsonObject filter(final JsonObject spot) {
@@ -88,6 +101,8 @@ final class ContractApi {
         final MarketStatus market = market(symbol);
         return Json.object("symbol", symbol.pair(), "markPrice", symbol.price().of(market.mark()),
             "indexPrice", symbol.price().of(market.index()), "priced", market.priced(),
+            "estimatedSettlePrice",
+            symbol.price().of(market.settlementPrice() == 0 ? market.index() : market.settlementPrice()),
             "lastFundingRate", rate(market.runningRate(), market.settings()),
             "interestRate", rate(market.settings().interest(), market.settings()),
             "nextFundingTime", Json.timeMs(market.nextFundingMs()), "time", Json.now());

@@ -10,6 +10,7 @@ import io.everbook.gateway.json.HistoryReplies;
 import io.everbook.gateway.json.Json;
 import io.everbook.gateway.json.SharedHandlers;
 import io.everbook.gateway.state.ExchangeView;
+import io.everbook.gateway.state.Execution;
 import io.everbook.gateway.state.Order;
 import io.everbook.gateway.state.Origin;
 import io.everbook.gateway.state.Symbol;
@@ -19,8 +20,6 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Handles the requests for past trades, income, liquidations and funding rates: from the database if there is one, and
@@ -49,22 +48,24 @@ final class FuturesHistoryApi {
         final Symbol symbol = call.params.symbol(exchange);
         final long orderId = call.params.whole("orderId", 0);
         final Page page = replies.page(call.params, "fromId", true);
+        final Function<Execution, JsonElement> shape = fill -> FuturesJson.trade(fill, symbol.pair());
         if (replies.hasDatabase()) {
             replies.fromDatabase(call, reader ->
-                Json.array(reader.fills(holder, symbol, orderId, page).stream().map(FuturesJson::trade)));
+                Json.array(reader.fills(holder, symbol, orderId, page).stream().map(shape)));
         } else {
             shared.remembered(call, recent -> replies.fromMemory(call, () ->
-                Json.array(recent.fills(symbol, orderId, page).stream().map(FuturesJson::trade))));
+                Json.array(recent.fills(symbol, orderId, page).stream().map(shape))));
         }
     }
 
     void forcedOrders(final ApiRequest call) {
         final Holder holder = holder(call);
-        final Map<Integer, Symbol> symbols = byId(call.params.symbolOrAll(exchange).stream());
+        final List<Symbol> selected = call.params.symbolOrAll(exchange);
+        final Map<Integer, Symbol> symbols = Symbol.byId(selected);
         final Origin origin = !call.params.has("autoCloseType") ? null
             : "ADL".equals(call.params.word("autoCloseType", "LIQUIDATION", "ADL")) ? Origin.DELEVERAGING
             : Origin.LIQUIDATION;
-        final Page page = replies.page(call.params, null, true);
+        final Page page = replies.numberedPage(call.params);
         if (replies.hasDatabase()) {
             replies.fromDatabase(call, reader ->
                 Json.array(reader.perpetuals().forcedOrders(holder, symbols, origin, page).stream()
@@ -72,17 +73,19 @@ final class FuturesHistoryApi {
         } else {
             final Predicate<Order> isSelected = order -> symbols.containsKey(order.symbol().id())
                 && (origin == null ? order.origin() != Origin.CUSTOMER : order.origin() == origin);
-            shared.recentOrders(call, recent -> recent.select(isSelected, page), FuturesJson::order);
+            shared.recentOrders(
+                call, recent -> recent.select(isSelected, page), OrderKind.PLAIN.format.naming(selected));
         }
     }
 
     void income(final ApiRequest call) {
         final Holder holder = holder(call);
-        final int instrument = instrument(call);
+        final boolean isOfAll = !call.params.has("symbol");
+        final Map<Integer, Symbol> symbols = Symbol.byId(call.params.symbolOrAll(exchange));
+        final int instrument = isOfAll ? 0 : symbols.keySet().iterator().next();
         final IncomeKind kind = !call.params.has("incomeType") ? null
             : IncomeKind.values()[List.of(INCOME_TYPES).indexOf(call.params.word("incomeType", INCOME_TYPES))];
-        final Page page = replies.page(call.params, null, true);
-        final Map<Integer, Symbol> symbols = byId(ContractApi.symbols(exchange));
+        final Page page = replies.numberedPage(call.params);
         reply(call, stored -> stored.income(holder, instrument, kind, page),
             payments.income(holder, instrument, kind, page),
             row -> Json.object("symbol", pair(symbols, row.instrument()),
@@ -93,9 +96,10 @@ final class FuturesHistoryApi {
     }
 
     void fundingRates(final ApiRequest call) {
-        final int instrument = instrument(call);
-        final Page page = replies.page(call.params, null, true);
-        final Map<Integer, Symbol> symbols = byId(ContractApi.symbols(exchange));
+        final boolean isOfAll = !call.params.has("symbol");
+        final Map<Integer, Symbol> symbols = Symbol.byId(call.params.symbolOrAll(exchange));
+        final int instrument = isOfAll ? 0 : symbols.keySet().iterator().next();
+        final Page page = replies.numberedPage(call.params);
         reply(call, stored -> stored.fundingRates(instrument, page), payments.fundingRates(instrument, page),
             row -> Json.object("symbol", pair(symbols, row.instrument()), "fundingTime", Json.time(row.timeNs()),
                 "fundingRate", FuturesJson.perInterval(row.rate(), row.intervalMs(), row.ratePeriodMs()),
@@ -114,14 +118,6 @@ final class FuturesHistoryApi {
 
     private Holder holder(final ApiRequest call) {
         return new Holder(exchange.view().session(call.session()).participant(), PositionApi.accountOf(exchange, call));
-    }
-
-    private int instrument(final ApiRequest call) {
-        return call.params.has("symbol") ? call.params.symbol(exchange).id() : 0;
-    }
-
-    private static Map<Integer, Symbol> byId(final Stream<Symbol> symbols) {
-        return symbols.collect(Collectors.toMap(Symbol::id, symbol -> symbol));
     }
 
     /** The rows of a perpetual that has been removed show its id. */

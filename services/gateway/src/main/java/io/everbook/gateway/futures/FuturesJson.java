@@ -28,16 +28,31 @@ final class FuturesJson {
 
     static JsonObject order(final Order order, final String status) {
         final OrderTerms terms = order.terms();
-        return Json.with(common(order), "orderId", order.id(), "clientOrderId", terms.name(),
+        return Json.with(withTrailing(order, "priceRate"), "orderId", order.id(), "clientOrderId", terms.name(),
             "status", "PENDING_NEW".equals(status) ? "NEW" : status, "type", type(terms), "origType", type(terms),
             "origQty", quantity(order), "stopPrice", price(order, terms.stopPrice()),
             "time", Json.time(order.enteredNs()));
     }
 
+    /** Only in this response is Binance's code a string. */
+    static JsonObject cancelledAlgoOrder(final Order order, final String status) {
+        return Json.with(algoOrder(order, status), "code", "200", "msg", "success");
+    }
+
+    /** Returns the distance of a trailing stop in percent; 0 for other orders. */
+    static BigDecimal callbackRate(final Order order) {
+        return FuturesOrderParser.CALLBACK_RATE.of(order.terms().instructions().trailingDelta());
+    }
+
+    private static JsonObject withTrailing(final Order order, final String rateField) {
+        return callbackRate(order).signum() == 0 ? common(order) : Json.with(common(order),
+            rateField, callbackRate(order), "activatePrice", price(order, order.terms().stopPrice()));
+    }
+
     static JsonObject algoOrder(final Order order, final String status) {
         final OrderTerms terms = order.terms();
-        return Json.with(common(order), "algoId", order.id(), "clientAlgoId", terms.name(), "algoType", "CONDITIONAL",
-            "algoStatus", algoStatus(order, status), "orderType", type(terms),
+        return Json.with(withTrailing(order, "callbackRate"), "algoId", order.id(), "clientAlgoId", terms.name(),
+            "algoType", "CONDITIONAL", "algoStatus", algoStatus(order, status), "orderType", type(terms),
             "quantity", quantity(order), "triggerPrice", price(order, terms.stopPrice()),
             "actualOrderId", order.isWorking() ? Long.toString(order.id()) : "",
             "createTime", Json.time(order.enteredNs()));
@@ -93,11 +108,11 @@ final class FuturesJson {
         return order.symbol().price().of(units == OrderTerms.NONE ? 0 : units);
     }
 
-    static JsonObject trade(final Execution trade) {
+    static JsonObject trade(final Execution trade, final String name) {
         final Order order = trade.order();
         final Symbol symbol = order.symbol();
         final Fill fill = trade.fill();
-        return Json.object("symbol", symbol.pair(), "id", fill.tradeId(), "orderId", order.id(),
+        return Json.object("symbol", name, "id", fill.tradeId(), "orderId", order.id(),
             "side", order.terms().side().name(), "positionSide", "BOTH", "price", symbol.price().of(fill.price()),
             "qty", symbol.quantity().of(fill.quantity()), "quoteQty", symbol.notional(fill.price(), fill.quantity()),
             "realizedPnl", symbol.quoteUnits().of(fill.profit()), "commission", fill.commission(symbol),

@@ -7,6 +7,7 @@ import io.everbook.gateway.json.ApiError;
 import io.everbook.gateway.json.ApiException;
 import io.everbook.gateway.json.ApiRequest;
 import io.everbook.gateway.json.Json;
+import io.everbook.gateway.json.OrderFormat;
 import io.everbook.gateway.json.Params;
 import io.everbook.gateway.json.SharedHandlers;
 import io.everbook.gateway.state.ExchangeView;
@@ -35,9 +36,11 @@ final class FuturesOrderApi {
 
     void place(final ApiRequest call, final OrderKind kind) {
         call.translateErrors(FuturesError::ofOrder);
+        final Symbol symbol = call.params.symbol(exchange);
+        final FuturesOrderParser parser = new FuturesOrderParser(call.params, symbol, kind);
         shared.place(call, call.params.name(kind.newNameParameter, () -> null),
-            FuturesOrderParser.parse(call.params, call.params.symbol(exchange), kind, exchange.engine().logicVersion()),
-            kind.format);
+            parser.parse(exchange.engine().logicVersion()), () -> parser.requireNotActivated(exchange),
+            kind.format.naming(List.of(symbol)));
     }
 
     void amend(final ApiRequest call) {
@@ -54,7 +57,8 @@ final class FuturesOrderApi {
     }
 
     void cancel(final ApiRequest call, final OrderKind kind) {
-        shared.cancel(call, call.params.symbol(exchange), kind.target(call.params), kind.format);
+        shared.cancel(call, among(call, kind), kind.target(call.params),
+            kind == OrderKind.ALGO ? FuturesJson::cancelledAlgoOrder : kind.format);
     }
 
     /** After the remark, the gateway knows every order that was sent before this request. */
@@ -69,7 +73,12 @@ final class FuturesOrderApi {
     }
 
     void order(final ApiRequest call, final OrderKind kind) {
-        shared.order(call, call.params.symbol(exchange), kind.target(call.params), kind.format);
+        shared.order(call, among(call, kind), kind.target(call.params), kind.format);
+    }
+
+    /** A conditional order can be named without its symbol. */
+    private List<Symbol> among(final ApiRequest call, final OrderKind kind) {
+        return kind == OrderKind.ALGO ? call.params.symbolOrAll(exchange) : List.of(call.params.symbol(exchange));
     }
 
     void all(final ApiRequest call, final OrderKind kind) {
@@ -77,8 +86,14 @@ final class FuturesOrderApi {
     }
 
     JsonElement open(final ApiRequest call, final OrderKind kind) {
-        return Json.array(
-            open(call, kind, call.params.symbolOrAll(exchange)).map(order -> shared.encode(order, kind.format)));
+        final List<Symbol> symbols = call.params.symbolOrAll(exchange);
+        final OrderFormat format = kind.format.naming(symbols);
+        if (kind == OrderKind.ALGO) {
+            call.params.word("algoType", "CONDITIONAL");
+        }
+        final long only = kind == OrderKind.ALGO ? call.params.whole("algoId", 0) : 0;
+        return Json.array(open(call, kind, symbols).filter(order -> only == 0 || order.id() == only)
+            .map(order -> shared.encode(order, format)));
     }
 
     private Stream<Order> open(final ApiRequest call, final OrderKind kind, final List<Symbol> symbols) {

@@ -5,9 +5,16 @@ import io.everbook.api.NewOrder;
 import io.everbook.api.NewSpecialOrder;
 import io.everbook.api.StopTrigger;
 import io.everbook.api.internal.Feature;
+import io.everbook.engine.ListingDetails;
+import io.everbook.engine.VenueView;
+import io.everbook.gateway.json.ApiError;
+import io.everbook.gateway.json.ApiException;
 import io.everbook.gateway.json.Params;
 import io.everbook.gateway.json.SharedHandlers;
+import io.everbook.gateway.state.Decimals;
+import io.everbook.gateway.state.ExchangeView;
 import io.everbook.gateway.state.Symbol;
+import io.everbook.protocol.Reason;
 import io.everbook.protocol.SelfTradePrevention;
 import io.everbook.protocol.Side;
 import io.everbook.protocol.TimeInForce;
@@ -15,27 +22,41 @@ import io.everbook.protocol.TimeInForce;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.function.LongPredicate;
 
-/** Translates the parameters of a new order into a command that lacks only its client id. This class is stateless. */
+/** Translates the parameters of one new order into a command that lacks only its client id. */
 final class FuturesOrderParser {
+    static final String TRAILING = "TRAILING_STOP_MARKET";
+    /** A callback rate is a percentage, and the engine counts basis points. */
+    static final Decimals CALLBACK_RATE = new Decimals(2);
     static final String[] PLAIN_TYPES = {"LIMIT", "MARKET"};
-    static final String[] ALGO_TYPES = {"STOP", "STOP_MARKET", "TAKE_PROFIT", "TAKE_PROFIT_MARKET"};
+    static final String[] ALGO_TYPES = {"STOP", "STOP_MARKET", "TAKE_PROFIT", "TAKE_PROFIT_MARKET", TRAILING};
     static final String[] TIMES_IN_FORCE = {"GTC", "IOC", "FOK", "GTX"};
     /** GTE_GTC means that the order is good until its position ends. */
     static final String[] ALGO_TIMES_IN_FORCE = {"GTC", "IOC", "FOK", "GTX", "GTE_GTC"};
     static final String ONE_WAY = "Hedge mode is not supported: an account has one net position in each symbol.";
 
-    private FuturesOrderParser() {
+    private static final int CALLBACK_MAX = 9_999;
+
+    private final Params params;
+    private final Symbol symbol;
+    private final OrderKind kind;
+    /** Tests whether a price is already past the one at which a trailing stop is to begin. */
+    private LongPredicate isPastActivation = price -> false;
+
+    FuturesOrderParser(final Params params, final Symbol symbol, final OrderKind kind) {
+        this.params = params;
+        this.symbol = symbol;
+        this.kind = kind;
     }
 
-    static Function<UUID, Command<?>> parse(
-        final Params params, final Symbol symbol, final OrderKind kind, final int logicVersion) {
+    Function<UUID, Command<?>> parse(final int logicVersion) {
         requireOneWay(params);
-        requireOff(params, "priceProtect", "use workingType=MARK_PRICE");
+        requireOff("priceProtect", "use workingType=MARK_PRICE");
         params.word("newOrderRespType", "RESULT", "ACK");
-        final String type = type(params, kind);
+        final String type = type();
         final Side side = side(params);
-        final boolean closes = closesPosition(params, type);
+        final boolean closes = closesPosition(type);
         final long quantity = closes ? 0 : params.decimal("quantity", symbol.quantity());
         final boolean isMarket = type.endsWith("MARKET");
         final long price = isMarket ? 0 : params.decimal("price", symbol.price());
@@ -51,9 +72,8 @@ final class FuturesOrderParser {
                 .quantity(quantity).timeInForce(timeInForce).postOnly(isPostOnly).instrument(symbol.id());
             return order::clientOrderId;
         }
-        final NewSpecialOrder order =
-            typed(type, price, kind == OrderKind.ALGO ? params.decimal("triggerPrice", symbol.price()) : 0)
-                .side(side).quantity(quantity).timeInForce(timeInForce).instrument(symbol.id());
+        final NewSpecialOrder order = (TRAILING.equals(type) ? trailing(side) : typed(type, price))
+            .side(side).quantity(quantity).timeInForce(timeInForce).instrument(symbol.id());
         if (isOnMark && kind == OrderKind.ALGO) {
             order.triggerOn(StopTrigger.MARK);
         }
@@ -72,7 +92,7 @@ final class FuturesOrderParser {
         return order::clientOrderId;
     }
 
-    private static String type(final Params params, final OrderKind kind) {
+    private String type() {
         if (kind == OrderKind.ALGO) {
             params.requiredWord("algoType", "CONDITIONAL");
             return params.requiredWord("type", ALGO_TYPES);
@@ -82,11 +102,11 @@ final class FuturesOrderParser {
         return params.requiredWord("type", PLAIN_TYPES);
     }
 
-    private static boolean closesPosition(final Params params, final String type) {
+    private boolean closesPosition(final String type) {
         if (!params.flag("closePosition", false)) {
             return false;
         }
-        FuturesError.CANNOT_CLOSE_POSITION.unless(type.endsWith("_MARKET"),
+        FuturesError.CANNOT_CLOSE_POSITION.unless(type.endsWith("_MARKET") && !TRAILING.equals(type),
             "Parameter 'closePosition' needs the type STOP_MARKET or TAKE_PROFIT_MARKET, but it is " + type + ".");
         if (params.has("quantity")) {
             throw Params.malformed("quantity", "must not be sent with closePosition=true");
@@ -108,7 +128,34 @@ final class FuturesOrderParser {
         }
     }
 
-    private static NewSpecialOrder typed(final String type, final long price, final long trigger) {
+    /** Binance has renamed activationPrice, which ccxt still sends. */
+    private NewSpecialOrder trailing(final Side side) {
+        final long rate = params.decimal("callbackRate", CALLBACK_RATE);
+        if (rate < 1 || rate > CALLBACK_MAX) {
+            throw Params.malformed("callbackRate",
+                "is " + CALLBACK_RATE.format(rate) + ", but must be from 0.01 to 99.99 percent");
+        }
+        final NewSpecialOrder order = new NewSpecialOrder().trailing((int) rate);
+        final String name = params.has("activationPrice") ? "activationPrice" : "activatePrice";
+        if (params.has(name)) {
+            final long activation = params.decimal(name, symbol.price());
+            isPastActivation = price -> side == Side.SELL ? price > activation : price < activation;
+            order.followFrom(activation);
+        }
+        return order;
+    }
+
+    /** The engine would wait for the price to come back, and the stop would not trail meanwhile. */
+    void requireNotActivated(final ExchangeView exchange) {
+        final ListingDetails details = exchange.view().listingDetails(symbol.id());
+        if (details != null && details.referencePrice() != VenueView.NO_PRICE
+            && isPastActivation.test(details.referencePrice())) {
+            throw ApiException.rejected(ApiError.ORDER_REJECTED, Reason.WOULD_TRIGGER, null);
+        }
+    }
+
+    private NewSpecialOrder typed(final String type, final long price) {
+        final long trigger = kind == OrderKind.ALGO ? params.decimal("triggerPrice", symbol.price()) : 0;
         final NewSpecialOrder order = new NewSpecialOrder();
         return switch (type) {
             case "LIMIT" -> order.limit(price);
@@ -130,7 +177,7 @@ final class FuturesOrderParser {
         params.word("positionSide", "BOTH");
     }
 
-    private static void requireOff(final Params params, final String name, final String alternative) {
+    private void requireOff(final String name, final String alternative) {
         if (params.flag(name, false)) {
             throw Params.malformed(name, "is true, which is not supported; " + alternative);
         }

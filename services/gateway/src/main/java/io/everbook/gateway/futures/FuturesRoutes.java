@@ -80,6 +80,8 @@ public final class FuturesRoutes {
         query("GET /fapi/v1/symbolConfig", 5, positions::settings);
         query("GET /fapi/v1/positionSide/dual", 1, call -> Json.object("dualSidePosition", false));
         query("POST /fapi/v1/positionSide/dual", 1, MarginApi::setPositionMode);
+        query("GET /fapi/v1/multiAssetsMargin", 1, call -> Json.object("multiAssetsMargin", false));
+        query("POST /fapi/v1/multiAssetsMargin", 1, MarginApi::setAssetMode);
         shared.signed("POST /fapi/v1/leverage", 1, 0, margin::setLeverage);
         shared.signed("POST /fapi/v1/marginType", 1, 0, margin::setMode);
         shared.signed("POST /fapi/v1/positionMargin", 1, 0, margin::move);

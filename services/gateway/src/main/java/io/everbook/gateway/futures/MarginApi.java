@@ -5,6 +5,7 @@ import io.everbook.gateway.json.ApiError;
 import io.everbook.gateway.json.ApiException;
 import io.everbook.gateway.json.ApiRequest;
 import io.everbook.gateway.json.Json;
+import io.everbook.gateway.json.Params;
 import io.everbook.gateway.json.SharedHandlers;
 import io.everbook.gateway.state.Decision;
 import io.everbook.gateway.state.ExchangeView;
@@ -29,6 +30,13 @@ final class MarginApi {
 
     static JsonElement setPositionMode(final ApiRequest call) {
         FuturesError.HEDGE_MODE.unless(!call.params.flag("dualSidePosition", false), FuturesOrderParser.ONE_WAY);
+        return FuturesJson.done("success");
+    }
+
+    static JsonElement setAssetMode(final ApiRequest call) {
+        if (call.params.flag("multiAssetsMargin", false)) {
+            throw Params.malformed("multiAssetsMargin", "is true, but only a perpetual's quote asset is its margin");
+        }
         return FuturesJson.done("success");
     }
 
@@ -80,12 +88,12 @@ final class MarginApi {
         return exchange.perpetuals().position(account, instrument);
     }
 
-    /** These commands have no client id, so a repeat with a new timestamp is not recognised. */
+    /** The usual advice about client order ids does not apply to these commands. */
     private static Consumer<Decision> responder(
         final ApiRequest call, final UnaryOperator<ApiException> errors, final JsonElement result) {
         call.translateErrors(error -> error.fault() != ApiError.IN_DOUBT ? errors.apply(error)
-            : ApiError.IN_DOUBT.of("Execution status unknown. Send the same signed request again, or query the"
-                + " position once its recvWindow has passed."));
+            : ApiError.IN_DOUBT.of("Execution status unknown. Send the same signed request again. Give a"
+                + " positionMargin a new timestamp only if it has a clientTranId, and only within 5 minutes."));
         return decision -> {
             if (decision.result().reason() != Reason.NONE) {
                 throw ApiException.rejected(ApiError.ORDER_REJECTED, decision.result().reason(), null);

@@ -42,7 +42,8 @@ final class PositionApi {
 
     JsonElement account(final ApiRequest call, final boolean showsEmpty) {
         return Json.object("canTrade", exchange.view().tradingTerms(call.session(), 0).isEnabled(),
-            "multiAssetsMargin", false, "assets", balances(call),
+            "canDeposit", false, "canWithdraw", false, "feeTier", 0,
+            "updateTime", Json.time(exchange.engine().timeNs()), "multiAssetsMargin", false, "assets", balances(call),
             "positions", positions(accountOf(exchange, call), ContractApi.symbols(exchange), showsEmpty));
     }
 
@@ -79,13 +80,13 @@ final class PositionApi {
     }
 
     private JsonElement positions(final int account, final Stream<Symbol> symbols, final boolean showsEmpty) {
-        return Json.array(symbols.map(symbol -> exchange.perpetuals().position(account, symbol.id()))
-            .filter(each -> showsEmpty || each.size() != 0 || each.initialMargin() != 0).map(this::position));
+        return Json.array(symbols.flatMap(symbol -> Stream.of(exchange.perpetuals().position(account, symbol.id()))
+            .filter(each -> showsEmpty || each.size() != 0 || each.initialMargin() != 0)
+            .map(each -> position(symbol, each))));
     }
 
     /** Binance's routes for accounts and for positions spell unrealised profit differently. */
-    private JsonObject position(final PositionStatus position) {
-        final Symbol symbol = exchange.symbols().of(position.instrument());
+    private JsonObject position(final Symbol symbol, final PositionStatus position) {
         final Decimals money = symbol.quoteUnits();
         final boolean isIsolated = position.mode() == MarginMode.ISOLATED;
         final long wallet = isIsolated ? position.isolatedWallet() - position.fundingOwed() : 0;

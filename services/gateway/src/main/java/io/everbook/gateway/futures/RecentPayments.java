@@ -129,8 +129,7 @@ final class RecentPayments implements ExchangeViewListener {
         final List<T> within = all
             .filter(row -> timeNs.applyAsLong(row) >= page.startNs() && timeNs.applyAsLong(row) <= page.endNs())
             .toList();
-        final int first = page.isForward() ? 0 : Math.max(0, within.size() - page.limit());
-        final List<T> rows = within.subList(first, Math.min(within.size(), first + page.limit()));
+        final List<T> rows = page.slice(within);
         if (missingNs != 0 && page.reachNs(rows, timeNs) <= missingNs) {
             throw HistoryException.incomplete(missingNs);
         }

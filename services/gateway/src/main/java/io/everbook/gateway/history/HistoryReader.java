@@ -10,6 +10,7 @@ import io.everbook.protocol.SelfTradePrevention;
 
 import java.math.BigDecimal;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 
@@ -65,7 +66,7 @@ public interface HistoryReader extends AutoCloseable {
     List<OrderRow> orders(int session, Symbol symbol, OrderFilter filter, Page page);
 
     /** Returns the order with the id or, if that is 0, the newest with the name; null if there is none. */
-    OrderRow order(int session, Symbol symbol, long id, String name);
+    OrderRow order(int session, Map<Integer, Symbol> among, long id, String name);
 
     /** Returns order lists, sorted like orders. */
     List<ListRow> lists(int session, Set<Integer> omittedInstruments, Page page);

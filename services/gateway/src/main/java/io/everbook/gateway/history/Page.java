@@ -14,9 +14,15 @@ import java.util.stream.Stream;
  * @param endNs the latest time.
  * @param limit the number of rows, at least 1.
  * @param sinceNs rows that are missing before this time do not make the page incomplete.
+ * @param skip the number of rows on earlier pages. Only lists that cannot be paged by id have any.
  */
-public record Page(long fromId, long startNs, long endNs, int limit, long sinceNs) {
+public record Page(long fromId, long startNs, long endNs, int limit, long sinceNs, long skip) {
     public static final long NONE = -1;
+
+    /** Selects the first page within the bounds. */
+    public Page(final long fromId, final long startNs, final long endNs, final int limit, final long sinceNs) {
+        this(fromId, startNs, endNs, limit, sinceNs, 0);
+    }
 
     /** Selects the last rows of a list, whether or not any are missing. */
     public static Page latest(final int limit) {
@@ -54,12 +60,19 @@ public record Page(long fromId, long startNs, long endNs, int limit, long sinceN
      * stay together even if that exceeds the limit.
      */
     public <T> List<T> cut(final List<T> rows, final ToLongFunction<T> id) {
-        if (rows.size() <= limit) {
-            return rows;
+        if (rows.size() <= limit || skip > 0) {
+            return slice(rows);
         }
         final int at = isForward() ? limit : rows.size() - limit;
         final int twin = id.applyAsLong(rows.get(at - 1)) == id.applyAsLong(rows.get(at)) ? 1 : 0;
         return isForward() ? rows.subList(0, at + twin) : rows.subList(at - twin, rows.size());
+    }
+
+    /** Returns this page of all rows within the bounds. */
+    public <T> List<T> slice(final List<T> rows) {
+        final int near = (int) Math.min(rows.size(), skip);
+        final int far = (int) Math.min(rows.size(), skip + limit);
+        return isForward() ? rows.subList(near, far) : rows.subList(rows.size() - far, rows.size() - near);
     }
 
     /** {@return the earliest time of a row that would belong on a page with these rows} */

@@ -42,18 +42,19 @@ final class AccountApi {
 
     void order(final ApiRequest call) {
         final Symbol symbol = call.params.symbol(exchange);
-        order(call, symbol, new Target(call.params, "orderId", "origClientOrderId"), OrderJsonEncoder::status);
+        order(call, Map.of(symbol.id(), symbol), new Target(call.params, "orderId", "origClientOrderId"),
+            OrderJsonEncoder::status);
     }
 
-    void order(final ApiRequest call, final Symbol symbol, final Target target, final OrderFormat format) {
+    void order(final ApiRequest call, final Map<Integer, Symbol> among, final Target target, final OrderFormat format) {
         lookUp(call, () -> {
-            final Order order = Optional.ofNullable(target.in(orderCache(call), symbol))
-                .orElseThrow(() -> checks.notFound(call.session(), target, symbol));
+            final Order order = Optional.ofNullable(target.in(orderCache(call), among.keySet()))
+                .orElseThrow(() -> checks.notFound(call.session(), target, among.keySet()));
             final JsonObject result = encoder.encode(order, format);
             // For an order known only from a snapshot, the gateway has a digest, and the request supplies the name.
             return target.name == null || !order.terms().hasName(target.name) ? result
                 : Json.with(result, result.has("clientAlgoId") ? "clientAlgoId" : "clientOrderId", target.name);
-        }, error -> history.oldOrder(call, symbol, target, format, error));
+        }, error -> history.oldOrder(call, among, target, format, error));
     }
 
     void list(final ApiRequest call) {

@@ -14,6 +14,7 @@ import io.everbook.gateway.transport.GatewayContext;
 import io.everbook.perpetuals.MarketStatus;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -64,7 +65,7 @@ final class HistoryApi {
             replies.fromDatabase(call, reader -> Json.array(reader.orders(session, symbol, filter, page).stream()
                 .map(row -> format.encode(row.order(), row.status()))));
         } else {
-            recentOrders(call, recent -> recent.orders(symbol, filter, page), format);
+            recentOrders(call, recent -> recent.orders(symbol, filter, page), format.naming(List.of(symbol)));
         }
     }
 
@@ -136,14 +137,14 @@ final class HistoryApi {
 
     /** Looks up an order that memory lacks. If the database cannot decide, the error from memory still holds. */
     void oldOrder(
-        final ApiRequest call, final Symbol symbol, final Target target, final OrderFormat format,
+        final ApiRequest call, final Map<Integer, Symbol> among, final Target target, final OrderFormat format,
         final ApiException ofMemory) {
         final int session = call.session();
         // The summary of a recent order has its id even if the request gives an earlier name.
         final long id = ofMemory.json().get("data") instanceof JsonObject data
             && data.get("order") instanceof JsonObject summary ? summary.get("orderId").getAsLong() : target.id;
         lookUp(call, ofMemory, reader -> {
-            final HistoryReader.OrderRow row = reader.order(session, symbol, id, target.name);
+            final HistoryReader.OrderRow row = reader.order(session, among, id, target.name);
             ApiError.NO_SUCH_ORDER.unless(row != null, "Order does not exist.");
             target.requireName(row.order().terms()::hasName);
             return format.encode(row.order(), row.status());

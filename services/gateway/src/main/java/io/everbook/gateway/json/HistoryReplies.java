@@ -17,6 +17,8 @@ import java.util.function.Supplier;
 public final class HistoryReplies {
     private static final int ROWS = 500;
     private static final int ROWS_MAX = 1_000;
+    private static final int FUTURES_CANDLES_MAX = 1_500;
+    private static final int PAGES_MAX = 1_000_000;
 
     private final HistoryQueries queries;
 
@@ -32,12 +34,31 @@ public final class HistoryReplies {
 
     /** Reads the limit, and the id parameter unless it is null. They must be the last parameters that are read. */
     public Page page(final Params params, final String fromId, final boolean hasTimes) {
+        return page(params, fromId, hasTimes, ROWS_MAX);
+    }
+
+    /** Also reads a page number, for a list without a first id: any number of its rows can have one time. */
+    public Page numberedPage(final Params params) {
+        final long number = params.whole("page", 1);
+        if (number < 1 || number > PAGES_MAX) {
+            throw Params.malformed("page", "is " + number + ", but must be from 1 to " + PAGES_MAX);
+        }
+        final Page first = page(params, null, true);
+        return new Page(
+            Page.NONE, first.startNs(), first.endNs(), first.limit(), first.sinceNs(), (number - 1) * first.limit());
+    }
+
+    Page candlePage(final Params params) {
+        return page(params, null, true, params.isForFutures ? FUTURES_CANDLES_MAX : ROWS_MAX);
+    }
+
+    private Page page(final Params params, final String fromId, final boolean hasTimes, final int rowsMax) {
         final long start = hasTimes ? params.whole("startTime", Page.NONE) : Page.NONE;
         final Page page = new Page(fromId == null ? Page.NONE : params.whole(fromId, Page.NONE),
             start == Page.NONE ? Page.NONE : Params.nanos(start), hasTimes ? params.lastNs("endTime") : Long.MAX_VALUE,
-            params.limit(ROWS, ROWS_MAX), start == Page.NONE ? queries.sinceNs() : 0);
+            params.limit(ROWS, rowsMax), start == Page.NONE ? queries.sinceNs() : 0);
         if (page.limit() == 0) {
-            throw Params.malformed("limit", "is 0, but must be from 1 to " + ROWS_MAX);
+            throw Params.malformed("limit", "is 0, but must be from 1 to " + rowsMax);
         }
         params.requireAllRead();
         return page;

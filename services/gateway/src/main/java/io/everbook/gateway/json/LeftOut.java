@@ -11,7 +11,7 @@ final class LeftOut {
         Pattern.compile("userDataStream($|\\.(start|ping|stop))"),
         "There are no listen keys; use userDataStream.subscribe.signature at /ws-api/v3.",
         Pattern.compile(" /fapi/"),
-        "The futures API has no batches, streams, multi-asset margin, statistics or mark price candles.",
+        "The futures API has no batches, streams, statistics or mark price candles.",
         Pattern.compile(" /[sdep]api/"),
         "The gateway offers spot trading and linear perpetuals only: no wallet, loans or other derivatives.");
     private static final Map<Pattern, String> PARAMETERS = Map.of(

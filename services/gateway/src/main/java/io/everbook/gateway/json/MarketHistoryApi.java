@@ -54,7 +54,7 @@ final class MarketHistoryApi {
     void klines(final ApiRequest call) {
         final Symbol symbol = call.params.symbol(exchange);
         final Interval interval = MarketParams.interval(call.params);
-        final Page page = replies.page(call.params, null, true);
+        final Page page = replies.candlePage(call.params);
         final Function<HistoryReader, List<Candles.Candle>> stored = reader -> reader.candles(symbol, interval, page);
         final Function<List<Candles.Candle>, JsonElement> shape =
             rows -> Json.array(rows.stream().map(candle -> MarketApi.kline(symbol, interval, candle)));

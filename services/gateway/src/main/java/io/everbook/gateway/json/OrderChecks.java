@@ -11,6 +11,7 @@ import io.everbook.gateway.upstream.RequestCorrelator;
 import io.everbook.protocol.Reason;
 
 import java.util.List;
+import java.util.Set;
 
 /**
  * The checks that depend on a session's orders. {@link Submission} decides when they run.
@@ -39,7 +40,7 @@ final class OrderChecks {
     }
 
     /** Returns the order that a request names, or null. An unknown order may be among the commands in flight. */
-    Order resolve(final Submission submission, final Target target, final Symbol symbol) {
+    Order resolve(final Submission submission, final Target target, final Set<Integer> instruments) {
         final SessionOrderCache orderCache = exchange.orderCache(submission.session());
         final Order order = target.id == 0 ? orderCache.order(target.name) : orderCache.order(target.id);
         if (order == null || !order.isLive() || target.name != null && !order.terms().hasName(target.name)) {
@@ -49,7 +50,7 @@ final class OrderChecks {
             // An amend of one leg changes the other too.
             submission.claim(order.terms().listId() == 0 ? order.id() : order.terms().listId());
         }
-        return target.in(orderCache, symbol);
+        return target.in(orderCache, instruments);
     }
 
     /** Refuses names that are in use, and any new order for whose name there is no room. */
@@ -87,10 +88,10 @@ final class OrderChecks {
         requireKnown(!mayHaveUnreadNames(submission));
     }
 
-    /** Refuses a signed request that has been carried out. Its signature expires before its key is forgotten. */
-    void requireNewRequest(final Submission submission, final long key) {
+    /** Refuses a request that has been carried out. A signature expires before its key is forgotten. */
+    void requireNewRequest(final Submission submission, final long key, final String identity) {
         ApiError.ORDER_REJECTED.unless(names.of(submission.session()).find(key) == null,
-            "Duplicate request sent: one with the same parameters and timestamp has been carried out.");
+            "Duplicate request sent: one with the same " + identity + " has been carried out.");
         requireKnown(!mayHaveUnreadNames(submission));
         names.requireRoom(submission.session());
     }
@@ -109,10 +110,10 @@ final class OrderChecks {
     }
 
     /** Returns the error for an order that was not found. It denies the order's existence only if that is certain. */
-    ApiException notFound(final int session, final Target target, final Symbol symbol) {
+    ApiException notFound(final int session, final Target target, final Set<Integer> instruments) {
         final NameWindow.Entry entry = target.id == 0 ? names.of(session).find(RecentNames.orderKey(target.name))
             : names.of(session).findOrder(target.id);
-        return entry == null || entry.instrument() != symbol.id() ? unknown(session, "Order")
+        return entry == null || !instruments.contains(entry.instrument()) ? unknown(session, "Order")
             : ApiError.ARCHIVED.of("Order was accepted, but its details are no longer kept.")
                 .with("order", summary(entry, target.id == 0 ? target.name : null));
     }

@@ -144,15 +144,21 @@ public final class Params {
     public List<Symbol> symbolOrAll(final ExchangeView exchange) {
         return has("symbol") ? List.of(symbol(exchange))
             : exchange.symbols().all().stream().filter(each -> exchange.isPerpetual(each.id()) == isForFutures)
-                .toList();
+                .map(exchange.symbols()::listed).toList();
     }
 
+    /** A perpetual is returned under the name that the request has used. */
     Symbol find(final ExchangeView exchange, final String name) {
-        final Symbol symbol = exchange.symbols().find(name);
-        ApiError.UNKNOWN_SYMBOL.unless(symbol != null, "Invalid symbol.");
-        ApiError.UNKNOWN_SYMBOL.unless(exchange.isPerpetual(symbol.id()) == isForFutures, isForFutures
+        final Symbol symbol = isForFutures ? exchange.symbols().findPerpetual(name) : exchange.symbols().find(name);
+        if (symbol != null && exchange.isPerpetual(symbol.id()) == isForFutures) {
+            return symbol;
+        }
+        final List<String> candidates = exchange.symbols().perpetualsCalled(name).stream().map(Symbol::pair).toList();
+        ApiError.UNKNOWN_SYMBOL.unless(!isForFutures || candidates.size() < 2,
+            "Invalid symbol. The pair has several perpetuals; use one of " + String.join(", ", candidates) + ".");
+        ApiError.UNKNOWN_SYMBOL.unless(exchange.symbols().find(name) != null, "Invalid symbol.");
+        throw ApiError.UNKNOWN_SYMBOL.of(isForFutures
             ? "Invalid symbol. It is a spot symbol; use /api/v3." : "Invalid symbol. It is a perpetual; use /fapi.");
-        return symbol;
     }
 
     /** Throws if a parameter has not been read. */

@@ -81,7 +81,7 @@ final class RecentNames {
         return ~orderKey(name);
     }
 
-    /** Returns the key of a request's signed text. It is positive, and short enough for a number in a memo. */
+    /** Returns the key of a request's id or signed text. It is positive, and short enough for a number in a memo. */
     static long requestKey(final String signed) {
         final byte[] bytes = signed.getBytes(UTF_8);
         return 1 + (Xxh64.hash(new UnsafeBuffer(bytes), 0, bytes.length, 0) >>> 5);

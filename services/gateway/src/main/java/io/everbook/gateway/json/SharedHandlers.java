@@ -77,22 +77,23 @@ public final class SharedHandlers {
         return encoder.encode(order, format);
     }
 
-    /** Enters an order exactly once, and replies with it. The name is null if the client has chosen none. */
+    /** Enters an order exactly once unless the check throws, and replies with it. The name may be null. */
     public void place(
-        final ApiRequest call, final String name, final Function<UUID, Command<?>> order, final OrderFormat format) {
-        trading.place(call, name, order, placed -> encode(placed, format));
+        final ApiRequest call, final String name, final Function<UUID, Command<?>> order, final Runnable check,
+        final OrderFormat format) {
+        trading.place(call, name, order, check, placed -> encode(placed, format));
     }
 
-    /** Cancels an order, and replies with it. */
-    public void cancel(final ApiRequest call, final Symbol symbol, final Target target, final OrderFormat format) {
-        trading.cancel(call, symbol, target, cancelled -> encode(cancelled, format));
+    /** Cancels an order in one of the symbols, and replies with it. */
+    public void cancel(final ApiRequest call, final List<Symbol> among, final Target target, final OrderFormat format) {
+        trading.cancel(call, Symbol.byId(among).keySet(), target, cancelled -> encode(cancelled, format.naming(among)));
     }
 
     /** Amends a live order unless the check throws, and replies with it. */
     public void amend(
         final ApiRequest call, final Symbol symbol, final Target target, final AmendOrder amend,
         final Consumer<Order> check, final OrderFormat format) {
-        trading.amend(call, symbol, target, amend, check, amended -> encode(amended, format));
+        trading.amend(call, symbol, target, amend, check, amended -> encode(amended, format.naming(List.of(symbol))));
     }
 
     /** Submits a command after the session's commands in flight, unless the check then throws. */
@@ -101,15 +102,15 @@ public final class SharedHandlers {
         trading.submitAlone(call, command, check, then);
     }
 
-    /** Submits a command likewise, unless the same signed request has been carried out through any gateway. */
+    /** Submits a command likewise, unless any gateway has carried out its clientTranId, or else its signed text. */
     public void submitOnce(
         final ApiRequest call, final ExtensionCommand command, final Runnable check, final Consumer<Decision> then) {
         trading.submitOnce(call, command, check, then);
     }
 
     /** Replies with one order of the session. */
-    public void order(final ApiRequest call, final Symbol symbol, final Target target, final OrderFormat format) {
-        account.order(call, symbol, target, format);
+    public void order(final ApiRequest call, final List<Symbol> among, final Target target, final OrderFormat format) {
+        account.order(call, Symbol.byId(among), target, format.naming(among));
     }
 
     /** Replies with a page of the session's orders. */

@@ -5,8 +5,8 @@ import io.everbook.gateway.state.ClientIds;
 import io.everbook.gateway.state.Memo;
 import io.everbook.gateway.state.Order;
 import io.everbook.gateway.state.SessionOrderCache;
-import io.everbook.gateway.state.Symbol;
 
+import java.util.Set;
 import java.util.function.Predicate;
 
 /**
@@ -26,9 +26,9 @@ public final class Target {
     }
 
     /** Returns the order, or null if it is not known. Throws if the request has its id and another name. */
-    Order in(final SessionOrderCache orderCache, final Symbol symbol) {
+    Order in(final SessionOrderCache orderCache, final Set<Integer> instruments) {
         final Order order = id == 0 ? orderCache.order(name) : orderCache.order(id);
-        if (order == null || order.symbol().id() != symbol.id()) {
+        if (order == null || !instruments.contains(order.symbol().id())) {
             return null;
         }
         requireName(order.terms()::hasName);
@@ -52,9 +52,8 @@ public final class Target {
             "Client order ID is not correct for this order ID.");
     }
 
-    CancelOrder cancel(final Symbol symbol) {
-        return (id == 0 ? new CancelOrder().clientOrderId(ClientIds.of(name)) : new CancelOrder().orderId(id))
-            .instrument(symbol.id());
+    CancelOrder cancel() {
+        return id == 0 ? new CancelOrder().clientOrderId(ClientIds.of(name)) : new CancelOrder().orderId(id);
     }
 
     Memo memo() {

@@ -29,6 +29,7 @@ import java.math.BigDecimal;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -68,12 +69,13 @@ final class TradingApi {
 
     /** Enters an order that the caller has parsed. The name is null if the client has chosen none. */
     void place(
-        final ApiRequest call, final String chosen, final Function<UUID, Command<?>> order,
+        final ApiRequest call, final String chosen, final Function<UUID, Command<?>> order, final Runnable check,
         final Function<Order, JsonElement> result) {
         final String name = chosen == null ? OrderRequestParser.newName() : chosen;
-        submit(call, order.apply(ClientIds.of(name)), new Memo().add(Memo.CL_ORD_ID, name),
-            submission -> checks.requireNew(submission, Stream.ofNullable(chosen).toList(), ApiError.ORDER_REJECTED),
-            decision -> result.apply(entered(accepted(decision, ApiError.ORDER_REJECTED))));
+        submit(call, order.apply(ClientIds.of(name)), new Memo().add(Memo.CL_ORD_ID, name), submission -> {
+            checks.requireNew(submission, Stream.ofNullable(chosen).toList(), ApiError.ORDER_REJECTED);
+            check.run();
+        }, decision -> result.apply(entered(accepted(decision, ApiError.ORDER_REJECTED))));
     }
 
     void submitAlone(
@@ -86,11 +88,12 @@ final class TradingApi {
 
     void submitOnce(
         final ApiRequest call, final ExtensionCommand command, final Runnable check, final Consumer<Decision> then) {
-        final long key = RecentNames.requestKey(call.signed());
+        final String id = call.params.name("clientTranId", () -> null);
+        final long key = RecentNames.requestKey(id == null ? call.signed() : id);
         checks.prepare(call);
         Submission.send(correlator, call, command, new Memo().add(Memo.REQUEST_DIGEST, key), submission -> {
             submission.awaitAll();
-            checks.requireNewRequest(submission, key);
+            checks.requireNewRequest(submission, key, id == null ? "parameters and timestamp" : "clientTranId");
             check.run();
         }, then);
     }
@@ -111,7 +114,7 @@ final class TradingApi {
     private void checkCancel(
         final Submission submission, final Target target, final Symbol symbol, final boolean needsFill) {
         if (target.hasBoth() || needsFill) {
-            final Order order = checks.resolve(submission, target, symbol);
+            final Order order = checks.resolve(submission, target, Set.of(symbol.id()));
             if (needsFill && order != null && order.isLive() && order.executed() == 0) {
                 submission.awaitAll();
                 throw ApiError.CANCEL_REJECTED.of("Order was not canceled due to cancel restrictions.");
@@ -164,16 +167,25 @@ final class TradingApi {
         final Target target = new Target(call.params, "orderId", "origClientOrderId");
         final String request = call.params.name("newClientOrderId", OrderRequestParser::newName);
         final boolean needsFill = needsFill(call.params);
-        submit(call, target.cancel(symbol), target.memo().add(Memo.CL_ORD_ID, request),
+        submit(call, target.cancel().instrument(symbol.id()), target.memo().add(Memo.CL_ORD_ID, request),
             submission -> checkCancel(submission, target, symbol, needsFill),
             decision -> encoder.cancelled(answering(accepted(decision, ApiError.CANCEL_REJECTED)).order(), request,
                 decision.timeNs()));
     }
 
+    /** The engine needs the instrument, so the gateway finds it if there is a choice. */
     void cancel(
-        final ApiRequest call, final Symbol symbol, final Target target, final Function<Order, JsonElement> result) {
-        submit(call, target.cancel(symbol), target.memo(), submission -> checkCancel(submission, target, symbol, false),
-            decision -> result.apply(answering(accepted(decision, ApiError.CANCEL_REJECTED)).order()));
+        final ApiRequest call, final Set<Integer> instruments, final Target target,
+        final Function<Order, JsonElement> result) {
+        final CancelOrder cancel = target.cancel();
+        submit(call, cancel, target.memo(), submission -> {
+            final boolean isKnown = instruments.size() == 1;
+            final Order order = isKnown && !target.hasBoth() ? null : checks.resolve(submission, target, instruments);
+            if (order == null && !isKnown) {
+                throw ApiException.rejected(ApiError.CANCEL_REJECTED, Reason.UNKNOWN_ORDER, null);
+            }
+            cancel.instrument(isKnown ? instruments.iterator().next() : order.symbol().id());
+        }, decision -> result.apply(answering(accepted(decision, ApiError.CANCEL_REJECTED)).order()));
     }
 
     void cancelAll(final ApiRequest call) {
@@ -240,7 +252,7 @@ final class TradingApi {
     }
 
     private Order liveOrder(final Submission submission, final Target target, final Symbol symbol) {
-        final Order order = checks.resolve(submission, target, symbol);
+        final Order order = checks.resolve(submission, target, Set.of(symbol.id()));
         if (order == null || !order.isLive()) {
             throw ApiException.rejected(
                 ApiError.AMEND_REJECTED, Reason.UNKNOWN_ORDER, order == null ? null : encoder.status(order));

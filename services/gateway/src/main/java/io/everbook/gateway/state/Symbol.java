@@ -1,7 +1,10 @@
 package io.everbook.gateway.state;
 
 import java.math.BigDecimal;
+import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * An instrument's name and decimal places, as presented to customers.
@@ -18,6 +21,11 @@ import java.util.regex.Pattern;
 public record Symbol(
     int id, String name, String base, String quote, Decimals price, Decimals quantity, Decimals baseUnits,
     Decimals quoteUnits) {
+
+    /** {@return symbols by their instrument ids} */
+    public static Map<Integer, Symbol> byId(final List<Symbol> symbols) {
+        return symbols.stream().collect(Collectors.toMap(Symbol::id, symbol -> symbol));
+    }
 
     /** Whether customers can trade it. */
     public boolean isNamed() {

@@ -17,6 +17,8 @@ import io.everbook.protocol.Reason;
 import io.everbook.protocol.Side;
 import io.everbook.site.access.NewKey;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -30,6 +32,8 @@ class FuturesApiTest extends FuturesFixture {
     private static final String BID = "POST v1/order side=BUY&type=LIMIT&price=99&quantity=1";
     private static final String STOP =
         "POST v1/algoOrder algoType=CONDITIONAL&type=STOP&side=SELL&quantity=1&price=120&triggerPrice=95";
+    private static final String TRAIL =
+        "POST v1/algoOrder algoType=CONDITIONAL&type=TRAILING_STOP_MARKET&side=SELL&quantity=1&callbackRate=";
     private static final String CLOSE = "POST v1/algoOrder algoType=CONDITIONAL&type=STOP_MARKET&side=SELL"
         + "&triggerPrice=95&workingType=MARK_PRICE&closePosition=true";
 
@@ -44,10 +48,10 @@ class FuturesApiTest extends FuturesFixture {
         assertThat(List.of(get("exchangeInfo"), get("ticker/24hr"), call(ANN, "GET", "openOrders", ""),
             call(ANN, "GET", "/sapi/v1/asset/tradeFee", ""), call(ANN, "GET", "/sapi/v1/asset/assetDetail", ""),
             call(ANN, "GET", "account", "")))
-            .allSatisfy(response -> assertThat(response).startsWith("200 ").doesNotContain(PERPETUAL));
+            .allSatisfy(response -> assertThat(response).startsWith("200 ").doesNotContain(PAIR));
         assertThat(List.of(get("/fapi/v1/exchangeInfo"), get("/fapi/v1/ticker/24hr"),
             call(ANN, "GET", "/fapi/v1/openOrders", "")))
-            .allSatisfy(response -> assertThat(values("symbol", response)).containsExactly(PERPETUAL));
+            .allSatisfy(response -> assertThat(values("symbol", response)).containsExactly(PAIR));
         assertThat(List.of(get("depth?symbol=" + PERPETUAL), get("ticker/price?symbols=" + PERPETUAL),
             get("/fapi/v1/depth?symbol=BTCUSDT"),
             call(ANN, "POST", "order", "side=BUY&type=MARKET&quantity=1&symbol=" + PERPETUAL),
@@ -133,6 +137,63 @@ class FuturesApiTest extends FuturesFixture {
     }
 
     @Test
+    void shouldTrailTheMarkOrTheLastPrice() {
+        final String onMark = TRAIL + "2.5&workingType=MARK_PRICE&activatePrice=104&clientAlgoId=mark";
+        assertThat(accepted(ANN, onMark))
+            .contains("'callbackRate':'2.50','activatePrice':'104.00'", "'orderType':'TRAILING_STOP_MARKET'");
+        accepted(ANN, TRAIL + "1&clientAlgoId=last");
+        IntStream.of(96, 108, 106).forEach(this::mark);
+        refused(onMark, "Duplicate order sent");
+        accepted(BOB, "POST v1/order side=BUY&type=LIMIT&price=105&quantity=1");
+        accepted(BOB, "POST v1/order side=BUY&type=LIMIT&price=103&quantity=2");
+        assertThat(values("algoStatus", futures(ANN, "GET v1/allAlgoOrders"))).containsExactly("NEW", "NEW");
+
+        mark(105);
+        assertThat(values("algoStatus", futures(ANN, "GET v1/allAlgoOrders"))).containsExactly("FINISHED", "NEW");
+        accepted(ANN, "POST v1/order side=SELL&type=MARKET&quantity=1");
+        assertThat(futures(ANN, "GET v1/order origClientOrderId=last")).contains("FILLED", "'priceRate':'1.00'");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldFindOnlyTheSessionsOwnStopWithoutASymbol(final boolean hasTwoPerpetuals) {
+        if (hasTwoPerpetuals) {
+            list(4, "ETH-PERP");
+        }
+        final String route = "/fapi/v1/algoOrder";
+        final String byId = "algoId=" + values("algoId", accepted(ANN, STOP)).get(0);
+        accepted(ANN, STOP + "&clientAlgoId=stop");
+        order(ANN, "side=BUY&type=LIMIT&price=99&quantity=1&newClientOrderId=spot");
+
+        assertThat(values("algoId", futures(ANN, "GET v1/openAlgoOrders " + byId))).hasSize(1);
+        assertThat(List.of(call(BOB, "DELETE", route, byId), call(ANN, "DELETE", route, "clientAlgoId=spot")))
+            .allMatch(response -> response.contains("-2011"));
+        assertThat(List.of(call(BOB, "GET", route, byId), call(ANN, "GET", route, "clientAlgoId=spot")))
+            .allMatch(response -> response.contains("-2013"));
+        for (final String target : List.of(byId, "clientAlgoId=stop")) {
+            assertThat(call(ANN, "GET", route, target)).contains("'symbol':'BTCUSDC'", "'algoStatus':'NEW'");
+            assertThat(call(ANN, "DELETE", route, target)).contains("CANCELED", "'code':'200','msg':'success'");
+            assertThat(call(ANN, "DELETE", route, target)).contains("-2011");
+        }
+    }
+
+    @Test
+    void shouldMoveMarginOnceForAnIdWhateverTheTimestamp() {
+        final String move = "POST v1/positionMargin type=1&amount=5&clientTranId=";
+        accepted(ANN, "POST v1/marginType marginType=ISOLATED");
+        refused(move + "a", "-4054");
+        accepted(ANN, BID + "&newClientOrderId=a");
+
+        accepted(ANN, move + "a");
+        accepted(ANN, move + "b");
+        for (final String gateway : List.of("gateway", "other")) {
+            restart(gatewayConfig().directory(directory.resolve(gateway)));
+            refused(move + "a", "same clientTranId");
+        }
+        assertThat(values("isolatedWallet", futures(ANN, "GET v3/positionRisk"))).containsExactly("109.000000");
+    }
+
+    @Test
     void shouldRefuseOrdersWithBinancesCodes() {
         accepted(BOB, "POST v1/order side=SELL&type=LIMIT&price=99&quantity=1");
         refused(BID + "&timeInForce=GTX", "-5022");
@@ -144,6 +205,13 @@ class FuturesApiTest extends FuturesFixture {
         refused(BID.replace("LIMIT", "STOP"), "-4120");
         refused(STOP + "&closePosition=true", "-4136");
         refused(BID + "&closePosition=true", "-4136");
+        refused(TRAIL + "1&closePosition=true", "-4136");
+        Stream.of("0", "100", "42949673.96").forEach(rate -> refused(TRAIL + rate, "from 0.01 to 99.99"));
+        refused(TRAIL + "0.001", "not a multiple of 0.01");
+        refused(TRAIL + "1&activatePrice=99", "-2021");
+        refused(TRAIL.replace("SELL", "BUY") + "1&activationPrice=101", "-2021");
+        refused(TRAIL + "1&triggerPrice=95", "-1104");
+        refused("POST v1/multiAssetsMargin multiAssetsMargin=true", "quote asset");
         refused(CLOSE + "&quantity=1", "must not be sent with closePosition");
         refused(STOP + "&timeInForce=GTE_GTC", "ReduceOnly Order is rejected");
         refused(CLOSE, "ReduceOnly Order is rejected");
@@ -243,7 +311,9 @@ class FuturesApiTest extends FuturesFixture {
         accepted(ANN, STOP);
         refused(STOP, "-4045,'msg':'Reach max stop order limit.'");
         assertThat(get("/fapi/v1/exchangeInfo"))
-            .contains("'status':'AUCTION_MATCH'", "'MAX_NUM_ALGO_ORDERS','limit':1}");
+            .contains("'status':'PENDING_TRADING'", "'MAX_NUM_ALGO_ORDERS','limit':1}");
+        restart(gatewayConfig().jsonLegacyFuturesNames(true));
+        assertThat(values("status", get("/fapi/v1/exchangeInfo"))).containsExactly("AUCTION_MATCH");
     }
 
     @Test

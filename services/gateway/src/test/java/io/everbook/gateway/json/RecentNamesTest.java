@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -164,7 +165,7 @@ class RecentNamesTest implements ExchangeViewListener {
     private String status(final String name) {
         final Params params = new Params();
         params.put("name", name);
-        return checks.notFound(ANN, new Target(params, "id", "name"), venue.symbols().of(1)).json().toString();
+        return checks.notFound(ANN, new Target(params, "id", "name"), Set.of(1)).json().toString();
     }
 
     private void advance(final long byNs) {

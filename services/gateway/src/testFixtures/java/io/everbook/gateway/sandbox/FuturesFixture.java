@@ -33,6 +33,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** Adds a perpetual with a mark price of 100 to the sandbox. Each trader has 1,000 USDC. The funding rate is 0. */
 public abstract class FuturesFixture extends GatewayFixture {
     protected static final String PERPETUAL = "BTCUSDC-PERP";
+    protected static final String PAIR = "BTCUSDC";
     protected static final int INSTRUMENT = 3;
     private static final int USDC = 4;
     private static final int FEED = 9;
@@ -55,19 +56,25 @@ public abstract class FuturesFixture extends GatewayFixture {
 
     @BeforeEach
     void listPerpetual() {
-        Stream.of(new ChangePolicy().extension(Perpetuals.NAME),
-            new DefineInstrument().instrument(INSTRUMENT).tickSize(10).lotSize(100_000).priceRange(10, 1_000_000),
-            new ChangeInstrumentTerms().instrument(INSTRUMENT).decimals(2, 8, 8, 6),
-            new ChangeInstrumentRules().instrument(INSTRUMENT).assets(1, USDC),
-            new SetName().kind(NameKind.ASSET).id(USDC).name("USDC"),
-            PerpetualCommands.definePerpetual(INSTRUMENT, settings().build()),
-            new SetName().kind(NameKind.INSTRUMENT).id(INSTRUMENT).name(PERPETUAL),
+        served.administer(new ChangePolicy().extension(Perpetuals.NAME));
+        list(INSTRUMENT, PERPETUAL);
+        Stream.of(new SetName().kind(NameKind.ASSET).id(USDC).name("USDC"),
             new AdjustBalance().account(ANN).asset(USDC).deposit(1_000 * DOLLAR),
             new AdjustBalance().account(BOB).asset(USDC).deposit(1_000 * DOLLAR),
             new DefineParticipant().participant(FEED),
             new DefineSession().newSession(FEED).participant(FEED).trader(false).prices(true))
             .forEach(served::administer);
         mark(100);
+    }
+
+    /** Lists a perpetual in USDC, whose base is taken from its name. */
+    protected void list(final int instrument, final String name) {
+        Stream.of(new DefineInstrument().instrument(instrument).tickSize(10).lotSize(100_000).priceRange(10, 1_000_000),
+            new ChangeInstrumentTerms().instrument(instrument).decimals(2, 8, 8, 6),
+            new ChangeInstrumentRules().instrument(instrument).assets(1, USDC),
+            PerpetualCommands.definePerpetual(instrument, settings().build()),
+            new SetName().kind(NameKind.INSTRUMENT).id(instrument).name(name)).forEach(served::administer);
+        await(() -> get("/fapi/v1/exchangeInfo"), "'name':'" + name + "'");
     }
 
     private static PerpetualSettings.Builder settings() {

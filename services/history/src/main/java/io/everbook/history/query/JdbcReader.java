@@ -85,10 +85,11 @@ final class JdbcReader implements HistoryReader {
     }
 
     @Override
-    public OrderRow order(final int session, final Symbol symbol, final long id, final String name) {
-        return certain(sql.first("SELECT * FROM orders WHERE instrument + 0 = ? AND "
+    public OrderRow order(final int session, final Map<Integer, Symbol> among, final long id, final String name) {
+        return certain(sql.first("SELECT * FROM orders WHERE " + IN_INSTRUMENTS + " AND "
             + (id == 0 ? "session = ? AND client_order_id = ? ORDER BY sequence DESC" : OWN_ORDER),
-            row -> RowMappers.order(row, symbol), symbol.id(), session, id == 0 ? name : id));
+            row -> RowMappers.order(row, among.get(row.getInt("instrument"))), instruments(among.keySet()), session,
+            id == 0 ? name : id));
     }
 
     @Override
@@ -203,7 +204,7 @@ final class JdbcReader implements HistoryReader {
 
     /** Returns whether the order is the session's, and throws if records of its lifetime are missing. */
     private boolean hasWholeOrder(final int session, final Symbol symbol, final long orderId) {
-        final OrderRow row = order(session, symbol, orderId, null);
+        final OrderRow row = order(session, Map.of(symbol.id(), symbol), orderId, null);
         if (row != null) {
             final Order order = row.order();
             require(order.enteredNs(), order.isLive() ? Long.MAX_VALUE : order.changedNs(), gap -> true);

@@ -10,7 +10,6 @@ import io.everbook.history.sql.Table;
 import java.math.BigDecimal;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -18,8 +17,7 @@ import java.util.Objects;
 
 /** Answers a gateway's queries about perpetuals. Each reads a range of one index. It is used by one thread. */
 final class PerpetualQueries implements PerpetualHistory {
-    private static final String OF_HOLDER = " WHERE account = ? AND participant = ? AND time_ns BETWEEN ? AND ?";
-    private static final String BY_TIME = "time_ns, sequence, ordinal";
+    private static final String OF_HOLDER = " WHERE account = ? AND participant = ?";
 
     private final ReadConnection sql;
     private final JdbcReader reader;
@@ -31,7 +29,7 @@ final class PerpetualQueries implements PerpetualHistory {
 
     @Override
     public List<Income> income(final Holder holder, final int instrument, final IncomeKind kind, final Page page) {
-        final List<Income> rows = new ArrayList<>();
+        final PageScan<Income> scan = new PageScan<>(sql, page, "time_ns");
         for (final IncomeKind each : kind == null ? List.of(IncomeKind.values()) : List.of(kind)) {
             final String source = switch (each) {
                 case PROFIT -> nonZero("profit", "trade_id", Table.POSITION_CHANGES);
@@ -39,16 +37,16 @@ final class PerpetualQueries implements PerpetualHistory {
                 case FUNDING -> nonZero("amount", "0", Table.FUNDING_PAYMENTS);
                 case INSURANCE -> nonZero("amount", "trade_id", Table.LIQUIDATIONS);
             };
-            rows.addAll(sql.page(source, BY_TIME, page.isForward(), row -> income(row, each),
-                holder.account(), holder.participant(), page.startNs(), page.endNs(), instrument, page.limit()));
+            scan.add(source, row -> income(row, each), holder.account(), holder.participant(), instrument);
         }
-        rows.sort(Comparator.comparingLong(Income::id));
-        return reader.complete(page, page.cut(rows, Income::id), Income::timeNs);
+        return reader.complete(page, scan.read(Comparator.comparingLong(Income::id).thenComparing(Income::kind)),
+            Income::timeNs);
     }
 
     private static String nonZero(final String amount, final String tradeId, final Table table) {
-        return "SELECT execution_id, time_ns, instrument, " + amount + " AS amount, " + tradeId + " AS trade_id FROM "
-            + table + OF_HOLDER + " AND ? IN (0, instrument + 0) AND CAST(" + amount + " AS REAL) <> 0";
+        return "SELECT execution_id, time_ns, sequence, ordinal, instrument, " + amount + " AS amount, " + tradeId
+            + " AS trade_id FROM " + table + OF_HOLDER + " AND ? IN (0, instrument + 0) AND CAST(" + amount
+            + " AS REAL) <> 0";
     }
 
     private static Income income(final ResultSet row, final IncomeKind kind) throws SQLException {
@@ -59,10 +57,10 @@ final class PerpetualQueries implements PerpetualHistory {
 
     @Override
     public List<FundingRate> fundingRates(final int instrument, final Page page) {
-        final List<FundingRate> rows = sql.page("SELECT * FROM funding_rates WHERE "
-            + (instrument == 0 ? "instrument + 0 > ?" : "instrument = ?") + " AND funding_ns BETWEEN ? AND ?",
-            "funding_ns, sequence, ordinal", page.isForward(), PerpetualQueries::fundingRate,
-            instrument, page.startNs(), page.endNs(), page.limit());
+        final List<FundingRate> rows = new PageScan<FundingRate>(sql, page, "funding_ns")
+            .add("SELECT * FROM funding_rates WHERE " + (instrument == 0 ? "instrument + 0 > ?" : "instrument = ?"),
+                PerpetualQueries::fundingRate, instrument)
+            .read(Comparator.comparingLong(FundingRate::timeNs));
         return reader.complete(page, rows, FundingRate::timeNs);
     }
 
@@ -75,11 +73,12 @@ final class PerpetualQueries implements PerpetualHistory {
     public List<HistoryReader.OrderRow> forcedOrders(
         final Holder holder, final Map<Integer, Symbol> symbols, final Origin origin, final Page page) {
         final String ids = JdbcReader.instruments(symbols.keySet());
-        final List<HistoryReader.OrderRow> rows = sql.page("SELECT * FROM orders" + OF_HOLDER
-            + " AND origin IS NOT NULL AND ? IN ('', origin) AND " + JdbcReader.IN_INSTRUMENTS,
-            BY_TIME, page.isForward(), row -> RowMappers.order(row, symbols.get(row.getInt("instrument"))),
-            holder.account(), holder.participant(), page.startNs(), page.endNs(), Objects.toString(origin, ""), ids,
-            page.limit());
+        final String source = "SELECT * FROM orders" + OF_HOLDER + " AND origin IS NOT NULL AND ? IN ('', origin) AND "
+            + JdbcReader.IN_INSTRUMENTS;
+        final List<HistoryReader.OrderRow> rows = new PageScan<HistoryReader.OrderRow>(sql, page, "time_ns")
+            .add(source, row -> RowMappers.order(row, symbols.get(row.getInt("instrument"))),
+                holder.account(), holder.participant(), Objects.toString(origin, ""), ids)
+            .read(Comparator.comparingLong(row -> row.order().enteredNs()));
         return reader.complete(page, rows, row -> row.order().enteredNs());
     }
 }

@@ -2,13 +2,16 @@ package io.everbook.history.api;
 
 import io.everbook.api.ChangePolicy;
 import io.everbook.api.ExtensionCommand;
+import io.everbook.api.NewOrder;
 import io.everbook.api.NewOrderList;
 import io.everbook.api.OrderLeg;
+import io.everbook.api.SetFees;
 import io.everbook.api.extension.CommandView;
 import io.everbook.api.extension.Extension;
 import io.everbook.api.extension.ExtensionFactory;
 import io.everbook.api.extension.ExtensionHost;
 import io.everbook.api.extension.Role;
+import io.everbook.embedded.Submitter;
 import io.everbook.engine.EngineConfig;
 import io.everbook.gateway.HistorySettings;
 import io.everbook.gateway.sandbox.FuturesFixture;
@@ -23,7 +26,11 @@ import io.everbook.protocol.Side;
 import org.junit.jupiter.api.Test;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -112,6 +119,45 @@ class FuturesHistoryTest extends FuturesFixture {
     }
 
     @Test
+    void shouldReadEveryRowWhenMoreThanAPageHaveOneTime() {
+        final int trades = 1_100;
+        served.administer(new SetFees().instrument(INSTRUMENT).rates(0, 1_000));
+        accepted(BOB, "POST v1/order side=BUY&type=LIMIT&price=100&quantity=2");
+        accepted(ANN, "POST v1/order side=SELL&type=MARKET&quantity=2");
+        final String stop = "algoId=" + values("algoId", accepted(BOB, "POST v1/algoOrder algoType=CONDITIONAL"
+            + "&type=TRAILING_STOP_MARKET&side=SELL&quantity=1&callbackRate=9&activatePrice=120")).get(0);
+        accepted(BOB, "DELETE v1/algoOrder " + stop);
+        final String cancelled = call(BOB, "GET", "/fapi/v1/algoOrder", stop);
+        final Submitter bob = served.exchange().submitter(BOB);
+        IntStream.range(0, trades).mapToObj(i -> bob.submit(new NewOrder().instrument(INSTRUMENT)
+            .clientOrderId("n" + i).side(Side.SELL).limit(10_100).quantity(100_000))).toList()
+            .forEach(result -> assertThat(result.join().reason()).isEqualTo(Reason.NONE));
+        accepted(ANN, "POST v1/order side=BUY&type=MARKET&quantity=1.1");
+
+        final List<String> rows = allIncome(true);
+        assertThat(values("time", futures(ANN, "GET v1/income limit=1000")).stream().distinct()).hasSize(1);
+        assertThat(rows).hasSize(1 + 2 * trades).doesNotHaveDuplicates().isEqualTo(allIncome(false));
+        assertThat(futures(ANN, "GET v1/income page=0")).contains("must be from 1");
+        assertThat(call(BOB, "GET", "/fapi/v1/algoOrder", stop)).contains("-2026");
+        withDatabase(() -> {
+            assertThat(rows).isEqualTo(allIncome(true)).isEqualTo(allIncome(false));
+            assertThat(call(BOB, "GET", "/fapi/v1/algoOrder", stop)).isEqualTo(cancelled);
+        });
+    }
+
+    /** An odd limit separates the profit of a trade from its fee, which has the same id. */
+    private List<String> allIncome(final boolean isForward) {
+        final List<String> rows = new ArrayList<>();
+        for (int page = 1; page <= 4; page++) {
+            final String response =
+                accepted(ANN, "GET v1/income limit=999&page=" + page + (isForward ? "&startTime=0" : ""));
+            rows.addAll(isForward ? rows.size() : 0,
+                Pattern.compile("\\{.*?}").matcher(response).results().map(MatchResult::group).toList());
+        }
+        return rows;
+    }
+
+    @Test
     void shouldStoreOrdersThatTheEngineSizesAndParksAgain() {
         accepted(BOB, "POST v1/order side=SELL&type=LIMIT&price=100&quantity=3");
         final NewOrderList bracket = new NewOrderList().instrument(INSTRUMENT).bracket(
@@ -167,8 +213,9 @@ class FuturesHistoryTest extends FuturesFixture {
     }
 
     private List<String> pages(final String endTime) {
-        final Stream<String> own = Stream.of("income", "userTrades", "forceOrders", "allOrders", "allAlgoOrders")
-            .map(route -> accepted(ANN, "GET v1/" + route));
-        return Stream.concat(own, Stream.of(get("/fapi/v1/fundingRate?endTime=" + endTime))).toList();
+        final Stream<String> own = Stream.of("income", "userTrades", "forceOrders", "allOrders", "allAlgoOrders",
+            "forceOrders page=2").map(route -> accepted(ANN, "GET v1/" + route));
+        return Stream.concat(own, Stream.of("", "&limit=1&page=2", "&limit=1&page=2&startTime=0")
+            .map(more -> get("/fapi/v1/fundingRate?endTime=" + endTime + more))).toList();
     }
 }

@@ -59,9 +59,9 @@ final class QueryPlans {
                 final HistoryReader.ListRow list = reader.lists(2, Set.of(11), page).get(0);
                 assertThat(reader.lists(2, Set.of(11, list.instrument()), page)).isEmpty();
                 assertThat(reader.list(2, list.id(), null)).isEqualTo(reader.list(2, 0, list.name())).isEqualTo(list);
-                assertThat(reader.order(2, SYMBOL, list.id(), null)).isNotNull()
-                    .isEqualTo(reader.order(2, SYMBOL, 0, list.legs().get(0).name()));
-                assertThat(reader.order(3, SYMBOL, list.id(), null)).isNull();
+                assertThat(reader.order(2, Map.of(1, SYMBOL), list.id(), null)).isNotNull()
+                    .isEqualTo(reader.order(2, Map.of(1, SYMBOL), 0, list.legs().get(0).name()));
+                assertThat(reader.order(3, Map.of(1, SYMBOL), list.id(), null)).isNull();
                 for (final OrderFilter filter : OrderFilter.values()) {
                     reader.orders(2, SYMBOL, filter, page);
                 }

@@ -61,7 +61,8 @@ async function position(symbol) {
     await refused('setLeverage', [51, symbol], 'BadRequest');
     await ask('fetchLeverage', [symbol], { longLeverage: 10, marginMode: 'isolated' });
     await ask('createOrder', [symbol, 'market', 'buy', 0.1], { status: 'closed', average: 50050, cost: 5005 });
-    await ask('addMargin', [symbol, 100], { status: 'ok', type: 'add', amount: 100 });
+    await ask('addMargin', [symbol, 100, { clientTranId: 'm' }], { status: 'ok', type: 'add', amount: 100 });
+    await refused('addMargin', [symbol, 100, { clientTranId: 'm' }], 'InvalidOrder');
     await ask('reduceMargin', [symbol, 40], { status: 'ok', type: 'reduce', amount: 40 });
     await refused('reduceMargin', [symbol, 400], 'InsufficientFunds');
     await refused('setMarginMode', ['cross', symbol], 'OperationRejected');
@@ -96,12 +97,16 @@ async function stops(symbol) {
     }
     await refused('createOrder', [symbol, 'market', 'sell', 0.1, none, { ...exit, stopLossPrice: 52000 }],
         'OrderImmediatelyFillable');
+    for (const [params, info] of [[{ stopLossPrice: 47000, closePosition: true }, { closePosition: true }],
+        [{ trailingPercent: 1.5, trailingTriggerPrice: 52000 }, { callbackRate: 1.5, activatePrice: 52000 }]]) {
+        ids.push((await ask('createOrder', [symbol, 'market', 'sell', 0.1, none, params], { status: 'open', info })).id);
+    }
     await ask('fetchOrder', [ids[1], symbol, trigger], { takeProfitPrice: 52000 });
     await ask('cancelOrder', [ids[0], symbol, trigger], { id: ids[0], status: 'canceled' });
     await ask('createOrder', [symbol, 'limit', 'sell', 0.1, 51000], { status: 'open' });
     await ask('cancelAllOrders', [symbol], [{ info: { code: 200 } }]);
     await ask('fetchOpenOrders', [symbol], []);
-    await ask('fetchOpenOrders', [symbol, none, none, trigger], { length: 3 });
+    await ask('fetchOpenOrders', [symbol, none, none, trigger], { length: 5 });
     await ask('cancelAllOrders', [symbol, trigger], [{ info: { code: 200 } }]);
     await ask('fetchOrders', [symbol, none, none, trigger], ids.map(() => ({ status: 'canceled' })));
 }
