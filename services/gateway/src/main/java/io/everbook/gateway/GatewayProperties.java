@@ -65,6 +65,13 @@ public final class GatewayProperties {
     private static final ConfigKey<String[]> PROXIES = KEYS.add("proxy.trusted", LIST,
         "The addresses or networks of [proxies](../operate/load-balancer.md) that may state a customer's address,"
             + " separated by commas.").whenAbsent("None");
+    private static final ConfigKey<String> PROXY_HEADER = KEYS.add("proxy.header", TEXT,
+        "The HTTP header that those proxies write: `X-Forwarded-For` or `Forwarded`.")
+        .byDefault(DEFAULTS.balancer.header.text());
+    private static final ConfigKey<Integer> SKIP_ENTRIES = KEYS.add("proxy.skipEntries", INTEGER,
+        "The number of entries that they always append after [the customer's"
+            + " address](../operate/load-balancer.md#the-customers-address).")
+        .byDefault(DEFAULTS.balancer.skippedEntries);
 
     private static final ConfigKey<InetSocketAddress> ADMIN = KEYS.add("admin.listen", ENDPOINT,
         "The `IP:PORT` of the [administration endpoint](../integrate/customers.md).").whenAbsent("Disabled");
@@ -173,6 +180,7 @@ public final class GatewayProperties {
 
     private static LoadBalancerSettings loadBalancer(final ConfigValues values) {
         final LoadBalancerSettings settings = new LoadBalancerSettings()
+            .proxyHeader(values.get(PROXY_HEADER), values.get(SKIP_ENTRIES))
             .fixProxyProtocol(values.get(FIX_PROXY)).jsonProxyProtocol(values.get(JSON_PROXY))
             .drainDelay(values.get(DRAIN_DELAY)).drainTimeout(values.get(DRAIN_TIMEOUT));
         values.find(PROXIES).ifPresent(settings::trustedProxies);

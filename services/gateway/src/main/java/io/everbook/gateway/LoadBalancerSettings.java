@@ -1,6 +1,7 @@
 package io.everbook.gateway;
 
 import io.everbook.api.EverbookException;
+import io.everbook.gateway.proxy.ForwardingHeader;
 import io.everbook.gateway.proxy.TrustedProxies;
 
 import java.time.Duration;
@@ -14,6 +15,8 @@ public final class LoadBalancerSettings {
     private static final Duration DRAIN_MAX = Duration.ofHours(1);
 
     TrustedProxies proxies = new TrustedProxies(List.of());
+    ForwardingHeader header = ForwardingHeader.X_FORWARDED_FOR;
+    int skippedEntries;
     boolean hasFixHeader;
     boolean hasJsonHeader;
     Duration drainDelay = Duration.ZERO;
@@ -24,13 +27,29 @@ public final class LoadBalancerSettings {
     }
 
     /**
-     * Sets the proxies that may state a customer's address, by X-Forwarded-For or by the PROXY protocol.
+     * Sets the proxies that may state a customer's address, by an HTTP header or by the PROXY protocol.
      *
      * @param networks IP addresses, or networks such as {@code 10.9.1.0/24}.
      * @return this.
      */
     public LoadBalancerSettings trustedProxies(final String... networks) {
-        proxies = new TrustedProxies(List.of(networks));
+        proxies = new TrustedProxies(List.of(networks)).writing(header, skippedEntries);
+        return this;
+    }
+
+    /**
+     * Sets where the trusted HTTP proxies state a customer's address. No other header is read.
+     *
+     * @param name {@code X-Forwarded-For}, which is the default, or {@code Forwarded} for RFC 7239.
+     * @param skipEntries the number of entries that the proxies always append after the customer's address; the default
+     *     is 0. A number that is too high lets customers choose their address.
+     * @return this.
+     */
+    public LoadBalancerSettings proxyHeader(final String name, final int skipEntries) {
+        GatewayConfig.require(skipEntries >= 0, "proxy.skipEntries=" + skipEntries + " must not be negative");
+        header = ForwardingHeader.named(name);
+        skippedEntries = skipEntries;
+        proxies = proxies.writing(header, skippedEntries);
         return this;
     }
 
@@ -85,6 +104,8 @@ public final class LoadBalancerSettings {
     }
 
     void check() {
+        GatewayConfig.require(!proxies.isEmpty() || header == ForwardingHeader.X_FORWARDED_FOR && skippedEntries == 0,
+            "proxy.header and proxy.skipEntries need the proxies' addresses in proxy.trusted");
         GatewayConfig.require(!proxies.isEmpty() || !hasFixHeader && !hasJsonHeader,
             (hasFixHeader ? "fix" : "json") + ".proxyProtocol=true needs the proxies' addresses in proxy.trusted");
     }

@@ -118,4 +118,39 @@ class LoadBalancerTest extends ProxyRig {
         assertThat(ask(http(), preflight + origin)).startsWith("200").contains(allowed, "DELETE", "X-MBX-APIKEY");
         assertThat(ask(http(), preflight + origin.replace(".com", ".com.test"))).doesNotContain("access-control");
     }
+
+    @Test
+    void shouldReadOnlyTheHeaderThatTheProxyWrites() {
+        final int trader = restrictedTo(OFFICE + ",2001:db8::1");
+        final String request = testOrder(trader);
+        assertThat(ask(http(), request + from(HOME) + forwarded("for=OFFICE"))).startsWith("401");
+        assertThat(ask(http(), request + forwarded("for=OFFICE"))).startsWith("400");
+        restart(gatewayConfig().loadBalancer(trusting().proxyHeader("forwarded", 0)));
+
+        assertThat(List.of("for=OFFICE", "proto=https;For='OFFICE:80';by=HOME", "for='[2001:db8::1]'",
+            "for='[2001:db8::1]:_a'", "for=HOME, for=OFFICE,for=198.51.100.7", "for='HOME, for=OFFICE",
+            "for=OFFICE;host='a,for=HOME;b'", "for=OFFICE;host='\\',for=HOME;\\\\'"))
+            .allMatch(value -> ask(http(), request + from(HOME) + forwarded(value)).startsWith("200"));
+        assertThat(ask(http(), request + from(OFFICE) + forwarded("for=OFFICE") + forwarded("for=HOME")))
+            .startsWith("401");
+        assertThat(List.of("for=unknown", "for=_hidden", "for=OFFICE,by=HOME", "for=OFFICE;for=HOME", "for=''", ""))
+            .allMatch(value -> ask(http(), request + forwarded(value)).startsWith("400"));
+        assertThat(ask(http(), request + from(OFFICE))).startsWith("400");
+        assertThat(logOn(http(), trader, forwarded("for=OFFICE"))).isEqualTo("200");
+    }
+
+    @Test
+    void shouldSkipTheAddressThatABalancerAppendsForItself() {
+        final String request = testOrder(restrictedTo(OFFICE));
+        restart(gatewayConfig().loadBalancer(trusting().proxyHeader("X-Forwarded-For", 1)));
+
+        assertThat(ask(http(), request + from(HOME + ',' + OFFICE + ",203.0.113.9"))).startsWith("200");
+        assertThat(ask(http(), request + from(OFFICE + ',' + HOME + ",198.51.100.7"))).startsWith("401");
+        assertThat(ask(http(), request + from(OFFICE))).startsWith("400");
+        assertThat(ask(http(), HEALTH)).startsWith("200");
+    }
+
+    private static String forwarded(final String value) {
+        return "Forwarded: " + value.replace("OFFICE", OFFICE).replace("HOME", HOME).replace('\'', '"') + "\r\n";
+    }
 }

@@ -51,7 +51,6 @@ final class HttpConnection extends Peer<FullHttpRequest> {
     private static final Pattern SIGNATURE = Pattern.compile("(^|&)signature=[^&]*");
     private static final Pattern ORIGIN = Pattern.compile("^https?://[^/?]*");
     private static final Pattern OF_SOCKET = Pattern.compile("/ws-api/v3|/stream|/ws(/.*)?");
-    private static final String FORWARDED_FOR = "X-Forwarded-For";
 
     private final Deque<Request> waiting = new ArrayDeque<>();
     private final Source source;
@@ -84,13 +83,15 @@ final class HttpConnection extends Peer<FullHttpRequest> {
             return;
         }
         lastOrigin = request.headers().get(HttpHeaderNames.ORIGIN);
-        final String sender = source.senderOf(request.headers().getAll(FORWARDED_FOR));
+        final String sender = source.senderOf(request.headers());
         final Throwable malformed = request.decoderResult().cause();
         if (malformed != null) {
             end((malformed instanceof TooLongFrameException ? ApiError.TOO_LARGE : ApiError.MALFORMED)
                 .of("The request cannot be parsed: " + Memo.printable(String.valueOf(malformed.getMessage()))));
         } else if (sender == null) {
-            end(ApiError.MALFORMED.of("The proxy's entry in " + FORWARDED_FOR + " must be an IP address."));
+            end(ApiError.MALFORMED.of(source.senderFault()));
+        } else if (request.uri().contains("#")) {
+            end(ApiError.MALFORMED.of("The URL must not contain '#'; encode it as %23."));
         } else if (waiting.isEmpty() && request.headers().containsValue(HttpHeaderNames.UPGRADE, "websocket", true)) {
             source.beginRequest(sender);
             upgrade(request);
@@ -264,14 +265,19 @@ final class HttpConnection extends Peer<FullHttpRequest> {
             }
         }
 
-        /** Reads the parameters and returns the path. As at Binance, the query takes precedence over the body. */
+        /** Reads the parameters and returns the path. The body may repeat the query, but not contradict it. */
         private String read() {
             usesMicros = Timestamp.isMicros(timeUnit);
             try {
                 final QueryStringDecoder query = new QueryStringDecoder(uri, UTF_8, true, LENGTH_MAX, true);
-                final Map<String, List<String>> all =
-                    new HashMap<>(new QueryStringDecoder(body, UTF_8, false, LENGTH_MAX, true).parameters());
-                all.putAll(query.parameters());
+                // A form has no fragment, but the decoder would stop at a '#'.
+                final Map<String, List<String>> all = new HashMap<>(
+                    new QueryStringDecoder(body.replace("#", "%23"), UTF_8, false, LENGTH_MAX, true).parameters());
+                query.parameters().forEach((name, values) -> {
+                    if (!values.equals(all.computeIfAbsent(name, absent -> values))) {
+                        throw Params.malformed(Memo.printable(name), "differs between the query and the body");
+                    }
+                });
                 all.forEach((name, values) -> values.forEach(value -> params.put(name, value)));
                 return query.path();
             } catch (final IllegalArgumentException ex) {

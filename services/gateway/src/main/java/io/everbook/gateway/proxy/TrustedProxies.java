@@ -1,16 +1,18 @@
 package io.everbook.gateway.proxy;
 
 import io.everbook.api.EverbookException;
-import io.everbook.api.internal.IpSyntax;
+import io.netty.handler.codec.http.HttpHeaders;
 
 import java.math.BigInteger;
 import java.net.InetAddress;
 import java.util.List;
-import java.util.regex.Matcher;
+import java.util.stream.Stream;
 
 /** The proxies that may state a customer's address. Immutable. */
 public final class TrustedProxies {
     private final List<Network> networks;
+    private final ForwardingHeader header;
+    private final int skippedEntries;
 
     private record Network(byte[] base, int hostBits) {
         boolean contains(final byte[] address) {
@@ -21,7 +23,18 @@ public final class TrustedProxies {
 
     /** Takes IP addresses and networks in CIDR notation. */
     public TrustedProxies(final List<String> networks) {
-        this.networks = networks.stream().map(TrustedProxies::network).toList();
+        this(networks.stream().map(TrustedProxies::network).toList(), ForwardingHeader.X_FORWARDED_FOR, 0);
+    }
+
+    private TrustedProxies(final List<Network> networks, final ForwardingHeader header, final int skippedEntries) {
+        this.networks = networks;
+        this.header = header;
+        this.skippedEntries = skippedEntries;
+    }
+
+    /** {@return the same proxies, which write this header and add that many entries after the customer's} */
+    public TrustedProxies writing(final ForwardingHeader written, final int ownEntries) {
+        return new TrustedProxies(networks, written, ownEntries);
     }
 
     private static Network network(final String text) {
@@ -46,20 +59,30 @@ public final class TrustedProxies {
         return networks.stream().anyMatch(network -> network.contains(address.getAddress()));
     }
 
+    /** {@return whether a request has either header} A proxy's own requests, such as health checks, have neither. */
+    public static boolean isForwarded(final HttpHeaders headers) {
+        return Stream.of(ForwardingHeader.values()).anyMatch(each -> headers.contains(each.text()));
+    }
+
     /**
-     * Returns the rightmost untrusted address in the X-Forwarded-For headers of a trusted proxy, or the leftmost if all
-     * are trusted. Entries further left are the customer's own claims, and are not read. Returns null if an entry that
-     * is read is not an address.
+     * Returns the rightmost untrusted address before the skipped entries, or the leftmost if all are trusted. Entries
+     * further left and the other header are the customer's own claims, and are not read. Returns null if the entry is
+     * missing or is not an address.
      */
-    public InetAddress customer(final List<String> forwardedFor) {
-        final String[] hops = String.join(",", forwardedFor).split(",", -1);
-        for (int at = hops.length - 1; ; at--) {
-            final String hop = hops[at].strip();
-            final Matcher withPort = IpSyntax.ENDPOINT.matcher(hop);
-            final InetAddress address = Addresses.parse(withPort.matches() ? withPort.group("host") : hop);
-            if (at == 0 || address == null || !contains(address)) {
+    public InetAddress customer(final HttpHeaders headers) {
+        final List<String> hops = ForwardingHeader.splitFromRight(String.join(",", headers.getAll(header.text())), ',');
+        for (int at = skippedEntries; at < hops.size(); at++) {
+            final InetAddress address = header.address(hops.get(at));
+            if (at == hops.size() - 1 || address == null || !contains(address)) {
                 return address;
             }
         }
+        return null;
+    }
+
+    /** {@return the error message for a request in which no customer is found} */
+    public String fault() {
+        return "The proxy's entry in " + header.text() + " must be an IP address. Check the gateway's proxy.header and"
+            + " proxy.skipEntries.";
     }
 }

@@ -2,10 +2,10 @@ package io.everbook.gateway.transport;
 
 import io.everbook.gateway.proxy.TrustedProxies;
 import io.netty.channel.Channel;
+import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.util.AttributeKey;
 
 import java.net.InetAddress;
-import java.util.List;
 
 /**
  * The real address of a connection, and its standing under the connection limits. An HTTP proxy uses one connection for
@@ -45,13 +45,18 @@ public final class Source {
         return address;
     }
 
-    /** {@return the sender of a request with these X-Forwarded-For headers, or null if a proxy's entry is invalid} */
-    public String senderOf(final List<String> forwardedFor) {
-        if (proxies == null || forwardedFor.isEmpty()) {
+    /** {@return the sender of a request with these headers, or null if a proxy's entry is invalid} */
+    public String senderOf(final HttpHeaders headers) {
+        if (proxies == null || !TrustedProxies.isForwarded(headers)) {
             return peer;
         }
-        final InetAddress customer = proxies.customer(forwardedFor);
+        final InetAddress customer = proxies.customer(headers);
         return customer == null ? null : customer.getHostAddress();
+    }
+
+    /** {@return the error message for a request that has no sender} */
+    public String senderFault() {
+        return proxies.fault();
     }
 
     /** Counts a proxy's connection for the sender of a request or WebSocket upgrade. */

@@ -66,10 +66,25 @@ class HttpConnectionTest extends JsonRig {
         assertThat(Signatures.error(Refusal.OVERLOAD).json().toString()).contains("-1008");
     }
 
+    @Test
+    void shouldReadEveryParameterOfAFormOrRefuseTheRequest() throws IOException {
+        final String route = "POST /api/v3/order";
+        final String query = BTC + "side=BUY&type=LIMIT&price=100&quantity=1&recvWindow=60000";
+
+        assertThat(exchange(signed(route, query, "newClientOrderId=a#1;?&timeInForce=IOC&side=BUY")))
+            .contains("'clientOrderId':'a#1;?'", "'status':'EXPIRED'");
+        assertThat(exchange(signed(route, query, "side=SELL"))).contains("-1100", "differs between");
+        assertThat(exchange("GET /api/v3/depth?symbol=BTCUSDT#&limit=1 HTTP/1.1\r\n\r\n")).contains("-1100", "%23");
+    }
+
     private String signed(final String route, final String params) {
+        return signed(route, params, "");
+    }
+
+    private String signed(final String route, final String params, final String body) {
         final String query = params + "&timestamp=" + System.currentTimeMillis();
-        return route + '?' + query + "&signature=" + URLEncoder.encode(signers.get(ANN).sign(query), UTF_8)
-            + " HTTP/1.1\r\nX-MBX-APIKEY: 2.api\r\n\r\n";
+        return route + '?' + query + "&signature=" + URLEncoder.encode(signers.get(ANN).sign(query + body), UTF_8)
+            + " HTTP/1.1\r\nX-MBX-APIKEY: 2.api\r\nContent-Length: " + body.length() + "\r\n\r\n" + body;
     }
 
     private String exchange(final String requests) throws IOException {
