@@ -65,7 +65,7 @@ class LoadBalancerTest extends ProxyRig {
 
         assertThat(Stream.of(":1", ":2", "0:0:1::", ":4", "0:1::1")
             .map(host -> ask(proxy, forged + from("2001:db8:" + host)).substring(0, 3)))
-            .containsExactly("400", "400", "400", "429", "400");
+            .containsExactly("401", "401", "401", "429", "401");
         assertThat(ask(proxy, testOrder(ANN) + from(HOME))).startsWith("200");
         assertThat(ask(proxy, testOrder(ANN) + from(OFFICE))).startsWith("200").contains("WEIGHT-1M: 2");
         assertThat(ask(proxy, testOrder(ANN) + from(OFFICE))).startsWith("429");
@@ -83,7 +83,7 @@ class LoadBalancerTest extends ProxyRig {
         final String cancel = signed(ANN, "DELETE", "order", "origClientOrderId=a");
         final String forged = cancel.replaceFirst("signature=\\S+", "signature=AAAA");
 
-        assertThat(Stream.generate(() -> ask(line, forged).substring(0, 3)).limit(200)).containsOnly("400");
+        assertThat(Stream.generate(() -> ask(line, forged).substring(0, 3)).limit(200)).isSubsetOf("401", "429");
         assertThat(ask(line, cancel)).startsWith("200");
         assertThat(ask(line, HEALTH)).startsWith("200");
         assertThat(logOn(line, ANN, "")).isEqualTo("200");

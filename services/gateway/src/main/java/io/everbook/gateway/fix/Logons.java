@@ -59,8 +59,8 @@ final class Logons {
             connection.refuse("the first message must be a Logon");
         } else if (!trades && !isMarketData && !target.equals(compId + "-DC")) {
             connection.refuse("TargetCompID (56) must be " + compId + ", " + compId + "-DC or " + compId + "-MD");
-        } else if (isMarketData ? !NAME.matcher(sender).matches() : id == 0) {
-            connection.refuse("SenderCompID (49) is unknown");
+        } else if (!NAME.matcher(sender).matches()) {
+            connection.refuse("SenderCompID (49) must have 1 to 64 printable characters");
         } else {
             // A Logout is safe if the client expects number 1, which is never a report, or if it receives no reports.
             connection.explainsRefusal(isMarketData || logon.isResetLogon() && logon.sequenceNumber() == 1);
@@ -104,7 +104,12 @@ final class Logons {
             connection.refuse("tag " + (name.isEmpty() ? Tags.USERNAME : Tags.PASSWORD) + " is missing");
             return;
         }
-        final ParticipantKey key = trades ? gateway.customers().trader(id, name) : gateway.customers().reader(id, name);
+        if (id == 0) {
+            // Only the operator learns this. The client is refused as for any unknown key.
+            connection.warn("SenderCompID (49) is unknown");
+        }
+        final ParticipantKey key = id == 0 ? null
+            : trades ? gateway.customers().trader(id, name) : gateway.customers().reader(id, name);
         gateway.customers().verify(key, connection.address(), proof(connection, logon), refusal -> {
             if (refusal != null) {
                 connection.refuse(refusal.text());

@@ -65,8 +65,7 @@ final class Signatures {
 
     static ApiException error(final Refusal refusal) {
         return switch (refusal) {
-            case WRONG_KEY -> ApiError.KEY_REJECTED.of("Invalid API-key, IP, or permissions for action.");
-            case WRONG_PROOF -> ApiError.INVALID_SIGNATURE.of("Signature for this request is not valid.");
+            case WRONG -> ApiError.KEY_REJECTED.of("Invalid API-key, signature, IP, or permissions for action.");
             case OVERLOAD -> ApiError.BUSY.retryIn(RETRY_MS, "Server is currently overloaded with other requests.");
             case THROTTLED ->
                 ApiError.TOO_MANY_REQUESTS.retryIn(RETRY_MS, "Too many wrong signatures from this address.");

@@ -101,7 +101,7 @@ final class CheckQueue {
         private final long round;
         private final Supplier<Refusal> work;
         private final Consumer<Refusal> then;
-        private Refusal result = Refusal.WRONG_PROOF;
+        private Refusal result = Refusal.WRONG;
         /** Null if the check holds a place. */
         private BooleanSupplier extraWhile;
         private boolean isDone;

@@ -98,11 +98,14 @@ public final class CustomerAuthenticator {
     public void verify(
         final ParticipantKey key, final String address, final Proof proof, final Consumer<Refusal> then) {
         final Consumer<Refusal> checked =
-            refusal -> then.accept(refusal == null && !holds(key) ? Refusal.WRONG_KEY : refusal);
-        if (key != null && KeyCommandParser.isHmac(key)) {
-            gateway.execute(() -> checked.accept(hmac.check(key, address, proof)));
-        } else {
+            refusal -> then.accept(refusal == null && !holds(key) ? Refusal.WRONG : refusal);
+        if (key == null || !KeyCommandParser.isHmac(key)) {
             checker.check(key, address, proof, checked);
+        } else if (hmac.accepts(key, address, proof)) {
+            gateway.execute(() -> checked.accept(null));
+        } else {
+            // It must be queued and throttled exactly as an unknown key is.
+            checker.check(null, address, proof, checked);
         }
     }
 

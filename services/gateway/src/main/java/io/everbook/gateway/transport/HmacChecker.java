@@ -15,7 +15,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 /**
  * Checks HMAC signatures on the gateway's thread. A check costs less than parsing its request, and a secret of 256 bits
- * cannot be guessed, so there is neither a queue nor a throttle with which one customer could lock out another.
+ * cannot be guessed, so a right signature passes no queue or throttle with which another customer could block it.
  */
 final class HmacChecker {
     private static final int WARNINGS_MAX = 64;
@@ -29,18 +29,17 @@ final class HmacChecker {
         this.messages = messages;
     }
 
-    /** Returns null on success. The secret is never accepted as a password. */
-    Refusal check(final ParticipantKey key, final String address, final CustomerAuthenticator.Proof proof) {
+    /** The secret is never accepted as a password. */
+    boolean accepts(final ParticipantKey key, final String address, final CustomerAuthenticator.Proof proof) {
         final String secret = secrets.secret(key);
         if (secret == null && missing.size() < WARNINGS_MAX && missing.add(MasterKey.idOf(key))) {
             messages.accept("HMAC keys of the master key " + MasterKey.idOf(key) + " are refused, because it is not in"
                 + " hmac.masterKeyFiles; the first was the key " + key.name() + " of participant " + key.participant());
         }
         if (secret == null || !key.networks().isEmpty() && !Networks.hold(key.networks(), address + ":0")) {
-            return Refusal.WRONG_KEY;
+            return false;
         }
         return proof.secret() == null
-            && MessageDigest.isEqual(Hmac.of(secret.getBytes(US_ASCII), proof.message()), proof.signature())
-            ? null : Refusal.WRONG_PROOF;
+            && MessageDigest.isEqual(Hmac.of(secret.getBytes(US_ASCII), proof.message()), proof.signature());
     }
 }

@@ -4,6 +4,7 @@ import io.everbook.api.ParticipantKey;
 import io.everbook.gateway.proxy.Addresses;
 import io.everbook.site.access.LogonThrottle;
 import io.everbook.site.access.Networks;
+import io.everbook.site.access.NewKey;
 import io.everbook.site.access.Proofs;
 
 import java.nio.ByteBuffer;
@@ -30,6 +31,8 @@ final class ProofChecker {
     private static final int SIGNATURES_MAX = 8_192;
     private static final int PASSWORDS_MAX = 32_768;
     private static final int CREDENTIALS_MAX = 65_536;
+    /** Stands in for an unknown key, so that a signature takes as long to refuse. Its private key is discarded. */
+    private static final Proofs DECOY = Proofs.parse("decoy", NewKey.pair().known());
     /** By stored proof. It outlives a gateway's rebuild after a promotion, which is when all customers reconnect. */
     private static final Map<String, Credential> CREDENTIALS = new LinkedHashMap<>(16, 0.75f, true);
 
@@ -62,10 +65,10 @@ final class ProofChecker {
         final Consumer<Refusal> then) {
         final String source = Addresses.group(address) + ":0";
         final Credential credential = key != null && Networks.hold(key.networks(), address + ":0") ? credential(key)
-            : new Credential(Proofs.NONE, new AtomicBoolean(true));
+            : new Credential(DECOY, new AtomicBoolean(true));
         if (proof.secret() == null) {
             final Predicate<Proofs> isProven = proofs -> proofs.hasSigned(proof.message(), proof.signature());
-            if (proof.isAwaited() == null || credential.proofs() == Proofs.NONE) {
+            if (proof.isAwaited() == null) {
                 signatures.submit(source, () -> evaluate(signatureThrottle, source, credential, isProven), then);
             } else {
                 // Anyone at the address can make the key's last check fail, so the throttle would lock its owner out.
@@ -127,8 +130,12 @@ final class ProofChecker {
         if (isRight) {
             return null;
         }
+        // The refusal depends on the address alone, or the throttle would show which keys exist.
+        if (!throttle.allows(source, System.nanoTime())) {
+            return Refusal.THROTTLED;
+        }
         throttle.failed(source, System.nanoTime());
-        return credential.proofs() == Proofs.NONE ? Refusal.WRONG_KEY : Refusal.WRONG_PROOF;
+        return Refusal.WRONG;
     }
 
     /** Only keys that fail are throttled, so a misconfigured client does not lock out others at its address. */

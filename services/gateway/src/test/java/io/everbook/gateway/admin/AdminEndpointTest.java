@@ -70,7 +70,7 @@ class AdminEndpointTest extends GatewayFixture {
         assertThat(admin("DELETE", KEY, "")).isEqualTo("200 {'existed':false}");
         assertThat(order(CUSTOMER, BID)).contains("-2015");
         assertThat(admin("PUT", KEY, "")).startsWith("201 ");
-        assertThat(order(CUSTOMER, BID)).contains("-1022");
+        assertThat(order(CUSTOMER, BID)).contains("-2015");
     }
 
     @Test

@@ -11,7 +11,9 @@ import io.everbook.gateway.sandbox.Signer;
 import io.everbook.site.access.NewKey;
 import org.junit.jupiter.api.Test;
 
+import java.util.Collections;
 import java.util.List;
+import java.util.stream.Stream;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -34,9 +36,9 @@ class ApiKeysTest extends JsonRig {
         served.administer(use(ANN, key).networks("192.0.2.0/24"));
         assertThat(order(ANN, BID)).contains("-2015");
         served.administer(use(ANN, master.newKey(ANN, "other")));
-        assertThat(order(ANN, BID)).contains("-1022");
+        assertThat(order(ANN, BID)).contains("-2015");
         served.administer(use(BOB, key));
-        assertThat(order(BOB, BID)).contains("-1022");
+        assertThat(order(BOB, BID)).contains("-2015");
     }
 
     @Test
@@ -65,6 +67,25 @@ class ApiKeysTest extends JsonRig {
             .allMatch(response -> response.contains("-2015") && response.contains("read-only"));
         expectEnd(line(ANN, "EVERBOOK").logOn(signers.get(ANN), ""), "not authorised");
         assertThat(served.exchange().call(EmbeddedExchange::sequence).join()).isEqualTo(before);
+    }
+
+    @Test
+    void shouldRefuseAndThrottleAlikeWhetherOrNotAKeyExists() {
+        served.administer(use(ANN, master.newKey(ANN, "api")));
+        final List<String> keys = List.of("2.api", "3.api", "2.other", "99.api");
+        assertThat(keys.stream().map(key -> text(send(request("account?signature=AAAA&recvWindow=60000&timestamp="
+            + System.currentTimeMillis()).header("X-MBX-APIKEY", key)))).distinct())
+            .singleElement().asString().startsWith("401 {'code':-2015");
+
+        final JsonClient line = socket("/ws-api/v3");
+        for (final String key : keys) {
+            final String[] wrong =
+                Collections.nCopies(100, "session.logon signature=AAAA&apiKey=" + key).toArray(String[]::new);
+            assertThat(Stream.generate(() -> pipeline(line, wrong)).limit(10).flatMap(List::stream)
+                .filter(each -> !each.contains("-2015")).findFirst()).as(key).get().asString()
+                .contains("Too many wrong signatures");
+        }
+        assertThat(order(ANN, BID)).startsWith("200 ");
     }
 
     private DefineKey use(final int trader, final NewKey key) {

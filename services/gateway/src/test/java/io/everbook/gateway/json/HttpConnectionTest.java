@@ -62,7 +62,7 @@ class HttpConnectionTest extends JsonRig {
         final JsonClient line = socket("/ws-api/v3");
 
         assertThat(Stream.generate(() -> pipeline(line, wrong)).limit(10).flatMap(List::stream)
-            .filter(each -> !each.contains("-1022")).findFirst()).get().asString().contains("-1003", "retryAfter");
+            .filter(each -> !each.contains("-2015")).findFirst()).get().asString().contains("-1003", "retryAfter");
         assertThat(Signatures.error(Refusal.OVERLOAD).json().toString()).contains("-1008");
     }
 

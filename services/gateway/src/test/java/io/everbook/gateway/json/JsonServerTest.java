@@ -110,7 +110,7 @@ class JsonServerTest extends GatewayFixture {
         assertThat(get("depth?symbol=NONE")).contains("-1121");
         assertThat(get("nothing")).startsWith("404 {'code':-1020");
         signers.put(ANN, signers.get(BOB));
-        assertThat(order(ANN, OFFER)).startsWith("400 {'code':-1022");
+        assertThat(order(ANN, OFFER)).startsWith("401 {'code':-2015");
         assertThat(get("depth?symbol=BTCUSDT")).contains("'asks':[]");
     }
 

@@ -78,7 +78,7 @@ class CredentialChecksTest {
         }
 
         assertThat(Collections.frequency(await(2_000), "right")).isEqualTo(1_000);
-        assertThat(results).containsOnly("right", "wrong WRONG_PROOF", "wrong THROTTLED");
+        assertThat(results).containsOnly("right", "wrong WRONG", "wrong THROTTLED");
     }
 
     @Test
@@ -93,7 +93,7 @@ class CredentialChecksTest {
         check("later", digest, "chosen");
         check("guess", digest, "guess");
 
-        assertThat(await(5)).containsExactly("first", "again", "later", "guess WRONG_PROOF", "other WRONG_PROOF");
+        assertThat(await(5)).containsExactly("first", "again", "later", "guess WRONG", "other WRONG");
     }
 
     private void check(final String name, final String digest, final String password) {

@@ -1,6 +1,8 @@
 package io.everbook.testkit.verify.gateway;
 
 import io.everbook.cli.Everbook;
+import io.everbook.gateway.sandbox.Signer;
+import io.everbook.site.access.NewKey;
 import io.everbook.testing.FreePorts;
 import io.everbook.testing.Suite;
 import io.everbook.testing.Tools;
@@ -55,17 +57,20 @@ class ClientLibrariesTest {
         // The address is printed before the HMAC keys exist, and each request for them uses up request weight.
         final Path lastKey = Path.of(keys, "3.hmac");
         Waiting.until(() -> Files.exists(lastKey), TIMEOUT_MS, lastKey::toString);
-        awaitLastKey();
+        awaitLastKey(lastKey);
     }
 
-    /** A wrong signature gives -1022 once the gateway has read the key from the journal. */
-    private void awaitLastKey() throws IOException, InterruptedException {
+    /** A signed request succeeds once the gateway has read the key from the journal. */
+    private void awaitLastKey(final Path file) throws IOException, InterruptedException {
         final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
         final long endMs = System.currentTimeMillis() + TIMEOUT_MS;
-        for (String body = ""; !body.contains("-1022"); Waiting.pause()) {
+        for (String body = ""; !body.startsWith("["); Waiting.pause()) {
             assertThat(System.currentTimeMillis()).as(body).isLessThan(endMs);
+            final String query = "timestamp=" + System.currentTimeMillis();
+            final String secret = Files.readString(file).strip();
+            final String signature = secret.isEmpty() ? "" : new Signer(new NewKey(secret, "")).sign(query);
             body = http.send(HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port
-                + "/sapi/v1/asset/tradeFee?signature=00&timestamp=" + System.currentTimeMillis()))
+                + "/sapi/v1/asset/tradeFee?" + query + "&signature=" + signature))
                 .header("X-MBX-APIKEY", "3.hmac").timeout(Duration.ofMillis(TIMEOUT_MS)).build(),
                 HttpResponse.BodyHandlers.ofString()).body();
         }

@@ -94,7 +94,7 @@ class EnrolmentOnSitesTest {
 
         assertThat(enrol(0, KEPT)).isEqualTo(kept);
         logOn(LOST, enrol(0, LOST));
-        assertThatThrownBy(() -> logOn(LOST, lost)).hasMessageContaining("-1022");
+        assertThatThrownBy(() -> logOn(LOST, lost)).hasMessageContaining("-2015");
     }
 
     /** Repeats the call until it succeeds, as an application does, and returns the secret. */
