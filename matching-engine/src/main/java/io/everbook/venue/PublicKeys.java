@@ -30,8 +30,10 @@ final class PublicKeys {
     }
 
     String proof(final Value value) {
-        return proofs.computeIfAbsent(value.text(),
+        final String proof = proofs.computeIfAbsent(value.text(),
             text -> parse(value, INLINE.matcher(text).find() ? text : read(value)));
+        value.require(!KeyCommandParser.hasSmallOrder(proof), KeyCommandParser.SMALL_ORDER);
+        return proof;
     }
 
     private String read(final Value value) {

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import java.math.BigInteger;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.UUID;
@@ -379,6 +380,23 @@ class KeysTest {
         assertThat(rig.engine().venue().session(CUSTOMER)).isNull();
         assertThat(send(new DefineSession().newSession(8).participant(1).enrol(true))).isEqualTo("INVALID_COMBINATION");
         assertThat(send(key(10, "memo").memo(new byte[3]))).isEqualTo("MESSAGE_TOO_LONG");
+    }
+
+    @Test
+    void shouldRejectEveryEncodingOfAKeyOfSmallOrderSinceLogicVersion8() {
+        final BigInteger p = BigInteger.TWO.pow(255).subtract(BigInteger.valueOf(19));
+        final BigInteger ofOrder8 =
+            new BigInteger("2707385501144840649318225287225658788936804267575313519463743609750303402022");
+        final List<DefineKey> weak = Stream.of(BigInteger.ZERO, BigInteger.ONE, p.subtract(BigInteger.ONE), p,
+                p.add(BigInteger.ONE), ofOrder8, p.subtract(ofOrder8)).flatMap(y -> Stream.of(y, y.setBit(255)))
+            .map(point -> IntStream.range(0, 32).mapToObj(i -> "%02x".formatted(point.shiftRight(8 * i).byteValue()))
+                .reduce("ed25519:", String::concat)).map(proof -> key(10, "weak").proof(proof)).toList();
+
+        IntStream.rangeClosed(4, 7).forEach(version -> send(new ChangeLogicVersion().logicVersion(version)));
+        assertThat(weak.stream().map(this::send)).containsOnly("DONE");
+        send(new ChangeLogicVersion().logicVersion(8));
+        assertThat(weak.stream().map(this::send)).containsOnly("INVALID_FIELD");
+        assertThat(send(revoke(10, "weak"))).isEqualTo("DONE");
     }
 
     private void addEnroller() {

@@ -64,7 +64,7 @@ class LeaseTest {
     @ParameterizedTest
     @CsvSource({"GATEWAY, JOURNAL, 0", "GATEWAY, TRADER, 1", "TRADER, JOURNAL, 1"})
     void shouldAcceptARemarkOnlyFromAGatewaysKey(final KeyRight first, final KeyRight second, final int refusals) {
-        rig.send(EngineRig.OPERATOR, new DefineKey().participant(10).name("key").proof("ed25519:" + "0".repeat(64))
+        rig.send(EngineRig.OPERATOR, new DefineKey().participant(10).name("key").proof("ed25519:" + "1".repeat(64))
             .rights(KeyRight.TRADER, first, second));
         rig.open(900, 10, rig.engine().venue().key(10, "key").id());
         assertThat(rig.raw(900, encode(rig).limit())).hasSize(refusals)

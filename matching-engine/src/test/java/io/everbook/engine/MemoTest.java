@@ -42,7 +42,7 @@ class MemoTest {
     @Test
     void shouldGiveTheRightToTheJournalFromLogicVersion5On() {
         final DefineKey key =
-            new DefineKey().participant(10).name("all").proof("ed25519:" + "0".repeat(64)).rights(KeyRight.JOURNAL);
+            new DefineKey().participant(10).name("all").proof("ed25519:" + "1".repeat(64)).rights(KeyRight.JOURNAL);
 
         assertThat(rig(4).send(EngineRig.OPERATOR, key)).anyMatch(event -> event.endsWith("INVALID_FIELD"));
         assertThat(rig(5).send(EngineRig.OPERATOR, key)).noneMatch(event -> event.endsWith("INVALID_FIELD"));

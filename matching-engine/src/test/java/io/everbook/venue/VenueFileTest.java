@@ -68,6 +68,7 @@ class VenueFileTest {
         70: {cancel        | 9: {cancel           | session 9 is already declared on line
         key: ed25519:      | key: 7:ed25519:      | found a private key, expected the public key
         key: ed25519:d7    | key: ed25519:        | found 0 public keys
+        key: ed25519:      | key: ed25519:0000000000000000000000000000000000000000000000000000000000000000 # | small
         key: ed25519:      | key: missing.pub #   | cannot read missing.pub: no such file
         sessions: [70]     | sessions: []         | the list is empty
         {session: 9}       | {session: 70}        | the role custody

@@ -92,6 +92,8 @@ public enum Feature {
     FUNDED_REBATES(8),
     /** A name can be any printable text, and a symbol can have lower case or only digits. */
     FREE_NAMES(8),
+    /** An Ed25519 key of small order is rejected. */
+    SMALL_ORDER_KEY_CHECK(8),
     /** A take-profit or stop-loss can be tied to a position. */
     POSITION_ORDERS(8),
     /** Under position risk, a trade that overflows disables an account instead of halting the instrument. */

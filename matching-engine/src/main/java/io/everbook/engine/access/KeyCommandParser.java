@@ -16,12 +16,19 @@ public final class KeyCommandParser {
     public static final String HMAC = "hmac:";
     /** The rights that a customer can use at a gateway. */
     public static final int CUSTOMER_RIGHTS = KeyRight.bits(KeyRight.TRADER, KeyRight.DROP_COPY);
+    /** The reason for refusing a key that {@link #hasSmallOrder}. */
+    public static final String SMALL_ORDER =
+        "the Ed25519 public key has small order, so anyone could sign for it; generate a new key pair";
 
     static final int RIGHTS = KeyRight.bits(KeyRight.values());
 
     private static final String NAME = "\\p{Alnum}[\\w.@-]*";
     private static final String PROOF = "(ed25519|pbkdf2:[1-9]\\d{3,5}:([0-9a-f]{2})+):[0-9a-f]{64}|"
         + HMAC + "[0-9a-f]{8}:[0-9a-f]{32}";
+    /** The y of the points of order 1, 2, 4 and 8, little-endian, with either sign of x. 0 and 1 can have p added. */
+    private static final String SMALL_ORDER_KEYS = "(?i)ed25519:(0[01]0{60}[08]0|e[cde]f{60}[7f]f"
+        + "|26e8958fc2b227b045c3f489f2ef98f0d5dfac05d3c63339b13802886d53fc[08]5"
+        + "|c7176a703d4dd84fba3c0b760d10670f2a2053fa2c39ccc64ec7fd7792ac03[7f]a)";
     private static final String OCTET = "(25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)";
     private static final String IPV4 = OCTET + "(\\." + OCTET + "){3}(/(3[0-2]|[12]?\\d))?";
     private static final String GROUP = "\\p{XDigit}{1,4}";
@@ -69,6 +76,11 @@ public final class KeyCommandParser {
     /** Whether it is a public key, a slow digest, or a master key's id and a salt. */
     public static boolean isProof(final String text) {
         return text.matches(PROOF);
+    }
+
+    /** Whether it is an Ed25519 key for which signatures can be made without a private key. */
+    public static boolean hasSmallOrder(final String proof) {
+        return proof.matches(SMALL_ORDER_KEYS);
     }
 
     /** Whether a text is empty or a comma-separated list of addresses and networks. */

@@ -142,6 +142,7 @@ public final class KeyCommands {
 
     private boolean isValid(final ParticipantKey key) {
         return KeyCommandParser.isRight(key) && !key.isExpired(state.timeNs())
+            && !(state.has(Feature.SMALL_ORDER_KEY_CHECK) && KeyCommandParser.hasSmallOrder(key.proof()))
             && (!key.has(KeyRight.JOURNAL) || state.has(Feature.JOURNAL_RIGHT))
             && (!KeyCommandParser.isHmac(key) || state.has(Feature.RETAIL_CUSTOMERS));
     }

@@ -178,7 +178,8 @@ class ParticipantsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "abc", "ed25519:", "ed25519:12", "pbkdf2:", "pbkdf2:5000:12", "pbkdf2:1:12:34",
-        "pbkdf2:many:12:34", "pbkdf2:5000::34", "pbkdf2:5000:12:34"})
+        "pbkdf2:many:12:34", "pbkdf2:5000::34", "pbkdf2:5000:12:34",
+        "ed25519:ECFFFFFFFFFFFFFFFFFFFFFFFFFFFFFFFFFFFFFFFFFFFFFFFFFFFFFFFFFFFF7F"})
     void shouldNameTheLineThatCannotBeRead(final String proof) {
         assertThatThrownBy(() -> Participants.of(Map.of(7, proof)))
             .isInstanceOf(EverbookException.class).hasMessageContaining("auth.7");

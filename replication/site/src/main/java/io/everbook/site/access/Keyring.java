@@ -69,7 +69,7 @@ public final class Keyring {
             return Proofs.NONE;
         }
         return proofs.computeIfAbsent(key.participant(), participant -> new ConcurrentHashMap<>())
-            .computeIfAbsent(key.proof(), text -> Proofs.parse(key.name(), text));
+            .computeIfAbsent(key.proof(), text -> Proofs.of(key));
     }
 
     /** Whether a key is in force at a time. Allocates nothing. */

@@ -1,7 +1,9 @@
 package io.everbook.site.access;
 
 import io.everbook.api.EverbookException;
+import io.everbook.api.ParticipantKey;
 import io.everbook.client.Credentials;
+import io.everbook.engine.access.KeyCommandParser;
 
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -47,7 +49,9 @@ public final class Proofs {
         final List<PublicKey> keys = new ArrayList<>();
         for (final String each : text.split(",", -1)) {
             final String proof = each.trim();
-            if (proof.startsWith(Credentials.KEY)) {
+            if (KeyCommandParser.hasSmallOrder(proof)) {
+                throw new EverbookException(name + ": " + KeyCommandParser.SMALL_ORDER);
+            } else if (proof.startsWith(Credentials.KEY)) {
                 keys.add(key(bytes(name, proof.substring(Credentials.KEY.length()), "an Ed25519 public key")));
             } else if (proof.startsWith(SecretDigest.SLOW)) {
                 secrets.add(SecretDigest.slow(name, proof));
@@ -56,6 +60,11 @@ public final class Proofs {
             }
         }
         return new Proofs(text.trim(), secrets, keys);
+    }
+
+    /** Parses a key of the log. Earlier logic versions accept keys of small order, which authenticate no one. */
+    public static Proofs of(final ParticipantKey key) {
+        return KeyCommandParser.hasSmallOrder(key.proof()) ? NONE : parse(key.name(), key.proof());
     }
 
     static byte[] bytes(final String name, final String hex, final String what) {

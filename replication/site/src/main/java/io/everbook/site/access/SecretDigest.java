@@ -22,7 +22,8 @@ public final class SecretDigest {
     /** The prefix of {@code ITERATIONS:SALT:HASH}. */
     static final String SLOW = "pbkdf2:";
 
-    private static final int ITERATIONS = 210_000;
+    /** OWASP's recommendation for PBKDF2-HMAC-SHA256. */
+    private static final int ITERATIONS = 600_000;
     private static final int ITERATIONS_MIN = 1_000;
     private static final int ITERATIONS_MAX = 10_000_000;
     private static final int SALT_LENGTH = 16;

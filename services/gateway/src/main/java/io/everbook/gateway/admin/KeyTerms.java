@@ -79,7 +79,9 @@ final class KeyTerms {
     private static String proof(final String text) {
         final Matcher pem = PEM.matcher(text);
         INVALID.unless(pem.matches(), "publicKey must be an Ed25519 public key in PEM format");
-        return Credentials.KEY + HexFormat.of().formatHex(Base64.getDecoder().decode(pem.group(1)));
+        final String proof = Credentials.KEY + HexFormat.of().formatHex(Base64.getDecoder().decode(pem.group(1)));
+        INVALID.unless(!KeyCommandParser.hasSmallOrder(proof), KeyCommandParser.SMALL_ORDER);
+        return proof;
     }
 
     /** Each command has a new salt, so a secret that was revoked or lost in a promotion never becomes valid again. */

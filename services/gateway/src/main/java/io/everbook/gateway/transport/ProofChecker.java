@@ -92,7 +92,7 @@ final class ProofChecker {
             CREDENTIALS.remove(CREDENTIALS.keySet().iterator().next());
         }
         return CREDENTIALS.computeIfAbsent(
-            key.proof(), text -> new Credential(Proofs.parse(key.name(), text), new AtomicBoolean()));
+            key.proof(), text -> new Credential(Proofs.of(key), new AtomicBoolean()));
     }
 
     /** A client that timed out and reconnected joins its earlier check, and so keeps its place in the queue. */

@@ -95,6 +95,8 @@ class AdminEndpointTest extends GatewayFixture {
             "{'readOnly':true,'readOnly':false}", "{'networks':'home'}", "{'expireTime':1}", "{'expireTime':1e30}")) {
             assertThat(admin("PUT", KEY, body)).as(body).startsWith("400 ");
         }
+        assertThat(admin("PUT", KEY, "{'publicKey':'-----BEGIN PUBLIC KEY-----MCowBQYDK2VwAyEA" + "A".repeat(43)
+            + "=-----END PUBLIC KEY-----'}")).startsWith("400 ").contains("small order");
         assertThat(admin("PUT", "customers/1/keys/api", "")).startsWith("400 ");
         assertThat(admin("PUT", KEY + "x".repeat(30), "")).startsWith("400 ");
         assertThat(admin("PUT", KEY + "?readOnly=true", "")).startsWith("404 ");

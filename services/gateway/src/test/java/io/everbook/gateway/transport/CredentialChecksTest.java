@@ -84,8 +84,8 @@ class CredentialChecksTest {
     @Test
     void shouldKeepThePlaceOfAClientThatReconnectsAndRememberItsPassword() throws InterruptedException {
         final String digest = SecretDigest.slow("chosen");
-        final String slower = "pbkdf2:600000:00:" + "0".repeat(64);
-        assertThat(digest).startsWith("pbkdf2:210000:");
+        final String slower = "pbkdf2:1800000:00:" + "0".repeat(64);
+        assertThat(digest).startsWith("pbkdf2:600000:");
         check("first", digest, "chosen");
         check("other", slower, "guess");
         check("again", digest, "chosen");
@@ -94,6 +94,16 @@ class CredentialChecksTest {
         check("guess", digest, "guess");
 
         assertThat(await(5)).containsExactly("first", "again", "later", "guess WRONG", "other WRONG");
+    }
+
+    @Test
+    void shouldNeverVerifyAStoredKeyOfSmallOrder() throws InterruptedException {
+        final byte[] constant = new byte[64];
+        constant[0] = 1;
+        checker.check(new ParticipantKey(1, 2, "api", "ed25519:01" + "0".repeat(62), 0, List.of(), "", 0), HERE,
+            new CustomerAuthenticator.Proof(null, new byte[1], constant), result("constant"));
+
+        assertThat(await(1)).containsExactly("constant WRONG");
     }
 
     private void check(final String name, final String digest, final String password) {

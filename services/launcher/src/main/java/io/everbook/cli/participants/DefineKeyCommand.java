@@ -83,6 +83,7 @@ final class DefineKeyCommand implements Callable<Integer> {
                 + " 'auth'");
         require(KeyCommandParser.isProof(known),
             "PROOF must be the value that 'everbook key' prints after 'auth.N=', not the private key or secret");
+        require(!KeyCommandParser.hasSmallOrder(known), KeyCommandParser.SMALL_ORDER);
         return known;
     }
 

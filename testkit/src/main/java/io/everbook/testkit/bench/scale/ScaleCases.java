@@ -270,7 +270,7 @@ final class ScaleCases {
 
     private static LongSupplier keys(final ScaleExchange exchange, final int size) {
         times(size / KEYS_PER_FIRM + 1, i -> exchange.defineFirm(FIRST_OTHER_FIRM + i));
-        final String prefix = "ed25519:" + "0".repeat(56);
+        final String prefix = "ed25519:" + "1".repeat(56);
         return () -> times(size, i -> exchange.operate(new DefineKey().participant(FIRST_OTHER_FIRM + i / KEYS_PER_FIRM)
             .name("key" + i).proof(prefix + HexFormat.of().toHexDigits(i))));
     }
