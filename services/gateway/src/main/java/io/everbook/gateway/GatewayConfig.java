@@ -9,6 +9,7 @@ import io.everbook.engine.access.KeyCommandParser;
 import io.everbook.gateway.admin.AdminSettings;
 import io.everbook.gateway.admin.AdminTokens;
 import io.everbook.gateway.fix.FixSettings;
+import io.everbook.gateway.fix.ResetSchedule;
 import io.everbook.gateway.json.JsonSettings;
 import io.everbook.gateway.keys.HmacSecrets;
 import io.everbook.gateway.proxy.Cors;
@@ -52,6 +53,7 @@ public final class GatewayConfig {
     String compId = "EVERBOOK";
     int maxResendAgeSeconds = 60;
     boolean hasMicroseconds;
+    ResetSchedule resets;
     Path certificate;
     Path privateKey;
     int maxConnections = 16_384;
@@ -258,6 +260,19 @@ public final class GatewayConfig {
     }
 
     /**
+     * Lets a FIX session's first Logon after a scheduled time restart the sequence numbers without ResetSeqNumFlag. By
+     * default there is no schedule. All gateways need the same one.
+     *
+     * @param schedule a daily time such as {@code 00:00 UTC}, or a weekly one such as
+     *     {@code Sunday 17:00 America/New_York}.
+     * @return this.
+     */
+    public GatewayConfig fixResetTime(final String schedule) {
+        resets = ResetSchedule.parse(schedule);
+        return this;
+    }
+
+    /**
      * Sets the precision of timestamps in outgoing FIX messages. The default is milliseconds.
      *
      * @param isEnabled whether timestamps have microseconds.
@@ -281,7 +296,7 @@ public final class GatewayConfig {
 
     FixSettings fixSettings() {
         return new FixSettings(compId, Map.copyOf(sessionNames), Map.copyOf(dropCopyNames),
-            Duration.ofSeconds(maxResendAgeSeconds), hasMicroseconds);
+            Duration.ofSeconds(maxResendAgeSeconds), hasMicroseconds, resets);
     }
 
     /**

@@ -94,6 +94,9 @@ public final class GatewayProperties {
     private static final ConfigKey<Integer> RESEND_AGE = KEYS.add("fix.maxResendAgeSeconds", INTEGER,
         "The age above which a resent order is rejected as stale; 0 means no limit.")
         .byDefault(DEFAULTS.maxResendAgeSeconds);
+    private static final ConfigKey<String> RESET_TIME = KEYS.add("fix.resetTime", TEXT,
+        "The time of the [scheduled sequence reset](../integrate/fix.md#scheduled-reset), such as `00:00 UTC` or"
+            + " `Sunday 17:00 America/New_York`.").whenAbsent("None");
     private static final ConfigKey<Boolean> MICROSECONDS = KEYS.add("fix.microseconds", FLAG,
         "Whether outgoing timestamps have microseconds, which FIX 4.4 does not define and older engines reject.")
         .byDefault(DEFAULTS.hasMicroseconds);
@@ -159,6 +162,7 @@ public final class GatewayProperties {
         UPSTREAM.symbols(values).forEach(config::symbol);
         values.find(MASTER_KEYS).ifPresent(config::hmacMasterKeys);
         values.find(FIX).ifPresent(config::fix);
+        values.find(RESET_TIME).ifPresent(config::fixResetTime);
         values.byName(SESSIONS).forEach(config::fixSession);
         values.byName(DROP_COPIES).forEach(config::fixDropCopy);
         values.find(JSON).ifPresent(config::json);

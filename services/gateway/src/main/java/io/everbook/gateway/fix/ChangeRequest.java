@@ -55,7 +55,6 @@ final class ChangeRequest extends RequestFields {
         require(order != null, UNKNOWN_ORDER, Reason.UNKNOWN_ORDER.name());
         checkIdentity();
         require(order.isLive(), UNKNOWN_ORDER, Reason.UNKNOWN_ORDER.name());
-        requireSupportedTags();
         final OrderTerms terms = order.terms();
         require(terms.attribute(Memo.QUOTE_ID) == null, OTHER, "a quote can only be changed by a MassQuote");
         checkFixedTerms(terms, terms.instructions());
@@ -112,10 +111,8 @@ final class ChangeRequest extends RequestFields {
         final boolean trails = entered.trailingDelta() != 0;
         unchanged(!has(Tags.PEG_OFFSET_VALUE) || trails && trailingDelta() == entered.trailingDelta()
             || peg != null && price(Tags.PEG_OFFSET_VALUE) == peg.offset(), "PegOffsetValue (211)");
-        if (trails || peg != null) {
-            unchanged(repeats(Tags.PEG_OFFSET_TYPE, trails), "PegOffsetType (836)");
-            unchanged(repeats(Tags.PEG_MOVE_TYPE, peg != null && peg.isFixed()), "PegMoveType (835)");
-        }
+        unchanged(repeats(Tags.PEG_OFFSET_TYPE, trails), "PegOffsetType (836)");
+        unchanged(repeats(Tags.PEG_MOVE_TYPE, peg != null && peg.isFixed()), "PegMoveType (835)");
     }
 
     private boolean repeats(final int tag, final boolean isOne) {

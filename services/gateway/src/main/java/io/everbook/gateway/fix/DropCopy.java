@@ -16,7 +16,7 @@ import java.util.function.Supplier;
  */
 final class DropCopy implements Service {
     /** In a Logon: the connection leaves the participant's persistent numbers alone. */
-    private static final int TEMPORARY_NUMBERS = 9080;
+    static final int TEMPORARY_NUMBERS = 9080;
     private static final int CLIENT_ID = 3;
 
     private Service current;

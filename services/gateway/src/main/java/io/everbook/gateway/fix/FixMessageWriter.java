@@ -19,6 +19,7 @@ final class FixMessageWriter {
     private static final int BATCH_MAX = 64 * 1_024;
 
     private final Channel channel;
+    private final String begin;
     private final String sender;
     private final String target;
     private final Map<Integer, String> route;
@@ -35,6 +36,7 @@ final class FixMessageWriter {
         this.channel = channel;
         this.hasMicroseconds = hasMicroseconds;
         this.onWritten = onWritten;
+        begin = logon.begin();
         sender = logon.get(Tags.TARGET_COMP_ID);
         target = logon.get(Tags.SENDER_COMP_ID);
         route = ReturnRoute.ofSession(logon);
@@ -102,7 +104,7 @@ final class FixMessageWriter {
         if (!hasMicroseconds) {
             fields.truncateToMillis();
         }
-        final byte[] bytes = (FixFrameDecoder.BEGIN + fields.length() + Body.END + fields).getBytes(ISO_8859_1);
+        final byte[] bytes = (begin + fields.length() + Body.END + fields).getBytes(ISO_8859_1);
         int sum = 0;
         for (final byte each : bytes) {
             sum += each;

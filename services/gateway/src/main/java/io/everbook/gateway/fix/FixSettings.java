@@ -11,8 +11,9 @@ import java.util.Map;
  * @param dropCopies      the participant that each SenderCompID names for drop copy.
  * @param maxResendAge    the age above which a resent order is rejected; zero for no limit.
  * @param hasMicroseconds whether timestamps have six decimals instead of three.
+ * @param resets          null if only ResetSeqNumFlag restarts sequence numbers.
  */
 public record FixSettings(
     String compId, Map<String, Integer> sessions, Map<String, Integer> dropCopies, Duration maxResendAge,
-    boolean hasMicroseconds) {
+    boolean hasMicroseconds, ResetSchedule resets) {
 }

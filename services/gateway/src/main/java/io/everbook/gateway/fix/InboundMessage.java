@@ -8,6 +8,8 @@ import quickfix.field.converter.UtcTimestampConverter;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * A received FIX message. Its header is readable even if the message is invalid, because the session has to count and
@@ -21,11 +23,18 @@ record InboundMessage(String text, Message fields, FieldException fault, boolean
     static final int NONE = -1;
     static final Duration CLOCK_TOLERANCE = Duration.ofSeconds(120);
 
+    private static final Pattern BEGIN = Pattern.compile("8=FIXT?\\.\\d\\.\\d\\x019=");
+
     /** Returns a field of the header or the body, or an empty string. */
     String get(final int tag) {
         if (fault == null) {
             return fields.getHeader().getOptionalString(tag).or(() -> fields.getOptionalString(tag)).orElse("");
         }
+        return sent(tag);
+    }
+
+    /** Returns a field from the message's text, so without what the gateway has implied; or an empty string. */
+    String sent(final int tag) {
         final String start = Body.END + Integer.toString(tag) + '=';
         final int at = text.indexOf(start);
         final int end = at < 0 ? at : text.indexOf(Body.END, at + 1);
@@ -62,6 +71,12 @@ record InboundMessage(String text, Message fields, FieldException fault, boolean
 
     int sequenceNumber() {
         return number(Tags.MSG_SEQ_NUM);
+    }
+
+    /** Returns the tags 8 and 9 up to the length, for a response that the sender's engine can parse. */
+    String begin() {
+        final Matcher begin = BEGIN.matcher(text);
+        return begin.lookingAt() ? begin.group() : FixFrameDecoder.BEGIN;
     }
 
     boolean isFix44() {

@@ -6,6 +6,7 @@ import io.everbook.gateway.transport.GatewayContext;
 import io.everbook.gateway.transport.Source;
 import io.everbook.gateway.upstream.GatewayRemarks;
 import io.everbook.gateway.upstream.Lease;
+import quickfix.Message;
 import quickfix.field.EncryptMethod;
 import quickfix.field.HeartBtInt;
 import quickfix.field.NextExpectedMsgSeqNum;
@@ -26,6 +27,7 @@ final class Logons {
     private static final Pattern NAME = Pattern.compile("[!-~]{1,64}");
     private static final Pattern NUMBER = Pattern.compile("[1-9]\\d{0,8}");
     private static final int HEARTBEAT_MAX_S = 3_600;
+    private static final int TEST_MESSAGE_INDICATOR = 464;
 
     /** The newest order entry connection of each session. A closed one may still have requests to submit. */
     private final Map<Integer, FixConnection> trading = new HashMap<>();
@@ -54,6 +56,10 @@ final class Logons {
         final int id = NUMBER.matcher(sender).matches() ? Integer.parseInt(sender)
             : (trades ? settings.sessions() : settings.dropCopies()).getOrDefault(sender, 0);
         if (logon.isGarbled() || !logon.isFix44()) {
+            // A session in another version of FIX has no reports here that a Logout could make it skip.
+            connection.explainsRefusal(
+                !logon.isGarbled() && logon.type() == MsgTypes.LOGON && NAME.matcher(sender).matches()
+                    && NAME.matcher(target).matches());
             connection.refuse(logon.fault().getMessage());
         } else if (logon.type() != MsgTypes.LOGON) {
             connection.refuse("the first message must be a Logon");
@@ -67,6 +73,10 @@ final class Logons {
             final String fault = Optional.ofNullable(fault(logon)).orElseGet(gateway.notReady());
             if (fault != null) {
                 connection.refuse(fault);
+            } else if (!trades && !logon.get(Tags.CANCEL_ON_DISCONNECT).matches("0?")) {
+                connection.refuse("CancelOnDisconnect (9013) applies only to order entry");
+            } else if (trades && logon.isYes(DropCopy.TEMPORARY_NUMBERS)) {
+                connection.refuse("TemporaryNumbers (9080) applies only to a drop copy");
             } else if (!trades && Source.of(connection.channel()).isOverLimit()) {
                 connection.refuse("the gateway or this address has too many connections");
             } else if (isMarketData) {
@@ -89,6 +99,8 @@ final class Logons {
             return "HeartBtInt must not be negative, 0 or above " + HEARTBEAT_MAX_S;
         } else if (logon.number(EncryptMethod.FIELD) != 0) {
             return "EncryptMethod (98) must be 0; use TLS for encryption";
+        } else if (logon.isYes(TEST_MESSAGE_INDICATOR)) {
+            return "TestMessageIndicator (464) must be N, because every order is executed";
         } else if (logon.sequenceNumber() < 1 || logon.isResetLogon() && logon.sequenceNumber() > 1) {
             return "MsgSeqNum (34) must be positive, and 1 with ResetSeqNumFlag (141)";
         } else if (logon.fields().isSetField(NextExpectedMsgSeqNum.FIELD) && nextExpected < 1) {
@@ -114,6 +126,7 @@ final class Logons {
             if (refusal != null) {
                 connection.refuse(refusal.text());
             } else if (connection.isOpen() && trades) {
+                applySchedule(logon, outboxes.of(id), ReportReplay.ORDER_ENTRY);
                 start(connection, logon, new OrderEntry(connection, gateway, lease, outboxes.of(id), id), key,
                     trading.get(id));
                 if (connection.isOpen()) {
@@ -122,11 +135,31 @@ final class Logons {
                     Optional.ofNullable(trading.put(id, connection)).ifPresent(FixConnection::replace);
                 }
             } else if (connection.isOpen()) {
+                applySchedule(logon, outboxes.copies().of(id), ReportReplay.DROP_COPY);
                 start(connection, logon,
                     new DropCopy(connection, gateway, remarks, outboxes.copies(), id, logon.fields()),
                     key, null);
             }
         });
+    }
+
+    /**
+     * Turns the first Logon after the scheduled time into one that resets the numbers, if the client has restarted its
+     * own. The client's clock says when it does so. Its number is above 1 if an earlier attempt has failed.
+     */
+    private void applySchedule(final InboundMessage logon, final Outbox outbox, final ReportReplay replay) {
+        if (settings.resets() == null || logon.isResetLogon() || logon.sequenceNumber() >= outbox.nextIncoming()
+            || outbox.logonMs() >= settings.resets().latest(logon.time(Tags.SENDING_TIME)).toEpochMilli()) {
+            return;
+        }
+        final Message fields = logon.fields();
+        fields.setString(Tags.RESET_SEQ_NUM_FLAG, "Y");
+        if (!fields.isSetField(Tags.AFTER_EXEC_ID) && outbox.lastAdminId() > 0) {
+            fields.setString(Tags.AFTER_EXEC_ID, Long.toString(outbox.lastAdminId()));
+            if (replay.refusal(fields, outbox, gateway.exchange()) != null) {
+                fields.removeField(Tags.AFTER_EXEC_ID);
+            }
+        }
     }
 
     /** The log does not record a client's Heartbeats, so a running connection may expect a higher number. */
@@ -137,7 +170,10 @@ final class Logons {
         final long next = service.nextOutgoing();
         final int requested = logon.number(NextExpectedMsgSeqNum.FIELD);
         if (!logon.isResetLogon() && logon.sequenceNumber() < expected) {
-            connection.refuse(SessionLayer.tooLow(expected, logon.sequenceNumber()));
+            final boolean hasRestarted = logon.sequenceNumber() == 1 && requested <= 1;
+            connection.explainsRefusal(hasRestarted);
+            connection.refuse(SessionLayer.tooLow(expected, logon.sequenceNumber())
+                + (hasRestarted ? "; to restart the numbers, set ResetSeqNumFlag (141=Y)" : ""));
         } else if (!logon.isResetLogon() && next > 0 && requested > next) {
             connection.refuse("NextExpectedMsgSeqNum (789) is " + requested + ", but the next message is " + next);
         } else {

@@ -91,6 +91,7 @@ final class OrderRequest implements BooleanSupplier, RequestCallback {
             default -> throw new UnsupportedMessageType();
         }
         memo.add(Memo.ROUTING, Parties.packRouting(message));
+        refusal = RequestTerms.refusal(exchange, message);
     }
 
     /** A mass status is journaled as single status requests, so that each record gives exactly one message. */

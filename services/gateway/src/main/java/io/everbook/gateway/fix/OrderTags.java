@@ -5,7 +5,6 @@ package io.everbook.gateway.fix;
  */
 final class OrderTags {
     static final int SECURITY_ID = 48;
-    static final int VALID_UNTIL_TIME = 62;
     static final int QUOTE_ID = 117;
     static final int BID_PX = 132;
     static final int OFFER_PX = 133;
@@ -19,7 +18,6 @@ final class OrderTags {
     static final int QUOTE_CANCEL_TYPE = 298;
     static final int QUOTE_REJECT_REASON = 300;
     static final int QUOTE_RESPONSE_LEVEL = 301;
-    static final int QUOTE_SET_VALID_UNTIL_TIME = 367;
     static final int BUSINESS_REJECT_REF_ID = 379;
     static final int PARTY_SUB_ID = 523;
     static final int QUOTE_TYPE = 537;

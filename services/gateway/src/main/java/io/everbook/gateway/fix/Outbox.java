@@ -33,6 +33,8 @@ final class Outbox {
     private boolean isForgotten;
     private long lostBelow;
     private long replayedMs;
+    private long logonMs;
+    private long lastAdminId;
     private Reader reader;
 
     /** Indexes that were skipped at a promotion. The messages from {@code corrections} on take back void messages. */
@@ -41,7 +43,7 @@ final class Outbox {
 
     record State(
         long count, long last, long first, boolean isNumbered, int nextIncoming, long holder, long lostBelow,
-        Map<Long, Long> pieces, List<Gap> gaps, boolean isForgotten, long replayedMs) {
+        Map<Long, Long> pieces, List<Gap> gaps, boolean isForgotten, long replayedMs, long logonMs, long lastAdminId) {
     }
 
     /** The connection that serves the session here. */
@@ -58,7 +60,7 @@ final class Outbox {
 
     State save() {
         return new State(count, last, first, isNumbered, nextIncoming, holder, lostBelow, new TreeMap<>(pieces),
-            List.copyOf(gaps), isForgotten, replayedMs);
+            List.copyOf(gaps), isForgotten, replayedMs, logonMs, lastAdminId);
     }
 
     void restore(final State state) {
@@ -73,6 +75,18 @@ final class Outbox {
         gaps.addAll(state.gaps());
         isForgotten = state.isForgotten();
         replayedMs = state.replayedMs();
+        logonMs = state.logonMs();
+        lastAdminId = state.lastAdminId();
+    }
+
+    /** Returns the time of the last Logon response, or 0 if it is unknown. */
+    long logonMs() {
+        return logonMs;
+    }
+
+    /** Returns the ExecID of the last session-level message, when a client was still connected; 0 if it is unknown. */
+    long lastAdminId() {
+        return lastAdminId;
     }
 
     /** Returns the time of the last {@link ReportReplay}. */
@@ -187,6 +201,8 @@ final class Outbox {
 
     void add(final StoredMessage stored) {
         last = store.append(stored);
+        logonMs = stored.type() == MsgTypes.LOGON ? stored.timeMs() : logonMs;
+        lastAdminId = stored.isAdmin() ? stored.executionId() : lastAdminId;
         if (++count % PIECE == 0) {
             finishPiece();
         }

@@ -41,7 +41,7 @@ abstract class PersistentService implements Service, Outbox.Reader {
         for (final int tag : Outboxes.ORIGINATED_TAGS) {
             memo.add(tag, message.getOptionalString(tag).orElse(null));
         }
-        if (!outbox.isNumbered() && !hasReset || message.isSetField(Tags.RESET_SEQ_NUM_FLAG)) {
+        if (!outbox.isNumbered() && !hasReset || resets(message) || message.isSetField(Outboxes.RESETS)) {
             hasReset = true;
             memo.add(Outboxes.RESETS, 1);
         }

@@ -45,14 +45,12 @@ final class QuoteRequest extends RequestFields {
         require(text(QUOTE_TYPE).matches("1?"), UNSUPPORTED, "QuoteType (537) must be 1, tradeable");
         final List<RequestFields> entries = new ArrayList<>();
         for (final RequestFields set : groups(NO_QUOTE_SETS)) {
-            set.requireSupportedTags();
             entries.addAll(set.groups(NO_QUOTE_ENTRIES));
         }
         require(!entries.isEmpty() && entries.size() <= MassQuote.MAX_QUOTES, LIMIT_EXCEEDED,
             "a MassQuote must have 1 to " + MassQuote.MAX_QUOTES + " entries");
         final MassQuote command = command();
         for (final RequestFields entry : entries) {
-            entry.requireSupportedTags();
             final long bid = size(entry, BID_PX, BID_SIZE, DEF_BID_SIZE);
             final long offer = size(entry, OFFER_PX, OFFER_SIZE, DEF_OFFER_SIZE);
             command.quote(entry.symbol().id(), bid == 0 ? 0 : entry.price(BID_PX), bid,

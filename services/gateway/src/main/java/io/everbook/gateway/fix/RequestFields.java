@@ -20,9 +20,7 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
-import static io.everbook.gateway.fix.OrderTags.QUOTE_SET_VALID_UNTIL_TIME;
 import static io.everbook.gateway.fix.OrderTags.SECURITY_ID;
-import static io.everbook.gateway.fix.OrderTags.VALID_UNTIL_TIME;
 import static io.everbook.gateway.fix.RequestRefusal.INCORRECT_QUANTITY;
 import static io.everbook.gateway.fix.RequestRefusal.OTHER;
 import static io.everbook.gateway.fix.RequestRefusal.UNKNOWN_ACCOUNT;
@@ -40,9 +38,6 @@ class RequestFields {
     /** FIX 4.4 has no field for the price that triggers a stop. */
     static final int STOP_TRIGGER = 9090;
 
-    private static final int[] UNSUPPORTED_TAGS = {
-        Tags.EFFECTIVE_TIME, Tags.MAX_SHOW, Tags.DISCRETION_INST, Tags.DISCRETION_OFFSET_VALUE, Tags.EXPIRE_DATE,
-        Tags.ORDER_PERCENT, Tags.TARGET_STRATEGY, VALID_UNTIL_TIME, QUOTE_SET_VALID_UNTIL_TIME};
     private static final Pattern DIGITS = Pattern.compile("\\d{1,18}");
     private static final int YEAR_MIN = 1_970;
     private static final int YEAR_MAX = 2_200;
@@ -72,14 +67,6 @@ class RequestFields {
 
     final List<RequestFields> groups(final int tag) {
         return fields.getGroups(tag).stream().map(group -> new RequestFields(symbols, group)).toList();
-    }
-
-    final void requireSupportedTags() {
-        for (final int tag : UNSUPPORTED_TAGS) {
-            if (has(tag)) {
-                throw new RequestRefusal(UNSUPPORTED, "tag " + tag + " is not supported");
-            }
-        }
     }
 
     /** The instrument, on which Symbol, SecurityID and Currency must agree. */

@@ -72,7 +72,9 @@ final class SessionLayer {
             new HashMap<>(Map.of(EncryptMethod.FIELD, "0", HeartBtInt.FIELD, Integer.toString(interval)));
         timer = new HeartbeatTimer(TimeUnit.SECONDS.toNanos(interval), nowNs);
         if (message.isResetLogon()) {
-            response.put(Tags.RESET_SEQ_NUM_FLAG, "Y");
+            // An engine that receives a flag that it has not sent restarts its numbers a second time.
+            final boolean isScheduled = !"Y".equals(message.sent(Tags.RESET_SEQ_NUM_FLAG));
+            response.put(isScheduled ? Outboxes.RESETS : Tags.RESET_SEQ_NUM_FLAG, "Y");
             expected = 1;
             gapEnd = 0;
             queued.clear();

@@ -51,8 +51,6 @@ final class Tags {
     static final int EXEC_TYPE = 150;
     static final int LEAVES_QTY = 151;
     static final int CASH_ORDER_QTY = 152;
-    static final int EFFECTIVE_TIME = 168;
-    static final int MAX_SHOW = 210;
     static final int PEG_OFFSET_VALUE = 211;
     static final int MD_REQ_ID = 262;
     static final int SUBSCRIPTION_REQUEST_TYPE = 263;
@@ -74,16 +72,12 @@ final class Tags {
     static final int REF_MSG_TYPE = 372;
     static final int EXEC_RESTATEMENT_REASON = 378;
     static final int BUSINESS_REJECT_REASON = 380;
-    static final int DISCRETION_INST = 388;
-    static final int DISCRETION_OFFSET_VALUE = 389;
-    static final int EXPIRE_DATE = 432;
     static final int CXL_REJ_RESPONSE_TO = 434;
     static final int PARTY_ID_SOURCE = 447;
     static final int PARTY_ID = 448;
     static final int PARTY_ROLE = 452;
     static final int NO_PARTY_IDS = 453;
     static final int COMM_CURRENCY = 479;
-    static final int ORDER_PERCENT = 516;
     static final int SECONDARY_EXEC_ID = 527;
     static final int MASS_CANCEL_REQUEST_TYPE = 530;
     static final int MASS_CANCEL_RESPONSE = 531;
@@ -100,7 +94,6 @@ final class Tags {
     static final int COPY_MSG_INDICATOR = 797;
     static final int PEG_MOVE_TYPE = 835;
     static final int PEG_OFFSET_TYPE = 836;
-    static final int TARGET_STRATEGY = 847;
     static final int LAST_LIQUIDITY_IND = 851;
 
     /** In a Logon: after how many milliseconds without a connection the session's orders are cancelled. */

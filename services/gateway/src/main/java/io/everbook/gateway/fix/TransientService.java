@@ -26,6 +26,9 @@ abstract class TransientService implements Service {
         if ("Y".equals(logon.getOptionalString(Tags.RESET_SEQ_NUM_FLAG).orElse(""))) {
             nextIncoming.accept(1);
         } else {
+            if ("1".equals(PersistentService.numberOf(logon))) {
+                connection.explainsRefusal(true);
+            }
             connection.refuse("this service restarts its sequence numbers at each Logon: set ResetSeqNumFlag (141)");
         }
     }

@@ -84,7 +84,7 @@ public final class FixClient extends SocketClient {
 
     /** Waits for the next message. */
     public String receive() {
-        final String begin = new String(read("8=FIX.4.4|9=".length()), ISO_8859_1);
+        final String begin = readUntil("9=");
         final String length = readUntil(END);
         return (begin + length + new String(read(Integer.parseInt(length.trim()) + "10=000|".length()), ISO_8859_1))
             .replace(END.charAt(0), '|');

@@ -106,6 +106,15 @@ class FixMarketDataTest extends GatewayFixture {
         assertThat(books.values().stream().map(Set::size)).hasSize(8).containsOnly(DEEP + 4);
     }
 
+    @Test
+    void shouldRejectATermThatItWouldNotFollow() {
+        final FixClient line = subscriber();
+        expect(line.send("V", "262=a" + BOOK + "|200=204001"), "35=Y|262=a|58=tag 200 is not supported");
+        expect(line.send("x", "320=b|559=4|15=USDT"), "35=j|379=b|58=tag 15 needs Symbol (55)");
+        expect(line.send("x", "320=c|559=4|263=1"), "35=j|379=c");
+        expect(line.send("x", "320=d|559=4|263=0|55=[N/A]"), "35=y|560=0");
+    }
+
     private void bid(final Submitter trader, final int fromPrice, final int toPrice) {
         for (int price = fromPrice; price <= toPrice; price++) {
             final var outcome = trader.submit(new NewOrder().instrument(1).clientOrderId(0, price).side(Side.BUY)
