@@ -67,6 +67,7 @@ final class GatewayAgent implements AutoCloseable {
     private MarketSeeder seeder;
     private Listeners ports;
     private Listeners adminPorts;
+    private JsonServer json;
     private FixAcceptor fix;
     /**
      * Closed while the gateway is not ready, because FIX engines try their next address only if they cannot connect.
@@ -116,7 +117,7 @@ final class GatewayAgent implements AutoCloseable {
             fixServer.close();
         }
         if (config.json != null) {
-            final JsonServer json = new JsonServer(gateway, config.jsonSettings(), queries);
+            json = new JsonServer(gateway, config.jsonSettings(), queries);
             FuturesRoutes.add(json.shared(), gateway, queries);
             jsonPort = open(config.json, previousJsonPort, json);
         }
@@ -295,6 +296,7 @@ final class GatewayAgent implements AutoCloseable {
             correlator.abandon(notReady);
         }
         servers.forEach(server -> server.disconnect(notReady));
+        Optional.ofNullable(json).ifPresent(JsonServer::close);
         CloseHelper.closeAll(ports, adminPorts, queries);
         loop.shutdownGracefully(0, 0, TimeUnit.SECONDS);
         while (!loop.isTerminated()) {

@@ -140,6 +140,12 @@ class BadInputTest extends GatewayFixture {
         expect(ann.logOn(signers.get(ANN), ""), "35=A");
         assertThat(Tools.run("curl", "-s", "--noproxy", "*", "--cacert", certificate.toString(),
             "https://127.0.0.1:" + served.gateway().jsonPort() + "/api/v3/time")).contains("serverTime");
+        final JsonClient stream = closedLater(new JsonClient(
+            trusting.getSocketFactory().createSocket("127.0.0.1", served.gateway().jsonPort()), "/ws/btcusdt@depth"));
+        stream.send("{\"id\":1,\"method\":\"LIST_SUBSCRIPTIONS\"}", true);
+        assertThat(next(stream)).contains("btcusdt@depth");
+        ann.send("D", FixClient.order("1", 1, "1"));
+        assertThat(next(stream)).contains("depthUpdate");
         assertThatThrownBy(() -> trader(BOB)).isInstanceOf(UncheckedIOException.class);
     }
 

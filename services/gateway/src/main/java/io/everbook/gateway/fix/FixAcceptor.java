@@ -17,11 +17,13 @@ import io.netty.channel.Channel;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ThreadLocalRandom;
 
 /**
  * Accepts FIX 4.4 connections, and owns the outboxes and the resend store that they share. It runs on the gateway's
@@ -32,6 +34,7 @@ public final class FixAcceptor implements ProtocolServer, AutoCloseable {
     private final List<FixConnection> copies = new ArrayList<>();
     private final List<MarketData> watchers = new CopyOnWriteArrayList<>();
     private final Deque<FixConnection> awake = new ArrayDeque<>();
+    private final List<FixConnection> dueWatchers = new ArrayList<>();
     private final KeyWatch keys;
     private final FixSettings settings;
     private final MessageParser parser = new MessageParser();
@@ -113,8 +116,17 @@ public final class FixAcceptor implements ProtocolServer, AutoCloseable {
         }
         final int count = awake.size();
         for (int left = count; left > 0; left--) {
-            awake.removeFirst().flush();
+            final FixConnection next = awake.removeFirst();
+            if (next.service() instanceof MarketData) {
+                dueWatchers.add(next);
+            } else {
+                next.flush();
+            }
         }
+        // Subscribers wake in the order of their logons, which must not decide who receives market data first.
+        Collections.shuffle(dueWatchers, ThreadLocalRandom.current());
+        dueWatchers.forEach(FixConnection::flush);
+        dueWatchers.clear();
         return count;
     }
 

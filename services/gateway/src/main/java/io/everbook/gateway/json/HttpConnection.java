@@ -50,7 +50,6 @@ final class HttpConnection extends Peer<FullHttpRequest> {
     private static final int PIPELINE_MAX = 4_096;
     private static final Pattern SIGNATURE = Pattern.compile("(^|&)signature=[^&]*");
     private static final Pattern ORIGIN = Pattern.compile("^https?://[^/?]*");
-    private static final Pattern OF_SOCKET = Pattern.compile("/ws-api/v3|/stream|/ws(/.*)?");
 
     private final Deque<Request> waiting = new ArrayDeque<>();
     private final Source source;
@@ -142,15 +141,14 @@ final class HttpConnection extends Peer<FullHttpRequest> {
     private void upgrade(final FullHttpRequest request) {
         try {
             final QueryStringDecoder uri = new QueryStringDecoder(request.uri());
-            ApiError.UNSUPPORTED.unless(OF_SOCKET.matcher(uri.path()).matches(),
-                "WebSockets are at /ws, /stream and /ws-api/v3.");
+            final SocketPath path = SocketPath.of(uri);
             // A connection to the request API may be needed for a cancel, so only its requests are limited.
-            if (!uri.path().startsWith("/ws-api")) {
+            if (!path.isApi()) {
                 Api.requireWithinLimit(channel);
                 server.api().weigh(source.address(), 2);
             }
             server.api().requireReady();
-            new WebSocketConnection(server, channel, uri.path()).begin(this, request, uri);
+            new WebSocketConnection(server, channel, path).begin(this, request, uri);
             channel.config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, false);
         } catch (final ApiException ex) {
             end(ex);

@@ -164,6 +164,11 @@ public final class JsonServer implements ProtocolServer {
         List.copyOf(peers).forEach(peer -> peer.disconnect(reason));
     }
 
+    /** Stops the threads that deliver market data. The gateway's event loop must still accept tasks. */
+    public void close() {
+        streams.close();
+    }
+
     @Override
     public void onDecision(final Decision decision) {
         statuses.onDecision(decision);

@@ -1,6 +1,7 @@
 package io.everbook.gateway.json;
 
 import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
 import io.everbook.gateway.state.Symbol;
 import io.everbook.gateway.stream.FanOut;
 
@@ -17,10 +18,16 @@ final class MarketStream {
     private final FanOut fanOut;
     private final String kind;
 
-    /** A stream can have several names, which differ in the update speed or in a former symbol. */
-    private record Format(String name, boolean isCombined, boolean usesMicros) {
-        Format(final String name, final WebSocketConnection socket) {
-            this(name, socket.isCombined(), socket.usesMicros());
+    /** A stream can have several names, which differ in the update speed or in the symbol. */
+    private record Format(String name, boolean isCombined, Encoding encoding) {
+        Format(final Streams.Subscription subscription, final WebSocketConnection socket) {
+            this(subscription.name(), socket.isCombined(), new Encoding(subscription.alias(), socket.usesMicros()));
+        }
+    }
+
+    private record Encoding(String alias, boolean usesMicros) {
+        String of(final JsonElement event) {
+            return Json.text(alias == null ? event : renamed(event, alias), usesMicros);
         }
     }
 
@@ -29,13 +36,26 @@ final class MarketStream {
         this.kind = kind;
     }
 
-    void add(final WebSocketConnection socket, final String name) {
-        topics.computeIfAbsent(new Format(name, socket), format -> fanOut.newTopic()).subscribers().add(socket);
+    static String combined(final String name, final String event) {
+        return "{\"stream\":\"" + name + "\",\"data\":" + event + '}';
     }
 
-    void remove(final WebSocketConnection socket, final String name) {
-        topics.get(new Format(name, socket)).subscribers().remove(socket);
-        topics.values().removeIf(topic -> topic.subscribers().isEmpty());
+    /** Returns a shallow copy of an event with another symbol. */
+    private static JsonObject renamed(final JsonElement event, final String symbol) {
+        final JsonObject copy = new JsonObject();
+        event.getAsJsonObject().asMap()
+            .forEach((key, value) -> copy.add(key, "k".equals(key) ? renamed(value, symbol) : value));
+        return Json.with(copy, "s", symbol);
+    }
+
+    void add(final WebSocketConnection socket, final Streams.Subscription subscription) {
+        topics.computeIfAbsent(new Format(subscription, socket), format -> fanOut.newTopic("bookTicker".equals(kind)))
+            .add(socket.writer());
+    }
+
+    void remove(final WebSocketConnection socket, final Streams.Subscription subscription) {
+        topics.get(new Format(subscription, socket)).remove(socket.writer());
+        topics.values().removeIf(FanOut.Topic::isEmpty);
     }
 
     boolean isEmpty() {
@@ -48,18 +68,10 @@ final class MarketStream {
     }
 
     void publish(final JsonElement event) {
-        final String[] texts = new String[2];
+        final Map<Encoding, String> texts = new HashMap<>();
         topics.forEach((format, topic) -> {
-            final int unit = format.usesMicros() ? 1 : 0;
-            if (texts[unit] == null) {
-                texts[unit] = Json.text(event, format.usesMicros());
-            }
-            topic.publish(format.isCombined()
-                ? "{\"stream\":\"" + format.name() + "\",\"data\":" + texts[unit] + '}' : texts[unit]);
+            final String text = texts.computeIfAbsent(format.encoding(), encoding -> encoding.of(event));
+            topic.publish(format.isCombined() ? combined(format.name(), text) : text);
         });
-    }
-
-    void flushToSubscribers() {
-        topics.values().forEach(FanOut.Topic::flushToSubscribers);
     }
 }

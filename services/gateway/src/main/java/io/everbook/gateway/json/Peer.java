@@ -3,6 +3,7 @@ package io.everbook.gateway.json;
 import io.everbook.gateway.transport.GatewayContext;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.EventLoop;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.codec.CodecException;
 
@@ -19,11 +20,22 @@ abstract class Peer<T> extends SimpleChannelInboundHandler<T> {
     final JsonServer server;
     final Channel channel;
     final String address;
+    /** The event loop of the gateway's thread. A subscriber's channel leaves it for a delivery thread. */
+    final EventLoop loop;
 
     Peer(final JsonServer server, final Channel channel) {
         this.server = server;
         this.channel = channel;
         address = GatewayContext.address(channel);
+        loop = channel.eventLoop();
+    }
+
+    final void onGatewayThread(final Runnable task) {
+        if (loop.inEventLoop()) {
+            task.run();
+        } else {
+            loop.execute(task);
+        }
     }
 
     /** Acts on the timeouts that have passed. */
@@ -45,13 +57,13 @@ abstract class Peer<T> extends SimpleChannelInboundHandler<T> {
 
     @Override
     public void handlerRemoved(final ChannelHandlerContext context) {
-        server.remove(this);
+        onGatewayThread(() -> server.remove(this));
     }
 
     @Override
     public void exceptionCaught(final ChannelHandlerContext context, final Throwable cause) {
         if (!(cause instanceof IOException || cause instanceof CodecException)) {
-            server.warn("a JSON connection was closed because of " + cause);
+            onGatewayThread(() -> server.warn("a JSON connection was closed because of " + cause));
         }
         channel.close();
     }

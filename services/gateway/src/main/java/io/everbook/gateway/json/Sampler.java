@@ -6,8 +6,10 @@ import io.everbook.gateway.state.Candles;
 import io.everbook.gateway.state.Candles.Candle;
 import io.everbook.gateway.state.Decimals;
 import io.everbook.gateway.state.ExchangeView;
+import io.everbook.gateway.state.FundingRates;
 import io.everbook.gateway.state.Interval;
 import io.everbook.gateway.state.Symbol;
+import io.everbook.perpetuals.MarketStatus;
 
 import java.math.BigDecimal;
 import java.util.List;
@@ -40,6 +42,8 @@ abstract class Sampler {
             case "avgPrice" ->
                 new Window(Ticker.AVERAGE_MINUTES * Candles.MINUTE, Ticker.Detail.MINI, Ticker::averageEvent);
             case "referencePrice" -> new ReferencePrice();
+            case StreamName.MARK_PRICE -> new MarkPrice();
+            case StreamName.ALL_BOOK_TICKERS -> new BookTicker();
             default -> null;
         };
     }
@@ -95,45 +99,88 @@ abstract class Sampler {
         }
     }
 
-    /** Reports every candle as closed before the next one, and again if a late trade changes it. */
+    private static final class BookTicker extends Sampler {
+        @Override
+        void sample(
+            final ExchangeView exchange, final Symbol symbol, final long nowMs, final Consumer<JsonElement> events) {
+            final JsonObject best = MarketEvents.best(exchange, symbol);
+            if (changeTo(best)) {
+                events.accept(MarketEvents.bookTicker(exchange, symbol, best));
+            }
+        }
+    }
+
+    /** Also reports a price that has not changed, but nothing before the first price. */
+    private static final class MarkPrice extends Sampler {
+        @Override
+        void sample(
+            final ExchangeView exchange, final Symbol symbol, final long nowMs, final Consumer<JsonElement> events) {
+            final MarketStatus market =
+                exchange.isPerpetual(symbol.id()) ? exchange.perpetuals().market(symbol.id()) : null;
+            if (market != null && market.mark() != 0) {
+                final Decimals price = symbol.price();
+                events.accept(Json.object("e", "markPriceUpdate", "E", Json.timeMs(nowMs), "s", symbol.pair(),
+                    "p", price.of(market.mark()), "i", price.of(market.index()),
+                    "P", price.of(market.settlementPrice() == 0 ? market.index() : market.settlementPrice()),
+                    "r", FundingRates.perInterval(market.runningRate(), market.settings()),
+                    "T", Json.timeMs(market.nextFundingMs()), "priced", market.priced()));
+            }
+        }
+    }
+
+    /**
+     * Reports every candle as closed before the next one. A late trade changes its own candle and the flat ones after
+     * it, so they are all reported again.
+     */
     private static final class Klines extends Sampler {
+        /** Bounds the events after a jump of the clock. */
+        private static final int PERIODS_MAX = 1_000;
+
         private final Interval interval;
-        private long openMs;
-        private boolean isClosed;
+        private final long firstMs;
+        private long currentMs;
+        /** The last reported candle that has trades, or null. */
+        private Candle traded;
 
         private Klines(final Interval interval, final long nowMs) {
             this.interval = interval;
-            openMs = interval.open(nowMs);
-        }
-
-        @Override
-        void repeat() {
-            if (!isClosed) {
-                super.repeat();
-            }
+            firstMs = interval.open(nowMs);
+            currentMs = firstMs;
         }
 
         @Override
         void sample(
             final ExchangeView exchange, final Symbol symbol, final long nowMs, final Consumer<JsonElement> events) {
-            final List<Candle> candles =
-                exchange.market(symbol).candles().page(interval, openMs, Long.MAX_VALUE, Integer.MAX_VALUE, true);
-            for (int i = 0; i < candles.size(); i++) {
-                openMs = candles.get(i).openMs();
-                isClosed = i < candles.size() - 1 || nowMs >= interval.next(openMs) + CLOSE_DELAY_MS;
-                if (changeTo(List.of(candles.get(i), isClosed))) {
-                    events.accept(Json.object("e", "kline", "E", Json.timeMs(nowMs), "s", symbol.pair(),
-                        "k", kline(symbol, candles.get(i))));
+            final Candles candles = exchange.market(symbol).candles();
+            long fromMs = currentMs;
+            currentMs = interval.open(nowMs - CLOSE_DELAY_MS);
+            for (final Candle candle : candles.page(
+                interval, traded == null ? firstMs : traded.openMs(), Long.MAX_VALUE, Integer.MAX_VALUE, true)) {
+                fromMs = candle.equals(traded) ? fromMs : Math.min(fromMs, candle.openMs());
+                currentMs = Math.max(currentMs, candle.openMs());
+                traded = candle;
+            }
+            fromMs = Math.max(fromMs, interval.open(currentMs - PERIODS_MAX * interval.lengthMs()));
+            for (long openMs = fromMs; openMs <= currentMs; openMs = interval.next(openMs)) {
+                for (final Candle last : candles.page(interval, 0, openMs, 1, false)) {
+                    final Candle candle = last.openMs() == openMs ? last : new Candle(openMs, last.close(),
+                        last.close(), last.close(), last.close(), BigDecimal.ZERO, BigDecimal.ZERO, 0, BigDecimal.ZERO,
+                        BigDecimal.ZERO, 0, 0);
+                    if (changeTo(List.of(candle, openMs < currentMs))) {
+                        events.accept(Json.object(
+                            "e", "kline", "E", Json.timeMs(nowMs), "s", symbol.pair(), "k", kline(symbol, candle)));
+                    }
                 }
             }
         }
 
         private JsonObject kline(final Symbol symbol, final Candle candle) {
             final Decimals price = symbol.price();
+            final long openMs = candle.openMs();
             return Json.object("t", Json.timeMs(openMs), "T", MarketApi.closeTime(interval, openMs), "s", symbol.pair(),
                 "i", interval.name(), "f", Ticker.tradeId(candle.firstId()), "L", Ticker.tradeId(candle.lastId()),
                 "o", price.of(candle.open()), "c", price.of(candle.close()), "h", price.of(candle.high()),
-                "l", price.of(candle.low()), "v", candle.volume(), "n", candle.trades(), "x", isClosed,
+                "l", price.of(candle.low()), "v", candle.volume(), "n", candle.trades(), "x", openMs < currentMs,
                 "q", candle.notional(), "V", candle.boughtVolume(), "Q", candle.boughtNotional(), "B", "0");
         }
     }

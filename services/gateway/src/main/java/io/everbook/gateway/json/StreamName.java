@@ -16,9 +16,11 @@ import java.util.regex.Pattern;
 record StreamName(String pair, String kind) {
     static final String KLINE = "kline_";
     static final String UTC_8 = "@+08:00";
+    static final String MARK_PRICE = "markPrice";
+    static final String ALL_BOOK_TICKERS = "!bookTicker";
 
-    private static final String TICKERS = "miniTicker|ticker|ticker_1h|ticker_4h|ticker_1d";
-    private static final String SPEED = "(?:@100ms|@1000ms)?";
+    private static final String TICKERS = "miniTicker|ticker|ticker_1h|ticker_4h|ticker_1d|" + MARK_PRICE;
+    private static final String SPEED = "(?:@(?:0|100|250|500|1000)ms|@[13]s)?";
     private static final Pattern OF_ALL = Pattern.compile("!(" + TICKERS + ")@arr" + SPEED);
     private static final Pattern OF_ONE = Pattern.compile(
         "([a-z0-9._-]+)@(trade|aggTrade|bookTicker|depth(?:5|10|20)?|avgPrice|referencePrice|" + TICKERS + '|' + KLINE
@@ -32,6 +34,9 @@ record StreamName(String pair, String kind) {
         final Matcher all = OF_ALL.matcher(name);
         if (all.matches()) {
             return new StreamName(null, all.group(1));
+        }
+        if (ALL_BOOK_TICKERS.equals(name)) {
+            return new StreamName(null, name);
         }
         throw ApiError.MALFORMED.of("There is no stream " + Memo.printable(name) + ".");
     }

@@ -7,6 +7,7 @@ import io.everbook.gateway.state.Candles;
 import io.everbook.gateway.state.ExchangeView;
 import io.everbook.gateway.state.ExchangeViewListener;
 import io.everbook.gateway.state.Market;
+import io.everbook.gateway.state.Memo;
 import io.everbook.gateway.state.Symbol;
 import io.everbook.gateway.stream.FanOut;
 import io.everbook.protocol.Side;
@@ -29,16 +30,22 @@ import java.util.stream.IntStream;
  * Publishes the WebSocket market data streams to their subscribers. It is used only by the gateway's thread.
  */
 final class Streams implements ExchangeViewListener {
-    /** The instrument id that stands for a stream of all symbols. */
-    private static final int ALL = 0;
+    // These instrument ids stand for the streams of all symbols.
+    private static final int ALL_SPOT = 0;
+    private static final int ALL_FUTURES = -1;
     private static final int STREAMS_MAX = 1_024;
 
     private final Int2ObjectHashMap<Followed> markets = new Int2ObjectHashMap<>();
     private final Set<Followed> changed = new LinkedHashSet<>();
-    private final Map<String, MarketStream> ofAll = new HashMap<>();
-    private final FanOut fanOut = new FanOut(System::nanoTime, this::publishBestPrices);
+    private final Map<Integer, Map<String, MarketStream>> ofAll =
+        Map.of(ALL_SPOT, new HashMap<>(), ALL_FUTURES, new HashMap<>());
+    private final FanOut fanOut = new FanOut();
     private final ExchangeView exchange;
     private long tickedMs;
+
+    /** A stream as a client has named it. The alias is null unless it names a perpetual by its pair. */
+    record Subscription(String name, int instrument, String kind, String alias) {
+    }
 
     /** A market that has subscribers, with the changes that are not published yet. */
     private static final class Followed {
@@ -54,39 +61,53 @@ final class Streams implements ExchangeViewListener {
         this.exchange = exchange;
     }
 
-    /** Subscribes to all of the streams, or to none if one is invalid. */
-    void subscribe(final WebSocketConnection socket, final List<String> names) {
-        final List<Symbol> symbols = names.stream().map(this::symbolOf).toList();
+    /** Returns what the names mean on a connection, or throws if it cannot subscribe to all of them. */
+    List<Subscription> resolve(final WebSocketConnection socket, final List<String> names) {
+        final List<Subscription> resolved = names.stream().map(name -> resolve(name, socket.isFutures())).toList();
         ApiError.TOO_LARGE.unless(socket.streams().size() + names.size() <= STREAMS_MAX,
             "A connection may subscribe to at most " + STREAMS_MAX + " streams.");
-        for (int i = 0; i < names.size(); i++) {
-            subscribe(socket, names.get(i), symbols.get(i));
-        }
+        return resolved;
     }
 
-    private void subscribe(final WebSocketConnection socket, final String name, final Symbol symbol) {
-        final int instrument = symbol == null ? ALL : symbol.id();
-        if (socket.streams().getOrDefault(name, instrument) != instrument) {
-            // The name has moved to another instrument.
-            unsubscribe(socket, List.of(name));
+    private Subscription resolve(final String name, final boolean isFuturesPath) {
+        final StreamName parts = StreamName.of(name);
+        final boolean isFutures = isFuturesPath || StreamName.MARK_PRICE.equals(parts.kind());
+        if (parts.pair() == null) {
+            return new Subscription(name, isFutures ? ALL_FUTURES : ALL_SPOT, parts.kind(), null);
         }
-        if (symbol != null && !markets.containsKey(instrument)) {
-            markets.put(instrument, begin(symbol));
+        final Symbol symbol =
+            isFutures ? exchange.symbols().findPerpetual(parts.pair()) : exchange.symbols().find(parts.pair());
+        ApiError.UNKNOWN_SYMBOL.unless(symbol != null && symbol.isNamed(),
+            "Invalid symbol." + (isFutures ? " There is no perpetual " + Memo.printable(parts.pair()) + "." : ""));
+        return new Subscription(name, symbol.id(), parts.kind(),
+            symbol.equals(exchange.symbols().of(symbol.id())) ? null : symbol.pair());
+    }
+
+    void subscribe(final WebSocketConnection socket, final Subscription subscription) {
+        final int instrument = subscription.instrument();
+        final Symbol symbol = ofAll.containsKey(instrument) ? null : exchange.symbols().of(instrument);
+        if (!subscription.equals(socket.streams().get(subscription.name()))) {
+            // The name may have moved to another instrument.
+            unsubscribe(socket, List.of(subscription.name()));
+            if (symbol != null && !markets.containsKey(instrument)) {
+                markets.put(instrument, begin(symbol));
+            }
+            stream(subscription).add(socket, subscription);
+            socket.streams().put(subscription.name(), subscription);
         }
-        final MarketStream stream = stream(name, instrument);
-        stream.add(socket, name);
-        socket.streams().put(name, instrument);
         if (symbol != null) {
-            Optional.ofNullable(stream.sampler(symbol, System.currentTimeMillis())).ifPresent(Sampler::repeat);
+            Optional.ofNullable(stream(subscription).sampler(symbol, System.currentTimeMillis()))
+                .ifPresent(Sampler::repeat);
         }
     }
 
-    private MarketStream stream(final String name, final int instrument) {
-        return byKind(instrument).computeIfAbsent(StreamName.of(name).kind(), kind -> new MarketStream(fanOut, kind));
+    private MarketStream stream(final Subscription subscription) {
+        return byKind(subscription).computeIfAbsent(subscription.kind(), kind -> new MarketStream(fanOut, kind));
     }
 
-    private Map<String, MarketStream> byKind(final int instrument) {
-        return instrument == ALL ? ofAll : markets.get(instrument).byKind;
+    private Map<String, MarketStream> byKind(final Subscription subscription) {
+        final int instrument = subscription.instrument();
+        return ofAll.containsKey(instrument) ? ofAll.get(instrument) : markets.get(instrument).byKind;
     }
 
     private Followed begin(final Symbol symbol) {
@@ -96,24 +117,14 @@ final class Streams implements ExchangeViewListener {
         return followed;
     }
 
-    /** Returns null for a stream of all symbols. */
-    private Symbol symbolOf(final String name) {
-        final String pair = StreamName.of(name).pair();
-        final Symbol symbol = pair == null ? null : exchange.symbols().find(pair);
-        ApiError.UNKNOWN_SYMBOL.unless(pair == null || symbol != null, "Invalid symbol.");
-        ApiError.UNKNOWN_SYMBOL.unless(symbol == null || MarketParams.isSpot(exchange, symbol),
-            "Invalid symbol. Perpetuals have no streams.");
-        return symbol;
-    }
-
     void unsubscribe(final WebSocketConnection socket, final Collection<String> names) {
         for (final String name : List.copyOf(names)) {
-            final Integer instrument = socket.streams().remove(name);
-            if (instrument != null) {
-                stream(name, instrument).remove(socket, name);
-                byKind(instrument).values().removeIf(MarketStream::isEmpty);
-                if (byKind(instrument).isEmpty()) {
-                    markets.remove(instrument);
+            final Subscription subscription = socket.streams().remove(name);
+            if (subscription != null) {
+                stream(subscription).remove(socket, subscription);
+                byKind(subscription).values().removeIf(MarketStream::isEmpty);
+                if (byKind(subscription).isEmpty()) {
+                    markets.remove(subscription.instrument());
                 }
             }
         }
@@ -121,12 +132,9 @@ final class Streams implements ExchangeViewListener {
 
     /** Runs a change of a connection's format so that it neither misses a message nor gets one twice. */
     void changeFormat(final WebSocketConnection socket, final Runnable change) {
-        socket.streams().forEach((name, instrument) -> {
-            stream(name, instrument).flushToSubscribers();
-            stream(name, instrument).remove(socket, name);
-        });
+        socket.streams().values().forEach(each -> stream(each).remove(socket, each));
         change.run();
-        socket.streams().forEach((name, instrument) -> stream(name, instrument).add(socket, name));
+        socket.streams().values().forEach(each -> stream(each).add(socket, each));
     }
 
     @Override
@@ -140,15 +148,8 @@ final class Streams implements ExchangeViewListener {
     public void onTrade(final Market market, final Market.Trade trade) {
         final Followed followed = markets.get(market.instrument());
         if (followed != null) {
-            final Symbol symbol = followed.symbol;
-            publish(followed, "trade", () -> Json.object("e", "trade", "E", Json.time(trade.timeNs()),
-                "s", symbol.pair(), "t", trade.id(), "p", symbol.price().of(trade.price()),
-                "q", symbol.quantity().of(trade.quantity()),
-                "T", Json.time(trade.timeNs()), "m", trade.isBuyerMaker(), "M", true));
-            publish(followed, "aggTrade", () -> Json.object("e", "aggTrade", "E", Json.time(trade.timeNs()),
-                "s", symbol.pair(), "a", trade.id(), "p", symbol.price().of(trade.price()),
-                "q", symbol.quantity().of(trade.quantity()), "f", trade.id(), "l", trade.id(),
-                "T", Json.time(trade.timeNs()), "m", trade.isBuyerMaker(), "M", true));
+            publish(followed, "trade", () -> MarketEvents.trade(followed.symbol, trade));
+            publish(followed, "aggTrade", () -> MarketEvents.aggregateTrade(followed.symbol, trade));
         }
     }
 
@@ -158,22 +159,27 @@ final class Streams implements ExchangeViewListener {
         if (followed != null) {
             (side == Side.BUY ? followed.bids : followed.asks).put(level.price(), level);
             changed.add(followed);
-            fanOut.requestRound();
         }
     }
 
     void flush() {
-        fanOut.poll();
+        if (!changed.isEmpty()) {
+            publishBestPrices();
+        }
+        fanOut.flush();
+    }
+
+    void close() {
+        fanOut.close();
     }
 
     private void publishBestPrices() {
         for (final Followed followed : changed) {
             publish(followed, "bookTicker", () -> {
-                final JsonObject best = MarketApi.best(
-                    exchange, followed.symbol, Json.object("s", followed.symbol.pair()), "b", "B", "a", "A");
+                final JsonObject best = MarketEvents.best(exchange, followed.symbol);
                 final boolean isNew = !best.equals(followed.best);
                 followed.best = best;
-                return isNew ? Json.with(best.deepCopy(), "u", exchange.market(followed.symbol).changedAt()) : null;
+                return isNew ? MarketEvents.bookTicker(exchange, followed.symbol, best) : null;
             });
         }
         changed.clear();
@@ -187,17 +193,28 @@ final class Streams implements ExchangeViewListener {
                 followed.byKind.values().forEach(stream -> sample(stream, followed.symbol, nowMs, stream::publish));
             }
         }
-        ofAll.forEach((kind, stream) -> {
+        ofAll.forEach((scope, byKind) -> byKind.forEach((kind, stream) -> {
             if (isDue(kind.hashCode(), nowMs)) {
-                final JsonArray events = new JsonArray();
-                exchange.symbols().all().stream().filter(symbol -> MarketParams.isSpot(exchange, symbol))
-                    .forEach(symbol -> sample(stream, symbol, nowMs, events::add));
-                if (!events.isEmpty()) {
+                final JsonArray events = sampleAll(stream, scope == ALL_FUTURES, nowMs);
+                if (StreamName.ALL_BOOK_TICKERS.equals(kind)) {
+                    events.forEach(stream::publish);
+                } else if (!events.isEmpty()) {
                     stream.publish(events);
                 }
             }
-        });
+        }));
         tickedMs = nowMs;
+        fanOut.flush();
+    }
+
+    private JsonArray sampleAll(final MarketStream stream, final boolean isFutures, final long nowMs) {
+        final JsonArray events = new JsonArray();
+        for (final Symbol symbol : exchange.symbols().all()) {
+            if (exchange.isPerpetual(symbol.id()) == isFutures) {
+                sample(stream, exchange.symbols().listed(symbol), nowMs, events::add);
+            }
+        }
+        return events;
     }
 
     /** Is true once a second, in a tenth that depends on the key, so that the work is spread over the ticks. */
@@ -214,17 +231,15 @@ final class Streams implements ExchangeViewListener {
         }
     }
 
-    /** Updates are numbered by the sequences that they cover, which are the same at every gateway. */
     private void publishDepth(final Followed followed) {
         final Symbol symbol = followed.symbol;
         final long changedAt = exchange.market(symbol).changedAt();
         if (changedAt != followed.publishedAt) {
-            publish(followed, "depth", () -> Json.object("e", "depthUpdate", "E", Json.now(),
-                "s", symbol.pair(), "U", followed.publishedAt + 1, "u", changedAt,
-                "b", MarketApi.levels(symbol, followed.bids.values(), Integer.MAX_VALUE),
-                "a", MarketApi.levels(symbol, followed.asks.values(), Integer.MAX_VALUE)));
-            IntStream.of(5, 10, 20).forEach(
-                levels -> publish(followed, "depth" + levels, () -> MarketApi.book(exchange, symbol, levels)));
+            publish(followed, "depth", () -> MarketEvents.depth(exchange, symbol, followed.publishedAt,
+                MarketApi.levels(symbol, followed.bids.values(), Integer.MAX_VALUE),
+                MarketApi.levels(symbol, followed.asks.values(), Integer.MAX_VALUE)));
+            IntStream.of(5, 10, 20).forEach(levels -> publish(followed, "depth" + levels,
+                () -> MarketEvents.partialDepth(exchange, symbol, followed.publishedAt, levels)));
             followed.publishedAt = changedAt;
             followed.bids.clear();
             followed.asks.clear();

@@ -8,9 +8,8 @@ import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
 import com.google.gson.JsonPrimitive;
 import io.everbook.gateway.state.Memo;
-import io.everbook.gateway.stream.Subscriber;
+import io.everbook.gateway.stream.SocketWriter;
 import io.everbook.gateway.transport.KeyWatch;
-import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -29,7 +28,6 @@ import io.netty.handler.codec.http.websocketx.WebSocketFrameAggregator;
 import io.netty.handler.codec.http.websocketx.WebSocketServerHandshaker;
 import io.netty.handler.codec.http.websocketx.WebSocketServerHandshaker13;
 import io.netty.handler.codec.http.websocketx.WebSocketServerHandshakerFactory;
-import io.netty.util.ReferenceCounted;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -37,23 +35,28 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * A WebSocket connection, either to the request API or to the market data streams. A client that does not keep up is
- * disconnected. It runs on the gateway's thread.
+ * disconnected. It runs on the gateway's thread, to which a delivery thread passes the frames of a subscriber.
  */
-final class WebSocketConnection extends Peer<WebSocketFrame> implements Subscriber {
+final class WebSocketConnection extends Peer<WebSocketFrame> {
     private static final long PING_NS = TimeUnit.SECONDS.toNanos(20);
     private static final long IDLE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
     private static final int UNANSWERED_MAX = 1_024;
-    private static final long CLOSE_TIMEOUT_S = 1;
+    private static final int PASSED_BYTES_MAX = 1 << 20;
+    /** What a frame counts for in addition to its payload. */
+    private static final int FRAME_BYTES = 128;
 
-    private final Map<String, Integer> streams = new TreeMap<>();
+    private final Map<String, Streams.Subscription> streams = new TreeMap<>();
     private final Map<Long, UserStreams.Subscription> subscriptions = new TreeMap<>();
     private final Deque<Request> held = new ArrayDeque<>();
     private final long sinceMs = System.currentTimeMillis();
-    private final String path;
+    private final AtomicInteger passedBytes = new AtomicInteger();
+    private final SocketPath path;
+    private final SocketWriter writer;
+    private volatile boolean isFlooding;
     private ApiRequest.Customer customer;
     private long authorisedMs;
     private long receivedNs = System.nanoTime();
@@ -69,30 +72,28 @@ final class WebSocketConnection extends Peer<WebSocketFrame> implements Subscrib
     private boolean isDismissed;
     private boolean isDraining;
 
-    WebSocketConnection(final JsonServer server, final Channel channel, final String path) {
+    WebSocketConnection(final JsonServer server, final Channel channel, final SocketPath path) {
         super(server, channel);
         this.path = path;
-        isCombined = "/stream".equals(path);
+        isCombined = path.isCombined();
+        writer = new SocketWriter(channel, (status, reason) -> onGatewayThread(() -> end(status, reason)));
     }
 
     /** Completes the upgrade and replaces the HTTP connection. */
     void begin(final HttpConnection before, final FullHttpRequest request, final QueryStringDecoder uri) {
-        final WebSocketServerHandshaker handshaker = new WebSocketServerHandshakerFactory(path, null,
+        final WebSocketServerHandshaker handshaker = new WebSocketServerHandshakerFactory(uri.path(), null,
             WebSocketDecoderConfig.newBuilder().maxFramePayloadLength(LENGTH_MAX).build()).newHandshaker(request);
         ApiError.MALFORMED.unless(handshaker instanceof WebSocketServerHandshaker13, "Sec-WebSocket-Version must be"
             + " 13.");
         returnsLimits = !List.of("false").equals(uri.parameters().get("returnRateLimits"));
         usesMicros = uri.parameters().getOrDefault("timeUnit", List.of()).stream().anyMatch(Timestamp::isMicros);
-        final String named = isCombined() ? String.join("/", uri.parameters().getOrDefault("streams", List.of()))
-            : path.replaceFirst("^/ws(-api/v3)?", "");
-        // URL decoding has turned the plus sign of a time zone into a space.
-        server.streams().subscribe(this,
-            Stream.of(named.replace(' ', '+').split("/")).filter(name -> name.contains("@")).toList());
-        channel.closeFuture().addListener(closed -> channel.eventLoop().execute(this::leave));
+        final List<Streams.Subscription> named = server.streams().resolve(this, path.names());
+        channel.closeFuture().addListener(closed -> loop.execute(this::leave));
         handshaker.handshake(channel, request);
         channel.pipeline().remove("arrivals");
         channel.pipeline().replace(before, "fragments", new WebSocketFrameAggregator(LENGTH_MAX));
         channel.pipeline().addLast(this);
+        named.forEach(each -> server.streams().subscribe(this, each));
     }
 
     private void leave() {
@@ -110,6 +111,34 @@ final class WebSocketConnection extends Peer<WebSocketFrame> implements Subscrib
 
     @Override
     protected void channelRead0(final ChannelHandlerContext context, final WebSocketFrame frame) {
+        if (loop.inEventLoop()) {
+            onFrame(frame);
+        } else if (!isFlooding && channel.isOpen()) {
+            pass(context, frame);
+        }
+    }
+
+    private void pass(final ChannelHandlerContext context, final WebSocketFrame frame) {
+        final int bytes = FRAME_BYTES + frame.content().readableBytes();
+        if (passedBytes.addAndGet(bytes) > PASSED_BYTES_MAX) {
+            isFlooding = true;
+            loop.execute(() -> end(WebSocketCloseStatus.POLICY_VIOLATION, "too many requests were sent at once"));
+            return;
+        }
+        frame.retain();
+        loop.execute(() -> {
+            try {
+                onFrame(frame);
+            } catch (final RuntimeException ex) {
+                exceptionCaught(context, ex);
+            } finally {
+                frame.release();
+                passedBytes.addAndGet(-bytes);
+            }
+        });
+    }
+
+    private void onFrame(final WebSocketFrame frame) {
         receivedNs = System.nanoTime();
         if (isDraining && isEnding) {
             if (frame instanceof CloseWebSocketFrame) {
@@ -133,7 +162,8 @@ final class WebSocketConnection extends Peer<WebSocketFrame> implements Subscrib
     @Override
     public void exceptionCaught(final ChannelHandlerContext context, final Throwable cause) {
         if (cause instanceof TooLongFrameException) {
-            end(WebSocketCloseStatus.MESSAGE_TOO_BIG, "a request must not exceed " + LENGTH_MAX + " bytes");
+            onGatewayThread(
+                () -> end(WebSocketCloseStatus.MESSAGE_TOO_BIG, "a request must not exceed " + LENGTH_MAX + " bytes"));
         } else {
             super.exceptionCaught(context, cause);
         }
@@ -143,45 +173,30 @@ final class WebSocketConnection extends Peer<WebSocketFrame> implements Subscrib
         write(new TextWebSocketFrame(ByteBufUtil.writeUtf8(channel.alloc(), text)));
     }
 
+    /** Sends an event of a stream that is this connection's own. */
+    void sendEvent(final String stream, final JsonElement event) {
+        final String text = Json.text(event, usesMicros);
+        send(isCombined ? MarketStream.combined(stream, text) : text);
+    }
+
     private void write(final WebSocketFrame frame) {
-        if (offer(frame) && !isAwake) {
+        writer.send(frame);
+        if (!isAwake) {
             isAwake = true;
             server.wake(this);
         }
     }
 
-    @Override
-    public void queue(final ByteBuf frames) {
-        offer(frames);
-    }
-
-    private boolean offer(final ReferenceCounted frame) {
-        if (!channel.isWritable()) {
-            channel.flush();
-        }
-        if (!channel.isWritable()) {
-            end(WebSocketCloseStatus.POLICY_VIOLATION, "messages are not read fast enough");
-        }
-        if (isEnding) {
-            frame.release();
-            return false;
-        }
-        channel.write(frame);
-        return true;
-    }
-
-    @Override
-    public void flush() {
+    void flush() {
         isAwake = false;
-        channel.flush();
+        writer.flush();
     }
 
     void end(final WebSocketCloseStatus status, final String reason) {
         if (!isEnding) {
             isEnding = true;
             isDismissed = !WebSocketCloseStatus.NORMAL_CLOSURE.equals(status);
-            channel.writeAndFlush(new CloseWebSocketFrame(status, Memo.printable(reason)));
-            channel.close();
+            writer.close(status, Memo.printable(reason), false);
         }
     }
 
@@ -201,10 +216,7 @@ final class WebSocketConnection extends Peer<WebSocketFrame> implements Subscrib
         isDraining = true;
         if (unanswered == 0 && !isEnding) {
             isEnding = true;
-            channel.writeAndFlush(
-                    new CloseWebSocketFrame(WebSocketCloseStatus.ENDPOINT_UNAVAILABLE, JsonServer.DRAINING))
-                .addListener(written ->
-                    channel.eventLoop().schedule(() -> channel.close(), CLOSE_TIMEOUT_S, TimeUnit.SECONDS));
+            writer.close(WebSocketCloseStatus.ENDPOINT_UNAVAILABLE, JsonServer.DRAINING, true);
         }
     }
 
@@ -229,12 +241,20 @@ final class WebSocketConnection extends Peer<WebSocketFrame> implements Subscrib
         }
     }
 
+    SocketWriter writer() {
+        return writer;
+    }
+
+    boolean isFutures() {
+        return path.isFutures();
+    }
+
     boolean isCombined() {
         return isCombined;
     }
 
-    /** The instrument of each subscribed market stream. */
-    Map<String, Integer> streams() {
+    /** The subscribed market streams by name. */
+    Map<String, Streams.Subscription> streams() {
         return streams;
     }
 
@@ -276,7 +296,7 @@ final class WebSocketConnection extends Peer<WebSocketFrame> implements Subscrib
     }
 
     private final class Request extends ApiRequest {
-        private final boolean isOfApi = path.startsWith("/ws-api");
+        private final boolean isOfApi = path.isApi();
         private final String text;
         private JsonElement id = JsonNull.INSTANCE;
         private String signed;
@@ -298,10 +318,13 @@ final class WebSocketConnection extends Peer<WebSocketFrame> implements Subscrib
                 read(request.get("params"));
                 signed = params.has("signature") ? params.signed() : null;
                 wantsLimits = params.flag("returnRateLimits", wantsLimits);
-                server.api().take(method.startsWith("v3/") ? method.substring("v3/".length()) : method, this);
+                server.api().take(path.method(method), this);
             } else {
                 server.api().weigh(address, 1);
-                reply(stream(method, request.get("params") instanceof JsonArray names ? names : new JsonArray()));
+                final JsonElement given = request.get("params");
+                ApiError.MALFORMED.unless(given == null || given.isJsonArray() || given.isJsonNull(),
+                    "'params' must be an array.");
+                reply(stream(method, given instanceof JsonArray names ? names : new JsonArray()));
             }
         }
 
@@ -329,7 +352,8 @@ final class WebSocketConnection extends Peer<WebSocketFrame> implements Subscrib
             final List<String> names =
                 given.asList().stream().map(name -> name.isJsonPrimitive() ? name.getAsString() : "").toList();
             switch (method) {
-                case "SUBSCRIBE" -> server.streams().subscribe(WebSocketConnection.this, names);
+                case "SUBSCRIBE" -> server.streams().resolve(WebSocketConnection.this, names)
+                    .forEach(each -> server.streams().subscribe(WebSocketConnection.this, each));
                 case "UNSUBSCRIBE" -> server.streams().unsubscribe(WebSocketConnection.this, names);
                 case "SET_PROPERTY" -> {
                     final boolean combines = names.equals(List.of("combined", "true"));
@@ -366,7 +390,7 @@ final class WebSocketConnection extends Peer<WebSocketFrame> implements Subscrib
         void holdLaterRequests(final boolean holds) {
             isVerifying = holds;
             if (!holds && !held.isEmpty()) {
-                channel.eventLoop().execute(WebSocketConnection.this::serveHeld);
+                loop.execute(WebSocketConnection.this::serveHeld);
             }
         }
 

@@ -2,6 +2,7 @@ package io.everbook.gateway.transport;
 
 import io.everbook.gateway.proxy.Addresses;
 import io.netty.channel.Channel;
+import io.netty.util.concurrent.Promise;
 
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -37,7 +38,10 @@ final class ConnectionLimits {
         if (connections - reserve.size() > most) {
             place.moveToReserve();
         }
-        channel.closeFuture().addListener(closed -> {
+        // A subscriber's channel closes on a delivery thread, but this promise notifies the gateway's thread.
+        final Promise<Void> ended = channel.eventLoop().newPromise();
+        channel.closeFuture().addListener(closed -> ended.setSuccess(null));
+        ended.addListener(closed -> {
             connections--;
             place.release();
             place.stopExpiry();

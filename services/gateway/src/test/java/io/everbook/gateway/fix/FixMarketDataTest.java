@@ -46,6 +46,26 @@ class FixMarketDataTest extends GatewayFixture {
     }
 
     @Test
+    void shouldNotAlwaysServeTheOldestSubscriberFirst() {
+        final FixClient older = subscriber();
+        final FixClient newer = subscriber();
+        subscribe(older, "book" + BOOK);
+        subscribe(newer, "book" + BOOK);
+        final Submitter ann = served.exchange().submitter(ANN);
+
+        // SendingTime shows the order whenever a millisecond ends between the two messages.
+        assertThat(IntStream.range(1, 10_000).anyMatch(id -> {
+            ann.submit(new NewOrder().instrument(1).clientOrderId(0, id).side(Side.BUY).limit(10_000)
+                .quantity(SandboxMarket.LOT)).join();
+            return sendingTime(newer).compareTo(sendingTime(older)) < 0;
+        })).isTrue();
+    }
+
+    private static String sendingTime(final FixClient line) {
+        return expect(line, "35=X").replaceFirst(".*\\|52=([^|]+).*", "$1");
+    }
+
+    @Test
     void shouldReportStatusOnMarketData() {
         requestStatuses(subscriber());
     }

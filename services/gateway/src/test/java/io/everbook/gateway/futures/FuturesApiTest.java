@@ -60,10 +60,6 @@ class FuturesApiTest extends FuturesFixture {
         refused("DELETE v1/order origClientOrderId=spot", "-2011");
         assertThat(call(ANN, "DELETE", "order", "symbol=BTCUSDT&origClientOrderId=future")).contains("-2011");
         assertThat(get("/fapi/v1/exchangeInfo")).contains("'baseAsset':'BTC','quoteAsset':'USDC'");
-
-        final JsonClient market = socket("/ws/btcusdt@trade");
-        market.send("{\"id\":1,\"method\":\"SUBSCRIBE\",\"params\":[\"btcusdc-perp@trade\"]}", true);
-        assertThat(next(market)).contains("Perpetuals have no streams");
     }
 
     @Test

@@ -10,6 +10,7 @@ import io.everbook.gateway.sandbox.JsonClient;
 import io.everbook.protocol.InstrumentState;
 import org.junit.jupiter.api.Test;
 
+import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -18,6 +19,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 class JsonMarketDataTest extends JsonRig {
     private static final String MINI =
@@ -141,6 +143,22 @@ class JsonMarketDataTest extends JsonRig {
         trade();
         assertThat(next(micros) + next(micros)).containsSubsequence("'t':2", "'t':3");
         assertThat(control(client, "LIST_SUBSCRIPTIONS", "")).isEqualTo("{'id':1,'result':[]}");
+    }
+
+    @Test
+    void shouldBoundTheRequestsOfASubscriberThatWaitForTheGatewaysThread() {
+        final JsonClient client = socket("/ws/btcusdt@trade");
+        client.send("{\"method\":\"SUBSCRIBE\",\"params\":\"btcusdt@depth\"}", true);
+        assertThat(next(client)).contains("must be an array");
+
+        // This occupies the gateway's thread, and writes more than the sockets can buffer.
+        served.exchange().call(exchange -> {
+            IntStream.range(0, 4_000).forEach(i -> client.send(" ".repeat(16_000), true));
+            return null;
+        }).join();
+
+        assertThatThrownBy(() -> IntStream.range(0, 100).forEach(i -> client.receive()))
+            .isInstanceOf(UncheckedIOException.class);
     }
 
     private void trade() {

@@ -123,12 +123,26 @@ class MarketStatisticsTest {
         nowMs += 900;
         assertThat(sample(sampler, "f L x")).isEmpty();
         nowMs += Sampler.CLOSE_DELAY_MS;
-        assertThat(sample(sampler, "f L x")).containsExactly("4 4 true");
-        sampler.repeat();
-        assertThat(sample(sampler, "f L x")).isEmpty();
-        nowMs += 1_000;
+        assertThat(sample(sampler, "f L x")).containsExactly("4 4 true", "-1 -1 false");
         trade(100, 1, true);
         assertThat(sample(sampler, "f L x")).containsExactly("5 5 false");
+    }
+
+    @Test
+    void shouldStreamFlatCandlesAndCorrectThemAfterALateTrade() {
+        assertThat(sample(Sampler.of("kline_1s", nowMs - 5_000), "n")).isEmpty();
+        trade(100, 1, true);
+        nowMs += 5_500;
+        final Sampler sampler = Sampler.of("kline_1s", nowMs);
+        assertThat(sample(sampler, "o h l c v n x")).containsExactly("1 1 1 1 0 0 false");
+        nowMs += 2_000;
+        assertThat(sample(sampler, "c n x")).containsExactly("1 0 true", "1 0 true", "1 0 false");
+
+        nowMs -= 2_000;
+        trade(300, 1, true);
+        nowMs += 2_000;
+        assertThat(sample(sampler, "c n x")).containsExactly("3 1 true", "3 0 true", "3 0 false");
+        assertThat(sample(sampler, "n")).isEmpty();
     }
 
     @Test
