@@ -3,6 +3,7 @@ package io.everbook.gateway.stream;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.Channel;
+import io.netty.channel.EventLoop;
 import io.netty.channel.ManualIoEventLoop;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.handler.codec.http.websocketx.WebSocketCloseStatus;
@@ -55,17 +56,18 @@ final class DeliveryThread {
 
     /** Takes a channel over from the gateway's event loop, and then runs the callback on this thread. */
     void adopt(final Channel channel, final Runnable then) {
+        final EventLoop owner = loop;
         connections.incrementAndGet();
         channel.closeFuture().addListener(closed -> connections.decrementAndGet());
         channel.deregister().addListener(deregistered -> {
-            if (loop.isShuttingDown()) {
+            if (owner.isShuttingDown()) {
                 channel.close();
                 return;
             }
             if (channel.isOpen()) {
-                loop.register(channel);
+                owner.register(channel);
             }
-            loop.execute(then);
+            owner.execute(then);
         });
     }
 

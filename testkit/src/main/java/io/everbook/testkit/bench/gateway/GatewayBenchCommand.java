@@ -26,9 +26,10 @@ import java.util.concurrent.Callable;
         + " gateway on an embedded exchange: its throughput, and its memory with 1,000 connections and during a long"
         + " resend. With '--only start', measure its start time with a short and a long journal. With '--only logons',"
         + " measure 1,000 simultaneous FIX logons. With '--only retail', compare its throughput with and without many"
-        + " customers, idle user streams and market data subscribers.")
+        + " customers, idle user streams and market data subscribers. With '--only streams', do so with the subscribers"
+        + " alone, and compare their delays with those of a bare Netty broadcast.")
 public final class GatewayBenchCommand implements Callable<Integer> {
-    private enum Part { SITES, EMBEDDED, START, LOGONS, RETAIL }
+    private enum Part { SITES, EMBEDDED, START, LOGONS, RETAIL, STREAMS }
 
     @Spec
     private CommandSpec spec;
@@ -55,11 +56,12 @@ public final class GatewayBenchCommand implements Callable<Integer> {
 
     @Option(names = "--customers", paramLabel = "N", defaultValue = "100000",
         description = "With '--only retail': customers. There are a tenth as many user streams, and a hundredth as"
-            + " many subscribers (default: ${DEFAULT-VALUE}).")
+            + " many subscribers, also with '--only streams' (default: ${DEFAULT-VALUE}).")
     private int customers;
 
     @Option(names = "--trades", paramLabel = "N", defaultValue = "2",
-        description = "With '--only retail': trades per 100 requests, up to 50 (default: ${DEFAULT-VALUE}).")
+        description = "With '--only retail' or '--only streams': trades per 100 requests, up to 50"
+            + " (default: ${DEFAULT-VALUE}).")
     private int trades;
 
     /**
@@ -93,6 +95,9 @@ public final class GatewayBenchCommand implements Callable<Integer> {
             }
             if (only == Part.RETAIL) {
                 passes = new RetailBenchmark(report, customers, rounds, orders, trades).measure(workspace);
+            }
+            if (only == Part.STREAMS) {
+                passes = new RetailBenchmark(report, customers, rounds, orders, trades).measureStreams(workspace);
             }
             stalls.addTo(report);
         }

@@ -26,6 +26,7 @@ import java.util.stream.IntStream;
 final class RetailBenchmark {
     private static final double RATIO_FLOOR = 0.8;
     private static final int WARM_UP_ROUNDS = 2;
+    private static final int TIMED_TRADES_PER_ROUND = 100;
 
     private final Map<String, Object> result = new LinkedHashMap<>();
     private final Report report;
@@ -59,6 +60,27 @@ final class RetailBenchmark {
         }
     }
 
+    /** Compares with the subscribers alone, and then measures their delays. Returns whether both results pass. */
+    boolean measureStreams(final Workspace workspace) {
+        final int subscribers = customers / 100;
+        final MasterKey master = MasterKey.generate();
+        final List<NewKey> keys = List.of(master.newKey(SandboxMarket.FIRST_TRADER, SandboxMarket.KEY));
+        try (RetailGateway streaming = new RetailGateway(workspace, "streaming", master, keys)) {
+            final boolean keepsRate;
+            try (RetailGateway plain = new RetailGateway(workspace, "plain", master, keys);
+                RetailSockets sockets = new RetailSockets(streaming.port())) {
+                IntStream.range(0, subscribers).forEach(i -> sockets.subscribe(RetailSockets.STREAMS));
+                report.field("subscribers", subscribers).line("%,d market data subscribers", subscribers);
+                keepsRate = compare(plain, streaming, sockets);
+                report.field("orderEntry", result);
+            }
+            return StreamDelays.measure(workspace, streaming, subscribers, rounds * TIMED_TRADES_PER_ROUND, report)
+                && keepsRate;
+        } catch (final IOException ex) {
+            throw new UncheckedIOException(ex);
+        }
+    }
+
     private void connect(
         final RetailGateway plain, final RetailGateway retail, final RetailSockets sockets, final List<NewKey> keys) {
         final int subscribers = customers / 100;
@@ -69,7 +91,7 @@ final class RetailBenchmark {
         IntStream.range(0, keys.size()).parallel()
             .forEach(i -> sockets.openUserStream(RetailProcess.FIRST_CUSTOMER + i, new Signer(keys.get(i))));
         final long streaming = retail.ask(Query.MEMORY_BYTES);
-        IntStream.range(0, subscribers).forEach(i -> sockets.subscribe());
+        IntStream.range(0, subscribers).forEach(i -> sockets.subscribe(RetailSockets.STREAMS));
         final long subscribed = retail.ask(Query.MEMORY_BYTES);
         memory("customers", "customers", customers, defined - empty);
         memory("idleStreams", "idle user streams", keys.size(), streaming - defined);

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongConsumer;
 
 /**
  * Controls a {@link RetailProcess} and sends its trader's orders. Some pairs of requests make a trade. Each other pair
@@ -25,8 +26,8 @@ import java.util.concurrent.TimeUnit;
 final class RetailGateway implements AutoCloseable {
     static final int BURST = 100;
     static final long TIMEOUT_MS = TimeUnit.MINUTES.toMillis(5);
+    static final int PRICE = 50_000;
 
-    private static final int PRICE = 50_000;
     private static final int RESTING = 200;
 
     private final Queue<Long> results = new ConcurrentLinkedQueue<>();
@@ -40,22 +41,29 @@ final class RetailGateway implements AutoCloseable {
     record Round(long elapsedNs, long cpuNs, long longestWaitNs) {
     }
 
-    /** Starts the process with the launcher's GC settings, without waiting. The trader's key is first. */
+    /** Starts the process without waiting. The trader's key is first. */
     RetailGateway(final Workspace workspace, final String name, final MasterKey master, final List<NewKey> keys)
         throws IOException {
         key = keys.get(0);
         final Path directory = Files.createDirectories(workspace.home(name));
         Files.write(directory.resolve(RetailProcess.KEYS), keys.stream().map(NewKey::known).toList());
         logs = workspace.logs();
+        process = start(workspace, name, results::add, RetailProcess.class, directory.toString());
+        process.writeLine(master.text());
+    }
+
+    /** Starts a JVM with the launcher's GC settings, and passes on the results that it prints. */
+    static ChildProcess start(
+        final Workspace workspace, final String name, final LongConsumer results, final Class<?> main,
+        final String... args) {
         // Without dead space, the heap that is used after a full collection is exactly the live objects.
         final JavaCommand java = new JavaCommand().flag("-XX:+UseSerialGC").flag("-Xmn32m").flag("-Xms2g")
             .flag("-XX:MetaspaceSize=128m").flag("-XX:MarkSweepDeadRatio=0");
-        process = ChildProcess.start(name, java.of(RetailProcess.class.getName(), directory.toString()), logs, line -> {
+        return ChildProcess.start(name, java.of(main.getName(), args), workspace.logs(), line -> {
             if (line.startsWith(GatewayStartProcess.RESULT)) {
-                results.add(Long.parseLong(line.substring(GatewayStartProcess.RESULT.length())));
+                results.accept(Long.parseLong(line.substring(GatewayStartProcess.RESULT.length())));
             }
         });
-        process.writeLine(master.text());
     }
 
     long ask(final RetailProcess.Query query) {
@@ -73,9 +81,18 @@ final class RetailGateway implements AutoCloseable {
         return trades;
     }
 
+    JsonClient logOn() {
+        return JsonClient.loggedOn(port(), SandboxMarket.FIRST_TRADER, new Signer(key));
+    }
+
+    static void requireAccepted(final JsonClient line) {
+        final String response = line.receive();
+        GatewayLoad.require(response.contains("\"status\":200"), response);
+    }
+
     /** Sends bursts of requests, and keeps one in flight while it reads the responses to the previous one. */
     Round trade(final int bursts, final int tradesPerBurst) {
-        try (JsonClient line = JsonClient.loggedOn(port(), SandboxMarket.FIRST_TRADER, new Signer(key))) {
+        try (JsonClient line = logOn()) {
             final long cpuNs = ask(RetailProcess.Query.THREAD_CPU_NS);
             final long startNs = System.nanoTime();
             long longestNs = 0;
@@ -86,8 +103,7 @@ final class RetailGateway implements AutoCloseable {
                 }
                 final long sentNs = System.nanoTime();
                 for (int i = 0; i < BURST; i++) {
-                    final String response = line.receive();
-                    GatewayLoad.require(response.contains("\"status\":200"), response);
+                    requireAccepted(line);
                 }
                 longestNs = Math.max(longestNs, System.nanoTime() - sentNs);
             }

@@ -43,6 +43,7 @@ final class RetailSockets implements AutoCloseable {
 
     private static final class Reader {
         private byte[] partialFrame = new byte[0];
+        private volatile long lastTradeNs;
         private volatile long trades;
     }
 
@@ -61,9 +62,9 @@ final class RetailSockets implements AutoCloseable {
             "1", "userDataStream.subscribe.signature", params + "&signature=" + signer.sign(params)));
     }
 
-    void subscribe() {
+    void subscribe(final List<String> streams) {
         subscribers.add(open("/ws", "{\"id\":1,\"method\":\"SUBSCRIBE\",\"params\":"
-            + STREAMS.stream().map(name -> "\"btcusdt@" + name + '"').toList() + '}'));
+            + streams.stream().map(name -> "\"btcusdt@" + name + '"').toList() + '}'));
     }
 
     private Reader open(final String path, final String request) {
@@ -88,6 +89,11 @@ final class RetailSockets implements AutoCloseable {
         Waiting.until(() -> failure != null || subscribers.stream().allMatch(each -> each.trades == trades),
             RetailGateway.TIMEOUT_MS, () -> "every subscriber to receive " + trades + " trades");
         GatewayLoad.require(failure == null, "a connection failed: " + failure);
+    }
+
+    /** Returns when each subscriber received its last trade, in the order in which they connected. */
+    long[] lastTradesNs() {
+        return subscribers.stream().mapToLong(each -> each.lastTradeNs).toArray();
     }
 
     long bytes() {
@@ -131,7 +137,10 @@ final class RetailSockets implements AutoCloseable {
             trades += length >= Long.BYTES && buffer.getLong(payload) == TRADE_PREFIX ? 1 : 0;
             at = payload + length;
         }
-        reader.trades += trades;
+        if (trades > 0) {
+            reader.lastTradeNs = System.nanoTime();
+            reader.trades += trades;
+        }
         reader.partialFrame = new byte[end - at];
         buffer.get(at, reader.partialFrame);
     }

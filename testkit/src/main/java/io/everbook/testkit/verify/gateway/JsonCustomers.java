@@ -7,10 +7,8 @@ import io.everbook.gateway.sandbox.JsonClient;
 import io.everbook.gateway.sandbox.SandboxMarket;
 import io.everbook.testkit.process.Waiting;
 
-import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -38,10 +36,9 @@ final class JsonCustomers implements Customers {
     private final AtomicLong repeats = new AtomicLong();
     private final List<String> complaints = new CopyOnWriteArrayList<>();
     private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor();
-    private final Map<String, String> book = new ConcurrentHashMap<>();
+    private final StreamedBook book = new StreamedBook(false, complaints::add);
     private final Providers providers;
     private volatile boolean isClosed;
-    private volatile long updates;
     private long sent;
     private volatile boolean isPaused;
 
@@ -56,7 +53,7 @@ final class JsonCustomers implements Customers {
             traders.add(trader);
             roam(i, trader::serve);
         }
-        roam(0, this::watch);
+        roam(0, book::follow);
         clock.scheduleAtFixedRate(this::order, 0, 1_000_000 / RATE, TimeUnit.MICROSECONDS);
     }
 
@@ -79,50 +76,6 @@ final class JsonCustomers implements Customers {
         }, "json-customer");
         thread.setDaemon(true);
         thread.start();
-    }
-
-    private void watch(final int port) {
-        try (JsonClient stream = new JsonClient(port, "/ws/btcusdt@depth@100ms")) {
-            final JsonObject snapshot = depth(port);
-            long known = snapshot.get("lastUpdateId").getAsLong();
-            book.clear();
-            apply(book, snapshot, "bids", "asks");
-            for (boolean isFirst = true; !isClosed;) {
-                final JsonObject update = JsonParser.parseString(stream.receive()).getAsJsonObject();
-                if (update.get("u").getAsLong() > known) {
-                    if (isFirst ? update.get("U").getAsLong() > known + 1 : update.get("U").getAsLong() != known + 1) {
-                        complaints.add("the depth stream has a gap after " + known + ": " + update);
-                    }
-                    apply(book, update, "b", "a");
-                    known = update.get("u").getAsLong();
-                    isFirst = false;
-                    updates++;
-                }
-            }
-        }
-    }
-
-    private static JsonObject depth(final int port) {
-        try (JsonClient api = new JsonClient(port, "/ws-api/v3")) {
-            api.send(JsonClient.request("1", "depth", "symbol=BTCUSDT"), true);
-            final JsonObject result = JsonParser.parseString(api.receive()).getAsJsonObject().getAsJsonObject("result");
-            if (result == null) {
-                throw new UncheckedIOException(new IOException("no depth"));
-            }
-            return result;
-        }
-    }
-
-    private static Map<String, String> apply(
-        final Map<String, String> to, final JsonObject from, final String... sides) {
-        for (final String side : sides) {
-            for (final JsonElement level : from.getAsJsonArray(side)) {
-                final JsonElement quantity = level.getAsJsonArray().get(1);
-                to.compute(side.charAt(0) + level.getAsJsonArray().get(0).getAsString(),
-                    (price, before) -> quantity.getAsBigDecimal().signum() == 0 ? null : quantity.getAsString());
-            }
-        }
-        return to;
     }
 
     @Override
@@ -154,14 +107,13 @@ final class JsonCustomers implements Customers {
             trader.differences(journal).stream().limit(1).forEach(failures::add);
         }
         figures.putAll(voided);
-        if (!Waiting.holds(() -> book.equals(apply(new HashMap<>(), depth(providers.jsonPort(0)), "bids", "asks")),
-            5_000)) {
-            failures.add("the book built from the depth stream is " + book + ", but the exchange has "
-                + depth(providers.jsonPort(0)));
+        if (!Waiting.holds(() -> book.levels().equals(book.levelsAt(providers.jsonPort(0))), 5_000)) {
+            failures.add("the book built from the depth stream is " + book.levels() + ", but the exchange has "
+                + book.levelsAt(providers.jsonPort(0)));
         }
         complaints.stream().limit(COUNT).forEach(failures::add);
         figures.putAll(Map.of("orders", traders.stream().mapToLong(trader -> trader.count).sum(),
-            "retries", retries.get(), "retriesOfDecided", repeats.get(), "depthUpdates", updates));
+            "retries", retries.get(), "retriesOfDecided", repeats.get(), "depthUpdates", book.updates()));
     }
 
     @Override

@@ -14,6 +14,7 @@ import io.everbook.client.ExchangeClient;
 import io.everbook.gateway.sandbox.SandboxMarket;
 import io.everbook.gateway.sandbox.Signer;
 import io.everbook.journal.Journals;
+import io.everbook.perpetuals.Perpetuals;
 import io.everbook.protocol.Reason;
 import io.everbook.site.SiteConfig;
 import io.everbook.site.access.NewKey;
@@ -90,7 +91,8 @@ public final class Providers implements AutoCloseable {
         this.workspace = workspace;
         this.java = java;
         sites = new SiteGroup(siteNames, workspace, Map.of(SandboxMarket.OPERATOR, SECRET),
-            new RunComponents(java, ControlledSite.class.getName(), ExchangeClient::new, Map.of("engine.risk", "SPOT")),
+            new RunComponents(java, ControlledSite.class.getName(), ExchangeClient::new,
+                Map.of("engine.risk", "SPOT", "engine.extensions", Perpetuals.NAME)),
             Hosts.LOOPBACK);
     }
 
@@ -127,6 +129,11 @@ public final class Providers implements AutoCloseable {
      * @param commands the commands, in order.
      */
     public void administer(final List<Command<?>> commands) {
+        administer(SandboxMarket.OPERATOR, commands);
+    }
+
+    /** Sends commands from one of the operator's sessions. */
+    void administer(final int session, final List<Command<?>> commands) {
         final AtomicReference<Reason> outcome = new AtomicReference<>();
         final EventListener listener = new EventListener() {
             @Override
@@ -134,7 +141,7 @@ public final class Providers implements AutoCloseable {
                 outcome.set(reason);
             }
         };
-        try (ExchangeClient operator = client(SandboxMarket.OPERATOR, SandboxMarket.OPERATOR, SECRET, listener)) {
+        try (ExchangeClient operator = client(SandboxMarket.OPERATOR, session, SECRET, listener)) {
             for (final Command<?> command : commands) {
                 Waiting.holds(() -> {
                     decide(operator, command);
