@@ -9,6 +9,7 @@ import io.everbook.gateway.json.ApiRequest;
 import io.everbook.gateway.json.Json;
 import io.everbook.gateway.json.SharedHandlers;
 import io.everbook.gateway.state.ExchangeView;
+import io.everbook.gateway.state.FundingRates;
 import io.everbook.gateway.state.Symbol;
 import io.everbook.perpetuals.MarketStatus;
 import io.everbook.perpetuals.PerpetualSettings;
@@ -103,8 +104,8 @@ final class ContractApi {
             "indexPrice", symbol.price().of(market.index()), "priced", market.priced(),
             "estimatedSettlePrice",
             symbol.price().of(market.settlementPrice() == 0 ? market.index() : market.settlementPrice()),
-            "lastFundingRate", rate(market.runningRate(), market.settings()),
-            "interestRate", rate(market.settings().interest(), market.settings()),
+            "lastFundingRate", FundingRates.perInterval(market.runningRate(), market.settings()),
+            "interestRate", FundingRates.perInterval(market.settings().interest(), market.settings()),
             "nextFundingTime", Json.timeMs(market.nextFundingMs()), "time", Json.now());
     }
 
@@ -113,8 +114,9 @@ final class ContractApi {
             final PerpetualSettings settings = market(symbol).settings();
             final BigDecimal hours = BigDecimal.valueOf(settings.intervalMs())
                 .divide(BigDecimal.valueOf(TimeUnit.HOURS.toMillis(1)), MathContext.DECIMAL32);
-            return Json.object("symbol", symbol.pair(), "adjustedFundingRateCap", rate(settings.cap(), settings),
-                "adjustedFundingRateFloor", rate(-settings.cap(), settings),
+            return Json.object("symbol", symbol.pair(),
+                "adjustedFundingRateCap", FundingRates.perInterval(settings.cap(), settings),
+                "adjustedFundingRateFloor", FundingRates.perInterval(-settings.cap(), settings),
                 "fundingIntervalHours", new JsonPrimitive(hours));
         }));
     }
@@ -139,10 +141,5 @@ final class ContractApi {
 
     private MarketStatus market(final Symbol symbol) {
         return exchange.perpetuals().market(symbol.id());
-    }
-
-    private static BigDecimal rate(final long millionths, final PerpetualSettings settings) {
-        return FuturesJson.perInterval(
-            FuturesJson.fraction(millionths), settings.intervalMs(), settings.ratePeriodMs());
     }
 }

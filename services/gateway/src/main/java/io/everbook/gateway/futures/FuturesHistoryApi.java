@@ -11,6 +11,7 @@ import io.everbook.gateway.json.Json;
 import io.everbook.gateway.json.SharedHandlers;
 import io.everbook.gateway.state.ExchangeView;
 import io.everbook.gateway.state.Execution;
+import io.everbook.gateway.state.FundingRates;
 import io.everbook.gateway.state.Order;
 import io.everbook.gateway.state.Origin;
 import io.everbook.gateway.state.Symbol;
@@ -102,7 +103,7 @@ final class FuturesHistoryApi {
         final Page page = replies.numberedPage(call.params);
         reply(call, stored -> stored.fundingRates(instrument, page), payments.fundingRates(instrument, page),
             row -> Json.object("symbol", pair(symbols, row.instrument()), "fundingTime", Json.time(row.timeNs()),
-                "fundingRate", FuturesJson.perInterval(row.rate(), row.intervalMs(), row.ratePeriodMs()),
+                "fundingRate", FundingRates.perInterval(row.rate(), row.intervalMs(), row.ratePeriodMs()),
                 "markPrice", row.markPrice()));
     }
 

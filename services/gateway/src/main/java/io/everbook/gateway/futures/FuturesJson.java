@@ -12,12 +12,10 @@ import io.everbook.protocol.Liquidity;
 import io.everbook.protocol.Side;
 
 import java.math.BigDecimal;
-import java.math.RoundingMode;
 
 /** Encodes orders, trades and rates in Binance's futures formats. This class is stateless. */
 final class FuturesJson {
     private static final int MILLIONTHS = 6;
-    private static final int RATE_PLACES = 10;
 
     private FuturesJson() {
     }
@@ -122,11 +120,5 @@ final class FuturesJson {
 
     static BigDecimal fraction(final long millionths) {
         return BigDecimal.valueOf(millionths, MILLIONTHS);
-    }
-
-    /** The engine states a funding rate for the rate period, and Binance for one payment. */
-    static BigDecimal perInterval(final BigDecimal rate, final long intervalMs, final long ratePeriodMs) {
-        return rate.multiply(BigDecimal.valueOf(intervalMs))
-            .divide(BigDecimal.valueOf(ratePeriodMs), RATE_PLACES, RoundingMode.HALF_EVEN);
     }
 }
