@@ -993,6 +993,63 @@ paths:
             application/json:
               schema: {type: array, items: {$ref: '#/components/schemas/PreventedMatch'}}
         default: {$ref: '#/components/responses/Error'}
+  /api/v3/userDataStream:
+    post:
+      operationId: listenKeyStart
+      summary: Get a listen key
+      tags: [Account]
+      x-websocket-method: userDataStream.start
+      x-weight: 2
+      security: [{apiKey: []}]
+      parameters:
+        - $ref: '#/components/parameters/timestampUnlessToken'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/signatureUnlessToken'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ListenKey'}
+        default: {$ref: '#/components/responses/Error'}
+    put:
+      operationId: listenKeyPing
+      summary: Check a listen key
+      tags: [Account]
+      x-websocket-method: userDataStream.ping
+      x-weight: 2
+      security: [{apiKey: []}]
+      parameters:
+        - $ref: '#/components/parameters/listenKey'
+        - $ref: '#/components/parameters/timestampUnlessToken'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/signatureUnlessToken'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema: {type: object}
+        default: {$ref: '#/components/responses/Error'}
+    delete:
+      operationId: listenKeyStop
+      summary: Close the listen key at this gateway
+      tags: [Account]
+      x-websocket-method: userDataStream.stop
+      x-weight: 2
+      security: [{apiKey: []}]
+      parameters:
+        - $ref: '#/components/parameters/listenKey'
+        - $ref: '#/components/parameters/timestampUnlessToken'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/signatureUnlessToken'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema: {type: object}
+        default: {$ref: '#/components/responses/Error'}
   /api/v3/voidedReports:
     get:
       operationId: voidedReports
@@ -2208,6 +2265,60 @@ paths:
             application/json:
               schema: {type: array, items: {$ref: '#/components/schemas/Income'}}
         default: {$ref: '#/components/responses/Error'}
+  /fapi/v1/listenKey:
+    post:
+      operationId: futuresListenKeyStart
+      summary: Get a listen key
+      tags: [Futures]
+      x-weight: 2
+      security: [{apiKey: []}]
+      parameters:
+        - $ref: '#/components/parameters/timestampUnlessToken'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/signatureUnlessToken'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ListenKey'}
+        default: {$ref: '#/components/responses/Error'}
+    put:
+      operationId: futuresListenKeyPing
+      summary: Check a listen key
+      tags: [Futures]
+      x-weight: 2
+      security: [{apiKey: []}]
+      parameters:
+        - $ref: '#/components/parameters/listenKey'
+        - $ref: '#/components/parameters/timestampUnlessToken'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/signatureUnlessToken'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ListenKey'}
+        default: {$ref: '#/components/responses/Error'}
+    delete:
+      operationId: futuresListenKeyStop
+      summary: Close the listen key at this gateway
+      tags: [Futures]
+      x-weight: 2
+      security: [{apiKey: []}]
+      parameters:
+        - $ref: '#/components/parameters/listenKey'
+        - $ref: '#/components/parameters/timestampUnlessToken'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/signatureUnlessToken'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema: {type: object}
+        default: {$ref: '#/components/responses/Error'}
   /fapi/v1/voidedReports:
     get:
       operationId: futuresVoidedReports
@@ -2310,7 +2421,7 @@ paths:
         default: {$ref: '#/components/responses/Error'}
 components:
   securitySchemes:
-    apiKey: {type: apiKey, in: header, name: X-MBX-APIKEY, description: 'SESSION.NAME, such as 2.api.'}
+    apiKey: {type: apiKey, in: header, name: X-MBX-APIKEY, description: 'SESSION.NAME, such as 2.api, or SESSION.NAME.TOKEN.'}
   responses:
     Error:
       description: Failure. After code -1007, the outcome is unknown.
@@ -2601,6 +2712,20 @@ components:
       in: query
       required: true
       schema: {$ref: '#/components/schemas/Side'}
+    listenKey:
+      name: listenKey
+      in: query
+      schema: {type: string}
+    signatureUnlessToken:
+      name: signature
+      in: query
+      description: Required unless the API key has its token.
+      schema: {type: string}
+    timestampUnlessToken:
+      name: timestamp
+      in: query
+      description: Required with a signature.
+      schema: {$ref: '#/components/schemas/Time'}
     signature:
       name: signature
       in: query
@@ -3510,6 +3635,11 @@ components:
       required: [multiAssetsMargin]
       properties:
         multiAssetsMargin: {type: boolean}
+    ListenKey:
+      type: object
+      required: [listenKey]
+      properties:
+        listenKey: {type: string}
     Leverage:
       type: object
       required: [symbol, leverage, maxNotionalValue]

@@ -58,6 +58,14 @@ class LoadBalancerTest extends ProxyRig {
     }
 
     @Test
+    void shouldAcceptAListenKeyOnlyFromTheNetworksOfItsApiKey() {
+        final String request = upgrade("/ws/" + listenKey(restrictedTo("127.0.0.1," + OFFICE), "userDataStream"));
+
+        assertThat(ask(http(), request + from(OFFICE))).startsWith("101");
+        assertThat(ask(http(), request + from(HOME))).startsWith("401");
+    }
+
+    @Test
     void shouldLimitEachAddressAndEachAuthenticatedKey() {
         restart(gatewayConfig().jsonLimits(3, 0).jsonKeyWeight(2));
         final SocketClient proxy = http();

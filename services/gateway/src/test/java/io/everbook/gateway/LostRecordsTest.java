@@ -56,6 +56,7 @@ class LostRecordsTest extends GatewayFixture {
         final String accepted = expect(ann.next(6).send("D", FixClient.order("new", 2, "200")), "150=0");
         assertThat(Long.parseLong(FixClient.field(accepted, 17))).isGreaterThan(100_000_000_000_000L);
         assertThat(call(ANN, "GET", "voidedReports", "recvWindow=60000")).contains("'lost'").contains(voidFills);
+        assertThat(next(socket("/ws/" + listenKey(ANN, "/fapi/v1/listenKey")))).contains("reportsVoided", "'lost'");
     }
 
     @Test

@@ -13,6 +13,7 @@ import io.everbook.engine.access.Keys;
 import io.everbook.engine.gate.Enrolment;
 import io.everbook.engine.session.Role;
 import io.everbook.gateway.keys.HmacSecrets;
+import io.everbook.gateway.keys.ListenToken;
 import io.everbook.gateway.keys.MasterKey;
 import io.everbook.gateway.state.Decision;
 import io.everbook.gateway.state.Memo;
@@ -140,6 +141,8 @@ final class CustomerApi {
                 + " is not in this gateway's hmac.masterKeyFiles");
         }
         final JsonObject body = encode(key);
+        body.addProperty("apiKeyWithToken",
+            secret == null ? null : body.get("apiKey").getAsString() + '.' + ListenToken.ofSecret(secret));
         body.addProperty("secret", secret);
         return new Reply(reason == Reason.NONE ? Reply.CREATED : Reply.OK, body);
     }

@@ -20,6 +20,11 @@ final class FuturesJson {
     private FuturesJson() {
     }
 
+    /** Returns an event of the user stream. */
+    static JsonObject event(final String type, final long timeNs, final Object... namesAndValues) {
+        return Json.with(Json.object("e", type, "E", Json.time(timeNs), "T", Json.time(timeNs)), namesAndValues);
+    }
+
     static JsonObject done(final String message) {
         return Json.object("code", 200, "msg", message);
     }

@@ -27,6 +27,7 @@ public final class FuturesRoutes {
         final RecentPayments payments =
             new RecentPayments(exchange, queries.hasDatabase() ? 0 : RecentPayments.ROWS_MAX);
         exchange.add(payments);
+        shared.publishUserStream(subscribers -> new FuturesUserPublisher(exchange, shared, subscribers));
         routes.addMarkets(new ContractApi(exchange, shared.rateLimits()));
         routes.addOrders(new FuturesOrderApi(gateway, shared));
         routes.addPositions(new PositionApi(exchange), new MarginApi(exchange, shared));

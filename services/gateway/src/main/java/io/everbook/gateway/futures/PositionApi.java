@@ -49,10 +49,30 @@ final class PositionApi {
 
     JsonElement balances(final ApiRequest call) {
         final int account = accountOf(exchange, call);
+        return Json.array(assets().entrySet().stream().map(each -> balance(account, each.getKey(), each.getValue())));
+    }
+
+    /** Returns one perpetual of each settlement asset, by the asset's id. */
+    Map<Integer, Symbol> assets() {
         final Map<Integer, Symbol> byAsset = new TreeMap<>();
         ContractApi.symbols(exchange)
             .forEach(symbol -> byAsset.putIfAbsent(exchange.view().instrument(symbol.id()).quote().id(), symbol));
-        return Json.array(byAsset.entrySet().stream().map(each -> balance(account, each.getKey(), each.getValue())));
+        return byAsset;
+    }
+
+    /** Returns a wallet in the format of the user stream. */
+    JsonObject streamed(final int account, final int asset, final Symbol symbol, final long change) {
+        final JsonObject rest = balance(account, asset, symbol);
+        return Json.object("a", rest.get("asset"), "wb", rest.get("walletBalance"),
+            "cw", rest.get("crossWalletBalance"), "bc", symbol.quoteUnits().of(change));
+    }
+
+    /** Returns a position in the format of the user stream. The engine keeps no total of realised profit. */
+    JsonObject streamed(final PositionStatus status) {
+        final JsonObject rest = position(exchange.symbols().listed(exchange.symbols().of(status.instrument())), status);
+        return Json.object("s", rest.get("symbol"), "pa", rest.get("positionAmt"), "ep", rest.get("entryPrice"),
+            "up", rest.get("unrealizedProfit"), "mt", rest.get("marginType"), "iw", rest.get("isolatedWallet"),
+            "ps", rest.get("positionSide"), "mp", rest.get("markPrice"), "mm", rest.get("maintMargin"), "cr", "0");
     }
 
     private JsonObject balance(final int account, final int asset, final Symbol symbol) {

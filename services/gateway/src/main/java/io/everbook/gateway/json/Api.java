@@ -24,7 +24,7 @@ import java.util.function.IntUnaryOperator;
  */
 final class Api {
     private static final String V3 = " /api/v3/";
-    /** A WebSocket's cancels, and the logon that precedes them. Over HTTP, every DELETE route is a cancel. */
+    /** A WebSocket's cancels, and the logon that precedes them. Over HTTP, every signed DELETE route is a cancel. */
     private static final Set<String> PROTECTED =
         Set.of("order.cancel", "orderList.cancel", "openOrders.cancelAll", "session.logon");
 
@@ -146,6 +146,28 @@ final class Api {
         unsigned("uiKlines", "GET" + V3 + "uiKlines", 4, markets::klines);
     }
 
+    void addListenKeys(final ListenKeys keys) {
+        listening("userDataStream.start", "POST" + V3 + "userDataStream", call -> keys.start(call, false));
+        listening("userDataStream.ping", "PUT" + V3 + "userDataStream", call -> keys.keepAlive(call, false));
+        listening("userDataStream.stop", "DELETE" + V3 + "userDataStream", call -> keys.close(call, false));
+        listening("fapi.userDataStream.start", "POST /fapi/v1/listenKey", call -> keys.start(call, true));
+        listening("fapi.userDataStream.ping", "PUT /fapi/v1/listenKey", call -> keys.keepAlive(call, true));
+        listening("fapi.userDataStream.stop", "DELETE /fapi/v1/listenKey", call -> keys.close(call, true));
+    }
+
+    /** Adds a method that any key may call, with a signature or with its token. */
+    private void listening(final String name, final String route, final Consumer<ApiRequest> handler) {
+        final int weight = 2;
+        unsigned(name, route, weight, call -> {
+            call.kind = RequestMetrics.Kind.OTHER;
+            signatures.checkOrAcceptToken(call, () -> {
+                requireReady();
+                weights.chargeKey(call, weight);
+                handler.accept(call);
+            });
+        });
+    }
+
     void alias(final String route, final String name) {
         methods.put(route, Objects.requireNonNull(methods.get(name), name));
     }
@@ -155,19 +177,28 @@ final class Api {
     }
 
     private void addSockets(final UserStreams users) {
-        signed("session.logon", null, 2, 0, call -> call.reply(call.socket().logOn(call.customer)));
-        methods.put("session.status", new Method(2, false, 0, call -> call.reply(call.socket().status())));
-        methods.put("session.logout", new Method(2, false, 0, call -> call.reply(call.socket().logOn(null))));
-        methods.put("session.subscriptions", new Method(2, false, 0, call -> call.reply(
-            Json.array(call.socket().subscriptions().keySet().stream().map(id -> Json.object("subscriptionId", id))))));
-        signed("userDataStream.subscribe.signature", null, 2, 0, call -> users.subscribe(call, call.customer, false));
-        methods.put("userDataStream.subscribe", new Method(2, false, 0, call -> {
+        signed("session.logon", null, 2, 0, bare(call -> call.reply(call.socket().logOn(call.customer))));
+        methods.put("session.status", new Method(2, false, 0, bare(call -> call.reply(call.socket().status()))));
+        methods.put("session.logout", new Method(2, false, 0, bare(call -> call.reply(call.socket().logOn(null)))));
+        methods.put("session.subscriptions", new Method(2, false, 0, bare(call -> call.reply(Json.array(
+            call.socket().subscriptions().keySet().stream().map(id -> Json.object("subscriptionId", id)))))));
+        signed("userDataStream.subscribe.signature", null, 2, 0,
+            bare(call -> users.subscribe(call, call.customer, false)));
+        methods.put("userDataStream.subscribe", new Method(2, false, 0, bare(call -> {
             final ApiRequest.Customer customer = call.socket().customer();
             ApiError.KEY_REJECTED.unless(customer != null && gateway.customers().holds(customer.key()),
                 "This method needs session.logon with a valid key.");
             users.subscribe(call, customer, true);
-        }));
+        })));
         methods.put("userDataStream.unsubscribe", new Method(2, false, 0, users::unsubscribe));
+    }
+
+    /** Wraps the handler of a method without parameters of its own. */
+    private static Consumer<ApiRequest> bare(final Consumer<ApiRequest> handler) {
+        return call -> {
+            Signatures.requireNoOtherParameters(call);
+            handler.accept(call);
+        };
     }
 
     private void open(
@@ -212,7 +243,8 @@ final class Api {
     /** Handles a request. The response may be sent immediately or later. */
     void take(final String name, final ApiRequest call) {
         final Method method = methods.get(name);
-        call.isProtected = PROTECTED.contains(name) || method != null && name.startsWith("DELETE ");
+        call.isProtected =
+            PROTECTED.contains(name) || method != null && method.isSigned() && name.startsWith("DELETE ");
         call.kind = method == null ? RequestMetrics.Kind.OTHER : kind(name, method, call.isProtected);
         call.params.isForFutures = name.contains(" /fapi/");
         if (!call.isProtected) {

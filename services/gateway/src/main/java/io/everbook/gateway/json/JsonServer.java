@@ -37,6 +37,7 @@ public final class JsonServer implements ProtocolServer {
     private final OrderLists lists;
     private final RecentNames names;
     private final UserStreams users;
+    private final ListenKeys listenKeys;
     private final Api api;
     private final SharedHandlers shared;
     private final Cors cors;
@@ -62,7 +63,9 @@ public final class JsonServer implements ProtocolServer {
         final AccountApi account = new AccountApi(gateway, checks, lists, encoder, history);
         api = new Api(gateway, trading, account, users, settings);
         api.addHistory(history, new MarketHistoryApi(exchange, replies));
-        shared = new SharedHandlers(api, trading, account, history, encoder);
+        listenKeys = new ListenKeys(gateway, users);
+        api.addListenKeys(listenKeys);
+        shared = new SharedHandlers(api, trading, account, history, encoder, users);
     }
 
     /** {@return the means to add further routes} */
@@ -72,6 +75,10 @@ public final class JsonServer implements ProtocolServer {
 
     UserStreams users() {
         return users;
+    }
+
+    ListenKeys listenKeys() {
+        return listenKeys;
     }
 
     Api api() {
@@ -140,6 +147,7 @@ public final class JsonServer implements ProtocolServer {
     public void tick(final long nowNs) {
         streams.tick();
         keys.expire(System.currentTimeMillis());
+        users.tick(nowNs);
         for (final Peer<?> peer : timeouts.takeDue(nowNs)) {
             peer.tick(nowNs);
             if (peers.contains(peer)) {

@@ -8,8 +8,6 @@ final class LeftOut {
     private static final Map<Pattern, String> METHODS = Map.of(
         Pattern.compile("\\bsor[./]order|myAllocations"), "The exchange does not route orders between symbols.",
         Pattern.compile("[bB]lockTrades"), "The exchange has no block trades.",
-        Pattern.compile("userDataStream($|\\.(start|ping|stop))"),
-        "There are no listen keys; use userDataStream.subscribe.signature at /ws-api/v3.",
         Pattern.compile(" /fapi/"),
         "The futures API has no batches, streams, statistics or mark price candles.",
         Pattern.compile(" /[sdep]api/"),

@@ -22,6 +22,7 @@ import java.util.function.Function;
 /** What the futures API reuses of the spot API. It is used only by the gateway's thread. */
 public final class SharedHandlers {
     private final Api api;
+    private final UserStreams users;
     private final TradingApi trading;
     private final AccountApi account;
     private final HistoryApi history;
@@ -29,7 +30,8 @@ public final class SharedHandlers {
 
     SharedHandlers(
         final Api api, final TradingApi trading, final AccountApi account, final HistoryApi history,
-        final OrderJsonEncoder encoder) {
+        final OrderJsonEncoder encoder, final UserStreams users) {
+        this.users = users;
         this.api = api;
         this.trading = trading;
         this.account = account;
@@ -40,6 +42,11 @@ public final class SharedHandlers {
     /** Serves a route with the handler and weight of a spot method. The route decides which symbols it finds. */
     public void alias(final String route, final String method) {
         api.alias(route, method);
+    }
+
+    /** Sets the publisher of the futures user stream. */
+    public void publishUserStream(final Function<UserSubscribers, UserPublisher> publisher) {
+        users.publishFutures(publisher);
     }
 
     /** Adds a public route. */

@@ -1,11 +1,14 @@
 package io.everbook.gateway.json;
 
 import io.everbook.api.ParticipantKey;
+import io.everbook.gateway.keys.ListenToken;
 import io.everbook.gateway.transport.CustomerAuthenticator;
 import io.everbook.gateway.transport.Refusal;
 
 import java.math.BigDecimal;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -31,25 +34,60 @@ final class Signatures {
 
     /** Continues at once if the WebSocket is logged on, otherwise when the signature has been verified. */
     void check(final ApiRequest call, final Runnable then) {
-        final ApiRequest.Customer known = call.socket() == null ? null : call.socket().customer();
-        final String apiKey = call.apiKey();
-        // A request that names another key must never act for the session that is logged on.
-        final boolean isSigned =
-            known == null || call.params.has("signature") || apiKey != null && !apiKey.equals(known.apiKey());
+        final String apiKey = ListenToken.strip(call.apiKey());
         checkTime(call);
-        if (!isSigned) {
-            ApiError.KEY_REJECTED.unless(customers.holds(known.key()), "The key is revoked or has expired.");
-            call.customer = known;
-            then.run();
+        if (!acceptLogon(call, apiKey, then)) {
+            verify(call, apiKey, call.signed(), () -> CustomerAuthenticator.signature(call.params.text("signature")),
+                then);
+        }
+    }
+
+    /** Also accepts a request without a signature, if its API key has the right token. */
+    void checkOrAcceptToken(final ApiRequest call, final Runnable then) {
+        if (call.params.has("signature")) {
+            check(call, then);
             return;
         }
+        if (call.params.has("timestamp")) {
+            checkTime(call);
+        }
+        final String given = call.apiKey();
+        if (!acceptLogon(call, ListenToken.strip(given), then)) {
+            final byte[] token = ListenToken.signatureIn(given);
+            ApiError.KEY_FORMAT.unless(token != null, "Sign this request, or use the API key SESSION.NAME.TOKEN, where"
+                + " TOKEN is the key's signature of the text '" + ListenToken.TEXT + "' in hexadecimal.");
+            verify(call, ListenToken.strip(given), ListenToken.TEXT, () -> token, then);
+        }
+    }
+
+    /** Throws if a parameter is unread, except those of a signature, which libraries add where none is needed. */
+    static void requireNoOtherParameters(final ApiRequest call) {
+        List.of("apiKey", "signature", "timestamp", "recvWindow").forEach(name -> call.params.text(name, null));
+        call.params.requireAllRead();
+    }
+
+    /** A request that names another key must never act for the session that is logged on. */
+    private boolean acceptLogon(final ApiRequest call, final String apiKey, final Runnable then) {
+        final ApiRequest.Customer known = call.socket() == null ? null : call.socket().customer();
+        if (known == null || call.params.has("signature") || apiKey != null && !apiKey.equals(known.apiKey())) {
+            return false;
+        }
+        ApiError.KEY_REJECTED.unless(customers.holds(known.key()), "The key is revoked or has expired.");
+        call.customer = known;
+        then.run();
+        return true;
+    }
+
+    private void verify(
+        final ApiRequest call, final String apiKey, final String text, final Supplier<byte[]> signature,
+        final Runnable then) {
         final Matcher named = API_KEY.matcher(String.valueOf(apiKey));
         ApiError.KEY_FORMAT.unless(named.matches(), "API-key format invalid. Expected SESSION.NAME, such as 2.api.");
         final int session = Integer.parseInt(named.group(1));
         final ParticipantKey key = customers.traderOrReader(session, named.group(2));
-        final byte[] signature = CustomerAuthenticator.signature(call.params.text("signature"));
+        final byte[] bytes = signature.get();
         final CustomerAuthenticator.Proof proof = new CustomerAuthenticator.Proof(
-            null, call.signed().getBytes(UTF_8), signature, call.isProtected ? call.connection::isOpen : null);
+            null, text.getBytes(UTF_8), bytes, call.isProtected ? call.connection::isOpen : null);
         call.holdLaterRequests(true);
         customers.verify(key, call.address, proof, refusal -> {
             call.attempt(() -> {

@@ -14,16 +14,18 @@ import java.util.stream.Stream;
  * @param isApi      whether it is the request API and not a connection for streams.
  * @param isFutures  whether a pair's name means its perpetual. Binance tells this by the host, a gateway by the path.
  * @param isCombined whether events are wrapped with the name of their stream.
- * @param names      the market streams and listen keys in the address.
+ * @param names      the market streams in the address.
+ * @param listenKeys the listen keys in the address.
  */
-record SocketPath(boolean isApi, boolean isFutures, boolean isCombined, List<String> names) {
+record SocketPath(boolean isApi, boolean isFutures, boolean isCombined, List<String> names, List<String> listenKeys) {
+    private static final int LISTEN_KEY_LENGTH_MIN = 16;
     private static final String FUTURES_API = "/ws-fapi/v1";
     private static final Pattern OF_STREAMS =
         Pattern.compile("((?:/fapi)?(?:/public|/market|/private)?)/(?:(stream)|ws(/.*)?)");
 
     static SocketPath of(final QueryStringDecoder uri) {
         if ("/ws-api/v3".equals(uri.path()) || FUTURES_API.equals(uri.path())) {
-            return new SocketPath(true, FUTURES_API.equals(uri.path()), false, List.of());
+            return new SocketPath(true, FUTURES_API.equals(uri.path()), false, List.of(), List.of());
         }
         final Matcher parts = OF_STREAMS.matcher(uri.path());
         ApiError.UNSUPPORTED.unless(parts.matches(),
@@ -32,14 +34,21 @@ record SocketPath(boolean isApi, boolean isFutures, boolean isCombined, List<Str
         final String named = isCombined ? String.join("/", uri.parameters().getOrDefault("streams", List.of()))
             : Objects.requireNonNullElse(parts.group(3), "");
         // URL decoding has turned the plus sign of a time zone into a space. ccxt numbers its connections in the path.
+        final List<String> names = List.of(named.replace(' ', '+').split("/"));
         return new SocketPath(false, !parts.group(1).isEmpty(), isCombined,
-            Stream.of(named.replace(' ', '+').split("/")).filter(SocketPath::isMarketStream).toList());
+            names.stream().filter(SocketPath::isMarketStream).toList(),
+            Stream.concat(names.stream().filter(SocketPath::isListenKey),
+                uri.parameters().getOrDefault("listenKey", List.of()).stream()).toList());
     }
 
     /** Returns the handler's name for a method of the request API. A futures client must not reach a spot method. */
     String method(final String given) {
         final String method = given.startsWith("v3/") ? given.substring("v3/".length()) : given;
         return isFutures && !method.startsWith("session.") ? "fapi." + method : method;
+    }
+
+    static boolean isListenKey(final String name) {
+        return !isMarketStream(name) && name.length() >= LISTEN_KEY_LENGTH_MIN;
     }
 
     static boolean isMarketStream(final String name) {

@@ -36,6 +36,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 
 /**
  * A WebSocket connection, either to the request API or to the market data streams. A client that does not keep up is
@@ -87,17 +88,36 @@ final class WebSocketConnection extends Peer<WebSocketFrame> {
             + " 13.");
         returnsLimits = !List.of("false").equals(uri.parameters().get("returnRateLimits"));
         usesMicros = uri.parameters().getOrDefault("timeUnit", List.of()).stream().anyMatch(Timestamp::isMicros);
-        final List<Streams.Subscription> named = server.streams().resolve(this, path.names());
+        final Runnable subscribe = resolve(path.names(), path.listenKeys());
         channel.closeFuture().addListener(closed -> loop.execute(this::leave));
         handshaker.handshake(channel, request);
         channel.pipeline().remove("arrivals");
         channel.pipeline().replace(before, "fragments", new WebSocketFrameAggregator(LENGTH_MAX));
         channel.pipeline().addLast(this);
-        named.forEach(each -> server.streams().subscribe(this, each));
+        subscribe.run();
+    }
+
+    /** Throws unless all names are valid, and returns the step that subscribes to them. */
+    private Runnable resolve(final List<String> names, final List<String> listenKeys) {
+        final List<Streams.Subscription> named = server.streams().resolve(this, names);
+        final List<ListenKeys.Listener> listeners = server.listenKeys().resolve(this, listenKeys);
+        return () -> {
+            listeners.forEach(server.listenKeys()::subscribe);
+            named.forEach(each -> server.streams().subscribe(this, each));
+        };
+    }
+
+    private void unsubscribe(final List<String> names) {
+        server.streams().unsubscribe(this, names);
+        server.listenKeys().unsubscribe(this, names);
+    }
+
+    private List<String> subscribed() {
+        return Stream.concat(streams.keySet().stream(), server.listenKeys().of(this).stream()).toList();
     }
 
     private void leave() {
-        server.streams().unsubscribe(this, streams.keySet());
+        unsubscribe(subscribed());
         server.users().end(this, subscription -> true);
         server.keys().remove(this);
     }
@@ -352,9 +372,9 @@ final class WebSocketConnection extends Peer<WebSocketFrame> {
             final List<String> names =
                 given.asList().stream().map(name -> name.isJsonPrimitive() ? name.getAsString() : "").toList();
             switch (method) {
-                case "SUBSCRIBE" -> server.streams().resolve(WebSocketConnection.this, names)
-                    .forEach(each -> server.streams().subscribe(WebSocketConnection.this, each));
-                case "UNSUBSCRIBE" -> server.streams().unsubscribe(WebSocketConnection.this, names);
+                case "SUBSCRIBE" -> resolve(names.stream().filter(name -> !SocketPath.isListenKey(name)).toList(),
+                    names.stream().filter(SocketPath::isListenKey).toList()).run();
+                case "UNSUBSCRIBE" -> unsubscribe(names);
                 case "SET_PROPERTY" -> {
                     final boolean combines = names.equals(List.of("combined", "true"));
                     ApiError.MALFORMED.unless(combines || names.equals(List.of("combined", "false")),
@@ -368,7 +388,7 @@ final class WebSocketConnection extends Peer<WebSocketFrame> {
                     return new JsonPrimitive(isCombined);
                 }
                 case "LIST_SUBSCRIPTIONS" -> {
-                    return Json.array(streams.keySet().stream());
+                    return Json.array(subscribed().stream());
                 }
                 default -> throw ApiError.UNSUPPORTED.of("This endpoint supports only SUBSCRIBE, UNSUBSCRIBE,"
                     + " LIST_SUBSCRIPTIONS, SET_PROPERTY and GET_PROPERTY.");

@@ -29,6 +29,10 @@ public final class HmacSecrets {
         return masters.values().stream().findFirst().orElse(null);
     }
 
+    List<MasterKey> all() {
+        return List.copyOf(masters.values());
+    }
+
     /** {@return a key's secret, or null if it is not an HMAC key of one of these master keys} */
     public String secret(final ParticipantKey key) {
         final MasterKey master = masters.get(MasterKey.idOf(key));

@@ -85,7 +85,12 @@ public final class MasterKey {
     /** Issued secrets depend on this formula, so it must never change. */
     String secret(final int participant, final String name, final String proof) {
         final String subject = "everbook api key " + participant + ' ' + name.toLowerCase(Locale.ROOT) + ' ' + proof;
-        return HEX.formatHex(Hmac.of(key, subject.getBytes(UTF_8)));
+        return HEX.formatHex(mac(subject));
+    }
+
+    /** Each purpose must begin its subjects with a prefix of its own. */
+    byte[] mac(final String subject) {
+        return Hmac.of(key, subject.getBytes(UTF_8));
     }
 
     private static byte[] random(final int length) {

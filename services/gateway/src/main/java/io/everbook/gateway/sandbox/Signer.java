@@ -2,6 +2,7 @@ package io.everbook.gateway.sandbox;
 
 import io.everbook.client.Credentials;
 import io.everbook.gateway.keys.Hmac;
+import io.everbook.gateway.keys.ListenToken;
 import io.everbook.site.access.NewKey;
 
 import java.security.GeneralSecurityException;
@@ -24,6 +25,12 @@ public final class Signer {
     public Signer(final NewKey key) {
         isHmac = !key.own().startsWith(Credentials.KEY);
         encoded = isHmac ? key.own().getBytes(UTF_8) : Credentials.pkcs8(key.own());
+    }
+
+    /** Returns the suffix with which the API key can request listen keys without a signature. */
+    public String token() {
+        final String signature = sign(ListenToken.TEXT);
+        return isHmac ? signature : HexFormat.of().formatHex(Base64.getDecoder().decode(signature));
     }
 
     /** Returns the private key in PEM format. */

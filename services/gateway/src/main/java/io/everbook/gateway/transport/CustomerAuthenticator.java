@@ -29,6 +29,7 @@ public final class CustomerAuthenticator {
     private final Map<KeyName, ParticipantKey> configured = new HashMap<>();
     private final ProofChecker checker;
     private final HmacChecker hmac;
+    private final HmacSecrets secrets;
     private final Executor gateway;
 
     /**
@@ -53,6 +54,7 @@ public final class CustomerAuthenticator {
         final Executor gateway, final Consumer<String> messages) {
         this.exchange = exchange;
         this.gateway = gateway;
+        this.secrets = secrets;
         hmac = new HmacChecker(secrets, messages);
         checker = new ProofChecker(gateway);
         given.forEach(key -> configured.putIfAbsent(new KeyName(key.participant(), key.name()), key));
@@ -81,6 +83,11 @@ public final class CustomerAuthenticator {
     public ParticipantKey reader(final int participant, final String name) {
         final ParticipantKey key = find(participant, name);
         return key != null && key.has(KeyRight.DROP_COPY) ? key : null;
+    }
+
+    /** {@return the gateway's master keys} */
+    public HmacSecrets secrets() {
+        return secrets;
     }
 
     /** Whether a key is still in force. */

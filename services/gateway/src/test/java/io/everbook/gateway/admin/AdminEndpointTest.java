@@ -56,6 +56,7 @@ class AdminEndpointTest extends GatewayFixture {
         final String created = admin("PUT", KEY, "");
         assertThat(created).startsWith("201 ").contains("'apiKey':'1000001.api'");
         signers.put(CUSTOMER, new Signer(new NewKey(created.replaceFirst(".*'secret':'(\\w+).*", "$1"), "")));
+        assertThat(created).contains("'apiKeyWithToken':'1000001.api." + signers.get(CUSTOMER).token());
         served.administer(new AdjustBalance().account(CUSTOMER).asset(3).deposit(1_000_000_000));
         assertThat(order(CUSTOMER, BID)).contains("'status':'NEW'");
 

@@ -80,7 +80,6 @@ class TradingTermsTest extends JsonRig {
     void shouldSayWhyAPartIsLeftOut() {
         final JsonClient ann = loggedOn(ANN);
         assertThat(ask(ann, "sor.order.place " + BTC + BID)).contains("-1020", "does not route orders");
-        assertThat(call(ANN, "POST", "userDataStream", "")).contains("-1020", "no listen keys");
         assertThat(ask(ann, "orderList.place.oco " + OCO + "&aboveIcebergQty=1")).contains("cannot be an iceberg");
         assertThat(ask(ann, "orderList.place.oco " + OCO + "&selfTradePreventionMode=DECREMENT")).contains("-1100");
         assertThat(ask(ann, "openOrders.status")).contains("'result':[]");

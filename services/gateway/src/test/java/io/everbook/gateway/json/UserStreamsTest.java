@@ -13,6 +13,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 class UserStreamsTest extends JsonRig {
     @Test
+    void shouldNotActOnARequestWithAnUnknownParameter() {
+        final JsonClient line = loggedOn(ANN);
+        assertThat(ask(line, "userDataStream.subscribe symbol=BTCUSDT")).contains("-1104");
+        ask(line, "userDataStream.subscribe");
+
+        assertThat(ask(line, "userDataStream.unsubscribe subscriptionID=7")).contains("-1104");
+        assertThat(ask(line, "session.logout all=false")).contains("-1104");
+        assertThat(ask(line, "session.status")).contains("'userDataStream':true");
+    }
+
+    @Test
     void shouldReportCancelsListsAndEveryChangeOfTheAccount() {
         final JsonClient ann = loggedOn(ANN);
         order(ANN, BID + "&newClientOrderId=mine");

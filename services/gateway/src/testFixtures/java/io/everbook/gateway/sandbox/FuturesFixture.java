@@ -35,7 +35,7 @@ public abstract class FuturesFixture extends GatewayFixture {
     protected static final String PERPETUAL = "BTCUSDC-PERP";
     protected static final String PAIR = "BTCUSDC";
     protected static final int INSTRUMENT = 3;
-    private static final int USDC = 4;
+    protected static final int USDC = 4;
     private static final int FEED = 9;
     private static final long DOLLAR = 1_000_000;
 
@@ -77,7 +77,7 @@ public abstract class FuturesFixture extends GatewayFixture {
         await(() -> get("/fapi/v1/exchangeInfo"), "'name':'" + name + "'");
     }
 
-    private static PerpetualSettings.Builder settings() {
+    protected static PerpetualSettings.Builder settings() {
         return PerpetualSettings.builder().tier(0, 25_000, 20).tier(5_000 * DOLLAR, 50_000, 10)
             .maxPosition(100_000_000_000L).quorum(1).maxAgeMs(86_400_000).markMode(MarkMode.INDEX)
             .premiumMode(PremiumMode.MARK).intervalMs(1_000).ratePeriodMs(8_000).interest(0).graceMs(0);

@@ -229,6 +229,15 @@ public abstract class GatewayFixture {
         return response.statusCode() + " " + response.body().replace('"', '\'');
     }
 
+    protected String listenKey(final int trader, final String path) {
+        return keyIn(call(trader, "POST", path, ""));
+    }
+
+    protected static String keyIn(final String response) {
+        assertThat(response).contains("'listenKey':");
+        return response.replaceFirst(".*'listenKey':'(\\w+).*", "$1");
+    }
+
     protected JsonClient socket(final String path) {
         return closedLater(new JsonClient(served.gateway().jsonPort(), path));
     }

@@ -223,8 +223,8 @@ class OpenApiTest extends FuturesFixture {
     private JsonElement webSocket(final JsonClient socket, final Example example) {
         final OpenApi.Operation operation = example.operation();
         socket.send(JsonClient.request("1", operation.text("x-websocket-method"), query(example
-            .with("returnRateLimits", "false").with("apiKey", operation.requires("signature") ? ANN + ".hmac" : ""))),
-            true);
+            .with("returnRateLimits", "false")
+            .with("apiKey", operation.node().has("security") ? ANN + ".hmac" : ""))), true);
         final JsonObject response = JsonParser.parseString(socket.receive()).getAsJsonObject();
         return response.get(response.has("result") ? "result" : "error");
     }

@@ -10,6 +10,7 @@ import io.everbook.engine.EngineConfig;
 import io.everbook.gateway.Gateway;
 import io.everbook.gateway.GatewayConfig;
 import io.everbook.gateway.HistorySettings;
+import io.everbook.gateway.keys.ListenToken;
 import io.everbook.gateway.sandbox.SandboxExchange;
 import io.everbook.gateway.sandbox.SandboxMarket;
 import io.everbook.history.HistoryConfig;
@@ -224,6 +225,8 @@ public final class ServeCommand implements Callable<Integer> {
             final String secret = secrets.ofTrader(served, id, keys().resolve(id + ".hmac"));
             if (secret != null) {
                 report.line("          HMAC  API key %d.%s, secret %s", id, SandboxSecrets.KEY, secret);
+                report.line("                for bots with listen keys: %d.%s.%s", id, SandboxSecrets.KEY,
+                    ListenToken.ofSecret(secret));
             }
             report.line("          FIX   SenderCompID=%d TargetCompID=EVERBOOK LogonTag=553=%s LogonTag1=554=%s", id,
                 SandboxMarket.PASSWORD, Files.readString(keys().resolve(id + ".password")));

@@ -10,16 +10,18 @@ import io.everbook.testing.Tools;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.FutureTask;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Shows ccxt what {@code serve} does not offer within a test: funding, a liquidation and a lack of margin. */
 @Tag(Suite.SYSTEM)
 class CcxtLiquidationTest extends FuturesFixture {
+    private static final String READY = "'leverage':2";
+
     private final MasterKey master = MasterKey.generate();
 
     @Override
@@ -28,15 +30,19 @@ class CcxtLiquidationTest extends FuturesFixture {
     }
 
     @Test
-    void shouldLetCcxtReadFundingAndLiquidations() throws IOException {
+    void shouldLetCcxtReadFundingAndLiquidations() throws Exception {
         Tools.assumeInstalled("node", "npm");
         final Path script = NodeLibraries.install().resolve("ccxt-futures.mjs");
         final NewKey key = master.newKey(ANN, "hmac");
         served.administer(SandboxMarket.key(ANN, "hmac", key));
         Files.writeString(directory.resolve("2.hmac"), key.own());
+        final FutureTask<String> output = new FutureTask<>(() -> Tools.run("node", script.toString(),
+            Integer.toString(served.gateway().jsonPort()), directory.toString(), "HMAC", "history"));
+        new Thread(output, "ccxt").start();
+        // The script sets this leverage once its streams are open.
+        await(() -> output.isDone() ? READY : futures(ANN, "GET v1/symbolConfig"), READY);
         payFundingAndLiquidate();
 
-        assertThat(Tools.run("node", script.toString(), Integer.toString(served.gateway().jsonPort()),
-            directory.toString(), "HMAC", "history")).contains("DONE");
+        assertThat(output.get()).contains("DONE");
     }
 }

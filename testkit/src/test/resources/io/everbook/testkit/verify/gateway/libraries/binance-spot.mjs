@@ -1,4 +1,4 @@
-import { apiKey, between, http, isHmac, recvWindow, secret, some, symbol, timeout, ws } from './support.mjs';
+import { apiKey, between, http, isHmac, keyName, recvWindow, secret, some, symbol, timeout, ws } from './support.mjs';
 import { Spot } from '@binance/spot';
 import { events, run } from './scenario.mjs';
 
@@ -17,11 +17,11 @@ export async function requests(tally) {
     await run(tally, { column: 'request', client: api, prefix: 'ws.', unwrap: response => response.data });
 
     const ask = (name, expected, params) => tally.check(`ws.${name}`, () => api[name](params), expected);
-    await ask('sessionLogon', [{ data: { apiKey } }], { recvWindow });
+    await ask('sessionLogon', [{ data: { apiKey: keyName } }], { recvWindow });
     await ask('userDataStreamSubscribe', { response: { data: { subscriptionId: 0 } } });
     await ask('sessionSubscriptions', { data: [{ subscriptionId: 0 }] });
     await ask('userDataStreamUnsubscribe', { data: {} });
-    await ask('sessionStatus', { data: { apiKey, userDataStream: false } });
+    await ask('sessionStatus', { data: { apiKey: keyName, userDataStream: false } });
     await ask('sessionLogout', [{ data: status => status.apiKey === null }]);
 }
 

@@ -1,4 +1,4 @@
-import { apiKey, http, isHmac, recent, recvWindow, secret, some, symbol, ws } from './support.mjs';
+import { apiKey, http, isHmac, keyName, recent, recvWindow, secret, some, symbol, ws } from './support.mjs';
 import binance from 'binance';
 import { events, run } from './scenario.mjs';
 
@@ -17,7 +17,7 @@ export async function requests(tally) {
 
     await run(tally, { column: 'binance.ws', client: api, unwrap: response => response.result, needsTimestamp: true });
     await tally.check('getSpotSessionStatus', () => api.getSpotSessionStatus(),
-        { result: isHmac ? { serverTime: recent } : { apiKey } });
+        { result: isHmac ? { serverTime: recent } : { apiKey: keyName } });
     tally.requireAll('', api, name => name.includes('Spot'));
 }
 

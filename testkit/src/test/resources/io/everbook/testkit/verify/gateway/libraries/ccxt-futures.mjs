@@ -4,7 +4,8 @@ import { setTimeout as pause } from 'node:timers/promises';
 import ccxt from 'ccxt';
 
 const tally = new Tally('binanceusdm');
-const exchange = connect(ccxt.binanceusdm);
+const exchange = connect(ccxt.pro.binanceusdm);
+await exchange.loadHttpProxyAgent();
 const ask = (name, args, expected) => tally.check(name, () => exchange[name](...args), expected);
 const refused = (name, args, type) =>
     tally.check(name, () => exchange[name](...args).catch(error => `${error}`), text => `${text}`.startsWith(`${type}:`));
@@ -13,7 +14,8 @@ const none = undefined;
 
 function connect(type) {
     const client = new type({ apiKey, secret, timeout, enableRateLimit: false, options: { recvWindow } });
-    client.urls.api = JSON.parse(JSON.stringify(client.urls.api).replace(/https:\/\/[^/"]+/g, http));
+    client.urls.api = JSON.parse(
+        JSON.stringify(client.urls.api).replace(/(http|ws)s:\/\/[^/"]+/g, `$1://${new URL(http).host}`));
     return client;
 }
 
@@ -111,7 +113,70 @@ async function stops(symbol) {
     await ask('fetchOrders', [symbol, none, none, trigger], ids.map(() => ({ status: 'canceled' })));
 }
 
+// A subscription may begin at any time, so the requests are repeated until every stream has shown them.
+async function streams(symbol) {
+    const trades = some({ symbol, side: 'buy', price: 50050, amount: 0.002 });
+    const book = { symbol, bids: some([49960, 0.003]), asks: some({ 0: 50050 }) };
+    const mark = { symbol, markPrice: between(49950, 50050), indexPrice: between(49950, 50050) };
+    const publicStreams = [
+        ['watchTrades', [symbol], trades],
+        ['watchTradesForSymbols', [[symbol]], trades],
+        ['watchOrderBook', [symbol], book],
+        ['watchOrderBookForSymbols', [[symbol]], book],
+        ['watchOHLCV', [symbol, '1m'], last({ 4: 50050 })],
+        ['watchOHLCVForSymbols', [[[symbol, '1m']]], { [symbol]: { '1m': last({ 4: 50050 }) } }],
+        ['watchTicker', [symbol], { symbol, last: 50050 }],
+        ['watchTickers', [[symbol]], { [symbol]: { last: 50050 } }],
+        ['watchBidsAsks', [[symbol]], { [symbol]: { bid: 49960, ask: 50050 } }],
+        ['watchMarkPrice', [symbol], mark],
+        ['watchMarkPrices', [[symbol]], { [symbol]: mark }],
+    ];
+    const everything = [['watchTickers', [], { [symbol]: { last: 50050 } }], ['watchMarkPrices', [], { [symbol]: mark }]];
+    [...publicStreams, ...everything,
+        ['watchOrders', [symbol], () => some({ status: 'closed', filled: 0.002, average: 50050 })(exchange.orders)
+            && some({ status: 'canceled', triggerPrice: 48000, amount: 0.002 })(exchange.orders)],
+        ['watchMyTrades', [symbol], trades],
+        ['watchBalance', [], { info: { e: 'ACCOUNT_UPDATE' }, USDT: { total: total => total > 0 } }],
+        ['watchPositions', [[symbol]], some({ symbol, side: 'long', entryPrice: 50050, info: { mt: 'isolated' } })],
+    ].forEach(watch);
+    await untilSeen(async () => {
+        const bid = await exchange.createOrder(symbol, 'limit', 'buy', 0.003, 49960);
+        await exchange.createOrder(symbol, 'market', 'buy', 0.002);
+        const stop = await exchange.createOrder(symbol, 'market', 'sell', 0.002, none, { stopLossPrice: 48000 });
+        await pause(300);
+        await exchange.cancelOrder(stop.id, symbol, trigger);
+        await exchange.cancelOrder(bid.id, symbol);
+    });
+    await ask('fapiPrivatePutListenKey', [], { listenKey: key => key.length > 60 });
+    for (const [name, args] of publicStreams) {
+        await ask(name.replace('w', 'unW'), args, true);
+    }
+}
+
+async function watch([name, args, expected]) {
+    const label = `${name}(${args})`;
+    const listener = tally.listener(label, expected);
+    while (tally.waiting.has(label)) {
+        await exchange[name](...args).then(listener, error => tally.waiting.delete(label) && tally.fail(label, error));
+    }
+}
+
+async function untilSeen(step) {
+    for (const end = Date.now() + timeout; Date.now() < end && tally.waiting.size; await pause(300)) {
+        await step();
+    }
+    tally.waiting.forEach((event, name) => tally.fail(name, event));
+}
+
 async function history(symbol) {
+    const liquidation = [{ symbol, side: 'sell', contracts: 2, price: 91 }];
+    await exchange.loadMarkets();
+    ['watchMyLiquidations', 'watchLiquidations'].forEach(name => watch([name, [symbol], liquidation]));
+    while (!failures.length && Object.values(exchange.clients).filter(client => client.isConnected).length < 2) {
+        await pause(50);
+    }
+    await exchange.setLeverage(2, symbol);
+    await untilSeen(() => {});
     await ask('fetchFundingHistory', [symbol],
         last({ symbol, code: 'USDC', amount: amount => amount < 0, timestamp: recent }));
     await ask('fetchFundingRateHistory', [symbol], last({ symbol, fundingRate: 0.00001, timestamp: recent }));
@@ -122,7 +187,7 @@ async function history(symbol) {
 if (process.argv[5] === 'history') {
     await history('BTC/USDC:USDC');
 } else {
-    for (const step of [markets, orders, position]) {
+    for (const step of [markets, orders, position, streams]) {
         await step('BTC/USDT:USDT');
     }
 }

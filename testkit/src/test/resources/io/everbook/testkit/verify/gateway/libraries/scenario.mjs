@@ -26,6 +26,7 @@ export async function run(tally, { column, client, prefix = '', unwrap, shapes =
     await market(open, price, await orders(signed, price));
     await lists(signed);
     await account(signed);
+    await listenKeys(open);
     await leftOut(by('checkLeftOut'));
 }
 
@@ -128,9 +129,12 @@ async function leftOut(refused) {
     await refused('sorOrderTest', limit('BUY', 80, 1), /does not route/);
     await refused('myAllocations', { symbol }, /does not route/);
     await refused('blockTradesHistorical', { symbol, fromId: 1 }, /no block trades/);
-    for (const request of ['listenKeyStart', 'listenKeyPing', 'listenKeyStop']) {
-        await refused(request, undefined, /no listen keys/);
-    }
+}
+
+async function listenKeys(ask) {
+    const { listenKey } = await ask('listenKeyStart', undefined, { listenKey: key => key.length > 60 }) ?? {};
+    await ask('listenKeyPing', { listenKey }, {});
+    await ask('listenKeyStop', { listenKey }, {});
 }
 
 /** The events that the streams must show while one coin is traded repeatedly at a price. */

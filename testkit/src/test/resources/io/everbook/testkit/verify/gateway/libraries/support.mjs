@@ -1,6 +1,6 @@
 // The exchange under test and the record of checked calls. Import this module before any library.
 import assert from 'node:assert/strict';
-import { createHmac } from 'node:crypto';
+import { createHmac, sign } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import net from 'node:net';
 
@@ -10,8 +10,11 @@ const read = name => readFileSync(`${keys}/${name}`, 'utf8').trim();
 export const http = `http://127.0.0.1:${port}`;
 export const ws = `ws://127.0.0.1:${port}`;
 export const isHmac = kind === 'HMAC';
-export const apiKey = isHmac ? '2.hmac' : '2.api';
 export const secret = read(isHmac ? '2.hmac' : '2.pem');
+const text = Buffer.from('everbook listen keys');
+const token = isHmac ? createHmac('sha256', secret).update(text).digest() : sign(null, text, secret);
+export const keyName = isHmac ? '2.hmac' : '2.api';
+export const apiKey = `${keyName}.${token.toString('hex')}`;
 export const symbol = 'BTCUSDT';
 export const timeout = 60_000;
 export const recvWindow = 60_000;
