@@ -179,6 +179,7 @@ public final class JsonServer implements ProtocolServer {
 
     @Override
     public void onDecision(final Decision decision) {
+        streams.onDecision(decision);
         statuses.onDecision(decision);
         names.onDecision(decision);
         users.onDecision(decision, lists.onDecision(decision));

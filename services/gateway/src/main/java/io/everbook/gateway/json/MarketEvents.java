@@ -5,7 +5,10 @@ import com.google.gson.JsonObject;
 import io.everbook.gateway.state.ExchangeView;
 import io.everbook.gateway.state.Market;
 import io.everbook.gateway.state.Symbol;
+import io.everbook.perpetuals.PerpetualEvent;
 import io.everbook.protocol.Side;
+
+import java.math.BigDecimal;
 
 /** Encodes the stream events of trades and books, for spot symbols and perpetuals. This class is stateless. */
 final class MarketEvents {
@@ -24,6 +27,16 @@ final class MarketEvents {
         return Json.object("e", type, "E", Json.time(trade.timeNs()), "s", symbol.pair(), id, trade.id(),
             "p", symbol.price().of(trade.price()), "q", symbol.quantity().of(trade.quantity()),
             "T", Json.time(trade.timeNs()), "m", trade.isBuyerMaker(), "M", true);
+    }
+
+    /** Shows each trade as a filled order, because the size of the liquidated position is not public. */
+    static JsonObject liquidation(
+        final Symbol symbol, final PerpetualEvent.LiquidationTraded trade, final long timeNs) {
+        final BigDecimal price = symbol.price().of(trade.price());
+        final BigDecimal quantity = symbol.quantity().of(Math.abs(trade.quantity()));
+        return Json.object("e", "forceOrder", "E", Json.time(timeNs), "o", Json.object("s", symbol.pair(),
+            "S", trade.quantity() < 0 ? "SELL" : "BUY", "o", "LIMIT", "f", "IOC", "q", quantity, "p", price,
+            "ap", price, "X", "FILLED", "l", quantity, "z", quantity, "T", Json.time(timeNs)));
     }
 
     /** Returns the part of a book ticker that is equal while the best prices and their quantities are. */

@@ -40,12 +40,12 @@ final class MarketStream {
         return "{\"stream\":\"" + name + "\",\"data\":" + event + '}';
     }
 
-    /** Returns a shallow copy of an event with another symbol. */
+    /** Returns a copy of an event with another symbol. Its arrays are shared. */
     private static JsonObject renamed(final JsonElement event, final String symbol) {
         final JsonObject copy = new JsonObject();
         event.getAsJsonObject().asMap()
-            .forEach((key, value) -> copy.add(key, "k".equals(key) ? renamed(value, symbol) : value));
-        return Json.with(copy, "s", symbol);
+            .forEach((key, value) -> copy.add(key, value.isJsonObject() ? renamed(value, symbol) : value));
+        return copy.has("s") ? Json.with(copy, "s", symbol) : copy;
     }
 
     void add(final WebSocketConnection socket, final Streams.Subscription subscription) {

@@ -17,14 +17,20 @@ record StreamName(String pair, String kind) {
     static final String KLINE = "kline_";
     static final String UTC_8 = "@+08:00";
     static final String MARK_PRICE = "markPrice";
+    static final String LIQUIDATIONS = "forceOrder";
     static final String ALL_BOOK_TICKERS = "!bookTicker";
 
-    private static final String TICKERS = "miniTicker|ticker|ticker_1h|ticker_4h|ticker_1d|" + MARK_PRICE;
+    private static final String OF_BOTH =
+        "miniTicker|ticker|ticker_1h|ticker_4h|ticker_1d|" + MARK_PRICE + '|' + LIQUIDATIONS;
     private static final String SPEED = "(?:@(?:0|100|250|500|1000)ms|@[13]s)?";
-    private static final Pattern OF_ALL = Pattern.compile("!(" + TICKERS + ")@arr" + SPEED);
+    private static final Pattern OF_ALL = Pattern.compile("!(" + OF_BOTH + ")@arr" + SPEED);
     private static final Pattern OF_ONE = Pattern.compile(
-        "([a-z0-9._-]+)@(trade|aggTrade|bookTicker|depth(?:5|10|20)?|avgPrice|referencePrice|" + TICKERS + '|' + KLINE
+        "([a-z0-9._-]+)@(trade|aggTrade|bookTicker|depth(?:5|10|20)?|avgPrice|referencePrice|" + OF_BOTH + '|' + KLINE
         + "(?:" + Interval.NAMES + ")(?:" + Pattern.quote(UTC_8) + ")?)" + SPEED);
+
+    boolean isOnlyOfFutures() {
+        return MARK_PRICE.equals(kind) || LIQUIDATIONS.equals(kind);
+    }
 
     static StreamName of(final String name) {
         final Matcher one = OF_ONE.matcher(name);

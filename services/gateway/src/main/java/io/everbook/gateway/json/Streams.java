@@ -4,12 +4,15 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.everbook.gateway.state.Candles;
+import io.everbook.gateway.state.Decision;
 import io.everbook.gateway.state.ExchangeView;
 import io.everbook.gateway.state.ExchangeViewListener;
+import io.everbook.gateway.state.ExtensionReport;
 import io.everbook.gateway.state.Market;
 import io.everbook.gateway.state.Memo;
 import io.everbook.gateway.state.Symbol;
 import io.everbook.gateway.stream.FanOut;
+import io.everbook.perpetuals.PerpetualEvent;
 import io.everbook.protocol.Side;
 import org.agrona.collections.Int2ObjectHashMap;
 
@@ -71,7 +74,7 @@ final class Streams implements ExchangeViewListener {
 
     private Subscription resolve(final String name, final boolean isFuturesPath) {
         final StreamName parts = StreamName.of(name);
-        final boolean isFutures = isFuturesPath || StreamName.MARK_PRICE.equals(parts.kind());
+        final boolean isFutures = isFuturesPath || parts.isOnlyOfFutures();
         if (parts.pair() == null) {
             return new Subscription(name, isFutures ? ALL_FUTURES : ALL_SPOT, parts.kind(), null);
         }
@@ -150,6 +153,23 @@ final class Streams implements ExchangeViewListener {
         if (followed != null) {
             publish(followed, "trade", () -> MarketEvents.trade(followed.symbol, trade));
             publish(followed, "aggTrade", () -> MarketEvents.aggregateTrade(followed.symbol, trade));
+        }
+    }
+
+    @Override
+    public void onDecision(final Decision decision) {
+        for (final ExtensionReport report : decision.events()) {
+            if (report.event() instanceof PerpetualEvent.LiquidationTraded trade && !trade.deleveraging()) {
+                final Symbol symbol = exchange.symbols().of(trade.instrument());
+                if (markets.containsKey(symbol.id())) {
+                    publish(markets.get(symbol.id()), StreamName.LIQUIDATIONS,
+                        () -> MarketEvents.liquidation(symbol, trade, decision.timeNs()));
+                }
+                final MarketStream all = ofAll.get(ALL_FUTURES).get(StreamName.LIQUIDATIONS);
+                if (all != null && symbol.isNamed()) {
+                    all.publish(MarketEvents.liquidation(exchange.symbols().listed(symbol), trade, decision.timeNs()));
+                }
+            }
         }
     }
 

@@ -85,6 +85,15 @@ class FuturesMarketStreamsTest extends FuturesFixture {
     }
 
     @Test
+    void shouldStreamLiquidations() {
+        final JsonClient client = socket("/market/ws/btcusdc@forceOrder/!forceOrder@arr");
+        payFundingAndLiquidate();
+
+        assertThat(next(client)).isEqualTo(next(client))
+            .contains("'o':{'s':'BTCUSDC','S':'SELL'", "'q':'2.00000000','p':'91.00'");
+    }
+
+    @Test
     void shouldNotServeSpotMethodsAtTheFuturesAddress() {
         final JsonClient client = socket("/ws-fapi/v1");
         client.send(JsonClient.request("1", "depth", "symbol=BTCUSDC"), true);
