@@ -110,7 +110,7 @@ public final class SocketWriter {
         if (isShut) {
             frames.release();
         } else {
-            channel.write(frames, channel.voidPromise());
+            channel.write(frames);
         }
     }
 
