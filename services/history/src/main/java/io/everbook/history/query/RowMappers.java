@@ -56,7 +56,8 @@ final class RowMappers {
             word(row, "self_trade_prevention", SelfTradePrevention.NULL_VAL), Contingency.NULL_VAL,
             word(row, "stop_trigger", StopTrigger.LAST), word(row, "origin", Origin.CUSTOMER), 0,
             word(row, "position_tie", PositionTie.NONE));
-        final OrderTerms terms = new OrderTerms(name, ClientIds.of(name), word(row, "side", Side.NULL_VAL), type(type),
+        final OrderTerms terms = new OrderTerms(name, ClientIds.of(name), word(row, "side", Side.NULL_VAL),
+            type(type, instructions.trailingDelta() > 0),
             word(row, "time_in_force", TimeInForce.NULL_VAL), "LIMIT_MAKER".equals(type),
             units(row, "price", symbol.price()), units(row, "stop_price", symbol.price()),
             units(row, "display_quantity", symbol.quantity()), units(row, "quantity", symbol.quantity()),
@@ -68,11 +69,11 @@ final class RowMappers {
             row.getLong("time_ns"), row.getLong("updated_ns"), NO_BUSTS), status);
     }
 
-    private static OrderType type(final String type) {
+    private static OrderType type(final String type, final boolean trails) {
         return switch (type) {
             case "MARKET" -> OrderType.MARKET;
-            case "STOP_LOSS" -> OrderType.STOP;
-            case "STOP_LOSS_LIMIT" -> OrderType.STOP_LIMIT;
+            case "STOP_LOSS" -> trails ? OrderType.TRAILING_STOP : OrderType.STOP;
+            case "STOP_LOSS_LIMIT" -> trails ? OrderType.TRAILING_STOP_LIMIT : OrderType.STOP_LIMIT;
             case "TAKE_PROFIT" -> OrderType.MARKET_IF_TOUCHED;
             case "TAKE_PROFIT_LIMIT" -> OrderType.LIMIT_IF_TOUCHED;
             default -> OrderType.LIMIT;
