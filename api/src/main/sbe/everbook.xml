@@ -1929,6 +1929,7 @@
     <field name="pad2" id="22" type="pad32"/>
   </sbe:message>
   <sbe:message name="OrderState" id="206" description="An order in a snapshot. SpecialOrderState follows for a special order.">
+    <?everbook name.pad1=slot?>
     <field name="orderId" id="1" type="id64"/>
     <field name="clientOrderId" id="2" type="clientOrderId"/>
     <field name="price" id="3" type="optionalPrice"/>
@@ -1939,7 +1940,7 @@
     <field name="instrument" id="8" type="id32"/>
     <field name="account" id="9" type="id32" description="The account's index, from 1; 0 for no account."/>
     <field name="traits" id="10" type="id32" description="The side, time in force and flags, in the engine's internal encoding."/>
-    <field name="pad1" id="11" type="pad32"/>
+    <field name="pad1" id="11" type="pad32" description="From logic version 8, the order's slot."/>
   </sbe:message>
   <sbe:message name="SpecialOrderState" id="211" sinceVersion="2" description="The terms of a special order. An absent term has the lowest 64-bit value.">
     <field name="stopPrice" id="1" type="id64"/>

@@ -2,7 +2,6 @@ package io.everbook.engine;
 
 import io.everbook.api.internal.Internal;
 import io.everbook.engine.book.Instrument;
-import io.everbook.engine.book.OrderId;
 import io.everbook.engine.book.OrderSlab;
 import io.everbook.engine.book.Orders;
 import io.everbook.engine.partition.EngineState;
@@ -42,9 +41,11 @@ public final class Lookahead {
     private final int[] accounts = new int[COMMANDS];
     private final int[] assets = new int[COMMANDS];
     private final int[] names = new int[COMMANDS];
+    private final long[] ids = new long[COMMANDS];
     private final int[] slots = new int[2 * COMMANDS];
     private int newCount;
     private int nameCount;
+    private int idCount;
     private int slotCount;
     /** Keeps the compiler from removing loads. */
     private long sum;
@@ -64,7 +65,7 @@ public final class Lookahead {
      * @param length the length of the command, including that header.
      */
     public void add(final DirectBuffer command, final int offset, final int length) {
-        if (length < BLOCK + CancelOrderDecoder.BLOCK_LENGTH || newCount + nameCount + slotCount >= COMMANDS) {
+        if (length < BLOCK + CancelOrderDecoder.BLOCK_LENGTH || newCount + nameCount + idCount >= COMMANDS) {
             return;
         }
         final int block = offset + BLOCK;
@@ -97,8 +98,8 @@ public final class Lookahead {
         final long orderId = command.getLong(block + CancelOrderDecoder.orderIdEncodingOffset(), LITTLE_ENDIAN);
         if (orderId == 0) {
             names[nameCount++] = name(session, command, block + CancelOrderDecoder.clientOrderIdEncodingOffset());
-        } else if (OrderId.slot(orderId) < slab.used()) {
-            slots[slotCount++] = OrderId.slot(orderId);
+        } else {
+            ids[idCount++] = orderId;
         }
     }
 
@@ -109,11 +110,15 @@ public final class Lookahead {
 
     /** Loads what the added commands need, and forgets them. */
     public void load() {
+        for (int i = 0; i < idCount; i++) {
+            slots[slotCount++] = Math.max(0, state.findOrder(ids[i]));
+        }
         for (int i = 0; i < nameCount; i++) {
             slots[slotCount++] = orders.guess(names[i]);
         }
         for (int i = 0; i < slotCount; i++) {
             slab.loadAhead(slots[i]);
+            sum += slab.number(slots[i]);
         }
         for (int i = 0; i < newCount; i++) {
             sum += orders.guess(newNames[i]);
@@ -123,6 +128,7 @@ public final class Lookahead {
         }
         newCount = 0;
         nameCount = 0;
+        idCount = 0;
         slotCount = 0;
     }
 

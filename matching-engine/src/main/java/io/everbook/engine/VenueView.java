@@ -153,6 +153,12 @@ public final class VenueView {
         StopTrigger trigger) {
     }
 
+    /** {@return the id from which order ids rise with time, or {@link Long#MAX_VALUE} if none do (ID-1)} */
+    public long firstRisingOrderId() {
+        final long number = state.slab().firstNumber();
+        return number == 0 ? Long.MAX_VALUE : OrderId.of(state.bounds().partition(), 0, 0) + number;
+    }
+
     /**
      * Looks up the further terms of an order. It may be called from within {@link #forEachOrder}.
      *
@@ -503,7 +509,7 @@ public final class VenueView {
         final SpecialTerms specials = state.orders().specials();
         final OrderType running = slab.isMarket(slot) ? OrderType.MARKET : OrderType.LIMIT;
         final boolean shows = !slab.isAnyOf(slot, OrderSlab.PARKED | OrderSlab.HIDDEN | OrderSlab.MARKET);
-        return new LiveOrder(OrderId.of(state.bounds().partition(), slot, slab.generation(slot)),
+        return new LiveOrder(state.orderId(slot),
             slab.clientIdHigh(slot), slab.clientIdLow(slot), state.ownerOf(slot).id(),
             state.instruments().at(slab.instrument(slot)).id(), Side.get((short) slab.side(slot)),
             isParked ? OrderType.get((short) specials.get(slot, SpecialTerms.TYPE)) : running,

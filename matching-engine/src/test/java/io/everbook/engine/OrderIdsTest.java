@@ -4,6 +4,11 @@ import io.everbook.engine.book.OrderId;
 import io.everbook.engine.book.OrderSlab;
 import org.junit.jupiter.api.Test;
 
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+
 import static io.everbook.engine.EngineRig.cancel;
 import static io.everbook.engine.EngineRig.cancelById;
 import static io.everbook.engine.EngineRig.limit;
@@ -60,6 +65,28 @@ class OrderIdsTest {
         slab.free(17);
         assertThat(slab.hasRoomFor(1)).isTrue();
         assertThat(slab.allocate()).isEqualTo(17);
-        assertThat(slab.generation(17)).isEqualTo(2);
+        assertThat(slab.number(17)).isEqualTo(OrderId.of(0, 17, 2));
+    }
+
+    @Test
+    void shouldFindExactlyTheLiveOrdersWhileTheSlabGrows() {
+        final OrderSlab slab = new OrderSlab(100_000, OrderId.MAX_GENERATION);
+        final Random random = new Random(1);
+        final List<Integer> live = new ArrayList<>();
+        for (int step = 0; step < 220_000; step++) {
+            if (step == 10_000) {
+                slab.numberFrom(1L << 40, 1L << 40);
+            }
+            if (live.isEmpty() || random.nextInt(3) > 0) {
+                live.add(slab.allocate());
+            } else {
+                Collections.swap(live, random.nextInt(live.size()), live.size() - 1);
+                final int slot = live.remove(live.size() - 1);
+                assertThat(slab.find(slab.number(slot))).isEqualTo(slot);
+                slab.free(slot);
+                assertThat(slab.find(slab.number(slot))).isEqualTo(OrderSlab.NONE);
+            }
+        }
+        assertThat(live).allMatch(slot -> slab.find(slab.number(slot)) == slot);
     }
 }

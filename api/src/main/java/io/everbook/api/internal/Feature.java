@@ -94,6 +94,8 @@ public enum Feature {
     FREE_NAMES(8),
     /** An Ed25519 key of small order is rejected. */
     SMALL_ORDER_KEY_CHECK(8),
+    /** Each order has a higher id than all earlier ones. */
+    RISING_ORDER_IDS(8),
     /** A take-profit or stop-loss can be tied to a position. */
     POSITION_ORDERS(8),
     /** Under position risk, a trade that overflows disables an account instead of halting the instrument. */

@@ -44,6 +44,7 @@ final class CoreBook extends BareBook implements Executions, Guard {
     void begin() {
         final Orders orders = new Orders(EngineConfig.ORDERS_LIMIT, OrderId.MAX_GENERATION);
         slab = orders.slab();
+        slab.numberFrom(1, 1);
         instruments = new Instruments(flow.instruments(), orders);
         for (int id = 1; id <= flow.instruments(); id++) {
             instruments.add(id, new Instrument.Filters(1, 1, Long.MIN_VALUE, Long.MAX_VALUE, 1, Long.MAX_VALUE),
@@ -56,9 +57,9 @@ final class CoreBook extends BareBook implements Executions, Guard {
     @Override
     void beginAgain() {
         for (int id = 0; id < idsOfOrders.length; id++) {
-            if (isThere(idsOfOrders[id])) {
+            final int order = slab.find(idsOfOrders[id]);
+            if (order != OrderSlab.NONE) {
                 turnTo(id % flow.instruments());
-                final int order = OrderId.slot(idsOfOrders[id]);
                 book.remove(order);
                 slab.free(order);
             }
@@ -81,10 +82,6 @@ final class CoreBook extends BareBook implements Executions, Guard {
         }
     }
 
-    private boolean isThere(final long id) {
-        return slab.isLive(OrderId.slot(id), OrderId.generation(id));
-    }
-
     @Override
     void enter(final int place) {
         message = place;
@@ -94,7 +91,7 @@ final class CoreBook extends BareBook implements Executions, Guard {
         slab.clientId(order, 0, flow.ids[place]);
         slab.terms(order, flow.prices[place], quantity, quantity);
         slab.traits(order, flow.buys[place] ? BUY : SELL, GTC, 0);
-        entered = OrderId.of(0, order, slab.generation(order));
+        entered = slab.number(order);
         events.accepted(place);
         run(order, flow.immediate[place]);
     }
@@ -117,9 +114,8 @@ final class CoreBook extends BareBook implements Executions, Guard {
 
     @Override
     void cancel(final int place) {
-        final long id = named[place];
-        if (isThere(id)) {
-            final int order = OrderId.slot(id);
+        final int order = slab.find(named[place]);
+        if (order != OrderSlab.NONE) {
             book.remove(order);
             events.cancelled(place, slab.side(order) == BUY, slab.price(order));
             slab.free(order);
@@ -131,9 +127,8 @@ final class CoreBook extends BareBook implements Executions, Guard {
     @Override
     void modify(final int place) {
         message = place;
-        final long id = named[place];
-        if (isThere(id)) {
-            final int order = OrderId.slot(id);
+        final int order = slab.find(named[place]);
+        if (order != OrderSlab.NONE) {
             final long quantity = flow.quantities[place];
             book.remove(order);
             slab.terms(order, flow.prices[place], slab.executed(order) + quantity, quantity);
@@ -146,9 +141,8 @@ final class CoreBook extends BareBook implements Executions, Guard {
 
     @Override
     void reduce(final int place) {
-        final long id = named[place];
-        if (isThere(id)) {
-            final int order = OrderId.slot(id);
+        final int order = slab.find(named[place]);
+        if (order != OrderSlab.NONE) {
             book.lower(order, slab.quantity(order) - flow.reductions[place]);
             events.modified(place);
         } else {

@@ -1,7 +1,8 @@
 package io.everbook.engine.book;
 
 /**
- * The layout of an exchange order id (ID-1), which encodes the order's slot and the slot's generation.
+ * The layout of an exchange order id (ID-1): the partition, and below it the order's number. From logic version 8 on,
+ * numbers are consecutive. Before that, a number encodes the order's slot and the slot's generation:
  * <pre>
  *   63   62         48 47              24 23               0
  *   +---+-------------+------------------+------------------+
@@ -32,6 +33,16 @@ public final class OrderId {
      */
     public static long of(final int partition, final int slot, final int generation) {
         return (long) partition << 48 | (long) slot << 24 | generation;
+    }
+
+    /**
+     * {@return whether an id of any partition has a number}
+     *
+     * @param id     any 64 bits.
+     * @param number an order's number.
+     */
+    public static boolean hasNumber(final long id, final long number) {
+        return (id ^ number) << Short.SIZE == 0;
     }
 
     /**

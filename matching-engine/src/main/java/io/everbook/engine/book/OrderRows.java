@@ -131,7 +131,7 @@ public abstract class OrderRows extends OffHeapTable {
     }
 
     /**
-     * The generation of a slot.
+     * The generation of a slot that is not live.
      *
      * @param slot below {@link OrderSlab#used()}.
      * @return from 1.

@@ -3,14 +3,16 @@ package io.everbook.engine.book;
 import io.everbook.engine.state.Invariant;
 
 /**
- * Allocates order slots, which are rows of {@link OrderRows}. The most recently freed slot is reused first, and a
- * generation counter distinguishes its successive orders. A slot whose generations are exhausted is retired. The slab
- * allocates only when it grows by a page, up to the order limit.
+ * Allocates order slots, which are rows of {@link OrderRows}. The most recently freed slot is reused first. Each
+ * order gets a new {@linkplain OrderId number}. The slab allocates only when it grows by a page, up to the order limit.
  */
 public final class OrderSlab extends OrderRows {
     private static final int INITIAL_SLOTS = 1024;
 
     private final int maxGeneration;
+    private final OrderNumbers numbers;
+    private long firstNumber;
+    private long nextNumber;
     private int bound;
     private int used;
     private int live;
@@ -26,6 +28,7 @@ public final class OrderSlab extends OrderRows {
      */
     public OrderSlab(final int bound, final int maxGeneration) {
         super(Math.min(bound, INITIAL_SLOTS));
+        numbers = new OrderNumbers(Math.min(bound, INITIAL_SLOTS));
         this.bound = bound;
         this.maxGeneration = maxGeneration;
     }
@@ -50,15 +53,13 @@ public final class OrderSlab extends OrderRows {
     }
 
     /**
-     * Makes a slot live under its next generation.
+     * Makes a slot live under a new number.
      *
      * @return the slot; only where there is room.
      */
     public int allocate() {
         final int slot = freeTop != NONE ? popFree() : nextFresh();
-        final int generation = generation(slot) + 1;
-        put(slot, TRAITS, LIVE | generation);
-        live++;
+        occupy(slot, nextNumber != 0 ? nextNumber++ : OrderId.of(0, slot, generation(slot) + 1));
         return slot;
     }
 
@@ -70,7 +71,8 @@ public final class OrderSlab extends OrderRows {
     public void free(final int slot) {
         Invariant.that(isLive(slot), "freed slot is not live", slot);
         live--;
-        put(slot, TRAITS, generation(slot));
+        numbers.remove(slot);
+        put(slot, TRAITS, nextNumber != 0 ? 1 : OrderId.generation(number(slot)));
         if (generation(slot) < maxGeneration) {
             pushFree(slot);
         }
@@ -83,6 +85,7 @@ public final class OrderSlab extends OrderRows {
      */
     public void restoreUsed(final int slotsUsed) {
         growRows(slotsUsed);
+        numbers.growSlots(slotsUsed);
         used = slotsUsed;
         for (int slot = 0; slot < slotsUsed; slot++) {
             put(slot, TRAITS, maxGeneration);
@@ -90,13 +93,14 @@ public final class OrderSlab extends OrderRows {
     }
 
     /**
-     * Makes a slot of a snapshot live under a given generation.
+     * Makes a slot live under a given number.
      *
-     * @param slot       that is neither live nor free yet.
-     * @param generation 1 to the last.
+     * @param slot   a slot that is neither live nor free.
+     * @param number a number that no live order has.
      */
-    public void restoreLive(final int slot, final int generation) {
-        put(slot, TRAITS, LIVE | generation);
+    public void occupy(final int slot, final long number) {
+        put(slot, TRAITS, LIVE);
+        numbers.add(slot, number);
         live++;
     }
 
@@ -174,19 +178,48 @@ public final class OrderSlab extends OrderRows {
     }
 
     /**
-     * Finds a live order by slot and generation.
+     * {@return the slot of a live order, or {@link #NONE}}
      *
-     * @param slot       any.
-     * @param generation any.
-     * @return whether the slot is live under that generation.
+     * @param number any value.
      */
-    public boolean isLive(final int slot, final int generation) {
-        return slot < used && (get(slot, TRAITS) & (LIVE | MASK_24)) == (LIVE | generation);
+    public int find(final long number) {
+        return numbers.find(number);
+    }
+
+    /**
+     * {@return the number of a slot's current or last order}
+     *
+     * @param slot a used slot.
+     */
+    public long number(final int slot) {
+        return numbers.of(slot);
+    }
+
+    /** {@return the number of the next order, or 0 if numbers are derived from slots} */
+    public long nextNumber() {
+        return nextNumber;
+    }
+
+    /** {@return the first consecutive number, or 0 if numbers are derived from slots} */
+    public long firstNumber() {
+        return firstNumber;
+    }
+
+    /**
+     * Numbers all further orders consecutively.
+     *
+     * @param first a number above all that were derived from slots.
+     * @param next  the number of the next order.
+     */
+    public void numberFrom(final long first, final long next) {
+        firstNumber = first;
+        nextNumber = next;
     }
 
     /** Allocates the rows of a number of orders, as far as the bound allows, and returns how many that is. */
     int expectSlots(final int count) {
         expectRows(Math.min(count, bound));
+        numbers.expectSlots(Math.min(count, bound));
         return Math.min(count, bound);
     }
 
@@ -206,6 +239,7 @@ public final class OrderSlab extends OrderRows {
     private int nextFresh() {
         Invariant.that(used < bound, "no fresh slot left", used);
         growRows(used + 1);
+        numbers.growSlots(used + 1);
         return used++;
     }
 }

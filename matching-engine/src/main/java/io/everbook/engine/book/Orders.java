@@ -280,7 +280,7 @@ public final class Orders {
         final long[] ids = new long[slab.live()];
         int count = 0;
         for (int order = firstOf(session); order != OrderSlab.NONE; order = nextOfPass()) {
-            ids[count++] = OrderId.of(1, order, slab.generation(order));
+            ids[count++] = slab.number(order);
         }
         listed = Arrays.copyOf(listed, Math.max(listed.length, session + 1));
         listed[session] = Arrays.copyOf(ids, count);
@@ -296,7 +296,6 @@ public final class Orders {
      */
     @Deprecated
     public int atPlace(final int session, final int place) {
-        final long id = listed[session][place];
-        return slab.isLive(OrderId.slot(id), OrderId.generation(id)) ? OrderId.slot(id) : OrderSlab.NONE;
+        return slab.find(listed[session][place]);
     }
 }

@@ -25,7 +25,7 @@ final class LevelShares {
     private final AllocationPolicy topProRata;
     private final AllocationPolicy withoutTop;
     private int[] makers = new int[16];
-    private int[] generations = new int[16];
+    private long[] numbers = new long[16];
     private long[] shown = new long[16];
     private long[] shares = new long[16];
     private int count;
@@ -50,7 +50,7 @@ final class LevelShares {
                 grow();
             }
             makers[count] = order;
-            generations[count] = slab.generation(order);
+            numbers[count] = slab.number(order);
             shown[count] = orders.peak(order);
             total = total + shown[count] < 0 ? Long.MAX_VALUE : total + shown[count];
             count++;
@@ -95,12 +95,12 @@ final class LevelShares {
     }
 
     boolean isThere(final int place) {
-        return slab.isLive(makers[place], generations[place]) && slab.isAnyOf(makers[place], OrderSlab.RESTING);
+        return slab.number(makers[place]) == numbers[place] && slab.isAnyOf(makers[place], OrderSlab.RESTING);
     }
 
     private void grow() {
         makers = Arrays.copyOf(makers, count * 2);
-        generations = Arrays.copyOf(generations, count * 2);
+        numbers = Arrays.copyOf(numbers, count * 2);
         shown = Arrays.copyOf(shown, count * 2);
         shares = Arrays.copyOf(shares, count * 2);
     }

@@ -324,6 +324,10 @@ public class EngineState extends EngineCounters {
         budget.limit(has(Feature.BOUNDED_WORK));
         policies.faults().logicVersion(version);
         ledger.checkAmounts(has(Feature.CHECKED_AMOUNTS));
+        if (has(Feature.RISING_ORDER_IDS) && orders.slab().nextNumber() == 0) {
+            final long first = OrderId.of(0, orders.slab().used(), 1);
+            orders.slab().numberFrom(first, first);
+        }
         if (open != null) {
             open.cap(has(Feature.BOUNDED_WORK));
         }
@@ -344,16 +348,13 @@ public class EngineState extends EngineCounters {
         return instruments.at(orders.slab().instrument(order));
     }
 
-    /** {@return an order's exchange id: partition, generation and slot} */
+    /** {@return an order's exchange id} */
     public long orderId(final int order) {
-        return OrderId.of(partition, order, orders.slab().generation(order));
+        return OrderId.of(partition, 0, 0) + orders.slab().number(order);
     }
 
     /** The live order of an exchange order id, or {@link OrderSlab#NONE}. */
     public int findOrder(final long orderId) {
-        final int order = OrderId.slot(orderId);
-        final boolean found = OrderId.partition(orderId) == partition
-            && orders.slab().isLive(order, OrderId.generation(orderId));
-        return found ? order : OrderSlab.NONE;
+        return orders.slab().find(orderId - OrderId.of(partition, 0, 0));
     }
 }

@@ -54,6 +54,7 @@ final class Extras {
     private static final int KEY_RECOVERY = 31;
     private static final int ORDER_TAG = 40;
     private static final int ORDER_REPORTS = 41;
+    private static final int ORDER_NUMBERS = 42;
     private static final int ANY_FLAG = -1;
     private static final int BUY = Side.BUY.value();
     private static final int SELL = Side.SELL.value();
@@ -103,6 +104,11 @@ final class Extras {
     void writeBooks(final LongConsumer out) {
         if (state.has(Feature.ASSETS)) {
             state.ledger().assets().write(ASSET, out);
+        }
+        if (slab.nextNumber() > 1) {
+            out.accept(ORDER_NUMBERS);
+            out.accept(slab.firstNumber());
+            out.accept(slab.nextNumber());
         }
         if (state.directory().isUsed()) {
             out.accept(DIRECTORY);
@@ -252,6 +258,7 @@ final class Extras {
                 case ORDER_TAG -> state.extensions().tag(order(in), Words.within("a tag", in, 1, Integer.MAX_VALUE));
                 case ORDER_REPORTS -> state.extensions()
                     .at(Words.within("an extension", in, 0, state.extensions().count() - 1)).reports().queue().read(in);
+                case ORDER_NUMBERS -> slab.numberFrom(in.getAsLong(), in.getAsLong());
                 case CUSTODY -> readCustody(in);
                 case SAFE_MARK -> state.ledger().custody().safeMark().read(state.sessions().count(), in);
                 default -> Invariant.that(false, "the kind of an extra", kind);

@@ -1,6 +1,7 @@
 package io.everbook.engine.snapshot;
 
 import io.everbook.api.internal.Feature;
+import io.everbook.api.internal.NamedFields;
 import io.everbook.engine.book.Breaker;
 import io.everbook.engine.book.CountLimits;
 import io.everbook.engine.book.Instrument;
@@ -190,12 +191,13 @@ final class SnapshotBooks {
         cursor.check((order.clientOrderId().high() | order.clientOrderId().low()) != 0, "it has no client order id");
         cursor.check(order.account() >= 0 && order.account() <= state.accounts().count(), "its account is not defined");
         cursor.check(order.traits() >>> Short.SIZE == 0, "its traits are unknown");
-        final int slot = checkedSlot();
+        final long number = order.orderId() - OrderId.of(state.bounds().partition(), 0, 0);
+        final int slot = checkedSlot(number);
         final Session session = state.sessions().find(order.session());
         final Instrument traded = owner == null ? state.instruments().ofId(order.instrument()) : owner;
         cursor.check(session != null, "its session is not defined");
         cursor.check(traded != null && traded.id() == order.instrument(), "its instrument does not match");
-        slab.restoreLive(slot, OrderId.generation(order.orderId()));
+        slab.occupy(slot, number);
         slab.owner(slot, session.slot(), traded.slot(), order.account());
         slab.clientId(slot, order.clientOrderId().high(), order.clientOrderId().low());
         slab.terms(slot, order.price(), order.quantity(), order.leavesQuantity());
@@ -223,13 +225,18 @@ final class SnapshotBooks {
         }
     }
 
-    private int checkedSlot() {
-        final int slot = OrderId.slot(order.orderId());
+    private int checkedSlot(final long number) {
+        final int slot = state.has(Feature.RISING_ORDER_IDS) ? NamedFields.slot(order) : slotInId();
+        cursor.check(slot >= 0 && slot < slotsUsed && !slab.isLive(slot), "its id's slot is out of range or taken");
+        cursor.check(number > 0 && slab.find(number) == NONE, "its id is out of range or taken");
+        return slot;
+    }
+
+    private int slotInId() {
         final int generation = OrderId.generation(order.orderId());
         cursor.check(OrderId.partition(order.orderId()) == state.bounds().partition(), "its id's partition is wrong");
         cursor.check(generation >= 1 && generation <= slab.maxGeneration(), "its id's generation is out of range");
-        cursor.check(slot < slotsUsed && !slab.isLive(slot), "its id's slot is out of range or taken");
-        return slot;
+        return OrderId.slot(order.orderId());
     }
 
     private void noteSession(final Session session, final int slot) {

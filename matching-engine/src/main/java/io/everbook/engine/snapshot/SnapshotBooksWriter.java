@@ -1,5 +1,7 @@
 package io.everbook.engine.snapshot;
 
+import io.everbook.api.internal.Feature;
+import io.everbook.api.internal.NamedFields;
 import io.everbook.engine.book.Book;
 import io.everbook.engine.book.BookSide;
 import io.everbook.engine.book.Breaker;
@@ -157,6 +159,7 @@ final class SnapshotBooksWriter {
             .instrument(state.instruments().at(slab.instrument(order)).id())
             .account(slab.account(order))
             .traits(slab.traits(order));
+        NamedFields.slot(orderState, state.has(Feature.RISING_ORDER_IDS) ? order : 0);
         orderState.clientOrderId().high(slab.clientIdHigh(order)).low(slab.clientIdLow(order));
         emit(OrderStateEncoder.BLOCK_LENGTH);
         if (slab.isAnyOf(order, OrderSlab.SPECIAL)) {

@@ -99,8 +99,7 @@ public final class PendingWork {
             return false;
         }
         final Task task = paused[slab.instrument(order)];
-        final boolean isTaker =
-            OrderId.slot(task.taker()) == order && OrderId.generation(task.taker()) == slab.generation(order);
+        final boolean isTaker = OrderId.hasNumber(task.taker(), slab.number(order));
         return !isTaker || slab.leaves(order) > task.top().get(Task.MUST_FILL_TO);
     }
 

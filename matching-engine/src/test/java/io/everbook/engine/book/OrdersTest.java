@@ -191,7 +191,7 @@ class OrdersTest {
     void shouldHaveNoMoreSlotsThanItsBoundAndFreeNoneTwice() {
         final OrderSlab slab = new OrderSlab(1, OrderId.MAX_GENERATION);
         final int order = slab.allocate();
-        assertThat(slab.isLive(order + 1, 1)).isFalse();
+        assertThat(slab.find(OrderId.of(0, order + 1, 1))).isEqualTo(OrderSlab.NONE);
         assertThatThrownBy(slab::allocate)
             .isInstanceOf(IllegalStateException.class).hasMessageContaining("no fresh slot");
         slab.free(order);

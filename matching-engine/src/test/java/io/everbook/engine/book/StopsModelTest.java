@@ -144,7 +144,7 @@ class StopsModelTest {
             if (slab.isLive(order)) {
                 specials.detach(order);
             }
-            slab.restoreLive(order, 1);
+            slab.occupy(order, OrderId.of(0, order, 1));
             slab.traits(order, stop.side, 0, 0);
             specials.attach(order);
             specials.set(order, SpecialTerms.TYPE, stop.type);

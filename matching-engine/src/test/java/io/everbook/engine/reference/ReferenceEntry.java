@@ -174,7 +174,7 @@ final class ReferenceEntry {
         if (order.quoteAmount != NULL) {
             order.quantity = parts.reach.affordable(new ReferenceRun(order, NULL), order.quoteAmount);
         }
-        state.slots.place(order);
+        state.slots.place(order, state.logicVersion >= 8);
         order.entryNumber = ++state.entries;
         order.live = true;
         if (order.has(ReferenceOrder.FOLLOWS)) {

@@ -37,7 +37,7 @@ class OrderFundsTest {
         for (int order = 0; order < 100_000; order += 97) {
             assertThat(funds.get(order, OrderFunds.RATES)).isEqualTo(order + 1);
             assertThat(slab.price(order)).isEqualTo(order);
-            assertThat(slab.generation(order)).isEqualTo(1);
+            assertThat(OrderId.generation(slab.number(order))).isEqualTo(1);
         }
     }
 }

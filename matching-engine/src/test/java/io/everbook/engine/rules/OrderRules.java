@@ -197,6 +197,22 @@ public abstract class OrderRules {
     }
 
     @Test
+    @Rule("ID-1")
+    void shouldCountOrderIdsUpFromAboveAllEarlierOnesFromVersion8() {
+        send(21, buy(1, 20, 100));
+        send(21, buy(2, 20, 100));
+        send(21, cancel(1));
+        exchange.upgradeTo(8);
+        assertThat(send(21, buy(3, 20, 100))).containsExactly("21 accepted #2.1 BUY 20 at 100, LIMIT GTC");
+        assertThat(send(21, new CancelOrder().instrument(INSTRUMENT).orderId((1L << 48) | (1 << 24) | 1)))
+            .containsExactly("21 cancelled #1.1 BUY 20 at 100, done 0, REQUESTED, by command 5");
+        assertThat(send(31, buy(1, 20, 100))).containsExactly("31 accepted #2.2 BUY 20 at 100, LIMIT GTC");
+        assertThat(send(21, new CancelOrder().instrument(INSTRUMENT).orderId((1L << 48) | (2 << 24) | 1)))
+            .containsExactly("21 cancelled #2.1 BUY 20 at 100, done 0, REQUESTED, by command 6");
+        assertThat(send(21, buy(4, 20, 100))).containsExactly("21 accepted #2.3 BUY 20 at 100, LIMIT GTC");
+    }
+
+    @Test
     @Rule("ID-2")
     void shouldTakeAClientOrderIdAgainOnceItsOrderEnded() {
         send(21, buy(1, 20, 100));
