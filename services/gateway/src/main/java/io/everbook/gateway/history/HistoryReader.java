@@ -68,6 +68,9 @@ public interface HistoryReader extends AutoCloseable {
     /** Returns the order with the id or, if that is 0, the newest with the name; null if there is none. */
     OrderRow order(int session, Map<Integer, Symbol> among, long id, String name);
 
+    /** Returns the time of entry of the order with the highest id in an inclusive range, or 0 if there is none. */
+    long enteredNs(long firstId, long lastId);
+
     /** Returns order lists, sorted like orders. */
     List<ListRow> lists(int session, Set<Integer> omittedInstruments, Page page);
 

@@ -24,6 +24,7 @@ public final class RecentOrders {
     private final List<Execution> fills;
     private final long ordersMissingNs;
     private final long fillsMissingNs;
+    private final long firstRisingId;
 
     /** Copies references to the session's immutable orders and fills. */
     public RecentOrders(final ExchangeView exchange, final int session) {
@@ -33,6 +34,7 @@ public final class RecentOrders {
         ordersMissingNs = Math.max(unreadNs,
             cache.hasForgotten() && orders.size() == SessionOrderCache.KEPT ? orders.get(0).changedNs() : 0);
         orders.addAll(cache.liveOrders());
+        firstRisingId = exchange.view().firstRisingOrderId();
         fills = new ArrayList<>(cache.trades());
         fillsMissingNs = Math.max(unreadNs, cache.evictedTradeNs());
     }
@@ -58,7 +60,9 @@ public final class RecentOrders {
         final List<Order> rows = page.of(orders.stream().filter(filter)
             .sorted(Comparator.comparingLong(page.isById() ? Order::id : Order::enteredNs)),
             Order::id, Order::enteredNs);
-        if (ordersMissingNs == 0 || page.reachNs(rows, Order::enteredNs) > ordersMissingNs) {
+        if (ordersMissingNs == 0 || page.reachNs(rows, Order::enteredNs) > ordersMissingNs
+            || orders.stream().anyMatch(order -> order.id() >= firstRisingId && order.id() <= page.fromId()
+                && order.enteredNs() > ordersMissingNs)) {
             return rows;
         }
         throw HistoryException.incomplete(ordersMissingNs);

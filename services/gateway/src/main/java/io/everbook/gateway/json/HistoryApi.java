@@ -16,9 +16,11 @@ import io.everbook.perpetuals.MarketStatus;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Handles the requests for a session's past orders and trades: from the database if there is one, and otherwise from
@@ -62,11 +64,20 @@ final class HistoryApi {
         final Symbol symbol = call.params.symbol(exchange);
         final Page page = replies.page(call.params, fromId, true);
         if (replies.hasDatabase()) {
-            replies.fromDatabase(call, reader -> Json.array(reader.orders(session, symbol, filter, page).stream()
-                .map(row -> format.encode(row.order(), row.status()))));
+            storedOrders(call, page, (reader, dated) -> reader.orders(session, symbol, filter, dated).stream()
+                .map(row -> format.encode(row.order(), row.status())));
         } else {
             recentOrders(call, recent -> recent.orders(symbol, filter, page), format.naming(List.of(symbol)));
         }
+    }
+
+    /** Where ids rise, orders that are missing before a page's first id do not belong on it. */
+    private void storedOrders(
+        final ApiRequest call, final Page page, final BiFunction<HistoryReader, Page, Stream<JsonElement>> rows) {
+        final long risingId = exchange.view().firstRisingOrderId();
+        replies.fromDatabase(call, reader -> Json.array(rows.apply(reader, page.fromId() < risingId ? page
+            : new Page(page.fromId(), page.startNs(), page.endNs(), page.limit(),
+                Math.max(page.sinceNs(), reader.enteredNs(risingId, page.fromId()))))));
     }
 
     void recentOrders(
@@ -85,8 +96,8 @@ final class HistoryApi {
         final Set<Integer> omitted = perpetuals();
         if (replies.hasDatabase()) {
             final List<Symbol> symbols = exchange.symbols().all();
-            replies.fromDatabase(call, reader -> Json.array(reader.lists(session, omitted, page).stream()
-                .map(row -> list(row, session, symbols, row.enteredNs()))));
+            storedOrders(call, page, (reader, dated) -> reader.lists(session, omitted, dated).stream()
+                .map(row -> list(row, session, symbols, row.enteredNs())));
         } else {
             remembered(call, recent -> replies.fromMemory(
                 call, () -> Json.array(recent.lists(omitted, page).stream().map(HistoryApi::list))));

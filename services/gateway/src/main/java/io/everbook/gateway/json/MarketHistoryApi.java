@@ -1,6 +1,7 @@
 package io.everbook.gateway.json;
 
 import com.google.gson.JsonElement;
+import io.everbook.gateway.history.CandlePage;
 import io.everbook.gateway.history.HistoryException;
 import io.everbook.gateway.history.HistoryReader;
 import io.everbook.gateway.history.Page;
@@ -12,6 +13,7 @@ import io.everbook.gateway.state.Market;
 import io.everbook.gateway.state.Symbol;
 
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -54,15 +56,18 @@ final class MarketHistoryApi {
     void klines(final ApiRequest call) {
         final Symbol symbol = call.params.symbol(exchange);
         final Interval interval = MarketParams.interval(call.params);
-        final Page page = replies.candlePage(call.params);
-        final Function<HistoryReader, List<Candles.Candle>> stored = reader -> reader.candles(symbol, interval, page);
+        final CandlePage page = new CandlePage(symbol, interval, replies.candlePage(call.params),
+            Math.max(System.currentTimeMillis(), TimeUnit.NANOSECONDS.toMillis(exchange.timeNs())));
+        final Function<HistoryReader, List<Candles.Candle>> stored =
+            reader -> page.read(part -> reader.candles(symbol, interval, part), true);
         final Function<List<Candles.Candle>, JsonElement> shape =
             rows -> Json.array(rows.stream().map(candle -> MarketApi.kline(symbol, interval, candle)));
         if (replies.hasDatabase() && interval.lengthMs() != interval.baseMs()) {
             // Memory would add up thousands of shorter candles on this thread.
             replies.fromDatabase(call, stored.andThen(shape));
         } else {
-            reply(call, () -> RecentMarket.candles(exchange, symbol, interval, page), stored, shape);
+            reply(call, () -> page.read(part -> RecentMarket.candles(exchange, symbol, interval, part),
+                !replies.hasDatabase()), stored, shape);
         }
     }
 

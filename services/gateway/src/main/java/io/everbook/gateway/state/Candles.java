@@ -42,6 +42,13 @@ public final class Candles {
                 trade.isBuyerMaker() ? BigDecimal.ZERO : notional, trade.id(), trade.id());
         }
 
+        /** {@return the candle of an interval without trades} */
+        public static Candle flat(final long openMs, final long price, final Symbol symbol) {
+            final BigDecimal volume = symbol.quantity().of(0);
+            final BigDecimal notional = symbol.notional(price, 0);
+            return new Candle(openMs, price, price, price, price, volume, notional, 0, volume, notional, -1, -1);
+        }
+
         /** {@return this candle merged with a later one, with the given open time} */
         public Candle and(final Candle later, final long beginMs) {
             return new Candle(beginMs, open, Math.max(high, later.high), Math.min(low, later.low), later.close,

@@ -93,6 +93,12 @@ final class JdbcReader implements HistoryReader {
     }
 
     @Override
+    public long enteredNs(final long firstId, final long lastId) {
+        return sql.number(
+            0, "SELECT time_ns FROM orders WHERE order_id BETWEEN ? AND ? ORDER BY order_id DESC", firstId, lastId);
+    }
+
+    @Override
     public List<ListRow> lists(final int session, final Set<Integer> omittedInstruments, final Page page) {
         final String selected = LISTS + " AND NOT " + IN_INSTRUMENTS;
         final String omitted = instruments(omittedInstruments);
@@ -254,7 +260,7 @@ final class JdbcReader implements HistoryReader {
             || firstTradeId(symbol, gap.untilNs()) > Math.max(page.fromId(), lastTradeId(symbol, gap.fromNs()) + 1));
     }
 
-    /** Throws if a gap may have rows of the page. Order ids do not increase with time, so by id any gap may. */
+    /** Throws if a gap may have rows of the page. Old order ids do not rise, so by id any later gap may. */
     <T> List<T> complete(final Page page, final List<T> rows, final ToLongFunction<T> timeNs) {
         require(Math.max(page.sinceNs(), page.reachNs(rows, timeNs)),
             page.isById() ? page.endNs() : endNs(page, rows, timeNs), gap -> true);

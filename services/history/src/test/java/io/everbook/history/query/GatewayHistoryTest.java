@@ -272,12 +272,56 @@ class GatewayHistoryTest extends GatewayFixture {
     }
 
     @Test
+    void shouldHaveAFlatCandleForEachIntervalWithoutTrades() {
+        tradeInThePast();
+        final long nowMs = System.currentTimeMillis();
+        for (final String page : List.of("&startTime=0", "&startTime=" + clockMs, "&endTime=" + clockMs, "")) {
+            final List<String[]> rows = Stream.of(ok(get("klines?" + BTC + "interval=1m" + page)).split("\\[+")).skip(1)
+                .map(row -> row.split(",")).toList();
+            assertThat(rows).hasSize(500).anyMatch(row -> "0".equals(row[8]));
+            for (int i = 1; i < rows.size(); i++) {
+                assertThat(Long.parseLong(rows.get(i)[0])).isEqualTo(Long.parseLong(rows.get(i - 1)[6]) + 1);
+                if ("0".equals(rows.get(i)[8])) {
+                    assertThat(Arrays.copyOfRange(rows.get(i), 1, 6)).containsOnly(rows.get(i - 1)[4], "'0.00000000'");
+                }
+            }
+            assertThat(Long.parseLong(rows.get(499)[6]) >= nowMs).isEqualTo(page.isEmpty());
+        }
+        assertThat(get("klines?" + BTC + "interval=1m&startTime=" + (nowMs + Candles.DAY))).isEqualTo("200 []");
+        assertThat(get("klines?" + BTC + "interval=1M&endTime=1")).isEqualTo("200 []");
+    }
+
+    @Test
+    void shouldMissNoOrderOfAProgramThatPollsFromItsHighestId() {
+        tradeInThePast();
+        deleteOldRecords();
+        restart(gatewayConfig().directory(directory.resolve("no-database")));
+        pollFromHighestId();
+        useDatabase();
+        pollFromHighestId();
+    }
+
+    private void pollFromHighestId() {
+        final Supplier<Long> enter =
+            () -> numbers(place(ANN, "side=BUY&type=LIMIT&price=1&quantity=1"), "orderId").get(0);
+        long highest = enter.get();
+        for (int round = 0; round < 3; round++) {
+            final List<Long> entered = Stream.generate(enter).limit(3).toList();
+            ok(signed(ANN, "DELETE", "openOrders?symbol=BTCUSDT"));
+            assertThat(numbers(ok(own(ANN, "allOrders?" + BTC + "orderId=" + (highest + 1))), "orderId"))
+                .isEqualTo(entered);
+            highest = entered.get(2);
+        }
+    }
+
+    @Test
     void shouldKeepCandlesAndTickersAfterRetention() throws SQLException {
         tradeInThePast();
         final List<String> paths = new ArrayList<>(List.of("ticker/price?symbol=BTCUSDT", "trades?symbol=BTCUSDT"));
         for (final String interval : List.of("1s", "15m", "2h&timeZone=5:45", "1d&timeZone=-8", "1w&timeZone=5:45")) {
             final long middleMs = clockMs - 3 * Candles.HOUR;
-            Stream.of("", "&limit=1", "&limit=2&startTime=" + middleMs, "&limit=3&endTime=" + middleMs)
+            Stream.of("&endTime=" + clockMs, "&limit=1&endTime=" + (clockMs + Candles.DAY),
+                "&limit=2&startTime=" + middleMs + "&endTime=" + clockMs, "&limit=3&endTime=" + middleMs)
                 .forEach(page -> paths.add("uiKlines?" + BTC + "interval=" + interval + page));
         }
         final List<String> expected = paths.stream().map(path -> ok(get(path))).toList();
@@ -318,7 +362,7 @@ class GatewayHistoryTest extends GatewayFixture {
         assertThat(own(4, "myTrades?symbol=BTCUSDT")).isEqualTo("200 []");
         final Supplier<List<String>> responses = () -> List.of(own(ANN, "myTrades?symbol=BTCUSDT"),
             own(ANN, "allOrders?" + BTC + "orderId=0"), get("aggTrades?" + BTC + "fromId=200"),
-            get("klines?" + BTC + "interval=1m"));
+            get("klines?" + BTC + "interval=1h"));
         assertThat(responses.get()).allMatch(response -> response.contains("-2026"));
 
         useDatabase();
