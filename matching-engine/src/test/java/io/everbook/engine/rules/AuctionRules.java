@@ -181,8 +181,8 @@ public abstract class AuctionRules extends Scenario {
         assertThat(time(1_000 + 6 * SECOND)).containsExactly(
             "21 cancelled #0.1 BUY 100 at 200, done 0, OUTSIDE_BAND, by command 0",
             "1 CONTINUOUS by SCHEDULED", "1 Uncrossed 20 at 100, imbalance 0",
-            "22 executed #2.1 BUY 20 at 100, leaves 0, done 20, AUCTION, trade 1",
-            "31 executed #3.1 SELL 20 at 100, leaves 0, done 20, AUCTION, trade 1");
+            "22 executed #0.3 BUY 20 at 100, leaves 0, done 20, AUCTION, trade 1",
+            "31 executed #0.4 SELL 20 at 100, leaves 0, done 20, AUCTION, trade 1");
     }
 
     @Test
@@ -199,7 +199,7 @@ public abstract class AuctionRules extends Scenario {
 
         assertThat(time(999 + 91 * SECOND)).containsExactly(
             "21 cancelled #0.1 SELL 20 at 50, done 0, OUTSIDE_BAND, by command 0",
-            "31 cancelled #2.1 SELL 20 at market, done 0, OUTSIDE_BAND, by command 0",
+            "31 cancelled #0.3 SELL 20 at market, done 0, OUTSIDE_BAND, by command 0",
             "1 CLOSED by SCHEDULED", "1 Uncrossed 0 at no price, imbalance 0");
     }
 
