@@ -3415,7 +3415,7 @@ components:
         deliveryDate: {$ref: '#/components/schemas/Time'}
         status:
           type: string
-          description: The last four appear only with json.legacyFuturesNames.
+          description: The last four appear only without json.pairNames.
           enum: [TRADING, TRADING_HALT, PENDING_TRADING, CLOSE, HALT, PRE_TRADING, AUCTION_MATCH, BREAK]
         state: {type: string}
         baseAsset: {type: string}

@@ -23,7 +23,7 @@ everbook_plugins: []
 
 # Keys from docs/reference/configuration.md. The site's name, id, role, directories and lists, and the secret, are set for you.
 everbook_site_settings: {}
-everbook_gateway_settings: {json.listen: "127.0.0.1:9881"}
+everbook_gateway_settings: {json.listen: "127.0.0.1:9881", json.pairNames: "true"}
 everbook_history_settings: {history.url: "jdbc:sqlite:/var/lib/everbook-history/history.db"}
 # Certificates, keys and passwords, which are copied to /etc/everbook-gateway, /etc/everbook-history and /etc/everbook-backup.
 everbook_gateway_files: []

@@ -88,7 +88,7 @@ final class GatewayAgent implements AutoCloseable {
         this.requests = requests;
         this.config = config;
         this.ready = ready;
-        exchange = new ExchangeView(config.symbols, partition, config.hasLegacyFuturesNames);
+        exchange = new ExchangeView(config.symbols, partition, config.hasPairNames);
         capacity = new CapacityWatch(text -> config.messages.accept(text));
     }
 

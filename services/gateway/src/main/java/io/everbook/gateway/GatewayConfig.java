@@ -62,7 +62,7 @@ public final class GatewayConfig {
     int weightLimit = 6_000;
     int orderLimit = 1_000;
     Integer keyWeightLimit;
-    boolean hasLegacyFuturesNames;
+    boolean hasPairNames;
     LongSupplier rateClockMs = System::currentTimeMillis;
     Cors cors = new Cors(List.of());
     LoadBalancerSettings balancer = new LoadBalancerSettings();
@@ -368,14 +368,14 @@ public final class GatewayConfig {
     }
 
     /**
-     * Makes the futures API list perpetuals as version 0.2.0 did: under their own names, and with the status words of
-     * the spot API. By default it uses Binance's names, which trading programs expect.
+     * Makes the futures API list perpetuals as trading programs expect: under the names of their pairs, and with
+     * Binance's status words for futures. By default it lists their own names. Requests can always use both.
      *
-     * @param isEnabled whether to list the names of version 0.2.0.
+     * @param isEnabled whether to list the names of pairs.
      * @return this.
      */
-    public GatewayConfig jsonLegacyFuturesNames(final boolean isEnabled) {
-        hasLegacyFuturesNames = isEnabled;
+    public GatewayConfig jsonPairNames(final boolean isEnabled) {
+        hasPairNames = isEnabled;
         return this;
     }
 

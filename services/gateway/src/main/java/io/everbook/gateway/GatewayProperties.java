@@ -115,9 +115,9 @@ public final class GatewayProperties {
         "The same limit per API key.").whenAbsent("That of `json.weight`");
     private static final ConfigKey<Integer> ORDERS = KEYS.add("json.orders", INTEGER,
         "The rate limit in orders per session per 10 s; 0 means no limit.").byDefault(DEFAULTS.orderLimit);
-    private static final ConfigKey<Boolean> LEGACY_NAMES = KEYS.add("json.legacyFuturesNames", FLAG,
-        "Whether `/fapi` lists the [names](../integrate/json-futures.md#symbols) of version 0.2.0.")
-        .byDefault(DEFAULTS.hasLegacyFuturesNames);
+    private static final ConfigKey<Boolean> PAIR_NAMES = KEYS.add("json.pairNames", FLAG,
+        "Whether `/fapi` lists perpetuals under [the names of their pairs](../integrate/json-futures.md#symbols).")
+        .byDefault(DEFAULTS.hasPairNames);
     private static final ConfigKey<String[]> ORIGINS = KEYS.add("json.corsOrigins", LIST,
         "The origins of [web pages](../operate/load-balancer.md#cors) that may call the API, separated by commas, or"
             + " `*`.").whenAbsent("None");
@@ -167,7 +167,7 @@ public final class GatewayProperties {
         values.byName(DROP_COPIES).forEach(config::fixDropCopy);
         values.find(JSON).ifPresent(config::json);
         values.find(KEY_WEIGHT).ifPresent(config::jsonKeyWeight);
-        config.jsonLegacyFuturesNames(values.get(LEGACY_NAMES));
+        config.jsonPairNames(values.get(PAIR_NAMES));
         values.find(ORIGINS).ifPresent(config::corsOrigins);
         // Even an empty key asks for its feature, so that an unfilled template cannot silently disable TLS.
         if (values.mentions(KEYS, "tls.")) {

@@ -73,7 +73,7 @@ final class ContractApi {
     /** One of the spot API's words would make a strict client reject the whole list. */
     private String status(final InstrumentState state) {
         final String spot = SharedHandlers.status(state);
-        return exchange.symbols().listsOwnNames() ? spot : switch (spot) {
+        return !exchange.symbols().listsPairNames() ? spot : switch (spot) {
             case "HALT" -> "TRADING_HALT";
             case "PRE_TRADING", "AUCTION_MATCH" -> "PENDING_TRADING";
             case "BREAK" -> "CLOSE";

@@ -90,7 +90,7 @@ public final class SandboxMarket {
     /** Returns a gateway configuration on loopback. Port 0 selects a free port. */
     public static GatewayConfig gatewayConfig(final Path directory, final int fixPort, final int jsonPort) {
         final InetAddress loopback = InetAddress.getLoopbackAddress();
-        final GatewayConfig config = new GatewayConfig().directory(directory)
+        final GatewayConfig config = new GatewayConfig().directory(directory).jsonPairNames(true)
             .fix(new InetSocketAddress(loopback, fixPort)).json(new InetSocketAddress(loopback, jsonPort));
         SYMBOLS.forEach(config::symbol);
         return config;

@@ -48,7 +48,7 @@ public final class ExchangeView {
     private final CommandResultReader resultReader = new CommandResultReader(this);
     private final EventListener instruments = new Instruments();
     private final Map<Integer, SymbolName> names;
-    private final boolean listsOwnNames;
+    private final boolean listsPairNames;
     private final IntHashSet paused = new IntHashSet();
     /** The instruments that cached orders may refer to. Listing another one needs no pass over the caches. */
     private final IntHashSet withOrders = new IntHashSet();
@@ -81,10 +81,10 @@ public final class ExchangeView {
         this(names, partition, false);
     }
 
-    /** Creates a view with a choice of {@link Symbols#listsOwnNames}. */
-    public ExchangeView(final Map<Integer, SymbolName> names, final int partition, final boolean listsOwnNames) {
+    /** Creates a view with a choice of {@link Symbols#listsPairNames}. */
+    public ExchangeView(final Map<Integer, SymbolName> names, final int partition, final boolean listsPairNames) {
         this.names = names;
-        this.listsOwnNames = listsOwnNames;
+        this.listsPairNames = listsPairNames;
         markets = new Markets(partition, listeners);
         checkpointed(new StatePart<>("orders", State.class, this::save, this::restore, this::salvage));
         checkpointed(new StatePart<>(
@@ -101,7 +101,7 @@ public final class ExchangeView {
         engine = own;
         view = own.venue();
         shadow = new ShadowEngine(own);
-        symbols = new Symbols(names, view, this::isPerpetual, listsOwnNames);
+        symbols = new Symbols(names, view, this::isPerpetual, listsPairNames);
     }
 
     /** Registers state that is derived from records, so that checkpoints hold it. */

@@ -27,17 +27,17 @@ public final class Symbols {
     private final Map<Integer, SymbolName> names;
     private final VenueView engine;
     private final IntPredicate isPerpetual;
-    private final boolean listsOwnNames;
+    private final boolean listsPairNames;
     /** The symbols whose own name or pair has a spelling in capitals; null after a change of names. */
     private Map<String, Set<Symbol>> bySpelling;
 
     Symbols(
         final Map<Integer, SymbolName> names, final VenueView engine, final IntPredicate isPerpetual,
-        final boolean listsOwnNames) {
+        final boolean listsPairNames) {
         this.names = new TreeMap<>(names);
         this.engine = engine;
         this.isPerpetual = isPerpetual;
-        this.listsOwnNames = listsOwnNames;
+        this.listsPairNames = listsPairNames;
         names.forEach((id, name) -> {
             ids.put(name.base() + name.quote(), id);
             ids.put(name.base() + '/' + name.quote(), id);
@@ -77,14 +77,14 @@ public final class Symbols {
             .filter(symbol -> isPerpetual.test(symbol.id())).toList();
     }
 
-    /** {@return a symbol as the JSON API lists it: the only perpetual on a pair has the pair's name} */
+    /** {@return a symbol as the JSON API lists it: the only perpetual on a pair can have the pair's name} */
     public Symbol listed(final Symbol symbol) {
         if (!symbol.isNamed() || !isPerpetual.test(symbol.id())) {
             return symbol;
         }
         final Symbol own = of(symbol.id());
         final Symbol asPair = own.asPair();
-        return !listsOwnNames && perpetualsCalled(asPair.name()).equals(List.of(own)) ? asPair : own;
+        return listsPairNames && perpetualsCalled(asPair.name()).equals(List.of(own)) ? asPair : own;
     }
 
     /** {@return the name of the {@link #listed} symbol, which another instrument's listing or removal can change} */
@@ -92,9 +92,9 @@ public final class Symbols {
         return listed(symbol).pair();
     }
 
-    /** Whether the futures API lists perpetuals as version 0.2.0 did. */
-    public boolean listsOwnNames() {
-        return listsOwnNames;
+    /** Whether the futures API lists perpetuals as Binance does. */
+    public boolean listsPairNames() {
+        return listsPairNames;
     }
 
     /** Stream names have no case, and many clients send every symbol in capitals. */

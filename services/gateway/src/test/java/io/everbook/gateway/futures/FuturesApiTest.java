@@ -308,7 +308,7 @@ class FuturesApiTest extends FuturesFixture {
         refused(STOP, "-4045,'msg':'Reach max stop order limit.'");
         assertThat(get("/fapi/v1/exchangeInfo"))
             .contains("'status':'PENDING_TRADING'", "'MAX_NUM_ALGO_ORDERS','limit':1}");
-        restart(gatewayConfig().jsonLegacyFuturesNames(true));
+        restart(gatewayConfig().jsonPairNames(false));
         assertThat(values("status", get("/fapi/v1/exchangeInfo"))).containsExactly("AUCTION_MATCH");
     }
 

@@ -30,7 +30,7 @@ class PairNamesTest extends FuturesFixture {
         assertThat(get("/fapi/v1/exchangeInfo")).contains("'symbol':'BTCUSDC','pair':'BTCUSDC','name':'BTCUSDC-PERP'",
             "'maintMarginPercent':'2.5000','requiredMarginPercent':'5.0000'");
 
-        restart(gatewayConfig().jsonLegacyFuturesNames(true));
+        restart(gatewayConfig().jsonPairNames(false));
         checkLists("", PERPETUAL);
         checkLists("symbol=" + PAIR, PAIR);
     }

@@ -51,7 +51,8 @@ record GatewayFiles(Path directory, Path data, UserPrincipal owner) {
             + line(ConfigDraft.MEMBERS, SiteMember.renderAll(site.members()))
             + line(ConfigDraft.STANDBYS, SiteMember.renderAll(site.standbys().sites()))
             + "\n# Set tls.certificate and tls.key before you listen on an address other than loopback.\n"
-            + line("json.listen", listen), owner);
+            + line("json.listen", listen)
+            + line("json.pairNames", true), owner);
     }
 
     private static String line(final String key, final Object value) {

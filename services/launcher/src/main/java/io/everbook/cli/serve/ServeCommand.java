@@ -111,6 +111,7 @@ public final class ServeCommand implements Callable<Integer> {
         final SandboxSecrets secrets = new SandboxSecrets(directory, adminPort);
         final GatewayConfig config =
             secrets.addTo(SandboxMarket.gatewayConfig(directory.resolve("gateway"), fixPort, jsonPort));
+        config.jsonPairNames(listsPairNames());
         final HistoryConfig history = addHistory(config);
         SandboxMarket.SYMBOLS.forEach(history::symbol);
         try (SandboxExchange served = new SandboxExchange(directory, engine, config, ServeCommand::warn);
@@ -131,7 +132,7 @@ public final class ServeCommand implements Callable<Integer> {
         }
     }
 
-    private int serveVenue() {
+    private int serveVenue() throws IOException {
         if (recorded != null) {
             throw new EverbookException("--replay needs the built-in instruments, and cannot be combined with --venue");
         }
@@ -144,7 +145,7 @@ public final class ServeCommand implements Callable<Integer> {
             .fix(new InetSocketAddress(loopback, fixPort)).json(new InetSocketAddress(loopback, jsonPort));
         final HistoryConfig history = addHistory(config);
         final SandboxSecrets secrets = new SandboxSecrets(directory, adminPort);
-        secrets.addTo(config);
+        secrets.addTo(config).jsonPairNames(listsPairNames());
         try (SandboxExchange served =
             new SandboxExchange(directory, engine(), config, ServeCommand::warn, market::setUp);
             HistoryWriter writer = HistoryWriter.launch(history, served.exchange())) {
@@ -160,6 +161,16 @@ public final class ServeCommand implements Callable<Integer> {
             gateway.awaitEnd();
             return ExitCode.DONE;
         }
+    }
+
+    /** Only a new directory is marked, so that the programs of an older one find the names that they know. */
+    private boolean listsPairNames() throws IOException {
+        final Path marker = directory.resolve("pair-names");
+        if (Files.notExists(directory.resolve(EngineFile.NAME))) {
+            Files.createDirectories(directory);
+            Files.writeString(marker, "");
+        }
+        return Files.exists(marker);
     }
 
     private HistoryConfig addHistory(final GatewayConfig gateway) {
