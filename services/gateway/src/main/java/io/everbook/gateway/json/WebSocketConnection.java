@@ -5,7 +5,6 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
-import com.google.gson.JsonParser;
 import com.google.gson.JsonPrimitive;
 import io.everbook.gateway.state.Memo;
 import io.everbook.gateway.stream.SocketWriter;
@@ -328,8 +327,10 @@ final class WebSocketConnection extends Peer<WebSocketFrame> {
         }
 
         private void take() {
-            final JsonObject request = parse();
+            final UniqueNamesReader reader = new UniqueNamesReader(text);
+            final JsonObject request = parse(reader);
             id = request.get("id") instanceof JsonPrimitive given ? given : id;
+            reader.requireUniqueNames();
             ApiError.MISSING.unless(request.get("method") instanceof JsonPrimitive, "A request must have a 'method'.");
             final String method = request.get("method").getAsString();
             ApiError.UNAVAILABLE.unless(!isDraining, "Not submitted: " + JsonServer.DRAINING + ".");
@@ -348,9 +349,9 @@ final class WebSocketConnection extends Peer<WebSocketFrame> {
             }
         }
 
-        private JsonObject parse() {
+        private JsonObject parse(final UniqueNamesReader reader) {
             try {
-                if (JsonParser.parseString(text) instanceof JsonObject request) {
+                if (reader.parse() instanceof JsonObject request) {
                     return request;
                 }
             } catch (final JsonParseException ex) {

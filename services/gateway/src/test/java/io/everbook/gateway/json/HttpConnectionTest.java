@@ -77,6 +77,14 @@ class HttpConnectionTest extends JsonRig {
         assertThat(exchange("GET /api/v3/depth?symbol=BTCUSDT#&limit=1 HTTP/1.1\r\n\r\n")).contains("-1100", "%23");
     }
 
+    @Test
+    void shouldRefuseARepeatedParameterOnAWebSocket() {
+        final JsonClient line = socket("/ws-api/v3");
+        line.send("{'id':7,'method':'depth','params':{'symbol':'BTCUSDT','limit':1,'limit':2}}".replace('\'', '"'),
+            true);
+        assertThat(next(line)).contains("'id':7", "-1100", "was sent twice");
+    }
+
     private String signed(final String route, final String params) {
         return signed(route, params, "");
     }
