@@ -392,8 +392,9 @@ class KeysTest {
             .map(point -> IntStream.range(0, 32).mapToObj(i -> "%02x".formatted(point.shiftRight(8 * i).byteValue()))
                 .reduce("ed25519:", String::concat)).map(proof -> key(10, "weak").proof(proof)).toList();
 
-        IntStream.rangeClosed(4, 7).forEach(version -> send(new ChangeLogicVersion().logicVersion(version)));
+        upgradeToVersion7();
         assertThat(weak.stream().map(this::send)).containsOnly("DONE");
+        IntStream.range(0, 3).forEach(member -> rig.report(500, member, 8));
         send(new ChangeLogicVersion().logicVersion(8));
         assertThat(weak.stream().map(this::send)).containsOnly("INVALID_FIELD");
         assertThat(send(revoke(10, "weak"))).isEqualTo("DONE");

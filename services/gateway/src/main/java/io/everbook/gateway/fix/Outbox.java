@@ -202,7 +202,8 @@ final class Outbox {
     void add(final StoredMessage stored) {
         last = store.append(stored);
         logonMs = stored.type() == MsgTypes.LOGON ? stored.timeMs() : logonMs;
-        lastAdminId = stored.isAdmin() ? stored.executionId() : lastAdminId;
+        // A drop copy's messages have the id 0 until the exchange's first report, whose id is above 1.
+        lastAdminId = stored.isAdmin() ? Math.max(1, stored.executionId()) : lastAdminId;
         if (++count % PIECE == 0) {
             finishPiece();
         }

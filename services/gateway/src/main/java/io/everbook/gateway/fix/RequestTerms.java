@@ -72,7 +72,8 @@ final class RequestTerms {
         entry(854, List.of("0"))); // QtyType: units
     /** User-defined fields that have a meaning in some message here, and so are not the client's own. */
     private static final Set<Integer> OWN =
-        Set.of(Tags.CANCEL_ON_DISCONNECT, Tags.AFTER_EXEC_ID, DropCopy.TEMPORARY_NUMBERS, RequestFields.STOP_TRIGGER);
+        Set.of(Tags.CANCEL_ON_DISCONNECT, Tags.AFTER_EXEC_ID, DropCopy.TEMPORARY_NUMBERS, RequestFields.STOP_TRIGGER,
+            9100, 9101, 9102); // market-maker protection
 
     private final ExchangeView exchange;
     private final Message request;
