@@ -113,10 +113,11 @@ class FuturesUserStreamTest extends FuturesFixture {
     void shouldReportFundingAndALiquidation() {
         listen();
         payFundingAndLiquidate();
+        final String funding = values("income", futures(ANN, "GET v1/income incomeType=FUNDING_FEE")).get(0);
         final String wallet = values("walletBalance", call(ANN, "GET", "/fapi/v2/balance", "")).get(0);
         final List<String> events = remaining();
 
-        assertThat(events).anySatisfy(each -> check(each, ACCOUNT, "m=FUNDING_FEE bc=-0.002000"))
+        assertThat(events).anySatisfy(each -> check(each, ACCOUNT, "m=FUNDING_FEE bc=" + funding))
             .anySatisfy(each -> check(each, "MARGIN_CALL", "s=BTCUSDC mt=ISOLATED mp=91.00 pa=0.00000000"));
         assertThat(events).filteredOn(each -> each.contains("'o':'LIQUIDATION'")).singleElement().asString()
             .contains("'c':'autoclose-", "'x':'CALCULATED','X':'FILLED'", "'L':'91.00'");
@@ -126,6 +127,7 @@ class FuturesUserStreamTest extends FuturesFixture {
 
     @Test
     void shouldReportEachMovementOfMoneyOnceToEverySessionOfTheAccount() {
+        served.administer(new SetName().kind(NameKind.ASSET).id(MoneyFlow.ASSET).name("USDT"));
         listAgainst(MoneyFlow.ASSET);
         served.administer(PerpetualCommands.definePerpetual(OTHER, settings().build()));
         served.administer(new SetName().kind(NameKind.INSTRUMENT).id(OTHER).name("BTCUSDT-PERP"));

@@ -9,6 +9,7 @@ async function connect() {
     const client = new ccxt.pro.binance({ apiKey, secret, timeout, enableRateLimit: false, options: { recvWindow } });
     client.urls.api = JSON.parse(
         JSON.stringify(client.urls.api).replace(/(http|ws)s:\/\/[^/"]+/g, `$1://${new URL(http).host}`));
+    client.urls.api.ws.spot += '/stream';
     await client.loadHttpProxyAgent();
     return client;
 }
