@@ -88,8 +88,8 @@ class ClientLibrariesTest {
         final Path scripts = NodeLibraries.install();
 
         assertThat(run(List.of("node", scripts.resolve("main.mjs").toString(), port, keys, signature)))
-            .contains("ccxt: 79 work, 0 left out", "binance: 101 work, 12 left out",
-                "binance-spot: 109 work, 8 left out", "binance-api-node: 43 work, 3 left out");
+            .contains("ccxt: 79 work, 0 left out", "binance: 104 work, 9 left out",
+                "binance-spot: 109 work, 8 left out", "binance-api-node: 46 work, 0 left out");
     }
 
     @Test

@@ -7,6 +7,7 @@ const [port, key] = process.argv.slice(2);
 const symbol = 'ETH/USDT';
 const exchange = new ccxt.pro.binance({ apiKey: '2.api', secret: readFileSync(key, 'utf8') });
 exchange.urls.api = JSON.parse(JSON.stringify(exchange.urls.api).replace(/(http|ws)s:\/\/[^/"]+/g, `$1://127.0.0.1:${port}`));
+exchange.urls.api.ws.spot += '/stream';
 await exchange.loadHttpProxyAgent();
 
 const markets = await exchange.loadMarkets();

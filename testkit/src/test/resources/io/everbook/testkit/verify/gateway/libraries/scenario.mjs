@@ -15,7 +15,7 @@ export async function run(tally, { column, client, prefix = '', unwrap, shapes =
     const by = check => async (request, params, expected) => {
         const method = methodOf(request);
         if (method !== '-' && (column !== 'request' || method in client)) {
-            const call = async () => client[method](params && { ...params }).then(unwrap).then(shapes[request]);
+            const call = async () => client[method](structuredClone(params)).then(unwrap).then(shapes[request]);
             return tally[check](prefix + method, call, expected);
         }
     };
@@ -26,7 +26,7 @@ export async function run(tally, { column, client, prefix = '', unwrap, shapes =
     await market(open, price, await orders(signed, price));
     await lists(signed);
     await account(signed);
-    await listenKeys(open);
+    await listenKeys(open, listenKey => column === 'binance' ? listenKey : { listenKey });
     await leftOut(by('checkLeftOut'));
 }
 
@@ -131,10 +131,10 @@ async function leftOut(refused) {
     await refused('blockTradesHistorical', { symbol, fromId: 1 }, /no block trades/);
 }
 
-async function listenKeys(ask) {
+async function listenKeys(ask, argument) {
     const { listenKey } = await ask('listenKeyStart', undefined, { listenKey: key => key.length > 60 }) ?? {};
-    await ask('listenKeyPing', { listenKey }, {});
-    await ask('listenKeyStop', { listenKey }, {});
+    await ask('listenKeyPing', argument(listenKey), {});
+    await ask('listenKeyStop', argument(listenKey), {});
 }
 
 /** The events that the streams must show while one coin is traded repeatedly at a price. */
