@@ -163,9 +163,7 @@ abstract class Sampler {
             fromMs = Math.max(fromMs, interval.open(currentMs - PERIODS_MAX * interval.lengthMs()));
             for (long openMs = fromMs; openMs <= currentMs; openMs = interval.next(openMs)) {
                 for (final Candle last : candles.page(interval, 0, openMs, 1, false)) {
-                    final Candle candle = last.openMs() == openMs ? last : new Candle(openMs, last.close(),
-                        last.close(), last.close(), last.close(), BigDecimal.ZERO, BigDecimal.ZERO, 0, BigDecimal.ZERO,
-                        BigDecimal.ZERO, 0, 0);
+                    final Candle candle = last.openMs() == openMs ? last : Candle.flat(openMs, last.close(), symbol);
                     if (changeTo(List.of(candle, openMs < currentMs))) {
                         events.accept(Json.object(
                             "e", "kline", "E", Json.timeMs(nowMs), "s", symbol.pair(), "k", kline(symbol, candle)));
