@@ -83,7 +83,6 @@ class FuturesBookOnSitesTest {
             try {
                 book.follow(providers.jsonPort(gateway));
             } catch (final UncheckedIOException ex) {
-                System.out.println("the book is rebuilt after " + ex.getMessage());
                 Waiting.pause();
             }
         }
