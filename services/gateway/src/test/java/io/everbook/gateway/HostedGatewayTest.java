@@ -4,6 +4,8 @@ import io.everbook.api.DefineParticipant;
 import io.everbook.embedded.EmbeddedConfig;
 import io.everbook.embedded.EmbeddedExchange;
 import io.everbook.embedded.Submitter;
+import io.everbook.gateway.sandbox.JsonClient;
+import io.everbook.gateway.sandbox.SandboxExchange;
 import io.everbook.gateway.sandbox.SandboxMarket;
 import io.everbook.gateway.sandbox.SocketClient;
 import org.junit.jupiter.api.Test;
@@ -22,19 +24,22 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** A gateway inside an application that selects its own libraries and handles fatal errors. */
 class HostedGatewayTest {
+    private final AtomicBoolean isBroken = new AtomicBoolean();
     @TempDir
     private Path directory;
 
-    @Test
-    void shouldCloseItsPortAndCallTheHandlerWhenItsExchangeFails() {
-        final AtomicBoolean isBroken = new AtomicBoolean();
-        final CompletableFuture<Throwable> reported = new CompletableFuture<>();
-        final EmbeddedConfig config = EmbeddedConfig.builder().directory(directory).stopPoints((point, sequence) -> {
+    private EmbeddedConfig.Builder breakable() {
+        return EmbeddedConfig.builder().directory(directory).stopPoints((point, sequence) -> {
             if (isBroken.get()) {
                 throw new IllegalStateException("injected");
             }
-        }).conclude();
-        try (EmbeddedExchange exchange = EmbeddedExchange.open(config);
+        });
+    }
+
+    @Test
+    void shouldCloseItsPortAndCallTheHandlerWhenItsExchangeFails() {
+        final CompletableFuture<Throwable> reported = new CompletableFuture<>();
+        try (EmbeddedExchange exchange = EmbeddedExchange.open(breakable().conclude());
             Gateway gateway = Gateway.launch(
                 SandboxMarket.gatewayConfig(directory.resolve("gateway"), 0, 0).onFatalError(reported::complete),
                 exchange)) {
@@ -49,6 +54,21 @@ class HostedGatewayTest {
             assertThatThrownBy(gateway::awaitEnd).hasCause(reported.join());
             assertThatThrownBy(() -> SocketClient.connect(gateway.jsonPort()))
                 .hasRootCauseInstanceOf(ConnectException.class);
+        }
+    }
+
+    @Test
+    void shouldReportAnOrderInDoubtInTheWordsThatBotsRecognise() {
+        final GatewayConfig config =
+            SandboxMarket.gatewayConfig(directory.resolve("gateway"), 0, 0).onFatalError(expected -> { });
+        try (SandboxExchange served =
+            new SandboxExchange(breakable().engine(SandboxMarket.engine()), config, System.err::println, null);
+            JsonClient bot = JsonClient.loggedOn(served.gateway().jsonPort(), 2, served.addTrader(2))) {
+            isBroken.set(true);
+            bot.send(JsonClient.order("bid", 1, "100"), true);
+
+            assertThat(bot.receive()).contains("\"status\":503", "\"code\":-1007", "Execution status unknown",
+                "Unknown error, please check your request or try again later.");
         }
     }
 

@@ -22,6 +22,8 @@ import java.util.function.Predicate;
  */
 final class Submission implements RequestCallback {
     private static final long[] NO_KEYS = {};
+    /** Without these exact words, Hummingbot treats the order as failed and stops tracking it. */
+    private static final String BINANCE_IN_DOUBT = "Unknown error, please check your request or try again later.";
 
     private final ApiRequest call;
     private final Runnable setDeadline;
@@ -137,7 +139,7 @@ final class Submission implements RequestCallback {
     public void onFailed(final String reason, final boolean isInDoubt) {
         final ApiException error = isInDoubt || call.isPartlyDone
             ? ApiError.IN_DOUBT.of("Execution status unknown: " + reason + ". Send it again within 5 minutes with the"
-                + " same client order id, to any gateway: it is carried out once.")
+                + " same client order id, to any gateway: it is carried out once. " + BINANCE_IN_DOUBT)
             : ApiError.UNAVAILABLE.of("Not submitted: " + reason + ".");
         call.fail(error);
     }
