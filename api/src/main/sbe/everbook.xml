@@ -277,7 +277,7 @@
       <validValue name="DISCONNECTED" sinceVersion="2" description="The session uses cancel on disconnect, and its connection closed (COD-1).">16</validValue>
       <validValue name="DEAD_MANS_SWITCH" sinceVersion="2" description="The session's dead man's switch fired (DMS-1).">17</validValue>
       <validValue name="KILL_SWITCH" sinceVersion="2" description="The order's account was disabled (KIL-1).">18</validValue>
-      <validValue name="MARKET_MAKER_PROTECTION" sinceVersion="2" description="The session's quotes reached their limit of executed quantity (MMP-1).">19</validValue>
+      <validValue name="MARKET_MAKER_PROTECTION" sinceVersion="2" description="The session's protected orders reached their limit of executed quantity (MMP-1, MMP-2).">19</validValue>
       <validValue name="REPLACED" sinceVersion="2" description="A new quote or a CancelReplace replaced the order.">20</validValue>
       <validValue name="INSTRUMENT_CHANGED" sinceVersion="2" description="The order does not fit the instrument's new filters or tick table (INS-1).">21</validValue>
       <validValue name="INSTRUMENT_REMOVED" sinceVersion="2" description="The instrument was removed (INS-1).">22</validValue>
@@ -345,7 +345,7 @@
       <validValue name="THROTTLED" sinceVersion="2" description="The session has reached its rate limit for new orders (THR-1).">54</validValue>
       <validValue name="INSUFFICIENT_BALANCE" sinceVersion="2" description="The available balance does not cover the order or the withdrawal (RSK-1).">55</validValue>
       <validValue name="TOO_MANY_OPEN_ORDERS" sinceVersion="2" description="The account has reached its limit of open orders in the instrument.">56</validValue>
-      <validValue name="MARKET_MAKER_PROTECTION" sinceVersion="2" description="Market-maker protection has been triggered. Send SetMarketMakerProtection before quoting again (MMP-1).">57</validValue>
+      <validValue name="MARKET_MAKER_PROTECTION" sinceVersion="2" description="Market-maker protection has been triggered. Set or reset it before quoting again (MMP-1, MMP-2).">57</validValue>
       <validValue name="NO_REFERENCE" sinceVersion="2" description="The book has no price from which to derive the order's price (PEG-1).">58</validValue>
       <validValue name="RISK_REFUSED" sinceVersion="2" description="The risk policy refused the command or failed. The built-in policies refuse, for example, an instrument without assets.">59</validValue>
       <validValue name="QUARANTINED" description="The command violated an invariant, and the operators of all sites agreed to skip it.">60</validValue>
@@ -1260,6 +1260,19 @@
     <field name="account" id="4" type="id32" description="Any account, or 0."/>
     <field name="values" id="5" type="adminValues" description="Defined by the extension; unused values are 0."/>
   </sbe:message>
+  <sbe:message name="ProtectMarketMaker" id="95" semanticType="TRADER RISK MARKET_OPS SYSTEM" sinceVersion="2" description="Sets or resets a market-maker protection that covers a session's limit orders in an instrument as well as its quotes (MMP-2).">
+    <?everbook logicVersion=8 generateClass response=CommandAccepted?>
+    <field name="header" id="1" type="commandHeader"/>
+    <field name="windowNs" id="2" type="count64" description="The length of the rolling window, in nanoseconds of engine time."/>
+    <field name="quantityLimit" id="3" type="quantity" description="The executed quantity within the window that triggers the protection; 0 for no protection. -1 with a window of 0 only resets the protection, which keeps its settings."/>
+    <field name="targetSession" id="4" type="id32" description="The protected session; 0 for the sender. Another session of the participant needs RISK, and any other needs MARKET_OPS or SYSTEM."/>
+    <field name="pad1" id="5" type="pad32"/>
+  </sbe:message>
+  <sbe:message name="SetCancelCountdown" id="96" semanticType="TRADER" sinceVersion="2" description="Starts, restarts or clears a countdown after which the session's orders in an instrument's book are cancelled (DMS-3).">
+    <?everbook logicVersion=8 generateClass response=CommandAccepted?>
+    <field name="header" id="1" type="commandHeader"/>
+    <field name="timeoutNs" id="2" type="count64" description="The timeout in nanoseconds of engine time, measured from this command; 0 clears the countdown."/>
+  </sbe:message>
   <sbe:message name="CommandBatch" id="46" semanticType="ANY" sinceVersion="2" description="Carries several commands in one message, in the layout of CommandBatchWriter. A site unpacks it; the engine itself does not accept it.">
     <?everbook logicVersion=1 outsideEngine?>
     <field name="header" id="1" type="commandHeader" description="Only the partition is set. All other fields are 0."/>
@@ -1510,7 +1523,7 @@
     <field name="entered" id="4" type="count32" description="The number of entries that were started."/>
     <field name="unprocessed" id="5" type="count32" description="The number of entries that were skipped because market-maker protection was triggered."/>
   </sbe:message>
-  <sbe:message name="MarketMakerProtectionTriggered" id="133" sinceVersion="2" description="Reports that the session's quotes in an instrument reached their limit and are being cancelled (MMP-1).">
+  <sbe:message name="MarketMakerProtectionTriggered" id="133" sinceVersion="2" description="Reports that the session's protected orders in an instrument reached their limit and are being cancelled (MMP-1, MMP-2).">
     <field name="header" id="1" type="eventHeader"/>
     <field name="quantity" id="2" type="quantity" description="The quantity executed within the window."/>
     <field name="instrument" id="3" type="id32"/>

@@ -66,9 +66,9 @@ final class Assembly extends TradingAssembly {
 
         // gate: authentication and authorisation.
         gate = gates.create(state, orderEvents);
-        authority = new Authority(state, massCancelling);
+        authority = new Authority(state);
         busy = new BusyCheck(state);
-        absentSessions = new AbsentSessions(state, bulkCancels, accountEvents);
+        absentSessions = new AbsentSessions(state, bulkCancels, accountEvents, accessEvents);
         logons = new Logons(state, gate, orderEvents, absentSessions);
         dualControl = new DualControlCheck(state, accessEvents);
         keys =

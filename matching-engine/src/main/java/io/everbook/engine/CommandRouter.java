@@ -64,6 +64,7 @@ import io.everbook.protocol.MoveLeaderDecoder;
 import io.everbook.protocol.NewOrderDecoder;
 import io.everbook.protocol.NewOrderListDecoder;
 import io.everbook.protocol.NewSpecialOrderDecoder;
+import io.everbook.protocol.ProtectMarketMakerDecoder;
 import io.everbook.protocol.RaiseLimitsDecoder;
 import io.everbook.protocol.Reason;
 import io.everbook.protocol.RemarkDecoder;
@@ -73,6 +74,7 @@ import io.everbook.protocol.RequireApprovalDecoder;
 import io.everbook.protocol.RevokeKeyDecoder;
 import io.everbook.protocol.ScheduleInstrumentStateDecoder;
 import io.everbook.protocol.SetBustWindowDecoder;
+import io.everbook.protocol.SetCancelCountdownDecoder;
 import io.everbook.protocol.SetClientIdWindowDecoder;
 import io.everbook.protocol.SetDeadMansSwitchDecoder;
 import io.everbook.protocol.SetFeesDecoder;
@@ -166,11 +168,11 @@ final class CommandRouter {
         };
     }
 
-    /** Whether the command is administrative, or is a mass cancel from a session that is more than a trader. */
+    /** Whether the command is administrative, or can reach other sessions' orders with the sender's roles. */
     private boolean isOverseen() {
         final int template = command.templateId();
         return command.session().roles() != Role.TRADER && Templates.existsAt(template, state.logicVersion())
-            && (Templates.administers(template) || template == MassCancelDecoder.TEMPLATE_ID);
+            && (Templates.administers(template) || Templates.targetsOrders(template));
     }
 
     private Reason admissionFault() {
@@ -206,6 +208,8 @@ final class CommandRouter {
             case SetClientIdWindowDecoder.TEMPLATE_ID -> clientIds.setWindow(command);
             case MassQuoteDecoder.TEMPLATE_ID -> quoteEntry.enter(command);
             case SetMarketMakerProtectionDecoder.TEMPLATE_ID -> protection.set(command);
+            case ProtectMarketMakerDecoder.TEMPLATE_ID -> protection.protect(command);
+            case SetCancelCountdownDecoder.TEMPLATE_ID -> absent.setCountdown(command);
             case SetDeadMansSwitchDecoder.TEMPLATE_ID -> absent.setDeadMansSwitch(command);
             case DefineParticipantDecoder.TEMPLATE_ID -> definitions.defineParticipant(command);
             case DefineSessionDecoder.TEMPLATE_ID -> definitions.defineSession(command);

@@ -66,6 +66,7 @@ public final class OperatorView {
             case "balances" -> balances(Integer.parseInt(argument), from);
             case "positions" -> positions(Integer.parseInt(argument), from);
             case "book" -> book(numbers(argument));
+            case "protection" -> protection(numbers(argument));
             case "channels" -> channels(from);
             case "extensions" -> new ExtensionPages(engine).list(out);
             case "extension-status" -> new ExtensionPages(engine).status(numbers(argument), out);
@@ -187,6 +188,13 @@ public final class OperatorView {
                     .put("quantity", book.quantity(side, level)).put("orders", book.orders(side, level));
             }
         }
+        return 0;
+    }
+
+    private int protection(final long[] sessionAndInstrument) {
+        final ProtectionStatus status = venue.protection((int) sessionAndInstrument[0], (int) sessionAndInstrument[1]);
+        out.row().put("state", status.state()).put("limit", status.quantityLimit()).put("windowNs", status.windowNs())
+            .put("executed", status.executed()).put("coversOrders", status.coversOrders());
         return 0;
     }
 

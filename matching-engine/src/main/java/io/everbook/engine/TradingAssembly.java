@@ -97,7 +97,7 @@ abstract class TradingAssembly {
         clientIds = new ClientIds(state, specialEvents, accessEvents);
         closer = new OrderCloser(state, command, orderEvents, specialEvents, reserves, clientIds);
         clearing = new Clearing(state, reserves, orderEvents, ledgerEvents, extensionClearing);
-        protection = new QuoteProtection(state, closer, quoteEvents);
+        protection = new QuoteProtection(state, closer, quoteEvents, accessEvents);
         tradeHandler = new TradeHandler(state, clearing, specialEvents, closer, protection);
         transitions = new StateTransitions(state, marketEvents, extensions);
         final MatchGuard guard = new MatchGuard(state, specialEvents, closer, tradeHandler, transitions, reserves,
@@ -113,7 +113,8 @@ abstract class TradingAssembly {
         final PreTradeRiskCheck riskCheck =
             new PreTradeRiskCheck(state, reserves, guard, run.liquidity(), amounts, extensions);
         run.register(scheduler, riskCheck::holdCost);
-        activations = new Activations(state, scheduler, run, closer, specialEvents, transitions, riskCheck, reductions);
+        activations = new Activations(
+            state, scheduler, run, closer, specialEvents, transitions, riskCheck, reductions, protection);
         pegs = new Pegs(state, run, closer, riskCheck, scheduler, specialEvents);
         final EntryCheck check = new EntryCheck(state, run.matcher(), riskCheck, reductions, clientIds);
         orderEntry = new OrderEntry(

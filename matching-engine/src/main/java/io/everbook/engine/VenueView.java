@@ -468,6 +468,18 @@ public final class VenueView {
     }
 
     /**
+     * {@return a session's market-maker protection in an instrument}
+     *
+     * @param session the session's id.
+     * @param instrument the instrument's id.
+     * @hidden
+     */
+    @Internal
+    public ProtectionStatus protection(final int session, final int instrument) {
+        return ProtectionStatus.of(state, session, instrument);
+    }
+
+    /**
      * Looks up a key that is defined in the log.
      *
      * @param participant the participant that owns the key.

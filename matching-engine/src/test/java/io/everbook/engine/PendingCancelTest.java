@@ -10,6 +10,8 @@ import io.everbook.api.MassQuote;
 import io.everbook.api.NewOrderList;
 import io.everbook.api.NewSpecialOrder;
 import io.everbook.api.OrderLeg;
+import io.everbook.api.ProtectMarketMaker;
+import io.everbook.api.SetCancelCountdown;
 import io.everbook.api.SetDeadMansSwitch;
 import io.everbook.engine.reference.Snapshot;
 import io.everbook.engine.rules.Rule;
@@ -57,6 +59,33 @@ class PendingCancelTest {
             send(SELLER, special(id).side(SELL).quantity(1_000).iceberg(10).limit(100));
         }
         send(SELLER, limit(3, SELL, 200, 1_000));
+    }
+
+    @Test
+    @Rule("MMP-2")
+    void shouldLetAPausedTakerFinishAndThenCancelProtectedOrdersOverSeveralRecords() {
+        send(SELLER, new ProtectMarketMaker().instrument(7).quantityLimit(10).windowNs(1_000_000));
+        for (int id = 4; id <= 3 * BUDGET; id++) {
+            send(SELLER, limit(id, SELL, 95, 10));
+        }
+        assertThat(send(BUYER, limit(1, BUY, 95, 100))).endsWith("1 PAUSED 7");
+
+        assertThat(finish()).filteredOn(event -> event.endsWith("MARKET_MAKER_PROTECTION")).hasSize(3 * BUDGET - 10);
+        assertThat(rig.levels(SELL)).isEmpty();
+        assertThat(send(SELLER, limit(1, SELL, 95, 10))).last().asString().endsWith("MARKET_MAKER_PROTECTION");
+    }
+
+    @Test
+    @Rule("DMS-3")
+    void shouldAcceptACountdownDuringPausedWorkAndCancelAfterThatWork() {
+        assertThat(send(BUYER, limit(1, BUY, 100, 2_000))).endsWith("1 PAUSED 7");
+        send(SELLER, new SetCancelCountdown().instrument(7).timeoutNs(1));
+        rig.time(2_000);
+        send(BUYER, new SetCancelCountdown().instrument(7));
+
+        assertThat(finish()).filteredOn(event -> event.endsWith("DEAD_MANS_SWITCH")).singleElement().asString()
+            .contains(" c3 ");
+        assertThat(rig.levels(BUY)).isEmpty();
     }
 
     @Test

@@ -19,6 +19,7 @@ import io.everbook.api.DefineKey;
 import io.everbook.api.Deposit;
 import io.everbook.api.Explain;
 import io.everbook.api.ExtensionCommand;
+import io.everbook.api.ProtectMarketMaker;
 import io.everbook.api.QueryChannel;
 import io.everbook.api.RaiseLimits;
 import io.everbook.api.Remark;
@@ -113,6 +114,8 @@ final class Reach {
             case "LostCommand" -> exchange().lost(SENDER).get(0).endsWith("LOST") ? OWN : NOBODY;
             case "GenerationStarted" -> isTaken(exchange().generation(SENDER, 35, false)) ? ALL : NOBODY;
             case "SiteDecree" -> isTaken(exchange().decree(SENDER, DecreeKind.OUTAGE, decree -> { })) ? ALL : NOBODY;
+            case "ProtectMarketMaker" -> widest(
+                whom -> new ProtectMarketMaker().instrument(SentCommands.INSTRUMENT).targetSession(whom.session()));
             case "Remark" -> passes(new Remark()) ? OWN : NOBODY;
             case "RaiseLimits" -> passes(new RaiseLimits()) ? ALL : NOBODY;
             case "DefineAsset" -> passes(new DefineAsset().asset(9)) ? ALL : NOBODY;

@@ -30,6 +30,7 @@ import io.everbook.api.RemoveInstrument;
 import io.everbook.api.RequireApproval;
 import io.everbook.api.RevokeKey;
 import io.everbook.api.ScheduleInstrumentState;
+import io.everbook.api.SetCancelCountdown;
 import io.everbook.api.SetClientIdWindow;
 import io.everbook.api.SetDeadMansSwitch;
 import io.everbook.api.SetFees;
@@ -76,6 +77,7 @@ final class SentCommands {
         "NewOrderList", new NewOrderList().instrument(INSTRUMENT).oto(leg(1), leg(2)),
         "MassQuote", new MassQuote().quoteId(3).quote(INSTRUMENT, 95, 10, 0, 0),
         "SetClientIdWindow", new SetClientIdWindow().orders(8),
+        "SetCancelCountdown", new SetCancelCountdown().instrument(INSTRUMENT).timeoutNs(100),
         "SetDeadMansSwitch", new SetDeadMansSwitch().timeoutNs(100),
         "SetMarketMakerProtection", new SetMarketMakerProtection().instrument(INSTRUMENT).limit(50, 100));
 

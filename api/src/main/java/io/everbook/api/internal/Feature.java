@@ -98,6 +98,8 @@ public enum Feature {
     RISING_ORDER_IDS(8),
     /** A take-profit or stop-loss can be tied to a position. */
     POSITION_ORDERS(8),
+    /** Market-maker protection can cover limit orders, and a session can have a countdown in each instrument. */
+    MAKER_PROTECTIONS(8),
     /** Under position risk, a trade that overflows disables an account instead of halting the instrument. */
     CONTAINED_OVERFLOWS(8);
 

@@ -30,6 +30,7 @@ public final class Instrument {
     private boolean collecting;
     private boolean removed;
     private boolean frozen;
+    private boolean mayHaveProtectedOrders;
     private long lastTradeId;
     private long lastPreventedId;
     private long lastPrice = NO_PRICE;
@@ -153,6 +154,16 @@ public final class Instrument {
      */
     public void frozen(final boolean isFrozen) {
         frozen = isFrozen;
+    }
+
+    /** {@return false if no protection covers orders here} It only saves look-ups, and is not part of the state. */
+    public boolean mayHaveProtectedOrders() {
+        return mayHaveProtectedOrders;
+    }
+
+    /** Notes that a session's market-maker protection covers its limit orders here (MMP-2). */
+    public void expectProtectedOrders() {
+        mayHaveProtectedOrders = true;
     }
 
     /** {@return its stops, indexed by what triggers them} */

@@ -3,7 +3,9 @@ package io.everbook.engine.command;
 import io.everbook.api.internal.Template;
 import io.everbook.engine.session.Role;
 import io.everbook.protocol.AmendOrderDecoder;
+import io.everbook.protocol.MassCancelDecoder;
 import io.everbook.protocol.NewOrderDecoder;
+import io.everbook.protocol.ProtectMarketMakerDecoder;
 
 /**
  * What the schema states about each command, in arrays that are indexed by template id.
@@ -70,6 +72,11 @@ public final class Templates {
     /** Whether it is an administrative command, which sessions other than traders send. */
     public static boolean administers(final int templateId) {
         return isKnown(templateId) && ROLES[templateId] != 0 && (ROLES[templateId] & Role.TRADER) == 0;
+    }
+
+    /** Whether it is a trader's command that an operator can also send for another session's orders. */
+    public static boolean targetsOrders(final int templateId) {
+        return templateId == MassCancelDecoder.TEMPLATE_ID || templateId == ProtectMarketMakerDecoder.TEMPLATE_ID;
     }
 
     /** Whether a memo may follow the block, which applies to a trader's numbered commands and to GatewayRemark. */

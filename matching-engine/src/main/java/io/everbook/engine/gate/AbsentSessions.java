@@ -1,9 +1,12 @@
 package io.everbook.engine.gate;
 
+import io.everbook.engine.book.Instrument;
 import io.everbook.engine.command.IncomingCommand;
+import io.everbook.engine.event.AccessPublisher;
 import io.everbook.engine.event.AccountPublisher;
 import io.everbook.engine.partition.EngineState;
 import io.everbook.engine.partition.Timer;
+import io.everbook.engine.risk.Quote;
 import io.everbook.engine.session.Leases;
 import io.everbook.engine.session.Session;
 import io.everbook.engine.state.DueTimes;
@@ -13,12 +16,13 @@ import io.everbook.protocol.DisconnectPolicy;
 import io.everbook.protocol.EndReason;
 import io.everbook.protocol.GatewayRemarkDecoder;
 import io.everbook.protocol.Reason;
+import io.everbook.protocol.SetCancelCountdownDecoder;
 import io.everbook.protocol.SetDeadMansSwitchDecoder;
 
 import java.util.function.Consumer;
 
 /**
- * Cancels a session's orders after a disconnect (COD-1) or when its dead man's switch expires (DMS-1).
+ * Cancels a session's orders after a disconnect (COD-1) or when its dead man's switch expires (DMS-1, DMS-3).
  */
 public final class AbsentSessions {
     /** The time that sessions have to reconnect after a cold start, which closes all connections at once. */
@@ -27,6 +31,8 @@ public final class AbsentSessions {
     private final EngineState state;
     private final BulkCancellations bulkCancels;
     private final AccountPublisher publisher;
+    private final AccessPublisher responses;
+    private final SetCancelCountdownDecoder countdown = new SetCancelCountdownDecoder();
     private final SetDeadMansSwitchDecoder decoder = new SetDeadMansSwitchDecoder();
     private final GatewayRemarkDecoder remark = new GatewayRemarkDecoder();
     private final Consumer<Session> onClosed = session -> unbind(session, false);
@@ -35,10 +41,12 @@ public final class AbsentSessions {
 
     /** Creates the handler. */
     public AbsentSessions(
-        final EngineState state, final BulkCancellations bulkCancels, final AccountPublisher publisher) {
+        final EngineState state, final BulkCancellations bulkCancels, final AccountPublisher publisher,
+        final AccessPublisher responses) {
         this.state = state;
         this.bulkCancels = bulkCancels;
         this.publisher = publisher;
+        this.responses = responses;
     }
 
     /** Closes the connections of a revoked or expired key, and drops its dual control proposals. */
@@ -175,5 +183,33 @@ public final class AbsentSessions {
         countDown(session, 0);
         bulkCancels.sweep(session, EndReason.DEAD_MANS_SWITCH);
         bulkCancels.notifyOwners();
+    }
+
+    /** Starts, restarts or clears the sender's countdown in one instrument (DMS-3). */
+    public Reason setCountdown(final IncomingCommand command) {
+        final long timeoutNs = countdown.wrap(command.buffer(), command.bodyOffset(),
+            SetCancelCountdownDecoder.BLOCK_LENGTH, command.version()).timeoutNs();
+        final Instrument instrument = state.instruments().find(command.instrument());
+        if (instrument == null) {
+            return Reason.UNKNOWN_INSTRUMENT;
+        }
+        if (timeoutNs < 0) {
+            return Reason.INVALID_FIELD;
+        }
+        countDown(state.quotes().of(command.session().slot(), instrument.slot()),
+            timeoutNs == 0 ? 0 : DueTimes.after(state.timeNs(), timeoutNs));
+        responses.accepted(command);
+        return Reason.NONE;
+    }
+
+    private void countDown(final Quote quote, final long untilNs) {
+        quote.countdownNs(untilNs);
+        state.timers().set(Timer.COUNTDOWN.of(quote.place()), untilNs == 0 ? DueTimes.NEVER : untilNs);
+    }
+
+    /** A countdown was not restarted in time: the session's orders leave that instrument's book (DMS-3). */
+    public void countdownEnded(final Quote quote) {
+        countDown(quote, 0);
+        bulkCancels.sweepResting(quote.session(), state.instruments().at(quote.instrument()));
     }
 }

@@ -2,7 +2,6 @@ package io.everbook.engine.gate;
 
 import io.everbook.api.internal.Feature;
 import io.everbook.engine.command.IncomingCommand;
-import io.everbook.engine.order.MassCancelling;
 import io.everbook.engine.partition.EngineState;
 import io.everbook.engine.risk.Accounts;
 import io.everbook.engine.session.Role;
@@ -13,6 +12,7 @@ import io.everbook.protocol.ChangeAccountDecoder;
 import io.everbook.protocol.ChangeSessionDecoder;
 import io.everbook.protocol.DefineAccountDecoder;
 import io.everbook.protocol.MassCancelDecoder;
+import io.everbook.protocol.ProtectMarketMakerDecoder;
 import io.everbook.protocol.Reason;
 import io.everbook.protocol.SetFeesDecoder;
 import org.agrona.DirectBuffer;
@@ -26,17 +26,17 @@ public final class Authority {
     private static final int NO_PARTICIPANT = 0;
 
     private final EngineState state;
-    private final MassCancelling massCancelling;
+    private final MassCancelDecoder massCancel = new MassCancelDecoder();
+    private final ProtectMarketMakerDecoder protect = new ProtectMarketMakerDecoder();
     private final DefineAccountDecoder define = new DefineAccountDecoder();
     private final ChangeAccountDecoder changeAccount = new ChangeAccountDecoder();
     private final ChangeSessionDecoder changeSession = new ChangeSessionDecoder();
     private final AdjustBalanceDecoder adjust = new AdjustBalanceDecoder();
     private final SetFeesDecoder fees = new SetFeesDecoder();
 
-    /** Creates the check. The target of a mass cancel is checked by {@link MassCancelling}. */
-    public Authority(final EngineState state, final MassCancelling massCancelling) {
+    /** Creates the check. */
+    public Authority(final EngineState state) {
         this.state = state;
-        this.massCancelling = massCancelling;
     }
 
     /** {@return the reason why the sender is not authorised for the command's target, or NONE} */
@@ -45,7 +45,10 @@ public final class Authority {
         final int body = command.bodyOffset();
         final int version = command.version();
         return switch (command.templateId()) {
-            case MassCancelDecoder.TEMPLATE_ID -> massCancelling.authorityFault(command);
+            case MassCancelDecoder.TEMPLATE_ID -> reachOrders(command,
+                massCancel.wrap(buffer, body, MassCancelDecoder.BLOCK_LENGTH, version).targetSession());
+            case ProtectMarketMakerDecoder.TEMPLATE_ID -> reachOrders(command,
+                protect.wrap(buffer, body, ProtectMarketMakerDecoder.BLOCK_LENGTH, version).targetSession());
             case DefineAccountDecoder.TEMPLATE_ID -> reach(command, Role.SYSTEM,
                 define.wrap(buffer, body, DefineAccountDecoder.BLOCK_LENGTH, version).participant());
             case ChangeAccountDecoder.TEMPLATE_ID -> reachSwitch(command,
@@ -58,6 +61,17 @@ public final class Authority {
                 fees.wrap(buffer, body, SetFeesDecoder.BLOCK_LENGTH, version).account());
             default -> Reason.NONE;
         };
+    }
+
+    /** Checks that the sender may cancel the orders of a session, which is 0 for its own. */
+    private Reason reachOrders(final IncomingCommand command, final int session) {
+        final Session sender = command.session();
+        final Session target = session == 0 ? sender : state.sessions().find(session);
+        if (target == null) {
+            return Reason.UNKNOWN_SESSION;
+        }
+        return target == sender ? Reason.NONE : reachByRole(command,
+            Role.MARKET_OPS | Role.SYSTEM | (sender.participant() == target.participant() ? Role.RISK : 0));
     }
 
     private Reason reachSession(final IncomingCommand command, final ChangeSessionDecoder change) {

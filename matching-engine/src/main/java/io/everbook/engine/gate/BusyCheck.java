@@ -15,6 +15,7 @@ import io.everbook.protocol.MassCancelDecoder;
 import io.everbook.protocol.MassQuoteDecoder;
 import io.everbook.protocol.ReopenDecoder;
 import io.everbook.protocol.RequestWithdrawalDecoder;
+import io.everbook.protocol.SetCancelCountdownDecoder;
 import io.everbook.protocol.SetHolidaysDecoder;
 import io.everbook.protocol.SteerReopeningDecoder;
 import io.everbook.protocol.TransferDecoder;
@@ -45,6 +46,7 @@ public final class BusyCheck {
                 !state.has(Feature.PENDING_CANCELS) && (work.isBehind() || isBlocked(command.instrument()));
             case ExtensionCommandDecoder.TEMPLATE_ID, ExtensionAdminCommandDecoder.TEMPLATE_ID ->
                 work.isBehind() || isBlocked(command.instrument());
+            case SetCancelCountdownDecoder.TEMPLATE_ID -> false;
             // Each entry is checked by itself, whatever instrument the header names.
             case MassQuoteDecoder.TEMPLATE_ID -> !state.has(Feature.PENDING_CANCELS) && isBlocked(command.instrument());
             default -> !command.namesClientId() && isBlocked(command.instrument());

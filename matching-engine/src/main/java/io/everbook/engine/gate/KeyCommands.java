@@ -21,7 +21,6 @@ import io.everbook.engine.state.DueTimes;
 import io.everbook.protocol.DefineKeyDecoder;
 import io.everbook.protocol.ExplainDecoder;
 import io.everbook.protocol.LogOutParticipantDecoder;
-import io.everbook.protocol.MassCancelDecoder;
 import io.everbook.protocol.Reason;
 import io.everbook.protocol.RecoverKeyDecoder;
 import io.everbook.protocol.RequireApprovalDecoder;
@@ -257,7 +256,7 @@ public final class KeyCommands {
         approval.wrap(command.buffer(), command.bodyOffset(), RequireApprovalDecoder.BLOCK_LENGTH, command.version());
         final int template = approval.commandTemplate();
         final boolean isSelectable = Templates.administers(template)
-            || template == MassCancelDecoder.TEMPLATE_ID && state.has(Feature.MASS_CANCEL_APPROVAL);
+            || Templates.targetsOrders(template) && state.has(Feature.MASS_CANCEL_APPROVAL);
         if (approval.required() > 1 || !isSelectable || template == ExplainDecoder.TEMPLATE_ID
             || !Templates.existsAt(template, state.logicVersion())) {
             return Reason.INVALID_FIELD;

@@ -231,7 +231,8 @@ public final class Matcher {
         if (filled) {
             book.remove(maker);
         }
-        final boolean followed = slab.isAnyOf(aggressor, FOLLOWED) || slab.isAnyOf(maker, FOLLOWED);
+        final boolean followed = slab.isAnyOf(aggressor, FOLLOWED) || slab.isAnyOf(maker, FOLLOWED)
+            || instrument.mayHaveProtectedOrders();
         final boolean goesOn =
             !followed || executions.followed(instrument, aggressor, maker, quantity, showsNext);
         if (filled) {

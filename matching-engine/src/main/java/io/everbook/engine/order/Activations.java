@@ -12,6 +12,7 @@ import io.everbook.engine.state.Budget;
 import io.everbook.engine.trade.OrderCloser;
 import io.everbook.engine.trade.OrderLists;
 import io.everbook.engine.trade.OrderRun;
+import io.everbook.engine.trade.QuoteProtection;
 import io.everbook.engine.trade.ReduceOnlyOrders;
 import io.everbook.engine.trade.Scheduler;
 import io.everbook.engine.trade.StateTransitions;
@@ -53,6 +54,7 @@ public final class Activations {
     private final PreTradeRiskCheck riskCheck;
     private final ReduceOnlyOrders reductions;
     private final TiedOrders ties;
+    private final QuoteProtection protection;
 
     /** Creates the component, which runs triggered orders like any other. */
     public Activations(
@@ -63,7 +65,8 @@ public final class Activations {
         final SpecialPublisher events,
         final StateTransitions transitions,
         final PreTradeRiskCheck riskCheck,
-        final ReduceOnlyOrders reductions) {
+        final ReduceOnlyOrders reductions,
+        final QuoteProtection protection) {
         this.state = state;
         this.slab = state.slab();
         this.specials = state.orders().specials();
@@ -75,6 +78,7 @@ public final class Activations {
         this.transitions = transitions;
         this.riskCheck = riskCheck;
         this.reductions = reductions;
+        this.protection = protection;
         this.ties = closer.ties();
         scheduler.on(Step.ACTIVATE, this::advance);
     }
@@ -87,7 +91,7 @@ public final class Activations {
         final Task task = work.task();
         work.moved(instrument);
         if (!task.isDone() || task.elections().hasUntested() || task.elections().hasNext()
-            || reductions.hasPositions(instrument)) {
+            || reductions.hasPositions(instrument) || !task.protectedSessions().isEmpty()) {
             task.append(Step.ACTIVATE);
             scheduler.run(instrument);
         }
@@ -104,7 +108,7 @@ public final class Activations {
 
     private void advance(final Instrument instrument, final Frame frame) {
         final TriggeredOrderQueue triggered = work.task().elections();
-        if (reductions.trimNext(instrument)) {
+        if (protection.cancelNext(instrument) || reductions.trimNext(instrument)) {
             return;
         }
         if (triggered.hasUntested()) {

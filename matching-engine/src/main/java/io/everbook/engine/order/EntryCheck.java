@@ -17,6 +17,7 @@ import io.everbook.engine.risk.Quote;
 import io.everbook.engine.session.DiskShortage;
 import io.everbook.engine.session.Session;
 import io.everbook.engine.trade.ClientIds;
+import io.everbook.engine.trade.QuoteProtection;
 import io.everbook.engine.trade.ReduceOnlyOrders;
 import io.everbook.protocol.InstrumentState;
 import io.everbook.protocol.PegPrice;
@@ -91,7 +92,7 @@ public final class EntryCheck {
             && instrument.notionalFault(terms.price, terms.quantity) == Reason.NONE
             && accountFault(session, terms) == Reason.NONE
             && clientIdFault(session, instrument, terms) == Reason.NONE && hasRoomFor(1)
-            && !disks.refusesOrders();
+            && !disks.refusesOrders() && !QuoteProtection.rejects(state, session, instrument, terms);
     }
 
     /** Makes the only check that is left for an order that passes at once. */
@@ -162,6 +163,9 @@ public final class EntryCheck {
 
     private Reason fieldsFault(final Session session, final Instrument instrument, final OrderTerms terms) {
         Reason reason = clientIdFault(session, instrument, terms);
+        if (reason == Reason.NONE && !terms.waits && QuoteProtection.rejects(state, session, instrument, terms)) {
+            return Reason.MARKET_MAKER_PROTECTION;
+        }
         if (reason == Reason.NONE) {
             reason = terms.isSpecial() ? specialFault(instrument, terms) : plainFault(terms);
         }

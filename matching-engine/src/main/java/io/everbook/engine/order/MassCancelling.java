@@ -7,7 +7,6 @@ import io.everbook.engine.book.OrderSlab;
 import io.everbook.engine.command.IncomingCommand;
 import io.everbook.engine.event.DefinitionPublisher;
 import io.everbook.engine.partition.EngineState;
-import io.everbook.engine.session.Role;
 import io.everbook.engine.session.Session;
 import io.everbook.engine.trade.OrderCloser;
 import io.everbook.protocol.EndReason;
@@ -45,17 +44,6 @@ public final class MassCancelling {
         this.closer = closer;
         this.pending = pending;
         this.totals = totals;
-    }
-
-    /** Checks that the sender may cancel the target's orders, which the role check alone does not establish. */
-    public Reason authorityFault(final IncomingCommand command) {
-        decode(command);
-        final Session sender = command.session();
-        final Session target = target(sender);
-        if (target == null) {
-            return Reason.UNKNOWN_SESSION;
-        }
-        return target == sender || sender.hasAnyOf(rolesFor(sender, target)) ? Reason.NONE : Reason.NOT_AUTHORISED;
     }
 
     /** Cancels the orders that its fields choose; there may be none. */
@@ -141,10 +129,5 @@ public final class MassCancelling {
 
     private Session target(final Session sender) {
         return decoder.targetSession() == 0 ? sender : state.sessions().find(decoder.targetSession());
-    }
-
-    private static int rolesFor(final Session sender, final Session target) {
-        final int anyone = Role.MARKET_OPS | Role.SYSTEM;
-        return sender.participant() == target.participant() ? anyone | Role.RISK : anyone;
     }
 }

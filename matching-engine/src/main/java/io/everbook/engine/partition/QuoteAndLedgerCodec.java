@@ -1,5 +1,7 @@
 package io.everbook.engine.partition;
 
+import io.everbook.engine.risk.Quote;
+
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
@@ -26,6 +28,9 @@ public final class QuoteAndLedgerCodec {
     /** Orders, sessions and instruments must already be restored. */
     public static void read(final EngineState state, final LongSupplier in) {
         state.quotes().read(in, state.sessions().count(), state.instruments().count());
+        for (int place = 0; place < state.quotes().count(); place++) {
+            restore(state, state.quotes().at(place));
+        }
         state.ledger().read(in);
         if (state.ledger().isKept()) {
             for (int order = 0; order < state.slab().used(); order++) {
@@ -33,6 +38,15 @@ public final class QuoteAndLedgerCodec {
                     state.ledger().funds().read(order, in);
                 }
             }
+        }
+    }
+
+    private static void restore(final EngineState state, final Quote quote) {
+        if (quote.coversOrders()) {
+            state.instruments().at(quote.instrument()).expectProtectedOrders();
+        }
+        if (quote.countdownNs() != 0) {
+            state.timers().set(Timer.COUNTDOWN.of(quote.place()), quote.countdownNs());
         }
     }
 }

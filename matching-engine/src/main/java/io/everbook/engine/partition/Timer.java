@@ -8,6 +8,8 @@ public enum Timer {
     GRACE,
     /** The dead man's switch fires, and the session's orders are cancelled (DMS-1). */
     DEAD_MANS_SWITCH,
+    /** A session's countdown in an instrument ends (DMS-3). The id is the place of the session's quote. */
+    COUNTDOWN,
     /** An instrument moves to its scheduled state (STA-2). */
     SCHEDULE,
     /** An auction publishes its indicative price (AUC-3). */

@@ -140,6 +140,7 @@ public final class DueWork {
         switch (Timer.ofKey(key)) {
             case GRACE -> absent.graceEnded(state.sessions().find(id));
             case DEAD_MANS_SWITCH -> absent.countdownEnded(state.sessions().find(id));
+            case COUNTDOWN -> absent.countdownEnded(state.quotes().at(id));
             case SCHEDULE -> phases.moveScheduled(state.instruments().find(id));
             case INDICATIVE -> phases.indicate(state.instruments().find(id));
             case KEY -> absent.keyEnded(id);

@@ -16,7 +16,6 @@ import io.everbook.engine.trade.OrderCloser;
 import io.everbook.engine.trade.Scheduler;
 import io.everbook.engine.trade.TradeHandler;
 import io.everbook.engine.work.Frame;
-import io.everbook.engine.work.LongQueue;
 import io.everbook.engine.work.PendingWork;
 import io.everbook.engine.work.Step;
 import io.everbook.protocol.EndReason;
@@ -100,18 +99,8 @@ public final class Uncross {
         final boolean continues = frame.is(IS_CHECKED)
             ? price != NO_PRICE && tradeOrCancel(instrument, frame, buy, sell, price)
             : price == frame.get(PRICE) && tryTrade(instrument, frame, buy, sell, price);
-        if (!continues) {
-            finish(instrument, work.task().protectedSessions());
-        }
-    }
-
-    private void finish(final Instrument instrument, final LongQueue triggered) {
-        if (triggered.isEmpty()) {
+        if (!continues && !tradeHandler.protection().cancelNext(instrument)) {
             work.task().pop();
-        } else {
-            state.budget().spend(1);
-            tradeHandler.protection().cancel(
-                state.quotes().find((int) triggered.take(), instrument.slot()), EndReason.MARKET_MAKER_PROTECTION);
         }
     }
 

@@ -7,13 +7,18 @@ import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
 /**
- * A session's bid and offer in one instrument, and its market maker protection, which sums their executions in a
- * rolling window of 16 buckets (MMP-1).
+ * A session's bid and offer in one instrument, its countdown (DMS-3), and its market maker protection, which sums
+ * executions in a rolling window of 16 buckets (MMP-1).
  */
 public final class Quote {
     private static final int BUCKETS = 16;
     private static final long NO_BUCKET = -1;
+    /** The bits of the stored state. */
+    private static final int TRIGGERED = 1;
+    private static final int COVERS_ORDERS = 2;
+    private static final int COUNTS_DOWN = 4;
 
+    private final int place;
     private final int session;
     private final int instrument;
     private final long[] buckets = new long[BUCKETS];
@@ -23,10 +28,57 @@ public final class Quote {
     private long windowNs;
     private long quantityLimit;
     private boolean triggered;
+    private boolean coversOrders;
+    private long countdownNs;
 
-    Quote(final int session, final int instrument) {
+    Quote(final int place, final int session, final int instrument) {
+        this.place = place;
         this.session = session;
         this.instrument = instrument;
+    }
+
+    /** {@return its place among all quotes} */
+    public int place() {
+        return place;
+    }
+
+    /** {@return the slot of its session} */
+    public int session() {
+        return session;
+    }
+
+    /** {@return the slot of its instrument} */
+    public int instrument() {
+        return instrument;
+    }
+
+    /** {@return when the countdown ends, or 0 if there is none} */
+    public long countdownNs() {
+        return countdownNs;
+    }
+
+    /**
+     * Sets the countdown.
+     *
+     * @param dueNs when it ends; 0 for none.
+     */
+    public void countdownNs(final long dueNs) {
+        countdownNs = dueNs;
+    }
+
+    /** {@return the quantity that triggers the protection, or 0 if there is no protection} */
+    public long quantityLimit() {
+        return quantityLimit;
+    }
+
+    /** {@return the length of the protection's window} */
+    public long windowNs() {
+        return windowNs;
+    }
+
+    /** {@return whether the protection also covers limit orders (MMP-2)} */
+    public boolean coversOrders() {
+        return coversOrders;
     }
 
     /**
@@ -79,8 +131,10 @@ public final class Quote {
      *
      * @param ofNs length of the window.
      * @param ofQuantity that triggers it; 0: no protection.
+     * @param withOrders whether it also covers limit orders.
      */
-    public void protect(final long ofNs, final long ofQuantity) {
+    public void protect(final long ofNs, final long ofQuantity, final boolean withOrders) {
+        coversOrders = withOrders && ofQuantity > 0;
         windowNs = ofNs;
         quantityLimit = ofQuantity;
         triggered = false;
@@ -135,7 +189,11 @@ public final class Quote {
         out.accept(instrument);
         out.accept(bid);
         out.accept(offer);
-        out.accept(triggered ? 1 : 0);
+        out.accept(
+            (triggered ? TRIGGERED : 0) | (coversOrders ? COVERS_ORDERS : 0) | (countdownNs == 0 ? 0 : COUNTS_DOWN));
+        if (countdownNs != 0) {
+            out.accept(countdownNs);
+        }
         out.accept(quantityLimit);
         if (quantityLimit > 0) {
             out.accept(windowNs);
@@ -149,7 +207,10 @@ public final class Quote {
     void read(final LongSupplier in) {
         bid = in.getAsLong();
         offer = in.getAsLong();
-        triggered = Words.within("a protection's state", in, 0, 1) == 1;
+        final int bits = Words.within("a protection's state", in, 0, TRIGGERED | COVERS_ORDERS | COUNTS_DOWN);
+        triggered = (bits & TRIGGERED) != 0;
+        coversOrders = (bits & COVERS_ORDERS) != 0;
+        countdownNs = (bits & COUNTS_DOWN) == 0 ? 0 : Words.atLeast("a countdown", in, 1);
         quantityLimit = Words.atLeast("a protection's limit", in, 0);
         if (quantityLimit > 0) {
             windowNs = Words.atLeast("a protection's window", in, 1);

@@ -45,9 +45,23 @@ public final class Quotes {
         return found == null ? add(session, instrument) : found;
     }
 
+    /** {@return the number of quotes} */
+    public int count() {
+        return quotes.size();
+    }
+
+    /**
+     * {@return the quote at a place}
+     *
+     * @param place from 0 to below {@link #count()}.
+     */
+    public Quote at(final int place) {
+        return quotes.get(place);
+    }
+
     private Quote add(final int session, final int instrument) {
         index.put(key(session, instrument), quotes.size());
-        final Quote quote = new Quote(session, instrument);
+        final Quote quote = new Quote(quotes.size(), session, instrument);
         quotes.set(quotes.size(), quote);
         return quote;
     }

@@ -18,6 +18,8 @@ import io.everbook.engine.work.Step;
 import io.everbook.protocol.EndReason;
 import io.everbook.protocol.Side;
 
+import java.util.function.IntPredicate;
+
 /**
  * Ends orders in bulk (SEQ-5). A sweep first takes them all out of their books. Their owners are then notified in the
  * same order, at most 10,000 in a record.
@@ -34,6 +36,8 @@ public final class BulkCancellations {
     /** A deferred mass cancel is the complement of its session slot, its account key + 1 and its side + 1. */
     private static final int SIDE_BITS = 2;
     private static final int SESSION_SHIFT = SIDE_BITS + Integer.SIZE;
+    /** In place of the side + 1, marks the end of a countdown. */
+    private static final int COUNTDOWN = 1;
 
     private final EngineState state;
     private final Orders orders;
@@ -43,6 +47,7 @@ public final class BulkCancellations {
     private final Scheduler scheduler;
     private final OrderCloser closer;
     private final Reserves reserves;
+    private final IntPredicate resting;
     private long notifiedAt;
     private int notifiedInRecord;
 
@@ -57,6 +62,7 @@ public final class BulkCancellations {
         this.scheduler = scheduler;
         this.closer = closer;
         this.reserves = reserves;
+        resting = order -> slab.isAnyOf(order, OrderSlab.RESTING);
         scheduler.on(Step.SWEEP_BOOK, this::sweepBook);
         scheduler.on(Step.SWEEP_DEFERRED, (instrument, frame) -> sweepDeferred(instrument));
         scheduler.on(Step.SWEEP_SESSION, (none, job) -> sweepOwner(job));
@@ -260,6 +266,22 @@ public final class BulkCancellations {
         work.deferAll(instrument, ~((long) session << SESSION_SHIFT | account + 1L << SIDE_BITS | side + 1));
     }
 
+    /** Cancels a session's orders in an instrument's book, after any paused work. Parked orders stay (DMS-3). */
+    public void sweepResting(final int session, final Instrument instrument) {
+        if (orders.select(session, OrderSelection.ANY, instrument.slot(), OrderSelection.ANY).count() > 0) {
+            work.deferAll(instrument, ~((long) session << SESSION_SHIFT | COUNTDOWN));
+            if (!instrument.isFrozen()) {
+                scheduler.run(instrument);
+            }
+        }
+    }
+
+    private void cancelResting(final Instrument instrument, final int session) {
+        if (closer.cancelWithinBudget(session, instrument, resting, EndReason.DEAD_MANS_SWITCH)) {
+            work.takeDeferred();
+        }
+    }
+
     private void cancelNext(final Instrument instrument, final long filter) {
         final int order = orders.select((int) (filter >>> SESSION_SHIFT), (int) (filter >>> SIDE_BITS) - 1,
             instrument.slot(), (int) (filter & (1 << SIDE_BITS) - 1) - 1).next();
@@ -274,10 +296,12 @@ public final class BulkCancellations {
     private void sweepDeferred(final Instrument instrument) {
         if (work.nextDeferred() == 0) {
             work.task().pop();
-        } else if (work.nextDeferred() < 0) {
-            cancelNext(instrument, ~work.nextDeferred());
-        } else {
+        } else if (work.nextDeferred() > 0) {
             endDeferred();
+        } else if ((~work.nextDeferred() & (1 << SIDE_BITS) - 1) == COUNTDOWN) {
+            cancelResting(instrument, (int) (~work.nextDeferred() >>> SESSION_SHIFT));
+        } else {
+            cancelNext(instrument, ~work.nextDeferred());
         }
     }
 

@@ -1,6 +1,7 @@
 package io.everbook.engine.trade;
 
 import io.everbook.engine.book.Instrument;
+import io.everbook.engine.book.OrderSelection;
 import io.everbook.engine.book.OrderSlab;
 import io.everbook.engine.book.Orders;
 import io.everbook.engine.book.SpecialTerms;
@@ -10,6 +11,8 @@ import io.everbook.engine.event.SpecialPublisher;
 import io.everbook.engine.partition.EngineState;
 import io.everbook.engine.work.PendingWork;
 import io.everbook.protocol.EndReason;
+
+import java.util.function.IntPredicate;
 
 /**
  * Closes orders: it publishes the event, removes the order from its book, frees its slot, and then closes the dependent
@@ -55,6 +58,26 @@ public final class OrderCloser {
     public void cancel(final int order, final EndReason reason) {
         publisher.cancelled(command, order, reason);
         leave(order, reason);
+    }
+
+    /**
+     * Cancels selected orders of a session in an instrument, oldest first, and returns whether none is left. The
+     * orders that stay are charged to the budget last, so that they cannot keep the work from advancing.
+     */
+    boolean cancelWithinBudget(
+        final int session, final Instrument instrument, final IntPredicate isSelected, final EndReason reason) {
+        final OrderSelection selection =
+            orders.select(session, OrderSelection.ANY, instrument.slot(), OrderSelection.ANY);
+        for (int order = selection.next(); order != OrderSlab.NONE; order = selection.next()) {
+            if (isSelected.test(order)) {
+                cancel(order, reason);
+                if (state.budget().isSpent()) {
+                    return false;
+                }
+            }
+        }
+        state.budget().spend(selection.count());
+        return true;
     }
 
     /** Cancels an order, with the event as the command's terminal response. */

@@ -105,7 +105,8 @@ final class TrialRun {
     }
 
     private boolean tryMatch(final int maker, final long taken) {
-        final boolean isPlain = !slab.isAnyOf(maker, OrderSlab.SPECIAL | OrderSlab.QUOTE);
+        final boolean isPlain = !slab.isAnyOf(maker, OrderSlab.SPECIAL | OrderSlab.QUOTE)
+            && !isProtected(maker) && !isProtected(taker);
         cost += (isPlain ? PLAIN_EVENTS : SPECIAL_EVENTS) * Budget.EVENT;
         final Liquidity.Own own = MatchGuard.own(guard.mode(taker));
         if (own != Liquidity.Own.COUNT && guard.ownerOf(taker) == guard.ownerOf(maker)) {
@@ -129,6 +130,10 @@ final class TrialRun {
             icebergs.add(taken + quantity);
         }
         return true;
+    }
+
+    private boolean isProtected(final int order) {
+        return QuoteProtection.ofOrders(state, slab.session(order), instrument) != null;
     }
 
     private boolean isBreach(final long price) {

@@ -87,4 +87,9 @@ public final class LongQueue {
             add(in.getAsLong());
         }
     }
+
+    /** {@return the oldest value, which stays in the queue} */
+    public long first() {
+        return get(0);
+    }
 }

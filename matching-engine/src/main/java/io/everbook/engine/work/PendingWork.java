@@ -198,14 +198,16 @@ public final class PendingWork {
     }
 
     /**
-     * Defers a mass cancel to the end of a frozen instrument's task, where it takes the place of an order id.
+     * Defers a mass cancel to the end of the instrument's paused task, or else of the running task. There it
+     * takes the place of an order id.
      *
      * @param instrument the instrument.
      * @param filter a negative number that describes the orders.
      */
     public void deferAll(final Instrument instrument, final long filter) {
-        taskOf(instrument).deferred().add(filter);
-        taskOf(instrument).append(Step.SWEEP_DEFERRED);
+        final Task task = instrument.isFrozen() ? taskOf(instrument) : current;
+        task.deferred().add(filter);
+        task.append(Step.SWEEP_DEFERRED);
     }
 
     /** {@return whether any order is deferred} */

@@ -140,7 +140,7 @@ public final class Task {
         return pegs;
     }
 
-    /** {@return the slots of the sessions whose market maker protection an uncross has triggered} */
+    /** {@return the slots of the sessions whose protected orders end after the current run or uncross} */
     public LongQueue protectedSessions() {
         return protectedSessions;
     }

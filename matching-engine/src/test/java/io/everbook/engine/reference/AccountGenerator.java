@@ -73,9 +73,23 @@ final class AccountGenerator {
                 .putI64(48, chance.percent(95) ? chance.between(0, 50_000) : chance.extreme())
                 .putI64(56, chance.percent(95) ? chance.oneOf(0, 20, 100, 300) : chance.extreme());
         }
+        if (dice == 9 && state.limits.has(Family.QUOTES) && chance.percent(state.logicVersion >= 8 ? 100 : 10)) {
+            return chance.percent(75) ? protection(session, until)
+                : CommandBytes.of(CommandBytes.SET_CANCEL_COUNTDOWN, session.id, orders.instrument(), until)
+                    .putI64(48, chance.percent(90) ? chance.oneOf(0, 5_000, 20_000, 60_000) : chance.extreme());
+        }
         return dice == 8 && state.limits.has(Family.ACCOUNTS) && chance.percent(30)
             ? CommandBytes.of(CommandBytes.SET_DEAD_MANS_SWITCH, session.id, 0, until)
                 .putI64(48, chance.percent(90) ? chance.oneOf(0, 5_000, 20_000, 60_000) : chance.extreme()) : null;
+    }
+
+    private CommandBytes protection(final ReferenceSession session, final long until) {
+        final CommandBytes c =
+            CommandBytes.of(CommandBytes.PROTECT_MARKET_MAKER, session.id, orders.instrument(), until)
+                .putI32(64, chance.percent(90) ? 0 : session.id + chance.below(3) - 1);
+        return chance.percent(25) ? c.putI64(56, -1)
+            : c.putI64(48, chance.percent(95) ? chance.between(0, 50_000) : chance.extreme())
+                .putI64(56, chance.percent(95) ? chance.oneOf(0, 1, 1, 20, 100) : chance.extreme());
     }
 
     private CommandBytes quotes(final ReferenceSession session, final long until) {

@@ -79,6 +79,8 @@ public final class CommandBytes {
     static final int DEFINE_ASSET = 65;
     static final int SET_ORDER_LIMITS = 66;
     static final int SET_BUST_WINDOW = 67;
+    static final int PROTECT_MARKET_MAKER = 95;
+    static final int SET_CANCEL_COUNTDOWN = 96;
     static final int CLOSE_ACCOUNT = 70;
     static final int GATEWAY_REMARK = 71;
     static final int SET_SAFETY = 72;

@@ -121,7 +121,8 @@ final class Coverage {
             expected.addAll(List.of("end DISCONNECTED", "end DEAD_MANS_SWITCH", "end KILL_SWITCH"));
         }
         if (families.contains(Family.QUOTES)) {
-            expected.addAll(List.of("end REPLACED", "end MARKET_MAKER_PROTECTION"));
+            expected.addAll(List.of("end REPLACED", "end MARKET_MAKER_PROTECTION", "done ProtectMarketMaker",
+                "done SetCancelCountdown"));
         }
         if (families.contains(Family.VENUES)) {
             expected.addAll(ofVenues());

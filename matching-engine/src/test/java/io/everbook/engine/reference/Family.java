@@ -25,7 +25,7 @@ enum Family {
     ACCOUNTS("DefineAccount ChangeAccount ChangeSession SetDeadMansSwitch",
         "AccountDefined AccountChanged SessionChanged DeadMansSwitchSet", "UNKNOWN_ACCOUNT ACCOUNT_DISABLED THROTTLED"),
     /** Mass quotes and their protection. */
-    QUOTES("MassQuote SetMarketMakerProtection",
+    QUOTES("MassQuote SetMarketMakerProtection ProtectMarketMaker SetCancelCountdown",
         "MassQuoteAccepted MarketMakerProtectionSet MarketMakerProtectionTriggered", "MARKET_MAKER_PROTECTION"),
     /** Balances, fees, busts. */
     BALANCES("AdjustBalance SetFees BustTrade", "BalanceAdjusted FeesSet TradeBusted FillSettled",

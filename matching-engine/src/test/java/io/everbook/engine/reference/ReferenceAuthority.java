@@ -19,6 +19,7 @@ final class ReferenceAuthority {
         }
         return switch (row) {
             case MASS_CANCEL -> ofMassCancel(sender, c.i32(48));
+            case PROTECT_MARKET_MAKER -> ofMassCancel(sender, c.i32(64));
             case DEFINE_ACCOUNT -> ofParticipant(sender, c.i32(52));
             case CHANGE_ACCOUNT -> state.accounts.containsKey(c.i32(48))
                 ? ofSwitch(sender, c.i32(48), c.u8(52)) : Reason.UNKNOWN_ACCOUNT;

@@ -72,6 +72,7 @@ final class ReferenceChecks {
             () -> accountReason(order.session, order.account),
             () -> when(order.clientId.isNone(), Reason.MISSING_CLIENT_ORDER_ID),
             () -> when(isNameTaken(order), Reason.DUPLICATE_CLIENT_ORDER_ID),
+            () -> when(ReferenceProtection.rejects(order), Reason.MARKET_MAKER_PROTECTION),
             () -> when(hasInvalidField(order, state.timeNs) || ReferenceCounts.isPeakInvalid(state, order),
                 Reason.INVALID_FIELD),
             () -> when(hasInvalidCombination(order), Reason.INVALID_COMBINATION),

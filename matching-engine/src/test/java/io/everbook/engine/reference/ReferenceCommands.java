@@ -45,6 +45,8 @@ final class ReferenceCommands {
             case CommandBytes.CHANGE_INSTRUMENT_TERMS -> instruments.changeTerms(c);
             case CommandBytes.MASS_QUOTE -> parts.quotes.enter(sender, c, entry);
             case CommandBytes.SET_PROTECTION -> parts.quotes.protect(sender, c);
+            case CommandBytes.PROTECT_MARKET_MAKER -> parts.quotes.protectOrders(sender, c);
+            case CommandBytes.SET_CANCEL_COUNTDOWN -> parts.quotes.setCountdown(sender, c);
             case CommandBytes.SET_DEAD_MANS_SWITCH -> parts.accounts.setDeadMansSwitch(sender, c);
             case CommandBytes.MASS_CANCEL -> cancels.massCancel(sender, c);
             case CommandBytes.DEFINE_PARTICIPANT -> definitions.participant(c);

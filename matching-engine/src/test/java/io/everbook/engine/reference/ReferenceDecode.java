@@ -48,6 +48,7 @@ final class ReferenceDecode {
     /** Returns null if the template is unknown at the current logic version. */
     CommandTable rowOf(final CommandBytes c) {
         return c.template() >= CommandBytes.CANCEL_REPLACE && !state.hasVenueRules()
+            || c.template() >= CommandBytes.PROTECT_MARKET_MAKER && state.logicVersion < 8
             || c.template() == CommandBytes.RAISE_LIMITS && !state.canRaiseLimits()
             || c.template() > CommandBytes.RAISE_LIMITS && !state.isBounded() ? null : CommandTable.of(c.template());
     }

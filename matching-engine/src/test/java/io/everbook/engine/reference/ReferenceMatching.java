@@ -73,6 +73,7 @@ final class ReferenceMatching {
         } else if (run.taker.live && run.taker.leaves() == 0) {
             endings.free(run.taker);
         }
+        quotes.afterRun(run.taker.instrument);
         return run.trades;
     }
 

@@ -8,7 +8,10 @@ import io.everbook.protocol.TimeInForce;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
 
 import static io.everbook.engine.reference.ReferenceChecks.first;
 import static io.everbook.engine.reference.ReferenceChecks.when;
@@ -20,6 +23,9 @@ final class ReferenceQuotes {
     private static final int FIRST_ENTRY = 64;
     private static final int ENTRY_LENGTH = 40;
 
+    /** When each countdown ends, in the order in which the sessions first quoted or set something there. */
+    final Map<Maker, Long> countdowns = new LinkedHashMap<>();
+    private final List<ReferenceSession> triggeredInRun = new ArrayList<>();
     private final ReferenceParts parts;
     private final ReferenceState state;
 
@@ -41,6 +47,7 @@ final class ReferenceQuotes {
         int entered = 0;
         while (entered < quotes.size() && sender.protectionsTriggered == triggeredBefore) {
             final Quote quote = quotes.get(entered++);
+            note(sender, quote.id);
             cancel(sender, quote.instrument, EndReason.REPLACED);
             for (final ReferenceOrder order : quote.orders) {
                 if (sender.protectionsTriggered == triggeredBefore) {
@@ -125,15 +132,68 @@ final class ReferenceQuotes {
         if (reason != Reason.NONE) {
             return Outcome.rejected(reason);
         }
-        sender.protections.put(c.instrument(), new ReferenceProtection(windowNs, limit));
+        sender.protections.put(c.instrument(), new ReferenceProtection(windowNs, limit, false));
+        note(sender, c.instrument());
         state.answer("MarketMakerProtectionSet").with("windowNs", windowNs).with("quantityLimit", limit)
             .with("instrument", c.instrument());
         return Outcome.accepted(0);
     }
 
+    Outcome protectOrders(final ReferenceSession sender, final CommandBytes c) {
+        final long windowNs = c.i64(48);
+        final long limit = c.i64(56);
+        final boolean resets = limit == -1 && windowNs == 0;
+        final ReferenceSession target = c.i32(64) == 0 ? sender : state.sessions.get(c.i32(64));
+        final Reason reason = first(
+            () -> state.instrumentReason(c),
+            () -> when(!resets && (limit < 0 || windowNs < (limit > 0 ? 1 : 0)), Reason.INVALID_FIELD));
+        return state.carryOut(c, reason, () -> {
+            note(target, c.instrument());
+            if (!resets) {
+                target.protections.put(c.instrument(), new ReferenceProtection(windowNs, limit, true));
+            } else if (target.protections.containsKey(c.instrument())) {
+                target.protections.get(c.instrument()).reset();
+            }
+        });
+    }
+
+    private void note(final ReferenceSession session, final int instrument) {
+        countdowns.putIfAbsent(new Maker(session, instrument), ReferenceInstrument.NEVER);
+    }
+
+    Outcome setCountdown(final ReferenceSession sender, final CommandBytes c) {
+        final long timeoutNs = c.i64(48);
+        final Reason reason = first(() -> state.instrumentReason(c), () -> when(timeoutNs < 0, Reason.INVALID_FIELD));
+        return state.carryOut(c, reason, () -> countdowns.put(new Maker(sender, c.instrument()),
+            timeoutNs == 0 ? ReferenceInstrument.NEVER : Sums.plus(state.timeNs, timeoutNs)));
+    }
+
+    void endCountdown(final Maker maker) {
+        countdowns.put(maker, ReferenceInstrument.NEVER);
+        cancelOrders(maker, order -> !order.isParked(), EndReason.DEAD_MANS_SWITCH);
+    }
+
+    private void cancelOrders(final Maker maker, final Predicate<ReferenceOrder> isSelected, final EndReason reason) {
+        for (final ReferenceOrder order : List.copyOf(maker.session.orders)) {
+            if (order.live && order.instrument.id == maker.instrument && isSelected.test(order)) {
+                parts.endings.cancel(order, reason);
+            }
+        }
+    }
+
+    void afterRun(final ReferenceInstrument instrument) {
+        triggeredInRun.forEach(session -> protect(session, instrument));
+        triggeredInRun.clear();
+    }
+
     /** A quote has traded; beyond its session's limit, the session's quotes of the instrument go. */
     void traded(final ReferenceOrder order, final long quantity) {
-        if (hasTriggered(order, quantity)) {
+        if (!hasTriggered(order, quantity)) {
+            return;
+        }
+        if (order.session.protections.get(order.instrument.id).coversOrders) {
+            triggeredInRun.add(order.session);
+        } else {
             cancel(order.session, order.instrument, EndReason.MARKET_MAKER_PROTECTION);
         }
     }
@@ -141,7 +201,7 @@ final class ReferenceQuotes {
     /** Whether a quote's trade triggers its session's protection, which is told; the quotes are still there. */
     boolean hasTriggered(final ReferenceOrder order, final long quantity) {
         final ReferenceProtection protection = order.session.protections.get(order.instrument.id);
-        if (!order.quote || protection == null || protection.quantityLimit == 0 || protection.triggered) {
+        if (protection == null || !protection.covers(order) || protection.quantityLimit == 0 || protection.triggered) {
             return false;
         }
         final long sum = protection.fill(state.timeNs, quantity);
@@ -155,7 +215,16 @@ final class ReferenceQuotes {
     }
 
     void protect(final ReferenceSession session, final ReferenceInstrument instrument) {
-        cancel(session, instrument, EndReason.MARKET_MAKER_PROTECTION);
+        final ReferenceProtection protection = session.protections.get(instrument.id);
+        if (protection.coversOrders) {
+            cancelOrders(new Maker(session, instrument.id), protection::covers, EndReason.MARKET_MAKER_PROTECTION);
+        } else {
+            cancel(session, instrument, EndReason.MARKET_MAKER_PROTECTION);
+        }
+    }
+
+    /** A session in one instrument. */
+    record Maker(ReferenceSession session, int instrument) {
     }
 
     /**

@@ -14,10 +14,11 @@ import java.util.List;
 final class ReferenceTimers {
     private static final int GRACE = 1;
     private static final int DEAD_MAN = 2;
-    private static final int STATE = 3;
-    private static final int INDICATIVE = 4;
-    private static final int WITHDRAWAL = 5;
-    private static final int CALENDAR = 6;
+    private static final int COUNTDOWN = 3;
+    private static final int STATE = 4;
+    private static final int INDICATIVE = 5;
+    private static final int WITHDRAWAL = 6;
+    private static final int CALENDAR = 7;
 
     private final ReferenceParts parts;
     private final ReferenceState state;
@@ -58,6 +59,8 @@ final class ReferenceTimers {
             due.add(new Due(
                 session.deadMansDueNs, DEAD_MAN, session.id, () -> parts.accounts.pullDeadMansSwitch(session)));
         });
+        parts.quotes.countdowns.forEach((maker, dueNs) ->
+            due.add(new Due(dueNs, COUNTDOWN, due.size(), () -> parts.quotes.endCountdown(maker))));
         state.instruments.values().forEach(i -> {
             due.add(new Due(i.scheduledAt, STATE, i.id, () -> parts.phases.arriveAsScheduled(i)));
             due.add(new Due(i.indicativeAt, INDICATIVE, i.id, () -> parts.phases.tellIndicativePrice(i)));

@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** MMP-1: the window of a quote's protection goes on in sixteenths. */
 class QuoteWindowTest {
-    private final Quote quote = new Quote(1, 1);
+    private final Quote quote = new Quote(0, 1, 1);
 
     @Test
     void shouldForgetWhatIsOlderThanTheWindow() {
-        quote.protect(16, 100);
+        quote.protect(16, 100, false);
         assertThat(quote.traded(100, 40)).isFalse();
         assertThat(quote.traded(115, 59)).isFalse();
         assertThat(quote.quantity(115)).isEqualTo(99);
@@ -22,9 +22,9 @@ class QuoteWindowTest {
 
     @Test
     void shouldBeginAnewWhenItIsSet() {
-        quote.protect(16, 10);
+        quote.protect(16, 10, false);
         assertThat(quote.traded(3, 10)).isTrue();
-        quote.protect(16, 10);
+        quote.protect(16, 10, false);
         assertThat(quote.isTriggered()).isFalse();
         assertThat(quote.quantity(3)).isZero();
         assertThat(quote.traded(4, 9)).isFalse();

@@ -1,8 +1,15 @@
 package io.everbook.engine.rules;
 
+import io.everbook.api.ProtectMarketMaker;
+import io.everbook.api.SetCancelCountdown;
 import io.everbook.engine.reference.CommandBytes;
+import io.everbook.engine.reference.Exchange;
 import io.everbook.protocol.InstrumentState;
+import io.everbook.protocol.OrderType;
+import io.everbook.protocol.TimeInForce;
 import org.junit.jupiter.api.Test;
+
+import java.util.List;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -87,5 +94,70 @@ public abstract class QuoteRules extends Scenario {
         send(21, Policies.protection(1_600, 50));
         assertThat(buys(31, 2, 40, 105)).hasSize(3);
         assertThat(buys(31, 3, 20, 105)).contains("21 protection triggered by 60");
+    }
+
+    @Test
+    @Rule("MMP-2")
+    void shouldCancelLimitOrdersAfterTheTakersRunAndBeforeItsStops() {
+        exchange.upgradeTo(8);
+        sells(21, 1, 20, 100);
+        sells(21, 2, 40, 105);
+        buys(21, 3, 20, 90);
+        send(21, Special.sell(4, 20).stop(OrderType.STOP, 80));
+        send(31, Special.buy(1, 20).stop(OrderType.STOP, 105));
+        send(21, protect(20, 1_600));
+        final List<String> events = send(31, Special.buy(2, 40).at(105).time(TimeInForce.FOK));
+        assertThat(events).filteredOn(event -> event.startsWith("21 ")).map(QuoteRules::withoutId).containsExactly(
+            "21 executed SELL 20 at 100, leaves 0, done 20, MAKER, trade 1",
+            "21 protection triggered by 20",
+            "21 executed SELL 20 at 105, leaves 20, done 20, MAKER, trade 2",
+            "21 cancelled SELL 20 at 105, done 20, MARKET_MAKER_PROTECTION, by command 0",
+            "21 cancelled BUY 20 at 90, done 0, MARKET_MAKER_PROTECTION, by command 0");
+    }
+
+    @Test
+    @Rule("MMP-2")
+    void shouldAcceptOnlyHedgesUntilTheProtectionIsReset() {
+        exchange.upgradeTo(8);
+        send(21, protect(20, 1_600));
+        sells(31, 1, 200, 100);
+        assertThat(buys(21, 1, 20, 100)).endsWith("21 protection triggered by 20");
+        assertThat(buys(21, 2, 20, 90)).containsExactly("21 rejected 3 MARKET_MAKER_PROTECTION");
+        assertThat(send(21, Special.buy(3, 20).at(100).time(TimeInForce.IOC))).last().asString().endsWith("trade 2");
+        assertThat(send(31, protect(-1, 0).targetSession(21))).containsExactly("31 rejected 2 NOT_AUTHORISED");
+        send(21, protect(-1, 0));
+        assertThat(send(21, Special.buy(4, 20).at(100).time(TimeInForce.IOC))).last().asString().endsWith("trade 3");
+        assertThat(buys(21, 5, 20, 100)).endsWith("21 protection triggered by 20");
+    }
+
+    @Test
+    @Rule("DMS-3")
+    void shouldCancelRestingOrdersWhenTheLastCountdownEnds() {
+        exchange.upgradeTo(8);
+        buys(21, 1, 20, 90);
+        send(21, Special.sell(2, 20).stop(OrderType.STOP, 80));
+        buys(31, 1, 20, 90);
+        send(21, countdown(1_000));
+        send(31, countdown(1_000));
+        exchange.at(1_500);
+        send(21, countdown(1_000));
+        send(31, countdown(0));
+        assertThat(time(2_499)).isEmpty();
+        assertThat(time(2_500)).map(QuoteRules::withoutId)
+            .containsExactly("21 cancelled BUY 20 at 90, done 0, DEAD_MANS_SWITCH, by command 0");
+        buys(21, 3, 20, 90);
+        assertThat(time(9_000)).isEmpty();
+    }
+
+    private static ProtectMarketMaker protect(final long limit, final long windowNs) {
+        return new ProtectMarketMaker().instrument(Exchange.INSTRUMENT).quantityLimit(limit).windowNs(windowNs);
+    }
+
+    private static SetCancelCountdown countdown(final long timeoutNs) {
+        return new SetCancelCountdown().instrument(Exchange.INSTRUMENT).timeoutNs(timeoutNs);
+    }
+
+    private static String withoutId(final String event) {
+        return event.replaceFirst(" #\\S+", "");
     }
 }

@@ -22,6 +22,7 @@ import io.everbook.cli.daily.ExtensionsCommand;
 import io.everbook.cli.daily.HaltCommand;
 import io.everbook.cli.daily.KillSwitchCommand;
 import io.everbook.cli.daily.PerpetualCommand;
+import io.everbook.cli.daily.ProtectionCommand;
 import io.everbook.cli.daily.ResumeCommand;
 import io.everbook.cli.daily.ShowCommand;
 import io.everbook.cli.daily.TradeCommand;
@@ -84,6 +85,7 @@ import java.util.stream.Stream;
 public final class Everbook implements Runnable {
     private static final List<Class<?>> OPERATORS = List.of(
         HaltCommand.class, ResumeCommand.class, CancelCommand.class, KillSwitchCommand.class, TradeCommand.class,
+        ProtectionCommand.class,
         DepositCommand.class, TransferCommand.class, ChannelCommand.class, ShowCommand.class, CompletionCommand.class,
         AuditCommand.class, DropCopyCommand.class, JournalCommand.class, KeyCommand.class, MarketDataCommand.class,
         NetworkCommand.class, ParticipantsCommand.class, QuarantineCommand.class, ReadersCommand.class,

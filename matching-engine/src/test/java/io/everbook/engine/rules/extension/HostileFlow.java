@@ -27,12 +27,14 @@ import io.everbook.api.NewOrder;
 import io.everbook.api.NewOrderList;
 import io.everbook.api.NewSpecialOrder;
 import io.everbook.api.OrderLeg;
+import io.everbook.api.ProtectMarketMaker;
 import io.everbook.api.RemoveInstrument;
 import io.everbook.api.Reopen;
 import io.everbook.api.RequestWithdrawal;
 import io.everbook.api.ResumeChannel;
 import io.everbook.api.ScheduleInstrumentState;
 import io.everbook.api.SetBustWindow;
+import io.everbook.api.SetCancelCountdown;
 import io.everbook.api.SetDeadMansSwitch;
 import io.everbook.api.SetFees;
 import io.everbook.api.SetMarketMakerProtection;
@@ -233,6 +235,8 @@ final class HostileFlow {
             case 0 -> new MassCancel().side(side());
             case 1 -> new SetDeadMansSwitch().timeoutNs(oneIn(3) ? SECOND : 0);
             case 2, 3 -> new SetMarketMakerProtection().instrument(instrument).limit(quantity(), SECOND);
+            case 4 -> oneIn(3) ? new SetCancelCountdown().instrument(instrument).timeoutNs(SECOND)
+                : new ProtectMarketMaker().instrument(instrument).quantityLimit(quantity()).windowNs(SECOND);
             default -> new MassQuote().quoteId(++ids).account(account())
                 .quote(instrument, bid, quantity(), bid + 10, quantity())
                 .quote(1 + instrument % (OWNED + 2), bid - 5, quantity(), bid + 5, quantity());

@@ -4,7 +4,6 @@ import io.everbook.api.EverbookException;
 import io.everbook.engine.command.Templates;
 import io.everbook.engine.session.Role;
 import io.everbook.protocol.ExplainDecoder;
-import io.everbook.protocol.MassCancelDecoder;
 import io.everbook.protocol.QueryChannelDecoder;
 
 import java.util.Map;
@@ -15,7 +14,7 @@ import java.util.Map;
 public final class AdminCommands {
     private static final Map<Integer, String> NAMES = Schema.load().commands(
         template -> isAdministrative(template) && template != ExplainDecoder.TEMPLATE_ID
-            || template == MassCancelDecoder.TEMPLATE_ID);
+            || Templates.targetsOrders(template));
 
     private AdminCommands() {
     }

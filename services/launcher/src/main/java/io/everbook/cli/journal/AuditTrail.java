@@ -4,9 +4,9 @@ import io.everbook.api.JournalRecord;
 import io.everbook.api.ParticipantKey;
 import io.everbook.client.Credentials;
 import io.everbook.engine.access.KeyCommandParser;
+import io.everbook.engine.command.Templates;
 import io.everbook.protocol.GenerationStartedDecoder;
 import io.everbook.protocol.LeaderMoveDecoder;
-import io.everbook.protocol.MassCancelDecoder;
 import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.protocol.RecoverKeyDecoder;
 import io.everbook.protocol.SiteDecreeDecoder;
@@ -35,7 +35,7 @@ final class AuditTrail {
             return null;
         }
         final int template = header.wrap(record.buffer(), record.commandOffset()).templateId();
-        return AdminCommands.isAdministrative(template) || template == MassCancelDecoder.TEMPLATE_ID
+        return AdminCommands.isAdministrative(template) || Templates.targetsOrders(template)
             || template == SiteDecreeDecoder.TEMPLATE_ID || template == GenerationStartedDecoder.TEMPLATE_ID
             || template == RecoverKeyDecoder.TEMPLATE_ID
             || template == LeaderMoveDecoder.TEMPLATE_ID ? DecodedRecord.of(schema, record) : null;
@@ -54,7 +54,8 @@ final class AuditTrail {
                 ? entry(record, "the sites' secret", "ASKED") : null;
             case "SiteDecree", "GenerationStarted" -> ofSites(record);
             case "RecoverKey" -> ofRecovery(record);
-            case "MassCancel" -> command.field("targetSession").equals(0L) ? null : decided(record);
+            case "MassCancel", "ProtectMarketMaker" ->
+                command.field("targetSession").equals(0L) ? null : decided(record);
             default -> decided(record);
         };
     }

@@ -55,6 +55,7 @@ class DailyCommandsTest {
             lookUpOrders();
             correctAndBust();
             haltAndCancel();
+            protect();
             assertThat(change("channel suspend 1")).endsWith("exit 0");
             assertThat(as("alice", "channel list")).contains("1 9 SUSPENDED");
             readReports();
@@ -135,11 +136,27 @@ class DailyCommandsTest {
             .contains("\"killSwitch\":\"on\"", "\"balance\":\"1000.000000\",\"available\":\"1000.000000\"");
     }
 
+    private void protect() {
+        assertThat(change("protection set 99 BTC/USDT 1")).contains("there is no session").endsWith("exit 2");
+        assertThat(change("protection set 2 BTC/USDT 0.00001")).contains("a multiple of 0.0001").endsWith("exit 2");
+        assertThat(change("protection set 2 BTC/USDT 0.5 --window-ms 600000")).endsWith("exit 0");
+        assertThat(change("kill-switch off carol")).endsWith("exit 0");
+        try (OperatorSession trader = open(2)) {
+            trader.send(order("made", 70, 10_000, 10_000));
+            trader.send(order("taken", 80, 10_000, 6_000).side(Side.SELL));
+        }
+        assertThat(as("alice", "protection show 2 BTC/USDT")).contains("state TRIGGERED", "executed 0.6000");
+        assertThat(change("protection reset 2 BTC/USDT")).endsWith("exit 0");
+        assertThat(as("alice", "protection show 2 BTC/USDT"))
+            .contains("state ARMED", "limit 0.5000", "window ms 600000", "executed 0.0000");
+    }
+
     private void readReports() {
         final String audit = "audit " + sites.directory(0).resolve("journal");
         sites.await(() -> "the last command in the journal", () -> Commands.run(audit).contains("suspended=1"));
         assertThat(Commands.run(audit)).containsOnlyOnce("ALREADY_BOOKED").containsSubsequence(
-            "bob approving alice", "Transfer", "(wire-1)", "BustTrade", "Reopen", "MassCancel", "ChangeAccount");
+            "bob approving alice", "Transfer", "(wire-1)", "BustTrade", "Reopen", "MassCancel", "ChangeAccount",
+            "ProtectMarketMaker");
         assertThat(Commands.run("reconcile " + sites.directory(0))).endsWith("exit 0");
     }
 

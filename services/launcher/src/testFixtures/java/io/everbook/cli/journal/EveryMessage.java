@@ -20,12 +20,14 @@ import io.everbook.api.MassCancel;
 import io.everbook.api.MoveLeader;
 import io.everbook.api.NewOrder;
 import io.everbook.api.NewSpecialOrder;
+import io.everbook.api.ProtectMarketMaker;
 import io.everbook.api.RaiseLimits;
 import io.everbook.api.Remark;
 import io.everbook.api.Reopen;
 import io.everbook.api.RequireApproval;
 import io.everbook.api.RevokeKey;
 import io.everbook.api.SetBustWindow;
+import io.everbook.api.SetCancelCountdown;
 import io.everbook.api.SetClientIdWindow;
 import io.everbook.api.SetOrderLimits;
 import io.everbook.api.SetQuota;
@@ -157,6 +159,9 @@ final class EveryMessage implements AutoCloseable {
             DirectoryMessages.append(day, day.buffer);
             MemberMessages.append(day);
             ExtensionMessages.append(day, day.buffer);
+            day.appendAccepted(
+                new ProtectMarketMaker().instrument(INSTRUMENT).targetSession(SELLER).quantityLimit(50).windowNs(100));
+            day.appendAccepted(new SetCancelCountdown().instrument(INSTRUMENT).timeoutNs(100));
         }
         return directory.resolve("journal");
     }
