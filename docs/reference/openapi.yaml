@@ -555,6 +555,89 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/Amended'}
         default: {$ref: '#/components/responses/Error'}
+  /api/v3/mmp:
+    get:
+      operationId: mmpStatus
+      summary: Query the market-maker protection
+      tags: [Trading]
+      x-websocket-method: mmp.status
+      x-weight: 4
+      security: [{apiKey: []}]
+      parameters:
+        - $ref: '#/components/parameters/symbolRequired'
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Protection'}
+        default: {$ref: '#/components/responses/Error'}
+  /api/v3/mmpSet:
+    post:
+      operationId: mmpSet
+      summary: Set the market-maker protection
+      tags: [Trading]
+      x-websocket-method: mmp.set
+      x-weight: 1
+      security: [{apiKey: []}]
+      parameters:
+        - $ref: '#/components/parameters/symbolRequired'
+        - $ref: '#/components/parameters/qtyLimit'
+        - $ref: '#/components/parameters/windowTimeInMilliseconds'
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Protection'}
+        default: {$ref: '#/components/responses/Error'}
+  /api/v3/mmpReset:
+    post:
+      operationId: mmpReset
+      summary: Reset the market-maker protection
+      tags: [Trading]
+      x-websocket-method: mmp.reset
+      x-weight: 1
+      security: [{apiKey: []}]
+      parameters:
+        - $ref: '#/components/parameters/symbolRequired'
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Protection'}
+        default: {$ref: '#/components/responses/Error'}
+  /api/v3/countdownCancelAll:
+    post:
+      operationId: countdownCancelAll
+      summary: Cancel the session's orders in a book unless this request is repeated in time
+      tags: [Trading]
+      x-websocket-method: countdownCancelAll
+      x-weight: 1
+      security: [{apiKey: []}]
+      parameters:
+        - $ref: '#/components/parameters/symbolRequired'
+        - $ref: '#/components/parameters/countdownTime'
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Countdown'}
+        default: {$ref: '#/components/responses/Error'}
   /api/v3/openOrders:
     delete:
       operationId: openOrdersCancelAll
@@ -2135,6 +2218,85 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/Done'}
         default: {$ref: '#/components/responses/Error'}
+  /fapi/v1/mmp:
+    get:
+      operationId: futuresMmpStatus
+      summary: Query the market-maker protection
+      tags: [Futures]
+      x-weight: 4
+      security: [{apiKey: []}]
+      parameters:
+        - $ref: '#/components/parameters/symbolRequired'
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Protection'}
+        default: {$ref: '#/components/responses/Error'}
+  /fapi/v1/mmpSet:
+    post:
+      operationId: futuresMmpSet
+      summary: Set the market-maker protection
+      tags: [Futures]
+      x-weight: 1
+      security: [{apiKey: []}]
+      parameters:
+        - $ref: '#/components/parameters/symbolRequired'
+        - $ref: '#/components/parameters/qtyLimit'
+        - $ref: '#/components/parameters/windowTimeInMilliseconds'
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Protection'}
+        default: {$ref: '#/components/responses/Error'}
+  /fapi/v1/mmpReset:
+    post:
+      operationId: futuresMmpReset
+      summary: Reset the market-maker protection
+      tags: [Futures]
+      x-weight: 1
+      security: [{apiKey: []}]
+      parameters:
+        - $ref: '#/components/parameters/symbolRequired'
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Protection'}
+        default: {$ref: '#/components/responses/Error'}
+  /fapi/v1/countdownCancelAll:
+    post:
+      operationId: futuresCountdownCancelAll
+      summary: Cancel the session's orders in a book unless this request is repeated in time
+      tags: [Futures]
+      x-weight: 1
+      security: [{apiKey: []}]
+      parameters:
+        - $ref: '#/components/parameters/symbolRequired'
+        - $ref: '#/components/parameters/countdownTime'
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Countdown'}
+        default: {$ref: '#/components/responses/Error'}
   /fapi/v1/leverage:
     post:
       operationId: futuresSetLeverage
@@ -2769,6 +2931,23 @@ components:
       name: symbol
       in: query
       schema: {type: string}
+    qtyLimit:
+      name: qtyLimit
+      in: query
+      required: true
+      description: The executed quantity that triggers the protection. 0 turns it off.
+      schema: {$ref: '#/components/schemas/Decimal'}
+    windowTimeInMilliseconds:
+      name: windowTimeInMilliseconds
+      in: query
+      description: The rolling window, from 1 to 99,999,999. Required unless `qtyLimit` is 0.
+      schema: {type: integer}
+    countdownTime:
+      name: countdownTime
+      in: query
+      required: true
+      description: In milliseconds. 0 clears the countdown.
+      schema: {type: integer}
     symbolRequired:
       name: symbol
       in: query
@@ -3640,6 +3819,22 @@ components:
       required: [listenKey]
       properties:
         listenKey: {type: string}
+    Protection:
+      type: object
+      required: [symbol, status, qtyLimit, windowTimeInMilliseconds, executedQty, coversOrders]
+      properties:
+        symbol: {type: string}
+        status: {type: string, enum: ['OFF', ARMED, TRIGGERED]}
+        qtyLimit: {$ref: '#/components/schemas/Decimal'}
+        windowTimeInMilliseconds: {type: integer}
+        executedQty: {$ref: '#/components/schemas/Decimal'}
+        coversOrders: {type: boolean}
+    Countdown:
+      type: object
+      required: [symbol, countdownTime]
+      properties:
+        symbol: {type: string}
+        countdownTime: {type: string}
     Leverage:
       type: object
       required: [symbol, leverage, maxNotionalValue]

@@ -21,6 +21,7 @@ import io.everbook.protocol.MassQuoteDecoder;
 import io.everbook.protocol.NewOrderDecoder;
 import io.everbook.protocol.NewOrderListDecoder;
 import io.everbook.protocol.NewSpecialOrderDecoder;
+import io.everbook.protocol.ProtectMarketMakerDecoder;
 import io.everbook.protocol.Reason;
 import io.everbook.protocol.RemarkDecoder;
 
@@ -154,6 +155,7 @@ final class ExecutionReportEncoder {
         return switch (result.template()) {
             case RemarkDecoder.TEMPLATE_ID -> remark(result, timeNs);
             case MassCancelDecoder.TEMPLATE_ID -> MassReports.massCancel(result, result.cancelled(), refusal, timeNs);
+            case ProtectMarketMakerDecoder.TEMPLATE_ID -> ProtectionMessages.response(exchange, result, refusal);
             case MassQuoteDecoder.TEMPLATE_ID -> MassReports.quoteAcknowledgement(result, refusal);
             case NewOrderDecoder.TEMPLATE_ID, NewSpecialOrderDecoder.TEMPLATE_ID, NewOrderListDecoder.TEMPLATE_ID,
                 CancelReplaceDecoder.TEMPLATE_ID -> refusal == null ? null : rejectedByEngine(result, refusal, timeNs);
@@ -200,6 +202,7 @@ final class ExecutionReportEncoder {
             case "q" -> MassReports.massCancel(
                 result, memo.number(Memo.CANCELLED), memo.get(Memo.CANCELLED) == null ? refusal : null, timeNs);
             case "i", "Z" -> MassReports.quoteAcknowledgement(result, code == 0 ? null : refusal);
+            case "a" -> ProtectionMessages.response(exchange, result, code == 0 ? null : refusal);
             case "H" -> code == 0 ? status(exchange.orderCache(result.session()), memo, timeNs)
                 : statusReject(memo, code == UNKNOWN_SYMBOL ? 2 : 0, refusal.getMessage());
             default -> null;

@@ -5,7 +5,6 @@ import io.everbook.gateway.transport.CustomerAuthenticator;
 import io.everbook.gateway.transport.GatewayContext;
 import io.everbook.gateway.transport.Source;
 import io.everbook.gateway.upstream.GatewayRemarks;
-import io.everbook.gateway.upstream.Lease;
 import quickfix.Message;
 import quickfix.field.EncryptMethod;
 import quickfix.field.HeartBtInt;
@@ -35,7 +34,6 @@ final class Logons {
     private final FixSettings settings;
     private final Outboxes outboxes;
     private final GatewayRemarks remarks;
-    private final Lease lease;
 
     Logons(
         final GatewayContext gateway, final FixSettings settings, final Outboxes outboxes,
@@ -44,7 +42,6 @@ final class Logons {
         this.settings = settings;
         this.outboxes = outboxes;
         this.remarks = remarks;
-        lease = new Lease(remarks);
     }
 
     void take(final FixConnection connection, final InboundMessage logon) {
@@ -127,7 +124,7 @@ final class Logons {
                 connection.refuse(refusal.text());
             } else if (connection.isOpen() && trades) {
                 applySchedule(logon, outboxes.of(id), ReportReplay.ORDER_ENTRY);
-                start(connection, logon, new OrderEntry(connection, gateway, lease, outboxes.of(id), id), key,
+                start(connection, logon, new OrderEntry(connection, gateway, outboxes.of(id), id), key,
                     trading.get(id));
                 if (connection.isOpen()) {
                     // A session has one such connection, and needs it to cancel orders.

@@ -5,7 +5,7 @@ import io.everbook.api.Remark;
 import io.everbook.gateway.state.Decision;
 import io.everbook.gateway.state.Memo;
 import io.everbook.gateway.transport.GatewayContext;
-import io.everbook.gateway.upstream.Lease;
+import io.everbook.gateway.upstream.CancelOnDisconnect;
 import io.everbook.gateway.upstream.RequestCallback;
 import quickfix.FieldNotFound;
 import quickfix.Message;
@@ -33,14 +33,15 @@ final class OrderEntry extends PersistentService implements RequestCallback {
     private int undecided;
 
     OrderEntry(
-        final FixConnection connection, final GatewayContext gateway, final Lease lease, final Outbox outbox,
+        final FixConnection connection, final GatewayContext gateway, final Outbox outbox,
         final int session) {
         super(connection, gateway, outbox);
         this.session = session;
         holdsSession = () -> outbox.holder() == greeting && !connection.isReplaced();
         queue = new RequestQueue(gateway.correlator(), session, holdsSession, this);
         status = TradingStatus.journaled(gateway.exchange(), connection);
-        cancelOnDisconnect = new CancelOnDisconnect(connection, gateway, lease, session, holdsSession);
+        cancelOnDisconnect = new CancelOnDisconnect(
+            gateway.exchange(), gateway.correlator(), session, connection::isOpen, holdsSession, connection::refuse);
     }
 
     @Override

@@ -35,6 +35,7 @@ import static io.everbook.gateway.fix.OrderTags.QUOTE_CANCEL_TYPE;
 import static io.everbook.gateway.fix.OrderTags.QUOTE_ID;
 import static io.everbook.gateway.fix.OrderTags.QUOTE_RESPONSE_LEVEL;
 import static io.everbook.gateway.fix.OrderTags.TOT_NUM_REPORTS;
+import static io.everbook.gateway.fix.ProtectionMessages.QUOTE_STATUS_REQ_ID;
 import static io.everbook.gateway.fix.RequestRefusal.UNSUPPORTED;
 import static io.everbook.gateway.fix.RequestRefusal.require;
 
@@ -88,6 +89,12 @@ final class OrderRequest implements BooleanSupplier, RequestCallback {
             case 'i', 'Z' -> copy(copy(memo, QUOTE_CANCEL_TYPE), QUOTE_RESPONSE_LEVEL)
                 .add(Memo.QUOTE_ID, name(QUOTE_ID));
             case MASS_STATUS -> copy(memo, MASS_STATUS_REQ_ID);
+            case ProtectionMessages.REQUEST -> {
+                if (!ProtectionMessages.areAvailable(exchange)) {
+                    throw new UnsupportedMessageType();
+                }
+                memo.add(QUOTE_STATUS_REQ_ID, fields.has(QUOTE_STATUS_REQ_ID) ? name(QUOTE_STATUS_REQ_ID) : null);
+            }
             default -> throw new UnsupportedMessageType();
         }
         memo.add(Memo.ROUTING, Parties.packRouting(message));
@@ -134,6 +141,7 @@ final class OrderRequest implements BooleanSupplier, RequestCallback {
             case 'q' -> cancelAll(this::massCancel)
                 && remark(memo.add(Memo.CANCELLED, orderCache.massCancelled()).add(Memo.TEXT, "completed"));
             case 'i' -> quote();
+            case ProtectionMessages.REQUEST -> protect();
             case 'Z' -> queue.undecided() == 0
                 && cancelAll(() -> new QuoteRequest(exchange.symbols(), message).cancels(orderCache)) && remark(memo);
             case MASS_STATUS -> (statusIds != null || queue.undecided() == 0) && massStatus();
@@ -164,6 +172,11 @@ final class OrderRequest implements BooleanSupplier, RequestCallback {
         IntStream.of(Memo.MSG_TYPE, Outboxes.NEXT_INCOMING, Memo.QUOTE_ID, QUOTE_RESPONSE_LEVEL)
             .forEach(tag -> brief.add(tag, memo.get(tag)));
         queue.finish(new QuoteRequest(exchange.symbols(), message).quotes(), brief, List.of(), this);
+        return true;
+    }
+
+    private boolean protect() {
+        queue.finish(ProtectionMessages.command(fields, memo), memo, List.of(), this);
         return true;
     }
 

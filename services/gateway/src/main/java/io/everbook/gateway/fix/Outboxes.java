@@ -122,6 +122,8 @@ final class Outboxes {
         decision.failedCancels().forEach(failed -> others.add(Map.entry(failed.id(), () ->
             add(failed.order().session(), failed.id(), timeMs,
                 reports.failedCancel(failed.order(), decision.timeNs())))));
+        decision.trips().forEach(trip -> others.add(Map.entry(trip.id(), () ->
+            add(trip.session(), trip.id(), timeMs, ProtectionMessages.triggered(trip)))));
         others.sort(Map.Entry.comparingByKey());
         int next = 0;
         for (final Execution execution : decision.executions()) {

@@ -29,17 +29,18 @@ final class RequestTerms {
     private static final Set<Integer> ORDER =
         Set.of(1, 11, 18, 37, 38, 40, 41, 44, 54, 59, 99, 110, 111, 126, 152, 211, 835, 836, 9090, 25001);
     /** The fields that each request's handler reads, and those that only structure the message. */
-    private static final Map<String, Set<Integer>> READ = Map.of(
-        "D", ORDER,
-        "G", ORDER,
-        "q", Set.of(11, 54, 530),
-        "AF", Set.of(1, 54, 584, 585),
-        "i", Set.of(1, 117, 132, 133, 134, 135, 293, 294, 295, 296, 299, 301, 302, 304, 311, 537, 893),
-        "Z", Set.of(1, 117, 295, 298, 301),
-        "V", Set.of(146, 262, 263, 264, 265, 266, 267, 269, 547),
-        "x", Set.of(320, 559),
-        "e", Set.of(263, 324),
-        "g", Set.of(263, 335, 336));
+    private static final Map<String, Set<Integer>> READ = Map.ofEntries(
+        entry("D", ORDER),
+        entry("G", ORDER),
+        entry("q", Set.of(11, 54, 530)),
+        entry("AF", Set.of(1, 54, 584, 585)),
+        entry("i", Set.of(1, 117, 132, 133, 134, 135, 293, 294, 295, 296, 299, 301, 302, 304, 311, 537, 893)),
+        entry("Z", Set.of(1, 117, 295, 298, 301)),
+        entry("a", Set.of(649, 9100, 9101, 9102)),
+        entry("V", Set.of(146, 262, 263, 264, 265, 266, 267, 269, 547)),
+        entry("x", Set.of(320, 559)),
+        entry("e", Set.of(263, 324)),
+        entry("g", Set.of(263, 335, 336)));
     private static final Set<Integer> ALWAYS_ACCEPTED = Set.of(
         55, 386, // the symbol, and the count of trading sessions
         22, 107, 207, 350, 351, 460, // descriptions of the instrument

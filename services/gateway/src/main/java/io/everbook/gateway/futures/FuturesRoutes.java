@@ -30,6 +30,7 @@ public final class FuturesRoutes {
         shared.publishUserStream(subscribers -> new FuturesUserPublisher(exchange, shared, subscribers));
         routes.addMarkets(new ContractApi(exchange, shared.rateLimits()));
         routes.addOrders(new FuturesOrderApi(gateway, shared));
+        routes.addProtections();
         routes.addPositions(new PositionApi(exchange), new MarginApi(exchange, shared));
         routes.addHistory(new FuturesHistoryApi(exchange, shared, new HistoryReplies(queries), payments));
     }
@@ -69,6 +70,13 @@ public final class FuturesRoutes {
         shared.signed("GET /fapi/v1/algoOrder", 4, 0, call -> orders.order(call, OrderKind.ALGO));
         query("GET /fapi/v1/openAlgoOrders", 6, call -> orders.open(call, OrderKind.ALGO));
         shared.signed("GET /fapi/v1/allAlgoOrders", 20, 0, call -> orders.all(call, OrderKind.ALGO));
+    }
+
+    private void addProtections() {
+        shared.alias("POST /fapi/v1/countdownCancelAll", "countdownCancelAll");
+        shared.alias("GET /fapi/v1/mmp", "mmp.status");
+        shared.alias("POST /fapi/v1/mmpSet", "mmp.set");
+        shared.alias("POST /fapi/v1/mmpReset", "mmp.reset");
     }
 
     private void addPositions(final PositionApi positions, final MarginApi margin) {

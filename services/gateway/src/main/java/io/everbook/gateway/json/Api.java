@@ -133,6 +133,14 @@ final class Api {
         });
     }
 
+    void addProtections(final ProtectionApi protection, final DisconnectWatch disconnects) {
+        signed("mmp.status", "GET" + V3 + "mmp", 4, 0, protection::status);
+        signed("mmp.set", "POST" + V3 + "mmpSet", 1, 0, protection::set);
+        signed("mmp.reset", "POST" + V3 + "mmpReset", 1, 0, protection::reset);
+        signed("countdownCancelAll", "POST" + V3 + "countdownCancelAll", 1, 0, protection::countDown);
+        signed("session.cancelOnDisconnect", null, 4, 0, disconnects::set);
+    }
+
     void addHistory(final HistoryApi own, final MarketHistoryApi markets) {
         signed("allOrders", "GET" + V3 + "allOrders", 20, 0, own::orders);
         signed("allOrderLists", "GET" + V3 + "allOrderList", 20, 0, own::lists);

@@ -49,6 +49,7 @@ public final class ApiException extends RuntimeException {
             case INSUFFICIENT_BALANCE -> otherwise.of("Account has insufficient balance for requested action.");
             case POST_ONLY_WOULD_TRADE -> otherwise.of("Order would immediately match and take.");
             case WOULD_TRIGGER -> otherwise.of("Order would trigger immediately.");
+            case MARKET_MAKER_PROTECTION -> otherwise.of("Market-maker protection has been triggered; send mmpReset.");
             case WRONG_STATE -> otherwise.of("Market is closed.");
             case UNKNOWN_ORDER, NOT_OWNER -> otherwise.of("Unknown order sent.");
             default -> otherwise.of("Rejected: " + reason + ".");

@@ -38,6 +38,7 @@ public final class JsonServer implements ProtocolServer {
     private final RecentNames names;
     private final UserStreams users;
     private final ListenKeys listenKeys;
+    private final DisconnectWatch disconnects;
     private final Api api;
     private final SharedHandlers shared;
     private final Cors cors;
@@ -59,9 +60,11 @@ public final class JsonServer implements ProtocolServer {
         users = new UserStreams(exchange, encoder, keys);
         final HistoryReplies replies = new HistoryReplies(queries);
         final HistoryApi history = new HistoryApi(gateway, replies, statuses);
-        final TradingApi trading = new TradingApi(gateway, checks, lists, encoder);
+        disconnects = new DisconnectWatch(gateway, keys);
+        final TradingApi trading = new TradingApi(gateway, checks, lists, encoder, disconnects);
         final AccountApi account = new AccountApi(gateway, checks, lists, encoder, history);
         api = new Api(gateway, trading, account, users, settings);
+        api.addProtections(new ProtectionApi(gateway), disconnects);
         api.addHistory(history, new MarketHistoryApi(exchange, replies));
         listenKeys = new ListenKeys(gateway, users);
         api.addListenKeys(listenKeys);
@@ -148,6 +151,7 @@ public final class JsonServer implements ProtocolServer {
         streams.tick();
         keys.expire(System.currentTimeMillis());
         users.tick(nowNs);
+        disconnects.tick(nowNs);
         for (final Peer<?> peer : timeouts.takeDue(nowNs)) {
             peer.tick(nowNs);
             if (peers.contains(peer)) {

@@ -7,6 +7,7 @@ import io.everbook.gateway.state.Memo;
 import io.everbook.gateway.state.Order;
 import io.everbook.gateway.upstream.RequestCallback;
 import io.everbook.gateway.upstream.RequestCorrelator;
+import io.everbook.protocol.Reason;
 
 import java.util.Arrays;
 import java.util.Objects;
@@ -49,6 +50,17 @@ final class Submission implements RequestCallback {
         call.params.requireAllRead();
         correlator.submit(call.session(), command, memo, () -> true,
             new Submission(call, () -> correlator.setDeadline(command, call.validUntilNs), checks, then));
+    }
+
+    /** Submits a command that needs no checks, and runs a step unless the engine rejects it. */
+    static void whenAccepted(
+        final RequestCorrelator correlator, final ApiRequest call, final Command<?> command, final Runnable step) {
+        send(correlator, call, command, new Memo(), submission -> { }, decision -> {
+            if (decision.result().reason() != Reason.NONE) {
+                throw ApiException.rejected(ApiError.ORDER_REJECTED, decision.result().reason(), null);
+            }
+            step.run();
+        });
     }
 
     /**

@@ -47,15 +47,17 @@ final class TradingApi {
     private final OrderChecks checks;
     private final OrderLists lists;
     private final OrderJsonEncoder encoder;
+    private final DisconnectWatch disconnects;
 
     TradingApi(
         final GatewayContext gateway, final OrderChecks checks, final OrderLists lists,
-        final OrderJsonEncoder encoder) {
+        final OrderJsonEncoder encoder, final DisconnectWatch disconnects) {
         correlator = gateway.correlator();
         exchange = gateway.exchange();
         this.checks = checks;
         this.lists = lists;
         this.encoder = encoder;
+        this.disconnects = disconnects;
     }
 
     void place(final ApiRequest call) {
@@ -102,6 +104,7 @@ final class TradingApi {
         final ApiRequest call, final Command<?> command, final Memo memo, final Consumer<Submission> check,
         final Function<Decision, JsonElement> result) {
         checks.prepare(call);
+        disconnects.beforeOrder(call.session());
         Submission.send(correlator, call, command, memo, check, decision -> call.reply(result.apply(decision)));
     }
 

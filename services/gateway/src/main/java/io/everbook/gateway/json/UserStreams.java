@@ -119,6 +119,10 @@ final class UserStreams {
             spot.sendToAll(loss);
             futures.sendToAll(loss);
         }
+        for (final Decision.Trip trip : decision.trips()) {
+            (exchange.isPerpetual(trip.symbol().id()) ? futures : spot)
+                .sendToSession(trip.session(), ProtectionApi.triggered(exchange, trip, decision.timeNs()));
+        }
         if (!futures.isEmpty()) {
             futuresPublisher.onDecision(decision);
         }

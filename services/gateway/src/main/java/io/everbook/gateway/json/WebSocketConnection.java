@@ -229,6 +229,17 @@ final class WebSocketConnection extends Peer<WebSocketFrame> {
         }
     }
 
+    /** Applies a shorter idle timeout, with three pings within it. Returns whether the connection is still open. */
+    boolean checkAlive(final long timeoutNs, final long nowNs) {
+        if (nowNs - receivedNs > timeoutNs && channel.config().isAutoRead()) {
+            end(WebSocketCloseStatus.POLICY_VIOLATION, "no request or pong was received for cancel-on-disconnect");
+        } else if (Math.min(nowNs - receivedNs, nowNs - pingedNs) > timeoutNs / 4) {
+            pingedNs = nowNs;
+            write(new PingWebSocketFrame());
+        }
+        return channel.isOpen() && !isEnding;
+    }
+
     /** Waits for the client's close frame: closing with unread input resets the socket, which can lose responses. */
     @Override
     void drain() {

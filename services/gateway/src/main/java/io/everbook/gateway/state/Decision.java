@@ -11,10 +11,15 @@ import java.util.Map;
  * @param events the events of extensions, in order.
  * @param forwarded the executions of requested orders that the account's holder receives too, by ascending id.
  * @param failedCancels the pending cancels whose orders have closed for another reason, in event order.
+ * @param trips the market-maker protections that were triggered, in event order.
  */
 public record Decision(
     long sequence, long timeNs, List<Execution> executions, CommandResult result, List<ExtensionReport> events,
-    Map<Long, Forwarded> forwarded, List<FailedCancel> failedCancels) {
+    Map<Long, Forwarded> forwarded, List<FailedCancel> failedCancels, List<Trip> trips) {
+
+    /** A triggered market-maker protection: its event's execution id, and the quantity executed within its window. */
+    public record Trip(long id, int session, Symbol symbol, long executed) {
+    }
 
     /** The execution id of a CancelFailed, and the closed order. */
     public record FailedCancel(long id, Order order) {

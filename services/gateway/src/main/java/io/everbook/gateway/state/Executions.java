@@ -3,6 +3,7 @@ package io.everbook.gateway.state;
 import io.everbook.api.ClientOrderId;
 import io.everbook.api.JournalRecord;
 import io.everbook.api.StopTrigger;
+import io.everbook.api.internal.Feature;
 import io.everbook.engine.Genesis;
 import io.everbook.engine.VenueView;
 import io.everbook.orders.OrderChange;
@@ -17,6 +18,7 @@ import io.everbook.protocol.ExecType;
 import io.everbook.protocol.ExtensionEventDecoder;
 import io.everbook.protocol.FillSettledDecoder;
 import io.everbook.protocol.Liquidity;
+import io.everbook.protocol.MarketMakerProtectionTriggeredDecoder;
 import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.protocol.NewSpecialOrderDecoder;
 import io.everbook.protocol.OrderAcceptedDecoder;
@@ -46,6 +48,7 @@ final class Executions extends OrderTracker {
     private ExtensionReports reports;
     private List<Execution> made;
     private List<Decision.FailedCancel> failedCancels;
+    private List<Decision.Trip> trips;
     private JournalRecord record;
     private Memo memo;
     private long listId;
@@ -58,6 +61,7 @@ final class Executions extends OrderTracker {
         record = next;
         made = new ArrayList<>();
         failedCancels = new ArrayList<>(0);
+        trips = new ArrayList<>(0);
         reports = new ExtensionReports();
         busts.clear();
         memo = ofCommand;
@@ -79,7 +83,7 @@ final class Executions extends OrderTracker {
         }
         return new Decision(record.sequence(), record.timeNs(), made, result, reports.all(),
             ofOperator.isEmpty() ? Map.of() : new RequestedOrders(exchange, reports, busts).forward(ofOperator),
-            failedCancels);
+            failedCancels, trips);
     }
 
     @Override
@@ -200,6 +204,15 @@ final class Executions extends OrderTracker {
         final Order named = name == null ? order : order.with(
             terms.renamed(name, ClientIds.of(name), memo.attributes(terms.attributes())), 0, order.stage(), 0);
         return named.end(reason, change.header().timeNs());
+    }
+
+    /** A gateway of an earlier release does not report the event, and all gateways must count the same messages. */
+    @Override
+    public void onMarketMakerProtectionTriggered(final MarketMakerProtectionTriggeredDecoder event) {
+        if (Feature.MAKER_PROTECTIONS.isIn(exchange.engine().logicVersion())) {
+            trips.add(new Decision.Trip(id(event.header()), event.header().session(),
+                exchange.symbols().of(event.instrument()), event.quantity()));
+        }
     }
 
     /** Without a command number, it follows the last execution of an order whose cancel was pending. */

@@ -104,7 +104,8 @@ final class HeldCancel implements HeldDecision {
 
     @Override
     public void respond() {
-        callback.onDecided(new Decision(sequence, timeNs, executions, result, List.of(), Map.of(), List.of()));
+        callback.onDecided(
+            new Decision(sequence, timeNs, executions, result, List.of(), Map.of(), List.of(), List.of()));
     }
 
     @Override

@@ -10,7 +10,7 @@ import java.util.function.BooleanSupplier;
  * The gateway's lease (DMS-2), which keeps the dead man's switches of all its connections from firing. A released
  * switch counts down from the last renewal, so releases are sent before renewals. It runs on the gateway's thread.
  */
-public final class Lease {
+final class Lease {
     /** Renewals are only considered at the gateway's ticks, and must not wait for a tick that comes too late. */
     private static final long TICK_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
@@ -22,16 +22,15 @@ public final class Lease {
     private long renewals;
 
     /** One setting of a session's switch, identified by its due time. */
-    public record Tie(int session, long dueNs, int leaderChanges, BooleanSupplier isConnected) {
+    record Tie(int session, long dueNs, int leaderChanges, BooleanSupplier isConnected) {
     }
 
-    /** Creates a lease with a random id. */
-    public Lease(final GatewayRemarks remarks) {
+    Lease(final GatewayRemarks remarks) {
         this.remarks = remarks;
     }
 
     /** Ties a switch that has just been set. Returns null if the exchange offers this gateway no lease. */
-    public Tie tie(final int session, final long dueNs, final long timeoutNs, final BooleanSupplier isConnected) {
+    Tie tie(final int session, final long dueNs, final long timeoutNs, final BooleanSupplier isConnected) {
         if (!remarks.isAvailable()) {
             return null;
         }
@@ -46,17 +45,17 @@ public final class Lease {
      * Whether the lease alone keeps the session's orders alive. After a change of leader the session must send a
      * command, and so log on again, because its disconnect policy would otherwise apply to the old connection.
      */
-    public boolean covers(final Tie tie) {
+    boolean covers(final Tie tie) {
         return remarks.isAvailable() && tie.leaderChanges() == remarks.leaderChanges();
     }
 
     /** Drops a tie that the engine has already undone. */
-    public void forget(final Tie tie) {
+    void forget(final Tie tie) {
         ties.remove(tie);
     }
 
     /** Lets a switch count down. The engine ignores this if another connection has set the switch since. */
-    public void release(final Tie tie) {
+    void release(final Tie tie) {
         if (ties.remove(tie)) {
             remarks.add(null, true, () -> true, () -> { })
                 .lease(id).targetSession(tie.session()).switchDueNs(tie.dueNs());
@@ -64,7 +63,7 @@ public final class Lease {
     }
 
     /** Called at each tick for each tie. Renews the lease if the interval would be over by the next tick. */
-    public void renewWithin(final long intervalNs, final long nowNs) {
+    void renewWithin(final long intervalNs, final long nowNs) {
         if (nowNs != checkedNs) {
             checkedNs = nowNs;
             // A connection that is logging out may keep its socket for seconds.

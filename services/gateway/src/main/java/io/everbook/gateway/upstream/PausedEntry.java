@@ -62,7 +62,8 @@ final class PausedEntry implements HeldDecision {
     @Override
     public void respond() {
         executions.addAll(latest.values().stream().filter(each -> !executions.contains(each)).toList());
-        callback.onDecided(new Decision(sequence, timeNs, executions, result, List.of(), Map.of(), List.of()));
+        callback.onDecided(
+            new Decision(sequence, timeNs, executions, result, List.of(), Map.of(), List.of(), List.of()));
     }
 
     @Override

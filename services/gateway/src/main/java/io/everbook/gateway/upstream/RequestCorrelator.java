@@ -48,6 +48,7 @@ public final class RequestCorrelator implements ExchangeViewListener {
     private final BiConsumer<Request, String> back = this::onReturned;
     private final ExchangeView exchange;
     private final ExchangeLink link;
+    private final Lease lease;
     private long nextTicket = 1 + new SecureRandom().nextLong(TICKETS);
     private long decided;
 
@@ -55,6 +56,11 @@ public final class RequestCorrelator implements ExchangeViewListener {
     public RequestCorrelator(final ExchangeView exchange, final ExchangeLink link) {
         this.exchange = exchange;
         this.link = link;
+        lease = new Lease(link.remarks());
+    }
+
+    Lease lease() {
+        return lease;
     }
 
     /** {@return why no command can be submitted now; null if one can} */

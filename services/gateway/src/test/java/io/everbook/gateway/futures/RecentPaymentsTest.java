@@ -28,7 +28,8 @@ class RecentPaymentsTest {
         final RecentPayments before = new RecentPayments(exchange, 2);
         for (long id = 1; id <= 3; id++) {
             before.onDecision(new Decision(id, 10 * id, List.of(), null, List.of(new ExtensionReport(
-                id, 2, 2, List.of(2), new PerpetualEvent.FundingSettled(2, 3, -1, 1, 0, 0, 0))), Map.of(), List.of()));
+                id, 2, 2, List.of(2), new PerpetualEvent.FundingSettled(2, 3, -1, 1, 0, 0, 0))), Map.of(), List.of(),
+                List.of()));
         }
         final RecentPayments payments = new RecentPayments(exchange, 2);
         payments.restore(before.save());
