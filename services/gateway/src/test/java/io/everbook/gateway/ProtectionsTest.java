@@ -43,7 +43,8 @@ class ProtectionsTest extends FuturesFixture {
         final FixClient again = line(ANN, "EVERBOOK").next(8).logOn(signers.get(ANN), "");
         expect(again, "35=A|34=12");
         expect(again.send("2", "7=3|16=3"), "35=AI|43=Y|" + ARMED);
-        expect(again.send("a", "55=BTC/USDT"), "297=6|58=TRIGGERED limit=0.00100000 windowMs=600000 executed=0.00100000");
+        expect(again.send("a", "55=BTC/USDT"),
+            "297=6|58=TRIGGERED limit=0.00100000 windowMs=600000 executed=0.00100000");
         expect(again.send("a", "55=BTC/USDT|9102=Y"), ARMED);
         expect(again.send("D", FixClient.order("next", 1, "99")), "150=0");
     }
