@@ -50,7 +50,9 @@ import io.everbook.protocol.SafetyLevel;
 import io.everbook.protocol.Side;
 import io.everbook.protocol.Steering;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.function.Function;
 
@@ -75,9 +77,9 @@ final class Reach {
     private static final long SITES = 500;
     private static final int SENDER = 110;
     private static final int WALLET = 310;
-    private static final Whom ITSELF = new Whom(SENDER, 10, 5, EngineRig.id(0, 1));
-    private static final Whom COLLEAGUE = new Whom(101, 10, 5, EngineRig.id(1, 1));
-    private static final Whom STRANGER = new Whom(201, 20, 6, EngineRig.id(2, 1));
+    private static final Whom ITSELF = new Whom(SENDER, 10, 5, 0);
+    private static final Whom COLLEAGUE = new Whom(101, 10, 5, 0);
+    private static final Whom STRANGER = new Whom(201, 20, 6, 0);
 
     private final String command;
     private final int template;
@@ -94,7 +96,7 @@ final class Reach {
     @Override
     public String toString() {
         if (SentCommands.CONCERNING.containsKey(command)) {
-            return widest(SentCommands.CONCERNING.get(command));
+            return widest(SentCommands.CONCERNING.get(command).compose(this::withOrder));
         }
         if (SentCommands.OWN.containsKey(command)) {
             return passes(SentCommands.OWN.get(command)) ? OWN : NOBODY;
@@ -139,6 +141,13 @@ final class Reach {
             case "TestRequest" -> isTaken(exchange().testRequest(SENDER, SENDER)) ? OWN : NOBODY;
             default -> ofMoney();
         };
+    }
+
+    /** The id of an order depends on the logic version. */
+    private Whom withOrder(final Whom whom) {
+        final Map<Integer, Long> orders = new HashMap<>();
+        exchange().engine().venue().forEachOrder(order -> orders.put(order.session(), order.orderId()));
+        return new Whom(whom.session(), whom.participant(), whom.account(), orders.getOrDefault(whom.session(), 0L));
     }
 
     private String ofExtension(final ExtensionCommand sent) {

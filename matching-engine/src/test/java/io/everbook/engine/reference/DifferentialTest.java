@@ -49,7 +49,7 @@ class DifferentialTest {
     @Test
     void shouldEqualTheReferenceWithNamesAndCalendars() {
         final Campaign campaign = new Campaign(ReferenceEngine::new);
-        for (int i = 0; i < Integer.getInteger("everbook.seeds", 2); i++) {
+        for (int i = 0; i < Integer.getInteger("everbook.seeds", 4); i++) {
             assertThat(campaign.run(CommandGenerator.CALENDAR_SEEDS - i, COMMANDS)).isNull();
             assertThat(SlicedRun.failure(CommandGenerator.CALENDAR_SEEDS - i, COMMANDS / 2, new Tally())).isNull();
         }
