@@ -4,10 +4,12 @@ import io.everbook.api.EverbookException;
 import io.everbook.client.ClientConfig;
 import io.everbook.engine.EngineConfig;
 import io.everbook.gateway.state.SymbolName;
+import io.everbook.history.retention.Archiver;
 import io.everbook.logging.Log;
 import io.everbook.site.config.ConfigValues;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -17,11 +19,15 @@ import java.util.function.Consumer;
  * be changed after the writer has been launched.
  */
 public final class HistoryConfig {
+    static final int PARTITION_RECORDS = 100_000_000;
+
     final Map<Integer, SymbolName> symbols = new TreeMap<>();
     Path directory;
     ClientConfig sites;
     EngineConfig engine = EngineConfig.defaults();
     boolean acceptsGap;
+    int partitionRecords = PARTITION_RECORDS;
+    Archiver.Settings retention;
     Consumer<String> messages = Log.of(HistoryWriter.class)::warn;
     private HistoryDatabase database;
 
@@ -112,6 +118,33 @@ public final class HistoryConfig {
      */
     public HistoryConfig acceptGap(final boolean isAccepted) {
         acceptsGap = isAccepted;
+        return this;
+    }
+
+    /**
+     * Sets the size of new partitions. Retention drops only whole partitions.
+     *
+     * @param records the number of journal records; 100 million by default.
+     * @return this.
+     */
+    public HistoryConfig partitionRecords(final int records) {
+        require(records > 0, "history.partitionRecords is " + records + ", but must be 1 or more");
+        partitionRecords = records;
+        return this;
+    }
+
+    /**
+     * Moves old partitions from the database to compressed files. By default, the database keeps all rows.
+     *
+     * @param period how long a full partition stays after its last record.
+     * @param archive the directory of the files.
+     * @return this.
+     */
+    public HistoryConfig retention(final Duration period, final Path archive) {
+        require(period.compareTo(Duration.ZERO) > 0,
+            "history.retentionMinutes is " + period.toMinutes() + ", but must be above 0");
+        require(archive != null, "history.retentionMinutes needs history.archiveDir, where old rows are kept");
+        retention = new Archiver.Settings(period, archive);
         return this;
     }
 

@@ -7,9 +7,11 @@ import io.everbook.site.config.ConfigValues;
 import io.everbook.site.config.KeyTable;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 
 import static io.everbook.site.config.ValueType.FLAG;
+import static io.everbook.site.config.ValueType.INTEGER;
 import static io.everbook.site.config.ValueType.PATH;
 import static io.everbook.site.config.ValueType.SECRET_FILE;
 import static io.everbook.site.config.ValueType.TEXT;
@@ -31,6 +33,12 @@ public final class HistoryProperties {
         "The file with that user's password.").whenAbsent("No password");
     private static final ConfigKey<Boolean> ACCEPT_GAP = KEYS.add("history.acceptGap", FLAG,
         "Whether to continue a database that ends before the oldest record of the journal.").byDefault(false);
+    private static final ConfigKey<Integer> PARTITION_RECORDS = KEYS.add("history.partitionRecords", INTEGER,
+        "The number of journal records in each new partition.").byDefault(HistoryConfig.PARTITION_RECORDS);
+    private static final ConfigKey<Integer> RETENTION_MINUTES = KEYS.add("history.retentionMinutes", INTEGER,
+        "The [retention period](../operate/history.md#retention) of full partitions; 0 keeps all rows.").byDefault(0);
+    private static final ConfigKey<Path> ARCHIVE = KEYS.add("history.archiveDir", PATH,
+        "The directory to which retention exports partitions.").whenAbsent("Required with retention");
     private static final ConfigKey<Path> DIRECTORY = KEYS.add("history.dir", PATH,
         "A dedicated directory on a persistent disk, for checkpoints and the media driver.").required();
     private static final UpstreamKeys UPSTREAM = new UpstreamKeys(KEYS, "history");
@@ -57,10 +65,14 @@ public final class HistoryProperties {
         final HistoryConfig config = new HistoryConfig()
             .database(database(values))
             .acceptGap(values.get(ACCEPT_GAP))
+            .partitionRecords(values.get(PARTITION_RECORDS))
             .directory(values.get(DIRECTORY))
             .sites(UPSTREAM.client(values))
             .engine(UPSTREAM.engine(values));
         UPSTREAM.symbols(values).forEach(config::symbol);
+        if (values.get(RETENTION_MINUTES) != 0) {
+            config.retention(Duration.ofMinutes(values.get(RETENTION_MINUTES)), values.find(ARCHIVE).orElse(null));
+        }
         return config;
     }
 }

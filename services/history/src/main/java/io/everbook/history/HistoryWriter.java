@@ -5,6 +5,7 @@ import io.everbook.api.JvmFlags;
 import io.everbook.embedded.EmbeddedExchange;
 import io.everbook.files.PrivateDirectories;
 import io.everbook.gateway.state.ExchangeView;
+import io.everbook.history.retention.Archiver;
 import io.everbook.history.sql.DatabaseException;
 import io.everbook.history.sql.Schema;
 import io.everbook.history.sql.Sql;
@@ -52,6 +53,7 @@ public final class HistoryWriter implements AutoCloseable {
     private final RecordSource source;
     private final int partition;
     private final Thread thread;
+    private Archiver archiver;
     private long retryNs = MIN_RETRY_NS;
     private String lastWarning = "";
     private volatile Connection connection;
@@ -124,6 +126,7 @@ public final class HistoryWriter implements AutoCloseable {
             ended.completeExceptionally(ex);
             config.warn(problem);
         }
+        CloseHelper.close(archiver);
         ended.complete(null);
     }
 
@@ -149,8 +152,8 @@ public final class HistoryWriter implements AutoCloseable {
 
     private void write(final Sql sql, final Timeline timeline) throws SQLException {
         problem = CATCHING_UP;
-        try (WriterAgent agent = new WriterAgent(
-            sql, timeline, new ExchangeView(config.symbols, partition), source, progress, config::warn)) {
+        try (WriterAgent agent = new WriterAgent(sql, timeline, new ExchangeView(config.symbols, partition), source,
+            progress, config::warn, config.partitionRecords)) {
             agent.start(config.directory);
             while (!isClosing) {
                 final int work = agent.poll();
@@ -163,6 +166,9 @@ public final class HistoryWriter implements AutoCloseable {
                     retryNs = MIN_RETRY_NS;
                     responseTimeout.reset(connection);
                     ready.complete(null);
+                }
+                if (archiver == null && config.retention != null && (timeline.isClaimed() || agent.hasCaughtUp())) {
+                    archiver = new Archiver(database::connect, config.retention, config::warn);
                 }
                 if (work == 0) {
                     LockSupport.parkNanos(SLEEP_NS);

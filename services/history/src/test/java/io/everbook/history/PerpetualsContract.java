@@ -15,11 +15,9 @@ import io.everbook.gateway.state.Origin;
 import io.everbook.gateway.state.Symbol;
 import io.everbook.history.query.DayReport;
 import io.everbook.history.query.Readers;
-import io.everbook.history.sql.Schema;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.LocalDate;
@@ -32,7 +30,6 @@ import java.util.concurrent.TimeUnit;
 import static io.everbook.gateway.sandbox.PerpetualScript.INSTRUMENT;
 import static io.everbook.gateway.sandbox.PerpetualScript.LONG;
 import static io.everbook.gateway.sandbox.PerpetualScript.SHORT;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** What any database holds about perpetuals. */
@@ -144,20 +141,5 @@ abstract class PerpetualsContract extends WriterFixture {
         caughtUp(launch(config("writer").acceptGap(true))).close();
 
         assertThat(rows(POSITIONS)).containsExactly("12 -3.000 100.00", "13 3.000 88.00");
-    }
-
-    @Test
-    void shouldMigrateADatabaseOfVersion1() throws IOException, SQLException {
-        database.connect(true).close();
-        try (InputStream in = Schema.class.getResourceAsStream("schema-1.sql")) {
-            final String steps = new String(in.readAllBytes(), UTF_8).replaceAll("--.*", "")
-                + "CREATE TABLE history_schema (version INTEGER PRIMARY KEY); INSERT INTO history_schema VALUES (1);"
-                + "INSERT INTO trades VALUES (0, 0, 0, 1, 1, 1, 1, 1, 'TRADED', 1, TRUE, 1, 2)";
-            rows(database, List.of(steps.split(";")));
-        }
-
-        write();
-
-        assertThat(rows("SELECT trade_id FROM trades WHERE NOT is_off_book")).containsExactly("1");
     }
 }

@@ -1,5 +1,7 @@
 package io.everbook.history;
 
+import io.everbook.history.sql.RowBuffer;
+import io.everbook.history.sql.Sql;
 import io.everbook.testing.Postgres;
 import io.everbook.testing.Suite;
 import org.agrona.CloseHelper;
@@ -8,7 +10,16 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 @Tag(Suite.SLOW)
@@ -29,6 +40,41 @@ class PostgresWriterTest extends WriterContract {
     @Override
     HistoryDatabase newDatabase() {
         return HistoryDatabase.of(postgres.newDatabase());
+    }
+
+    @Test
+    void shouldKeepPrivilegesAndRefuseToLeaveAMaterializedViewBehind() throws IOException, SQLException {
+        trade(random, 50);
+        downgrade();
+        rows("CREATE ROLE auditor; GRANT SELECT ON trades TO auditor; GRANT SELECT (order_id) ON orders TO auditor;"
+            + " CREATE MATERIALIZED VIEW volume AS SELECT SUM(quantity) FROM trades");
+
+        assertThatThrownBy(this::write).hasMessageContaining("the materialized view volume");
+        rows("DROP MATERIALIZED VIEW volume");
+        write();
+
+        assertThat(rows("SELECT has_table_privilege('auditor', 'trades', 'SELECT'), has_table_privilege('auditor',"
+            + " 'orders', 'SELECT'), has_column_privilege('auditor', 'orders', 'order_id', 'SELECT')"))
+            .containsExactly("1 0 1");
+    }
+
+    @Test
+    void shouldCopyDecimalsOfAnyLengthAndScale() throws SQLException {
+        final List<String> expected = new ArrayList<>();
+        try (Connection connection = database.connect()) {
+            rows("CREATE TABLE amounts (amount NUMERIC)");
+            final RowBuffer buffer = new Sql(connection).buffer("amounts", "amount");
+            for (int i = 0; i < 5_000; i++) {
+                final BigInteger units = new BigInteger(random.nextInt(140), random);
+                final BigDecimal amount = new BigDecimal(i % 2 == 0 ? units : units.negate(), random.nextInt(37));
+                expected.add(amount.toPlainString());
+                buffer.decimal(amount).endRow();
+            }
+            buffer.decimal(-123, -3).endRow();
+            expected.add("-123000");
+            buffer.flush();
+        }
+        assertThat(rows("SELECT amount FROM amounts")).hasSameElementsAs(expected);
     }
 
     @Test

@@ -20,6 +20,7 @@ class SqliteWriterTest extends WriterContract {
         write();
 
         assertThat(Files.readString(SCHEMA_PAGE)).contains(rows("SELECT '`' || c.name || '`' FROM sqlite_master t,"
-            + " pragma_table_info(t.name) c UNION SELECT '`' || tbl_name || '`' FROM sqlite_master"));
+            + " pragma_table_info(t.name) c WHERE t.name NOT LIKE '%events' AND t.name NOT LIKE 'appended%'"
+            + " UNION SELECT '`' || tbl_name || '`' FROM sqlite_master"));
     }
 }

@@ -18,7 +18,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Random;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
@@ -26,10 +25,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** What the writer does in any database. */
-abstract class WriterContract extends PerpetualsContract {
+abstract class WriterContract extends StorageContract {
     static final Path SCHEMA_PAGE = Path.of(System.getProperty("everbook.root"), "docs/reference/history-schema.md");
-
-    final Random random = new Random(1);
 
     @Test
     void shouldAnswerTheQueriesOfTheManual() throws IOException {

@@ -39,12 +39,15 @@ import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** The sandbox's market with fees and a manual clock, and writers for it. Quantities are in lots. */
 abstract class WriterFixture {
+    /** The results are compared with those of {@link #fresh}, which has the default. */
+    static final int PARTITION_RECORDS = 90;
     static final int OPERATOR = 1;
     static final int ANN = 2;
     static final int BOB = 3;
@@ -122,7 +125,8 @@ abstract class WriterFixture {
     }
 
     HistoryConfig config(final String name) {
-        return new HistoryConfig().directory(directory.resolve(name)).database(database).messages(warnings::add);
+        return new HistoryConfig().directory(directory.resolve(name)).database(database).messages(warnings::add)
+            .partitionRecords(PARTITION_RECORDS);
     }
 
     HistoryWriter launch(final HistoryConfig config) {
@@ -146,10 +150,14 @@ abstract class WriterFixture {
     }
 
     void awaitWarning(final String text) {
+        await(() -> warnings.stream().anyMatch(warning -> warning.contains(text)));
+    }
+
+    void await(final BooleanSupplier condition) {
         final long startNs = System.nanoTime();
-        while (warnings.stream().noneMatch(warning -> warning.contains(text))) {
+        while (!condition.getAsBoolean()) {
             assertThat(Duration.ofNanos(System.nanoTime() - startNs)).as("%s", warnings).isLessThan(TIMEOUT);
-            LockSupport.parkNanos(1_000_000);
+            LockSupport.parkNanos(20_000_000);
         }
     }
 

@@ -36,6 +36,12 @@ public final class HistoryException extends RuntimeException {
             + " Send that time, or a later one, as startTime.", null, missingUntilNs);
     }
 
+    /** Retention has dropped rows up to this time that may belong on the page. */
+    public static HistoryException archived(final long untilNs) {
+        return new HistoryException(Kind.INCOMPLETE, "The exchange has archived its history before data.completeSince."
+            + " Send that time, or a later one, as startTime.", null, untilNs);
+    }
+
     static HistoryException behind() {
         return unavailable("the database has not caught up with the exchange", null);
     }

@@ -98,7 +98,8 @@ public final class Params {
 
     /** Returns the last nanosecond of such a time; the end of time if it was not sent. */
     long lastNs(final String name) {
-        return nanos(whole(name, Long.MAX_VALUE - 1) + 1) - 1;
+        final long time = whole(name, Long.MAX_VALUE);
+        return time == Long.MAX_VALUE ? time : nanos(time + 1) - 1;
     }
 
     static long nanos(final long time) {

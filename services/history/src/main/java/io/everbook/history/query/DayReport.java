@@ -1,7 +1,11 @@
 package io.everbook.history.query;
 
 import io.everbook.api.EverbookException;
+import io.everbook.history.sql.Balances;
+import io.everbook.history.sql.DatabaseException;
+import io.everbook.history.sql.Partition;
 import io.everbook.history.sql.Schema;
+import io.everbook.history.sql.Sql;
 import io.everbook.history.sql.Transactions;
 
 import java.math.BigDecimal;
@@ -27,20 +31,15 @@ public final class DayReport {
     private static final int FETCH_SIZE = 1_000;
     private static final String FILL = "f.ordinal, f.instrument, f.trade_id, f.side, f.liquidity, f.participant,"
         + " f.account, f.order_id, f.quantity, f.fee, f.fee_asset";
-    private static final String TRADES = "SELECT f.sequence, f.time_ns, 'TRADED' AS event, (SELECT original_price"
-        + " FROM trades t WHERE t.instrument = f.instrument AND t.trade_id = f.trade_id) AS price, " + FILL
+    private static final String TRADES = "SELECT f.sequence, f.time_ns, 'TRADED' AS event, CASE f.status"
+        + " WHEN 'TRADED' THEN f.price ELSE (SELECT original_price FROM mutable_trades t"
+        + " WHERE t.instrument = f.instrument AND t.trade_id = f.trade_id) END AS price, " + FILL
         + " FROM fills f WHERE f.sequence >= ? AND f.sequence < ?"
         + " UNION ALL SELECT c.sequence, c.time_ns, c.status, c.price, "
         + FILL.replace("f.instrument, f.trade_id", "c.instrument, c.trade_id") + " FROM trade_corrections c"
-        + " LEFT JOIN trades t ON t.instrument = c.instrument AND t.trade_id = c.trade_id"
-        + " LEFT JOIN fills f ON f.order_id IN (t.buy_order_id, t.sell_order_id) AND f.trade_id = t.trade_id"
+        + " LEFT JOIN mutable_trades t ON t.instrument = c.instrument AND t.trade_id = c.trade_id"
+        + " LEFT JOIN mutable_fills f ON f.order_id IN (t.buy_order_id, t.sell_order_id) AND f.trade_id = t.trade_id"
         + " WHERE c.time_ns >= ? AND c.time_ns < ? ORDER BY 1, 5";
-    private static final String BALANCE = "(SELECT balance_units FROM postings WHERE book = 'ACCOUNT' AND account ="
-        + " k.account AND asset = k.asset AND sequence < ? ORDER BY sequence DESC, ordinal DESC LIMIT 1)";
-    /** Skips through the index, so the cost depends on the number of balances and not on that of postings. */
-    private static final String NEXT_BALANCE = "SELECT account, asset, " + BALANCE + ", " + BALANCE
-        + " FROM (SELECT account, asset FROM postings WHERE book = 'ACCOUNT' AND (account, asset) >= (?, ?)"
-        + " ORDER BY account, asset LIMIT 1) k";
     private static final String NEXT_POSITION = "SELECT k.*, participant, size, cost, entry_price, margin_mode"
         + " FROM (SELECT account, instrument FROM position_changes WHERE (account, instrument) >= (?, ?)"
         + " ORDER BY account, instrument LIMIT 1) k LEFT JOIN position_changes p ON p.sequence = (SELECT sequence"
@@ -61,18 +60,21 @@ public final class DayReport {
         void row(Object... cells);
     }
 
-    private interface RowHandler {
-        void accept(ResultSet row) throws SQLException;
-    }
-
     /** Begins a transaction. Throws an EverbookException unless the database has the whole day. */
     public DayReport(final Connection connection, final LocalDate day, final ZoneId zone) throws SQLException {
         this.connection = connection;
         this.zone = zone;
         fromNs = TimeUnit.SECONDS.toNanos(day.atStartOfDay(zone).toEpochSecond());
         untilNs = TimeUnit.SECONDS.toNanos(day.plusDays(1).atStartOfDay(zone).toEpochSecond());
-        Schema.require(connection);
+        Schema.require(connection, Schema.VERSION);
         Transactions.beginSnapshot(connection);
+        each(Partition.ALL + " DESC", row -> {
+            final Partition partition = Partition.read(row);
+            if (!partition.isRetained() && partition.untilNs() >= fromNs) {
+                throw new EverbookException("the day " + day + " is incomplete: retention has moved the rows up to "
+                    + time(partition.untilNs()) + " to history.archiveDir");
+            }
+        });
         each("SELECT time_ns FROM history_position WHERE time_ns < ?", row -> {
             throw new EverbookException("the day " + day + " is incomplete: the database's last record is from "
                 + time(row.getLong(1)) + "; expected one from " + time(untilNs) + " or later");
@@ -108,25 +110,18 @@ public final class DayReport {
     /** Lists each balance that is not zero at the start or at the end of the day. */
     public void balances(final Sink sink) throws SQLException {
         sink.row("account", "asset", "opening", "closing");
-        try (PreparedStatement next = prepare(
-            NEXT_BALANCE, sequenceAt("postings", fromNs), sequenceAt("postings", untilNs), Integer.MIN_VALUE, 0)) {
-            while (true) {
-                final int account;
-                final int asset;
-                try (ResultSet row = next.executeQuery()) {
-                    if (!row.next()) {
-                        return;
-                    }
-                    account = row.getInt(1);
-                    asset = row.getInt(2);
-                    if (row.getLong(3) != 0 || row.getLong(4) != 0) {
-                        sink.row(account, name("ASSET", asset), amount(asset, row.getLong(3)),
-                            amount(asset, row.getLong(4)));
-                    }
+        try {
+            final Sql sql = new Sql(connection);
+            final Map<Balances.Key, Balances.Last> atStart = Balances.before(sql, sequenceAt("postings", fromNs));
+            Balances.before(sql, sequenceAt("postings", untilNs)).forEach((key, last) -> {
+                final long opening = atStart.containsKey(key) ? atStart.get(key).balanceUnits() : 0;
+                if (opening != 0 || last.balanceUnits() != 0) {
+                    sink.row(key.account(), name("ASSET", key.asset()), amount(key.asset(), opening),
+                        amount(key.asset(), last.balanceUnits()));
                 }
-                next.setLong(3, account);
-                next.setLong(4, asset + 1L);
-            }
+            });
+        } catch (final DatabaseException ex) {
+            throw new SQLException(ex.getMessage(), ex);
         }
     }
 
@@ -218,7 +213,7 @@ public final class DayReport {
         long low = 0;
         long high = Long.MAX_VALUE;
         try (PreparedStatement probe =
-            prepare("SELECT time_ns FROM " + table + " WHERE sequence >= ? ORDER BY sequence LIMIT 1")) {
+            prepare("SELECT time_ns, sequence FROM " + table + " WHERE sequence >= ? ORDER BY sequence LIMIT 1")) {
             while (low < high) {
                 final long middle = (low + high) >>> 1;
                 probe.setLong(1, middle);
@@ -246,7 +241,7 @@ public final class DayReport {
         return OffsetDateTime.ofInstant(Instant.EPOCH.plusNanos(timeNs), zone);
     }
 
-    private void each(final String sql, final RowHandler handler, final long... values) throws SQLException {
+    private void each(final String sql, final Sql.RowHandler handler, final long... values) throws SQLException {
         try (PreparedStatement statement = prepare(sql, values); ResultSet rows = statement.executeQuery()) {
             while (rows.next()) {
                 handler.accept(rows);

@@ -12,11 +12,15 @@ import io.everbook.gateway.state.Market;
 import io.everbook.gateway.state.Order;
 import io.everbook.gateway.state.Symbol;
 import io.everbook.history.HistoryDatabase;
+import io.everbook.history.query.Sources.Selection;
+import io.everbook.history.sql.Partition;
+import io.everbook.history.sql.Table;
 
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
@@ -31,8 +35,7 @@ final class JdbcReader implements HistoryReader {
     /** Takes the text from {@link #instruments}, so that any set of them uses the same prepared statement. */
     static final String IN_INSTRUMENTS = "? LIKE ('%,' || instrument || ',%')";
 
-    private static final String ORDERS = "SELECT * FROM orders WHERE session = ? AND instrument = ?";
-    private static final String LISTS = "SELECT * FROM orders WHERE session = ? AND list_id = order_id";
+    private static final String LISTS = " WHERE session = ? AND list_id = order_id";
     /** Adding 0 to a column rules out its plain indexes, so that the planner has only one choice. */
     private static final String OWN_ORDER = "session + 0 = ? AND order_id = ?";
     /** The orders that extensions request belong to session 1. */
@@ -42,11 +45,12 @@ final class JdbcReader implements HistoryReader {
     private static final String BY_TIME = "time_ns, sequence, ordinal";
 
     private final ReadConnection sql;
+    private Sources sources;
 
     private record Gap(long fromNs, long untilNs) {
     }
 
-    private record Owner(String condition, List<Integer> values) {
+    private record Owner(String condition, List<Number> values) {
     }
 
     JdbcReader(final HistoryDatabase database) {
@@ -55,7 +59,15 @@ final class JdbcReader implements HistoryReader {
 
     @Override
     public boolean begin(final long sequence, final long checksum, final long deadlineNs) {
+        sources = null;
         return sql.begin(sequence, checksum, deadlineNs);
+    }
+
+    private Sources sources() {
+        if (sources == null) {
+            sources = new Sources(sql);
+        }
+        return sources;
     }
 
     @Override
@@ -70,41 +82,55 @@ final class JdbcReader implements HistoryReader {
 
     @Override
     public List<OrderRow> orders(final int session, final Symbol symbol, final OrderFilter filter, final Page page) {
-        final String selected = ORDERS + switch (filter) {
+        final String selected = "session = ? AND instrument = ?" + switch (filter) {
             case ALL -> "";
             case WORKING -> " AND is_working";
             case CONDITIONAL -> " AND NOT (is_working AND type IN ('LIMIT', 'LIMIT_MAKER', 'MARKET'))";
         };
         final ReadConnection.Mapper<OrderRow> mapper = row -> RowMappers.order(row, symbol);
+        final Predicate<Partition> during = sources().during(page.startNs(), page.endNs());
         final List<OrderRow> rows = page.isById()
-            ? sql.page(selected + FROM_ID, "order_id + 0", true, mapper,
-                session, symbol.id(), page.fromId(), page.startNs(), page.endNs(), page.limit())
-            : sql.page(selected + IN_TIME, BY_TIME, page.isForward(), mapper,
-                session, symbol.id(), page.startNs(), page.endNs(), page.limit());
+            ? sources().page(new Selection(Table.ORDERS, during.and(Sources.withOrders(page.fromId(), Long.MAX_VALUE)),
+                selected + FROM_ID, session, symbol.id(), page.fromId(), page.startNs(), page.endNs()),
+                Sources.BY_ORDER_ID, true, page.limit(), mapper)
+            : sources().page(new Selection(Table.ORDERS, during, selected + IN_TIME,
+                session, symbol.id(), page.startNs(), page.endNs()), BY_TIME, page.isForward(), page.limit(), mapper);
         return complete(page, rows, row -> row.order().enteredNs());
     }
 
     @Override
     public OrderRow order(final int session, final Map<Integer, Symbol> among, final long id, final String name) {
-        return certain(sql.first("SELECT * FROM orders WHERE " + IN_INSTRUMENTS + " AND "
-            + (id == 0 ? "session = ? AND client_order_id = ? ORDER BY sequence DESC" : OWN_ORDER),
-            row -> RowMappers.order(row, among.get(row.getInt("instrument"))), instruments(among.keySet()), session,
-            id == 0 ? name : id));
+        final String listed = instruments(among.keySet());
+        final ReadConnection.Mapper<OrderRow> mapper =
+            row -> RowMappers.order(row, among.get(row.getInt("instrument")));
+        return certain(id != 0 ? order(id, mapper, IN_INSTRUMENTS + " AND " + OWN_ORDER, listed, session, id)
+            : name == null ? null : sources().one(new Selection(Table.ORDERS, any -> true, IN_INSTRUMENTS
+                + " AND session = ? AND client_order_id = ?", listed, session, name), "sequence", false, mapper));
+    }
+
+    private <T> T order(
+        final long id, final ReadConnection.Mapper<T> mapper, final String condition, final Object... values) {
+        return sources().one(
+            new Selection(Table.ORDERS, Sources.withOrders(id, id), condition, values), "order_id", true, mapper);
+    }
+
+    String mutableOrders() {
+        return "SELECT * FROM " + sources().mutable(Table.ORDERS);
     }
 
     @Override
     public long enteredNs(final long firstId, final long lastId) {
-        return sql.number(
-            0, "SELECT time_ns FROM orders WHERE order_id BETWEEN ? AND ? ORDER BY order_id DESC", firstId, lastId);
+        return Objects.requireNonNullElse(sources().one(new Selection(Table.ORDERS, Sources.withOrders(firstId, lastId),
+            "order_id BETWEEN ? AND ?", firstId, lastId), "order_id", false, row -> row.getLong("time_ns")), 0L);
     }
 
     @Override
     public List<ListRow> lists(final int session, final Set<Integer> omittedInstruments, final Page page) {
-        final String selected = LISTS + " AND NOT " + IN_INSTRUMENTS;
+        final String selected = mutableOrders() + LISTS + " AND NOT " + IN_INSTRUMENTS;
         final String omitted = instruments(omittedInstruments);
         final ReadConnection.Mapper<ListRow> mapper = listMapper();
         final List<ListRow> rows = page.isById()
-            ? sql.page(selected + FROM_ID, "order_id + 0", true, mapper,
+            ? sql.page(selected + FROM_ID, Sources.BY_ORDER_ID, true, mapper,
                 session, omitted, page.fromId(), page.startNs(), page.endNs(), page.limit())
             : sql.page(selected + IN_TIME, BY_TIME, page.isForward(), mapper,
                 session, omitted, page.startNs(), page.endNs(), page.limit());
@@ -113,8 +139,9 @@ final class JdbcReader implements HistoryReader {
 
     @Override
     public ListRow list(final int session, final long id, final String name) {
-        return certain(sql.first(id == 0 ? LISTS + " AND list_client_order_id = ? ORDER BY sequence DESC"
-            : "SELECT * FROM orders WHERE list_id + 0 = order_id AND " + OWN_ORDER,
+        return certain(sql.first(mutableOrders() + (id == 0
+            ? LISTS + " AND list_client_order_id = ? ORDER BY sequence DESC"
+            : " WHERE list_id + 0 = order_id AND " + OWN_ORDER),
             listMapper(), session, id == 0 ? name : id));
     }
 
@@ -125,7 +152,7 @@ final class JdbcReader implements HistoryReader {
     private ReadConnection.Mapper<ListRow> listMapper() {
         final Map<Integer, String> pairs = new HashMap<>();
         return head -> RowMappers.list(head, pairs.computeIfAbsent(head.getInt("instrument"), this::pair),
-            sql.rows("SELECT * FROM orders WHERE list_id = ?", RowMappers::leg, head.getLong("order_id")));
+            sql.rows(mutableOrders() + " WHERE list_id = ?", RowMappers::leg, head.getLong("order_id")));
     }
 
     private String pair(final int instrument) {
@@ -138,7 +165,7 @@ final class JdbcReader implements HistoryReader {
     public List<Execution> fills(
         final int session, final PerpetualHistory.Holder holder, final Symbol symbol, final long orderId,
         final Page page) {
-        final long enteredNs = orderId == 0 ? 0 : sql.number(-1, "SELECT time_ns FROM orders WHERE order_id = ?"
+        final long enteredNs = entryOf(orderId, "order_id = ?"
             + " AND instrument + 0 = ? AND (session + 0 = ? OR session + 0 = 1 AND account = ? AND participant = ?)",
             orderId, symbol.id(), session, holder.account(), holder.participant());
         final Owner own = new Owner("session = ?", List.of(session));
@@ -149,7 +176,7 @@ final class JdbcReader implements HistoryReader {
     @Override
     public List<Execution> fills(
         final PerpetualHistory.Holder holder, final Symbol symbol, final long orderId, final Page page) {
-        final long enteredNs = orderId == 0 ? 0 : sql.number(-1, "SELECT time_ns FROM orders WHERE order_id = ?"
+        final long enteredNs = entryOf(orderId, "order_id = ?"
             + " AND instrument + 0 = ? AND account = ? AND participant = ?",
             orderId, symbol.id(), holder.account(), holder.participant());
         return fills(symbol, orderId, enteredNs, page, new Owner(
@@ -161,34 +188,41 @@ final class JdbcReader implements HistoryReader {
         return new PerpetualQueries(sql, this);
     }
 
+    private long entryOf(final long orderId, final String condition, final Object... values) {
+        return orderId == 0 ? 0
+            : Objects.requireNonNullElse(order(orderId, row -> row.getLong("time_ns"), condition, values), -1L);
+    }
+
     /** The time of entry is negative if the order is not the owner's. */
     private List<Execution> fills(
         final Symbol symbol, final long orderId, final long enteredNs, final Page page, final Owner... owners) {
         final long base = sql.number(0, "SELECT base_asset FROM name_changes WHERE kind = 'INSTRUMENT' AND id = ?"
             + " AND base_asset <> 0 ORDER BY sequence DESC", symbol.id());
         final ReadConnection.Mapper<Execution> mapper = row -> RowMappers.fill(row, symbol, base);
-        final String select = "SELECT * FROM fills WHERE trade_id BETWEEN ? AND ? AND status <> 'BUSTED' AND ";
+        final String select = "trade_id BETWEEN ? AND ? AND status <> 'BUSTED' AND ";
         final long firstId = Math.max(page.fromId(), firstTradeId(symbol, page.startNs()));
         final long lastId = lastTradeId(symbol, page.endNs());
-        final List<Execution> rows = page.cut(enteredNs < 0 ? List.of() : orderId == 0
-            ? Stream.of(owners).flatMap(owner -> sql.page(
-                select + owner.condition() + " AND instrument = ?", "trade_id, ordinal", page.isForward(), mapper,
-                Stream.of(List.of(firstId, lastId), owner.values(), List.of(symbol.id(), page.limit() + 1))
-                    .flatMap(List::stream).toArray()).stream())
-                .sorted(Comparator.comparingLong(row -> row.fill().tradeId())).toList()
-            : sql.page(select + "order_id = ?", "trade_id", page.isForward(), mapper,
-                firstId, lastId, orderId, page.limit()), row -> row.fill().tradeId());
+        final Predicate<Partition> partitions =
+            sources().withTrades(symbol.id(), page).and(sources().during(enteredNs, Long.MAX_VALUE));
+        final Stream<Owner> conditions = enteredNs < 0 ? Stream.of() : orderId == 0 ? Stream.of(owners)
+            : Stream.of(new Owner("order_id = ?", List.of(orderId)));
+        final List<Execution> rows = page.cut(conditions.flatMap(owner -> sources().page(new Selection(Table.FILLS,
+            partitions, select + owner.condition() + (orderId == 0 ? " AND instrument = ?" : " AND instrument + 0 = ?"),
+            Stream.of(List.of(firstId, lastId), owner.values(), List.of(symbol.id())).flatMap(List::stream).toArray()),
+            orderId == 0 ? "trade_id, ordinal" : "trade_id", page.isForward(), page.limit() + 1, mapper).stream())
+            .sorted(Comparator.comparingLong(row -> row.fill().tradeId())).toList(), row -> row.fill().tradeId());
         requireTrades(symbol, page, Math.max(enteredNs, page.reachNs(rows, row -> row.order().changedNs())),
-            endNs(page, rows, row -> row.order().changedNs()));
+            endNs(page, rows, row -> row.order().changedNs()), orderId != 0 || hasBound(page));
         return rows;
     }
 
     @Override
     public List<Amendment> amendments(final int session, final Symbol symbol, final long orderId, final Page page) {
-        return !hasWholeOrder(session, symbol, orderId) ? List.of() : sql.page("SELECT * FROM (SELECT e.*, (SELECT"
-            + " quantity FROM executions p WHERE p.order_id = e.order_id AND (p.sequence, p.ordinal) < (e.sequence,"
-            + " e.ordinal) ORDER BY p.sequence DESC, p.ordinal DESC LIMIT 1) AS old_quantity FROM executions e"
-            + " WHERE order_id = ? AND kind = 'AMENDED' AND execution_id >= ?) a WHERE old_quantity <> quantity",
+        final Order order = wholeOrder(session, symbol, orderId);
+        return order == null ? List.of() : sql.page("SELECT * FROM (SELECT *,"
+            + " LAG(quantity) OVER (ORDER BY sequence + 0, ordinal) AS old_quantity FROM executions"
+            + " WHERE order_id = ?" + sources().inPeriod(order.enteredNs(), order.changedNs())
+            + ") a WHERE kind = 'AMENDED' AND execution_id >= ? AND old_quantity <> quantity",
             "sequence, ordinal", true, RowMappers::amendment, orderId, page.fromId(), page.limit());
     }
 
@@ -203,29 +237,30 @@ final class JdbcReader implements HistoryReader {
                 RowMappers::preventedMatch, symbol.id(), page.fromId(), session));
             return match == null ? List.of() : List.of(match);
         }
-        return !hasWholeOrder(session, symbol, orderId) ? List.of() : sql.page(
+        return wholeOrder(session, symbol, orderId) == null ? List.of() : sql.page(
             select + "order_id = ? AND match_id >= ?", "match_id", true, RowMappers::preventedMatch, orderId,
             page.fromId(), page.limit());
     }
 
-    /** Returns whether the order is the session's, and throws if records of its lifetime are missing. */
-    private boolean hasWholeOrder(final int session, final Symbol symbol, final long orderId) {
+    /** Returns the session's order or null, and throws if records of its lifetime are missing. */
+    private Order wholeOrder(final int session, final Symbol symbol, final long orderId) {
         final OrderRow row = order(session, Map.of(symbol.id(), symbol), orderId, null);
         if (row != null) {
             final Order order = row.order();
-            require(order.enteredNs(), order.isLive() ? Long.MAX_VALUE : order.changedNs(), gap -> true);
+            require(order.enteredNs(), order.isLive() ? Long.MAX_VALUE : order.changedNs(), true, gap -> true);
         }
-        return row != null;
+        return row == null ? null : row.order();
     }
 
     @Override
     public List<Market.Trade> trades(final Symbol symbol, final Page page) {
-        final List<Market.Trade> rows = sql.page("SELECT trade_id, time_ns, original_price, quantity, is_buyer_maker"
-            + " FROM trades WHERE instrument = ? AND trade_id BETWEEN ? AND ? AND NOT is_off_book", "trade_id",
-            page.isForward(), row -> RowMappers.trade(row, symbol), symbol.id(),
-            Math.max(page.fromId(), firstTradeId(symbol, page.startNs())), lastTradeId(symbol, page.endNs()),
-            page.limit());
-        requireTrades(symbol, page, page.reachNs(rows, Market.Trade::timeNs), endNs(page, rows, Market.Trade::timeNs));
+        final Selection selection = new Selection(Table.TRADES, sources().withTrades(symbol.id(), page),
+            "instrument = ? AND trade_id BETWEEN ? AND ? AND NOT is_off_book", symbol.id(),
+            Math.max(page.fromId(), firstTradeId(symbol, page.startNs())), lastTradeId(symbol, page.endNs()));
+        final List<Market.Trade> rows =
+            sources().page(selection, "trade_id", page.isForward(), page.limit(), row -> RowMappers.trade(row, symbol));
+        requireTrades(symbol, page, page.reachNs(rows, Market.Trade::timeNs), endNs(page, rows, Market.Trade::timeNs),
+            hasBound(page));
         return rows;
     }
 
@@ -235,18 +270,28 @@ final class JdbcReader implements HistoryReader {
         final ToLongFunction<Candles.Candle> openNs = candle -> TimeUnit.MILLISECONDS.toNanos(candle.openMs());
         final long lastMs = TimeUnit.NANOSECONDS.toMillis(endNs(page, rows, openNs));
         requireTrades(symbol, page, page.reachNs(rows, openNs),
-            TimeUnit.MILLISECONDS.toNanos(interval.next(lastMs)) - 1);
+            TimeUnit.MILLISECONDS.toNanos(interval.next(lastMs)) - 1, false);
         return rows;
     }
 
     private long firstTradeId(final Symbol symbol, final long fromNs) {
-        return fromNs <= 0 ? 0 : sql.number(Long.MAX_VALUE, "SELECT trade_id FROM trades WHERE instrument = ?"
-            + " AND time_ns >= ? ORDER BY time_ns, trade_id", symbol.id(), fromNs);
+        return fromNs <= 0 ? 0
+            : Objects.requireNonNullElse(tradeId(symbol, fromNs, Long.MAX_VALUE, true), Long.MAX_VALUE);
     }
 
     private long lastTradeId(final Symbol symbol, final long untilNs) {
-        return sql.number(0, "SELECT trade_id FROM trades WHERE instrument = ?"
-            + " AND time_ns <= ? ORDER BY time_ns DESC, trade_id DESC", symbol.id(), untilNs);
+        return untilNs == Long.MAX_VALUE ? Long.MAX_VALUE
+            : Objects.requireNonNullElse(tradeId(symbol, 0, untilNs, false), 0L);
+    }
+
+    private Long tradeId(final Symbol symbol, final long fromNs, final long untilNs, final boolean isFirst) {
+        return sources().one(new Selection(Table.TRADES, sources().during(fromNs, untilNs), "instrument = ?" + IN_TIME,
+            symbol.id(), fromNs, untilNs), "time_ns, trade_id", isFirst, row -> row.getLong("trade_id"));
+    }
+
+    /** A request for the latest rows gets those that retention has left. */
+    private static boolean hasBound(final Page page) {
+        return page.isForward() || page.endNs() != Long.MAX_VALUE;
     }
 
     private static <T> long endNs(final Page page, final List<T> rows, final ToLongFunction<T> timeNs) {
@@ -255,32 +300,38 @@ final class JdbcReader implements HistoryReader {
     }
 
     /** Trade ids are consecutive, which shows whether a gap has any trades of the instrument. */
-    private void requireTrades(final Symbol symbol, final Page page, final long fromNs, final long untilNs) {
-        require(Math.max(page.sinceNs(), fromNs), untilNs, gap -> gap.fromNs() == gap.untilNs()
+    private void requireTrades(
+        final Symbol symbol, final Page page, final long fromNs, final long untilNs, final boolean needsDropped) {
+        require(Math.max(page.sinceNs(), fromNs), untilNs, needsDropped, gap -> gap.fromNs() == gap.untilNs()
             || firstTradeId(symbol, gap.untilNs()) > Math.max(page.fromId(), lastTradeId(symbol, gap.fromNs()) + 1));
     }
 
     /** Throws if a gap may have rows of the page. Old order ids do not rise, so by id any later gap may. */
     <T> List<T> complete(final Page page, final List<T> rows, final ToLongFunction<T> timeNs) {
         require(Math.max(page.sinceNs(), page.reachNs(rows, timeNs)),
-            page.isById() ? page.endNs() : endNs(page, rows, timeNs), gap -> true);
+            page.isById() ? page.endNs() : endNs(page, rows, timeNs), hasBound(page), gap -> true);
         return rows;
     }
 
     private <T> T certain(final T found) {
         if (found == null) {
-            require(0, Long.MAX_VALUE, gap -> true);
+            require(0, Long.MAX_VALUE, true, gap -> true);
         }
         return found;
     }
 
-    private void require(final long fromNs, final long untilNs, final Predicate<Gap> matters) {
+    private void require(
+        final long fromNs, final long untilNs, final boolean needsDropped, final Predicate<Gap> matters) {
         for (final Gap gap : sql.rows("SELECT from_ns, until_ns FROM gaps WHERE missing = 'ALL' AND until_ns >= ?"
             + " AND from_ns <= ? ORDER BY first_sequence DESC", row -> new Gap(row.getLong(1), row.getLong(2)),
             fromNs, untilNs)) {
             if (matters.test(gap)) {
                 throw HistoryException.incomplete(gap.untilNs());
             }
+        }
+        final long droppedNs = sources().droppedNs();
+        if (needsDropped && droppedNs > 0 && droppedNs >= fromNs && matters.test(new Gap(0, droppedNs + 1))) {
+            throw HistoryException.archived(droppedNs);
         }
     }
 

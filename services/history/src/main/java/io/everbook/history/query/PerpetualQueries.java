@@ -3,6 +3,8 @@ package io.everbook.history.query;
 import io.everbook.gateway.history.HistoryReader;
 import io.everbook.gateway.history.Page;
 import io.everbook.gateway.history.PerpetualHistory;
+import io.everbook.gateway.history.PerpetualHistory.Holder;
+import io.everbook.gateway.history.PerpetualHistory.IncomeKind;
 import io.everbook.gateway.state.Origin;
 import io.everbook.gateway.state.Symbol;
 import io.everbook.history.sql.Table;
@@ -73,8 +75,8 @@ final class PerpetualQueries implements PerpetualHistory {
     public List<HistoryReader.OrderRow> forcedOrders(
         final Holder holder, final Map<Integer, Symbol> symbols, final Origin origin, final Page page) {
         final String ids = JdbcReader.instruments(symbols.keySet());
-        final String source = "SELECT * FROM orders" + OF_HOLDER + " AND origin IS NOT NULL AND ? IN ('', origin) AND "
-            + JdbcReader.IN_INSTRUMENTS;
+        final String source = reader.mutableOrders() + OF_HOLDER
+            + " AND origin IS NOT NULL AND ? IN ('', origin) AND " + JdbcReader.IN_INSTRUMENTS;
         final List<HistoryReader.OrderRow> rows = new PageScan<HistoryReader.OrderRow>(sql, page, "time_ns")
             .add(source, row -> RowMappers.order(row, symbols.get(row.getInt("instrument"))),
                 holder.account(), holder.participant(), Objects.toString(origin, ""), ids)

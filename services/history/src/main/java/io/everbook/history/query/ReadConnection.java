@@ -31,6 +31,7 @@ final class ReadConnection implements AutoCloseable {
     private final Map<String, PreparedStatement> statements = new HashMap<>();
     private final HistoryDatabase database;
     private Connection connection;
+    private int schemaVersion;
     private long deadlineNs;
     private boolean isBehind;
     private long behindSinceNs;
@@ -54,9 +55,10 @@ final class ReadConnection implements AutoCloseable {
             }
             connection.setNetworkTimeout(Runnable::run, remainingMs() + GRACE_MS);
             if (!wasOpen) {
-                Schema.require(connection);
+                Schema.require(connection, Schema.OLDEST_READABLE);
             }
             Transactions.beginPages(connection);
+            schemaVersion = Schema.require(connection, Schema.OLDEST_READABLE);
             final boolean isCurrent = new Checksums(connection).at(sequence).equals(OptionalLong.of(checksum));
             if (hasStalled(isCurrent)) {
                 end();
@@ -80,6 +82,14 @@ final class ReadConnection implements AutoCloseable {
         }
         isBehind = !isCurrent;
         return nowNs - behindSinceNs > STALLED_NS;
+    }
+
+    int schemaVersion() {
+        return schemaVersion;
+    }
+
+    boolean isSqlite() {
+        return database.isSqlite();
     }
 
     <T> List<T> rows(final String sql, final Mapper<T> mapper, final Object... values) {

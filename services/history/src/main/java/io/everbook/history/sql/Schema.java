@@ -9,7 +9,9 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -17,21 +19,27 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 public final class Schema {
     /** The version that this build reads and writes. */
     public static final int VERSION = 3;
+    /** Gateways also read this version, so that they can be upgraded before the writer. */
+    public static final int OLDEST_READABLE = 2;
+
+    private static final int FIRST_WITH_VIEWS = 3;
 
     private Schema() {
     }
 
-    /** Throws unless the database has this build's version. */
-    public static void require(final Connection connection) throws SQLException {
+    /** Returns the database's version, or throws unless it is between the given one and this build's. */
+    public static int require(final Connection connection, final int oldest) throws SQLException {
         final int version = version(connection);
-        if (version != VERSION) {
+        if (version < oldest || version > VERSION) {
             throw new SQLException(
                 version == 0 ? "the database has no history yet: start the history writer" : mismatch(version));
         }
+        return version;
     }
 
     /**
-     * Brings the database to this build's version in one transaction. Close the connection after a failure.
+     * Brings the database to this build's version in one transaction, whose duration does not depend on the number of
+     * rows. Close the connection after a failure.
      *
      * @throws EverbookException if the database has a newer version.
      */
@@ -41,23 +49,20 @@ public final class Schema {
             throw new EverbookException(mismatch(found));
         }
         final Sql sql = new Sql(connection);
-        sql.transaction(() -> sql.call(unused -> runScripts(connection, found)));
+        sql.alter(() -> {
+            if (found == 0) {
+                sql.execute("CREATE TABLE history_schema (version INTEGER PRIMARY KEY)");
+            }
+            IntStream.rangeClosed(found + 1, VERSION).forEach(version -> apply(sql, version));
+        });
     }
 
-    private static Void runScripts(final Connection connection, final int found) throws SQLException {
-        try (Statement statement = connection.createStatement()) {
-            if (found == 0) {
-                statement.execute("CREATE TABLE history_schema (version INTEGER PRIMARY KEY)");
-            }
-            for (int version = found + 1; version <= VERSION; version++) {
-                // The key makes a concurrent migration fail.
-                statement.execute("INSERT INTO history_schema VALUES (" + version + ")");
-                for (final String step : script(version, isSqlite(connection)).split(";")) {
-                    statement.execute(step);
-                }
-            }
-        }
-        return null;
+    private static void apply(final Sql sql, final int version) {
+        // The key makes a concurrent migration fail.
+        sql.execute("INSERT INTO history_schema VALUES (" + version + ")");
+        final List<String> following = version == FIRST_WITH_VIEWS ? ReplacedTables.prepare(sql) : List.of();
+        Stream.of(Word.expand(script(version, sql.isSqlite())).split(";")).forEach(sql::execute);
+        following.forEach(statement -> ReplacedTables.complete(sql, statement));
     }
 
     static boolean isSqlite(final Connection connection) throws SQLException {
@@ -86,7 +91,8 @@ public final class Schema {
     private static String script(final int version, final boolean isSqlite) {
         try (InputStream in = Schema.class.getResourceAsStream("schema-" + version + ".sql")) {
             final String text = new String(in.readAllBytes(), UTF_8).replaceAll("--.*", "").strip();
-            return isSqlite ? text.replace("NUMERIC", "TEXT").replace("BYTEA", "BLOB") : text;
+            return !isSqlite ? text
+                : text.replace("NUMERIC", "TEXT").replace("BYTEA", "BLOB").replace("PARTITION BY RANGE (sequence)", "");
         } catch (final IOException ex) {
             throw new UncheckedIOException(ex);
         }

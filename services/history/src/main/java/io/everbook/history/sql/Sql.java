@@ -6,17 +6,22 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * Runs prepared statements on one connection, for one thread. A failure is a {@link DatabaseException}, after which the
  * connection must be closed; that rolls an open transaction back.
  */
 public final class Sql {
+    private static final int FETCH_SIZE = 1_000;
+    private static final int IDS_PER_STATEMENT = 5_000;
+
     private final Map<String, PreparedStatement> statements = new HashMap<>();
     private final Map<Table, List<String>> columnTypes = new EnumMap<>(Table.class);
     private final Connection connection;
@@ -29,10 +34,22 @@ public final class Sql {
         R apply(A argument) throws SQLException;
     }
 
-    /** Uses a connection that is in auto-commit mode. The caller closes it. */
+    /** Receives the rows of a query. */
+    @FunctionalInterface
+    public interface RowHandler {
+        /** Receives the current row. */
+        void accept(ResultSet row) throws SQLException;
+    }
+
+    /** Uses a connection, which the caller closes. */
     public Sql(final Connection connection) {
         this.connection = connection;
         isSqlite = call(Schema::isSqlite);
+    }
+
+    /** Whether the database is SQLite, and not PostgreSQL. */
+    public boolean isSqlite() {
+        return isSqlite;
     }
 
     /** Reads an amount exactly, or null. */
@@ -62,6 +79,34 @@ public final class Sql {
         }
     }
 
+    /** Runs a transaction that locks tables. It fails rather than make all other queries queue behind a long one. */
+    public void alter(final Runnable work) {
+        transaction(() -> {
+            if (!isSqlite) {
+                // This is longer than deadlock_timeout, after which autovacuum gives way.
+                execute("SET LOCAL lock_timeout = '1500ms'");
+            }
+            work.run();
+        });
+    }
+
+    /** Runs a statement that is used only once. */
+    public void execute(final String text) {
+        try (Statement statement = connection.createStatement()) {
+            statement.execute(text);
+        } catch (final SQLException ex) {
+            throw new DatabaseException(ex);
+        }
+    }
+
+    /** Runs a statement whose only parameter is a list of any length. */
+    public void executeFor(final String text, final List<Long> values) {
+        for (int i = 0; i < values.size(); i += IDS_PER_STATEMENT) {
+            final List<Long> part = values.subList(i, Math.min(values.size(), i + IDS_PER_STATEMENT));
+            execute(text.replace("?", part.stream().map(String::valueOf).collect(Collectors.joining(","))));
+        }
+    }
+
     /** Returns the number of rows changed. */
     public int update(final String text, final Object... values) {
         return call(unused -> bind(prepare(text), values).executeUpdate());
@@ -69,12 +114,17 @@ public final class Sql {
 
     /** Returns all rows of a query. */
     public <R> List<R> list(final Call<ResultSet, R> mapping, final String text, final Object... values) {
+        final List<R> rows = new ArrayList<>();
+        forEach(row -> rows.add(mapping.apply(row)), text, values);
+        return rows;
+    }
+
+    /** Visits the rows of a query. In a transaction, they are streamed. */
+    public void forEach(final RowHandler handler, final String text, final Object... values) {
         try (ResultSet row = bind(prepare(text), values).executeQuery()) {
-            final List<R> rows = new ArrayList<>();
             while (row.next()) {
-                rows.add(mapping.apply(row));
+                handler.accept(row);
             }
-            return rows;
         } catch (final SQLException ex) {
             throw new DatabaseException(ex);
         }
@@ -86,15 +136,23 @@ public final class Sql {
         return rows.isEmpty() ? null : rows.get(0);
     }
 
-    /** Inserts rows with distinct keys. Orders and candles that exist are updated. */
+    /** Returns a buffer that appends rows with some columns to a table. */
+    public RowBuffer buffer(final String table, final String columns) {
+        final String target = table + " (" + columns + ")";
+        final int count = columns.split(",").length;
+        return isSqlite ? new InsertBuffer(this, target, count) : new CopyBuffer(this, target, count);
+    }
+
+    /** Inserts mutable rows with distinct keys. Orders and candles that exist are updated. */
     public void write(final Table table, final List<Object[]> rows) {
         if (!rows.isEmpty()) {
-            call(unused -> isSqlite ? writeRows(table, rows) : writeColumns(table, rows));
+            call(unused -> isSqlite ? writeRows(insert(table, "VALUES", rows.get(0).length), rows)
+                : writeColumns(table, rows));
         }
     }
 
-    private int writeRows(final Table table, final List<Object[]> rows) throws SQLException {
-        final PreparedStatement statement = prepareInsert(table, "VALUES", rows.get(0).length);
+    int writeRows(final String insert, final List<Object[]> rows) throws SQLException {
+        final PreparedStatement statement = prepare(insert);
         for (final Object[] row : rows) {
             bind(statement, row).addBatch();
         }
@@ -104,7 +162,7 @@ public final class Sql {
     /** With one array per column, PostgreSQL executes one statement with one plan for any number of rows. */
     private int writeColumns(final Table table, final List<Object[]> rows) throws SQLException {
         final List<String> types = columnTypes.computeIfAbsent(table, absent -> call(unused -> typesOf(absent)));
-        final PreparedStatement statement = prepareInsert(table, "SELECT * FROM unnest", types.size());
+        final PreparedStatement statement = prepare(insert(table, "SELECT * FROM unnest", types.size()));
         for (int column = 0; column < types.size(); column++) {
             final Object[] values = switch (types.get(column)) {
                 case "int8" -> new Long[rows.size()];
@@ -122,7 +180,8 @@ public final class Sql {
 
     /** It runs a query, because the driver describes a statement by giving it a name in the session. */
     private List<String> typesOf(final Table table) throws SQLException {
-        try (ResultSet none = prepare("SELECT " + table.columns + " FROM " + table + " LIMIT 0").executeQuery()) {
+        try (ResultSet none =
+            prepare("SELECT " + table.columns + " FROM " + table.mutable() + " LIMIT 0").executeQuery()) {
             final ResultSetMetaData columns = none.getMetaData();
             final List<String> types = new ArrayList<>();
             for (int i = 1; i <= columns.getColumnCount(); i++) {
@@ -132,15 +191,15 @@ public final class Sql {
         }
     }
 
-    private PreparedStatement prepareInsert(final Table table, final String source, final int columns)
-        throws SQLException {
-        return prepare("INSERT INTO " + table + " (" + table.columns + ") " + source + "(?" + ", ?".repeat(columns - 1)
-            + ")" + table.onConflict);
+    private static String insert(final Table table, final String source, final int columns) {
+        return "INSERT INTO " + table.mutable() + " (" + table.columns + ") " + source + "(?"
+            + ", ?".repeat(columns - 1) + ")" + table.onConflict;
     }
 
     private PreparedStatement prepare(final String text) throws SQLException {
         if (!statements.containsKey(text)) {
             statements.put(text, connection.prepareStatement(text));
+            statements.get(text).setFetchSize(FETCH_SIZE);
         }
         return statements.get(text);
     }

@@ -1,8 +1,9 @@
 package io.everbook.history.sql;
 
+import java.util.List;
 import java.util.Locale;
 
-/** The tables that are written in batches, with the columns in the order in which rows give their values. */
+/** The documented tables, with the columns in the order in which rows give their values. */
 public enum Table {
     GAPS("first_sequence, last_sequence, from_ns, until_ns, missing"),
     ORDERS("sequence, ordinal, time_ns, order_id, participant, session, account, instrument, side,"
@@ -36,6 +37,11 @@ public enum Table {
     public static final String ORDER_STATE = "client_order_id, type, time_in_force, price, stop_price,"
         + " display_quantity, quantity, executed_quantity, executed_quote_quantity, status, end_reason, is_working";
 
+    /** The condition for an open order. */
+    public static final String IS_OPEN = "status IN ('PENDING_NEW', 'NEW', 'PARTIALLY_FILLED')";
+    /** The views over a mutable table and appended rows. */
+    public static final List<Table> APPENDED = List.of(ORDERS, EXECUTIONS, TRADES, FILLS, POSTINGS);
+
     final String columns;
     final String onConflict;
 
@@ -47,6 +53,32 @@ public enum Table {
     Table(final String fixed, final String key, final String changing) {
         columns = fixed + ", " + changing;
         onConflict = " ON CONFLICT (" + key + ") DO UPDATE SET " + changing.replaceAll("\\w+", "$0 = excluded.$0");
+    }
+
+    /** Returns the names of the columns, separated by commas. */
+    public String columns() {
+        return columns;
+    }
+
+    /** Returns the table whose rows can be changed. */
+    public String mutable() {
+        return APPENDED.contains(this) ? "mutable_" + this : toString();
+    }
+
+    /** Returns the view of the appended rows. Only its rows that have an ordinal count. */
+    public String appended() {
+        return "appended_" + this;
+    }
+
+    /** Returns the column of that view that selects a partition. */
+    public String partitionKey() {
+        return this == ORDERS ? "closing_sequence" : "sequence";
+    }
+
+    /** Returns a statement that copies some appended rows to the mutable table. */
+    public String copyToMutable(final String condition) {
+        return "INSERT INTO " + mutable() + " (" + columns + ") SELECT " + columns + " FROM " + appended()
+            + " WHERE ordinal IS NOT NULL AND " + condition;
     }
 
     @Override

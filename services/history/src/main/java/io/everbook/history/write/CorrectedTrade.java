@@ -9,12 +9,13 @@ import java.util.List;
 /** A trade that has gained or lost a bust or a correction. */
 record CorrectedTrade(int instrument, long tradeId) {
     private static final String KEY = " WHERE instrument = ? AND trade_id = ?";
+    private static final String IN_RECORD = "instrument + 0 = ? AND trade_id = ? AND sequence = ?";
     private static final String SET = " SET status = ?, price = ?, quote_quantity = ?";
 
     private record Terms(long sequence, String status, BigDecimal price, BigDecimal quantity) {
     }
 
-    /** Gives the trade and its fills the terms of its last correction, or else its original ones. */
+    /** Makes the trade and its fills mutable, with the terms of its last correction, or else its original ones. */
     void update(final Sql sql) {
         final Terms terms = sql.one(
             row -> new Terms(row.getLong(1), row.getString(2), Sql.amount(row, "price"), Sql.amount(row, "quantity")),
@@ -23,9 +24,12 @@ record CorrectedTrade(int instrument, long tradeId) {
                 + " ORDER BY c.sequence DESC LIMIT 1", instrument, tradeId);
         if (terms != null) {
             for (final Table table : List.of(Table.TRADES, Table.FILLS)) {
-                sql.update("UPDATE " + table + SET + KEY + " AND sequence = ?", terms.status(), terms.price(),
+                sql.update(table.copyToMutable(IN_RECORD), instrument, tradeId, terms.sequence());
+                sql.update("UPDATE " + table.mutable() + SET + " WHERE " + IN_RECORD, terms.status(), terms.price(),
                     terms.price().multiply(terms.quantity()), instrument, tradeId, terms.sequence());
             }
+            sql.update("UPDATE order_events SET fill_ordinal = NULL, trade_ordinal = NULL WHERE " + IN_RECORD,
+                instrument, tradeId, terms.sequence());
         }
     }
 }

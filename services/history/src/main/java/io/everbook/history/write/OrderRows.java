@@ -1,7 +1,5 @@
 package io.everbook.history.write;
 
-import io.everbook.api.PositionTie;
-import io.everbook.api.StopTrigger;
 import io.everbook.engine.VenueView;
 import io.everbook.gateway.json.OrderDescriptions;
 import io.everbook.gateway.state.ExchangeView;
@@ -9,144 +7,181 @@ import io.everbook.gateway.state.Execution;
 import io.everbook.gateway.state.Fill;
 import io.everbook.gateway.state.Instructions;
 import io.everbook.gateway.state.Order;
-import io.everbook.gateway.state.OrderTerms;
+import io.everbook.history.sql.RowBuffer;
 import io.everbook.history.sql.Sql;
 import io.everbook.history.sql.Table;
 import io.everbook.protocol.Side;
+import org.agrona.collections.LongArrayList;
 
-import java.sql.ResultSet;
-import java.sql.SQLException;
-import java.util.LinkedHashMap;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Produces the rows of executions, and one row for each order that changes in a batch. */
+/**
+ * Produces the rows of executions and orders. An order that is entered and closed in one partition is appended with
+ * its last execution. If it is open at a commit, it waits among the {@link OpenOrders}. Other orders are mutable.
+ */
 final class OrderRows {
-    private static final String RESTATED = "RESTATED";
+    private static final String MUTABLE = Table.ORDERS.mutable();
 
-    private final Map<Long, Row> changed = new LinkedHashMap<>();
+    /** The orders that are appendable, or have changed in this batch. */
+    private final Map<Long, OrderRow> rows = new HashMap<>();
+    private final List<OrderRow> changed = new ArrayList<>();
+    private final LongArrayList busted = new LongArrayList();
     private final Sql sql;
     private final RowBatch batch;
+    private final EventRows events;
+    private final OpenOrders open;
     private final ExchangeView exchange;
     private final OrderDescriptions descriptions;
 
-    /** Whose order it is. */
-    record Owner(int participant, int session, int account, Long listId) {
-    }
-
-    /** The values of the fixed columns matter only if the order is not in the database yet. */
-    private record Row(Object[] fixed, Owner owner, long updatedNs, OrderColumns state) {
-    }
-
-    OrderRows(final Sql sql, final RowBatch batch, final ExchangeView exchange, final OrderDescriptions descriptions) {
+    OrderRows(
+        final Sql sql, final RowBatch batch, final ExchangeView exchange, final OrderDescriptions descriptions,
+        final NameRows names) {
         this.sql = sql;
         this.batch = batch;
         this.exchange = exchange;
         this.descriptions = descriptions;
+        events = new EventRows(sql, batch, exchange, names);
+        open = new OpenOrders(sql);
+    }
+
+    static boolean isBust(final Execution execution) {
+        return execution.fill() != null && execution.kind() != Execution.Kind.TRADED;
     }
 
     /**
      * Adds an execution. The view forgets closed orders and has incomplete ones after a start from a snapshot, so the
-     * stored order is the basis in those cases.
+     * stored order is the basis in those cases. Before a bust, all earlier records must be committed.
      *
+     * @param otherOrderId the other order, if this is the first side of a trade; otherwise 0.
      * @param bustedPrice the price of the trade that this record busts or corrects, before it does so.
      */
-    Owner onExecution(final Execution execution, final long bustedPrice) {
+    void onExecution(final Execution execution, final long otherOrderId, final long bustedPrice) {
+        final Order order = execution.order();
+        final Execution.Kind kind = execution.kind();
+        OrderRow row = isBust(execution) ? find(order.id(), Table.ORDERS.toString())
+            : order.enteredNs() == 0 ? find(order.id(), MUTABLE) : null;
+        if (row != null) {
+            continueStored(row, execution, bustedPrice);
+        } else if (order.terms().side() == Side.NULL_VAL) {
+            // Only its trigger is known. Its next event, or the end of the gap, adds the order.
+            return;
+        } else {
+            row = rows.computeIfAbsent(order.id(), id -> enter(order));
+            row.isAppendable |= kind == Execution.Kind.ACCEPTED && OrderEncoder.canEncode(order);
+            row.state(order, descriptions.status(order));
+            begin(row, execution, execution.before(), order.terms().name());
+        }
+        if (kind == Execution.Kind.TRADED) {
+            events.fill(row, execution, otherOrderId);
+        }
+        end(row, row.isAppendable && (order.ended() != null || kind == Execution.Kind.TRADED && !order.isLive()));
+    }
+
+    private void continueStored(final OrderRow row, final Execution execution, final long bustedPrice) {
         final Order order = execution.order();
         final Fill fill = execution.fill();
-        final boolean isBust = fill != null && execution.kind() != Execution.Kind.TRADED;
-        final Row stored = isBust || order.enteredNs() == 0 ? find(order.id()) : null;
-        if (stored == null && order.terms().side() == Side.NULL_VAL) {
-            // Only its trigger is known. Its next event, or the end of the gap, adds the order.
-            return null;
+        final OrderColumns stored = row.state();
+        if (isBust(execution)) {
+            busted.addLong(row.id);
+            row.state(stored.corrected(order.symbol().notional(fill.price(), fill.quantity())
+                .subtract(order.symbol().notional(bustedPrice, fill.quantity()))));
+        } else {
+            row.state(OrderColumns.of(order, descriptions.status(order))
+                .after(stored, order, fill, execution.kind() == Execution.Kind.AMENDED));
         }
-        OrderColumns state = OrderColumns.of(order, descriptions.status(order));
-        if (stored != null) {
-            state = isBust ? stored.state().corrected(order.symbol().notional(fill.price(), fill.quantity())
-                .subtract(order.symbol().notional(bustedPrice, fill.quantity())))
-                : state.after(stored.state(), order, fill, execution.kind() == Execution.Kind.AMENDED);
+        rows.put(row.id, row);
+        begin(row, execution, stored.name(), row.state().name());
+    }
+
+    private void begin(final OrderRow row, final Execution execution, final String oldName, final String name) {
+        events.begin(row, execution.id(), execution.kind().name(), execution.fill(),
+            oldName.equals(name) ? null : oldName);
+    }
+
+    private void end(final OrderRow row, final boolean closes) {
+        events.end(row, closes);
+        if (closes) {
+            rows.remove(row.id);
+            open.remove(row);
+        } else if (!row.isChanged) {
+            changed.add(row);
         }
-        final String before = stored == null ? execution.before() : stored.state().name();
-        final Row row = stored != null ? stored : changed.computeIfAbsent(order.id(), id -> enter(order));
-        change(order.id(), row, state, order.id(), execution.id(), execution.kind().name(),
-            fill == null ? null : fill.tradeId(), before.equals(state.name()) ? null : before);
-        return row.owner();
+        row.isChanged = !closes;
+        row.updatedNs = batch.timeNs();
     }
 
     /** Brings the open orders up to date after a gap. */
     void restate() {
         final Set<Long> ended = new TreeSet<>(sql.list(row -> row.getLong(1),
-            "SELECT order_id FROM orders WHERE status IN ('PENDING_NEW', 'NEW', 'PARTIALLY_FILLED')"));
+            "SELECT order_id FROM " + MUTABLE + " WHERE " + Table.IS_OPEN));
         for (final int session : exchange.sessions()) {
             for (final Order order : exchange.orderCache(session).liveOrders()) {
                 ended.remove(order.id());
-                final Row stored = find(order.id());
+                final OrderRow stored = find(order.id(), MUTABLE);
                 final OrderColumns state = OrderColumns.of(order, descriptions.status(order));
-                restate(order.id(), stored == null ? enter(order) : stored,
-                    stored == null ? state : state.after(stored.state(), order, null, true));
+                final OrderColumns completed = stored == null ? state : state.after(stored.state(), order, null, true);
+                if (stored == null || !completed.equals(stored.state())) {
+                    restate(stored == null ? enter(order) : stored, completed);
+                }
             }
         }
         for (final long id : ended) {
-            final Row stored = find(id);
-            restate(id, stored, stored.state().with("UNKNOWN", false));
+            final OrderRow stored = find(id, MUTABLE);
+            restate(stored, stored.state().with("UNKNOWN", false));
         }
     }
 
-    private void restate(final long id, final Row row, final OrderColumns state) {
-        if (!state.equals(row.state())) {
-            change(id, row, state, id, null, RESTATED, null, null);
-        }
+    private void restate(final OrderRow row, final OrderColumns state) {
+        row.state(state);
+        rows.put(row.id, row);
+        events.begin(row, RowBuffer.NULL, "RESTATED", null, null);
+        end(row, false);
     }
 
-    private void change(final long id, final Row row, final OrderColumns state, final Object... execution) {
-        changed.put(id, new Row(row.fixed(), row.owner(), batch.timeNs(), state));
-        batch.addNumbered(Table.EXECUTIONS, RowBatch.join(execution, state.values()));
-    }
-
-    private Row enter(final Order order) {
-        final OrderTerms terms = order.terms();
-        final Instructions instructions = terms.instructions();
-        final Instructions.Peg peg = instructions.peg();
+    private OrderRow enter(final Order order) {
+        final Instructions instructions = order.terms().instructions();
         final VenueView.OrderDetails live = order.enteredNs() == 0 ? exchange.view().details(order.id()) : null;
-        final int participant =
-            order.isRequested() ? instructions.participant() : exchange.orderCache(order.session()).participant();
-        final Owner owner = new Owner(participant, order.session(),
-            live == null ? instructions.account() : live.account(), RowBatch.unlessZero(terms.listId()));
-        return new Row(new Object[] {batch.sequence(), batch.ordinal(Table.EXECUTIONS), order.enteredNs(), order.id(),
-            owner.participant(), owner.session(), owner.account(), order.symbol().id(), OrderColumns.text(terms.side()),
-            OrderColumns.amount(order.symbol().quoteUnits(), instructions.quoteAmount()),
-            RowBatch.unlessZero(instructions.trailingDelta()), OrderColumns.text(instructions.selfTradePrevention()),
-            owner.listId(), terms.listId() == order.id() ? OrderDescriptions.listName(order) : null,
-            terms.listId() == 0 ? null : OrderColumns.text(instructions.contingency()),
-            peg == null ? null : OrderColumns.text(peg.kind()), peg == null ? null : peg.offset(),
-            terms.attributes().isEmpty() ? null : terms.attributes(),
-            order.isRequested() ? order.origin().name() : null, instructions.isReduceOnly(),
-            instructions.trigger() == StopTrigger.LAST ? null : instructions.trigger().name(),
-            instructions.tie() == PositionTie.NONE ? null : instructions.tie().name()}, owner, 0, null);
+        return new OrderRow(order,
+            order.isRequested() ? instructions.participant() : exchange.orderCache(order.session()).participant(),
+            live == null ? instructions.account() : live.account(), batch.sequence(), batch.ordinal(Table.EXECUTIONS));
     }
 
-    private Row find(final long id) {
-        return changed.containsKey(id) ? changed.get(id)
-            : sql.one(OrderRows::read, "SELECT * FROM orders WHERE order_id = ?", id);
+    private OrderRow find(final long id, final String source) {
+        return rows.containsKey(id) ? rows.get(id) : sql.one(
+            OrderRow::new, "SELECT " + Table.ORDERS.columns() + " FROM " + source + " WHERE order_id = ?", id);
     }
 
-    private static Row read(final ResultSet row) throws SQLException {
-        final Object[] fixed = new Object[row.findColumn("updated_ns") - 1];
-        for (int i = 0; i < fixed.length; i++) {
-            fixed[i] = row.getObject(i + 1);
-        }
-        final Object[] added = {row.getObject("origin"), row.getObject("is_reduce_only"),
-            row.getObject("stop_trigger"), row.getObject("position_tie")};
-        return new Row(RowBatch.join(fixed, added),
-            new Owner(row.getInt("participant"), row.getInt("session"), row.getInt("account"),
-            RowBatch.unlessZero(row.getLong("list_id"))), row.getLong("updated_ns"), OrderColumns.read(row));
+    void afterCommit() {
+        open.vacuumIfDue(rows.size());
     }
 
-    /** Adds the changed orders to the batch. */
+    /** Must be called in a transaction, after a commit. */
+    void onNewPartition() {
+        OpenOrders.moveToMutable(sql);
+        rows.clear();
+    }
+
+    /** Writes the executions, and adds the changed orders to the batch. Must be called in its transaction. */
     void flush() {
-        changed.values().forEach(row -> batch.add(Table.ORDERS,
-            RowBatch.join(row.fixed(), RowBatch.join(new Object[] {row.updatedNs()}, row.state().values()))));
+        sql.executeFor("UPDATE order_events SET entry_ordinal = NULL WHERE entry_ordinal IS NOT NULL"
+            + " AND order_id IN (?)", busted);
+        events.flush();
+        for (final OrderRow row : changed) {
+            if (row.isChanged && row.isAppendable) {
+                open.put(row);
+            } else if (row.isChanged) {
+                batch.add(Table.ORDERS, row.values());
+                rows.remove(row.id);
+            }
+            row.isChanged = false;
+        }
+        open.flush();
+        busted.clear();
         changed.clear();
     }
 }

@@ -1,17 +1,15 @@
 package io.everbook.history.write;
 
-import io.everbook.api.Bytes32;
 import io.everbook.api.EventCursor;
 import io.everbook.api.EventDispatcher;
 import io.everbook.api.EventListener;
 import io.everbook.api.JournalRecord;
-import io.everbook.engine.Posting;
-import io.everbook.engine.Postings;
 import io.everbook.gateway.json.OrderDescriptions;
 import io.everbook.gateway.state.Decision;
 import io.everbook.gateway.state.ExchangeView;
 import io.everbook.gateway.state.Execution;
 import io.everbook.gateway.state.Symbol;
+import io.everbook.history.sql.Partition;
 import io.everbook.history.sql.Sql;
 import io.everbook.history.sql.Table;
 import io.everbook.protocol.DefineAssetDecoder;
@@ -24,10 +22,7 @@ import io.everbook.protocol.NameChangedDecoder;
 import io.everbook.protocol.NameKind;
 import io.everbook.protocol.TradeBustedDecoder;
 
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 
 /** Produces all rows of the records after the database's position. */
 final class RecordRows implements EventListener {
@@ -36,7 +31,7 @@ final class RecordRows implements EventListener {
     private final EventDispatcher dispatcher = new EventDispatcher();
     private final Sql sql;
     private final ExchangeView exchange;
-    private final Postings postings;
+    private final PostingRows postings;
     private final NameRows names;
     private final OrderRows orders;
     private final CandleRows candles;
@@ -47,11 +42,11 @@ final class RecordRows implements EventListener {
     RecordRows(final Sql sql, final ExchangeView exchange, final OrderDescriptions descriptions) {
         this.sql = sql;
         this.exchange = exchange;
-        postings = exchange.engine().money().recordPostings();
         names = new NameRows(sql, exchange);
-        orders = new OrderRows(sql, batch, exchange, descriptions);
+        postings = new PostingRows(sql, batch, exchange, names);
+        orders = new OrderRows(sql, batch, exchange, descriptions, names);
         candles = new CandleRows(sql);
-        trades = new TradeRows(batch, candles, names);
+        trades = new TradeRows(batch, candles);
         perpetuals = new PerpetualRows(batch, exchange);
         names.refreshAll();
     }
@@ -65,15 +60,13 @@ final class RecordRows implements EventListener {
         exchange.settle();
         orders.restate();
         perpetuals.restate(sql);
-        final Map<List<Integer>, Long> balances = new LinkedHashMap<>();
-        // An account may have been emptied and closed in the gap.
-        sql.list(row -> List.of(row.getInt(1), row.getInt(2)),
-            "SELECT DISTINCT account, asset FROM postings WHERE book = 'ACCOUNT' ORDER BY account, asset")
-            .forEach(key -> balances.put(key, 0L));
-        exchange.engine().money()
-            .forEachBalance((account, asset, balance, reserved) -> balances.put(List.of(account, asset), balance));
-        balances.forEach((key, balance) -> batch.addNumbered(Table.POSTINGS, Posting.Book.ACCOUNT.name(), key.get(0),
-            key.get(1), 0L, balance, "OPENING", null, null, null, null, null));
+        postings.restate();
+    }
+
+    /** Must be called in a transaction, after all earlier rows are committed. */
+    void onNewPartition(final Partition partition) {
+        orders.onNewPartition();
+        trades.onNewPartition(partition);
     }
 
     void onRecord(final JournalRecord record, final Decision decision) {
@@ -83,28 +76,28 @@ final class RecordRows implements EventListener {
         if (decision.result() != null && decision.result().template() == DefineAssetDecoder.TEMPLATE_ID) {
             names.refreshAssets();
         }
-        for (final Execution execution : decision.executions()) {
-            final OrderRows.Owner owner = orders.onExecution(execution, bustedPrice);
-            if (execution.kind() == Execution.Kind.TRADED) {
-                trades.onFill(execution, owner, exchange.isPerpetual(execution.order().symbol().id()));
-            } else if (execution.fill() != null) {
-                trades.onCorrection(execution);
-            }
-        }
+        onExecutions(decision.executions());
         decision.events().forEach(perpetuals::onEvent);
-        postings.drain(this::onPosting);
+        postings.onRecord();
         names.flush(batch);
     }
 
-    private void onPosting(final Posting posting) {
-        final Posting.Reference reference = posting.reference();
-        names.requireAsset(posting.asset());
-        names.requireInternalAccount(posting.account());
-        batch.addNumbered(Table.POSTINGS, posting.book().name(), posting.account(), posting.asset(), posting.amount(),
-            posting.book() == Posting.Book.ACCOUNT ? posting.balance() : null, posting.kind().name(),
-            RowBatch.unlessZero(reference.instrument()), RowBatch.unlessZero(reference.number()),
-            RowBatch.unlessZero(reference.counterparty()), Objects.toString(reference.requestId(), null),
-            reference.external().equals(Bytes32.ZERO) ? null : reference.external().toString());
+    private void onExecutions(final List<Execution> executions) {
+        int secondSide = -1;
+        for (int i = 0; i < executions.size(); i++) {
+            final Execution execution = executions.get(i);
+            final boolean isFirstSide = execution.kind() == Execution.Kind.TRADED && i > secondSide;
+            if (isFirstSide) {
+                secondSide = i + 1;
+                while (executions.get(secondSide).kind() != Execution.Kind.TRADED) {
+                    secondSide++;
+                }
+                trades.onTrade(execution);
+            } else if (OrderRows.isBust(execution)) {
+                trades.onCorrection(execution);
+            }
+            orders.onExecution(execution, isFirstSide ? executions.get(secondSide).order().id() : 0, bustedPrice);
+        }
     }
 
     @Override
@@ -149,13 +142,15 @@ final class RecordRows implements EventListener {
 
     /** Commits the rows with the position of the last record, and returns their number. */
     int commit(final Timeline timeline, final Position last) {
-        orders.flush();
         candles.flush(batch);
         final int count = batch.size();
         timeline.commit(last, () -> {
+            orders.flush();
+            postings.flush();
             batch.write(sql);
-            trades.applyCorrections(sql);
+            trades.flush(sql);
         });
+        orders.afterCommit();
         return count;
     }
 }

@@ -1,5 +1,7 @@
 package io.everbook.history.write;
 
+import io.everbook.api.EverbookException;
+import io.everbook.history.sql.Partition;
 import io.everbook.history.sql.Sql;
 import io.everbook.history.sql.Table;
 
@@ -16,11 +18,15 @@ record Rollback(Sql sql, Position kept) {
         final int loss = sql.one(row -> row.getInt(1) + 1, "SELECT MAX(loss) FROM losses");
         sql.update("INSERT INTO losses VALUES (?, ?, ?, ?, ?)",
             loss, kept.sequence() + 1, lost.sequence(), lost.generation(), lost.timeNs());
+        reopenPartitions();
+        OpenOrders.moveToMutable(sql);
+        sql.update(Table.ORDERS.copyToMutable("closing_sequence > ?"), kept.sequence());
         for (final Table table : EnumSet.complementOf(EnumSet.of(Table.GAPS, Table.ORDERS, Table.CANDLES))) {
             sql.update("INSERT INTO void_" + table + " SELECT ?, t.* FROM " + table + " t WHERE sequence > ?",
                 loss, kept.sequence());
-            sql.update("DELETE FROM " + table + " WHERE sequence > ?", kept.sequence());
+            sql.update("DELETE FROM " + table.mutable() + " WHERE sequence > ?", kept.sequence());
         }
+        Partition.TABLES.forEach(table -> sql.update("DELETE FROM " + table + " WHERE sequence > ?", kept.sequence()));
         restoreOrders(loss);
         sql.list(row -> new CorrectedTrade(row.getInt(1), row.getLong(2)),
             "SELECT DISTINCT instrument, trade_id FROM void_trade_corrections WHERE loss = ?", loss)
@@ -32,12 +38,25 @@ record Rollback(Sql sql, Position kept) {
         truncateGaps();
     }
 
+    private void reopenPartitions() {
+        sql.update("UPDATE history_partitions SET state = 'OPEN', until_ns = NULL, first_order_id = NULL,"
+            + " last_order_id = NULL WHERE last_sequence > ? AND state = 'FULL'", kept.sequence());
+        sql.update("DELETE FROM history_first_trades WHERE first_sequence > ?", kept.sequence());
+        if (sql.list(Partition::read, Partition.ALL).stream()
+            .anyMatch(each -> each.lastSequence() > kept.sequence() && !each.isRetained())) {
+            throw new EverbookException("the exchange has lost the records after sequence " + kept.sequence()
+                + ", of which retention has dropped some: use an older backup of the database, or an empty one");
+        }
+    }
+
     private void restoreOrders(final int loss) {
-        sql.update("INSERT INTO void_orders SELECT ?, t.* FROM orders t WHERE " + LOST_ORDERS, loss, loss);
-        sql.update("DELETE FROM orders WHERE sequence > ? AND " + LOST_ORDERS, kept.sequence(), loss);
-        sql.update("UPDATE orders SET (updated_ns, " + Table.ORDER_STATE + ") = (SELECT time_ns, " + Table.ORDER_STATE
-            + " FROM executions e WHERE e.order_id = orders.order_id ORDER BY e.sequence DESC, e.ordinal DESC LIMIT 1)"
-            + " WHERE " + LOST_ORDERS, loss);
+        sql.update("INSERT INTO void_orders SELECT ?, t.* FROM mutable_orders t WHERE " + LOST_ORDERS, loss, loss);
+        sql.update("DELETE FROM mutable_orders WHERE sequence > ? AND " + LOST_ORDERS, kept.sequence(), loss);
+        sql.executeFor("UPDATE mutable_orders SET updated_ns = e.time_ns, "
+            + Table.ORDER_STATE.replaceAll("\\w+", "$0 = e.$0") + " FROM (SELECT *, ROW_NUMBER() OVER (PARTITION BY"
+            + " order_id ORDER BY sequence DESC, ordinal DESC) AS age FROM executions WHERE order_id IN (?)) e"
+            + " WHERE e.age = 1 AND e.order_id = mutable_orders.order_id",
+            sql.list(row -> row.getLong(1), "SELECT order_id FROM mutable_orders WHERE " + LOST_ORDERS, loss));
     }
 
     private void truncateChecksums() {

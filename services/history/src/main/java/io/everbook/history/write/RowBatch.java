@@ -43,8 +43,13 @@ final class RowBatch {
 
     void add(final Table table, final Object... values) {
         rows.computeIfAbsent(table, unused -> new ArrayList<>()).add(values);
-        ordinals[table.ordinal()]++;
+        take(table);
+    }
+
+    /** Counts a row, and returns its ordinal. */
+    int take(final Table table) {
         size++;
+        return ordinals[table.ordinal()]++;
     }
 
     /** Adds a row that begins with the sequence, the ordinal and the time. */

@@ -57,6 +57,11 @@ public final class Timeline {
         return progress.claim != 0 && writer > progress.claim;
     }
 
+    /** Whether a record has proved that the database belongs to this exchange. */
+    public boolean isClaimed() {
+        return isClaimed;
+    }
+
     /** Returns the committed position. */
     public Position position() {
         return position;

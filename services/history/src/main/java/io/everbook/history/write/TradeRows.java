@@ -2,64 +2,51 @@ package io.everbook.history.write;
 
 import io.everbook.gateway.state.Execution;
 import io.everbook.gateway.state.Fill;
-import io.everbook.gateway.state.Order;
 import io.everbook.gateway.state.Symbol;
+import io.everbook.history.sql.Partition;
 import io.everbook.history.sql.Sql;
 import io.everbook.history.sql.Table;
 import io.everbook.protocol.Liquidity;
 import io.everbook.protocol.Side;
+import org.agrona.collections.IntHashSet;
 
-import java.math.BigDecimal;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
+import java.util.Map;
 import java.util.Set;
 
-/** Produces the rows of fills, trades and their corrections. */
+/** Produces what follows from trades: candles, corrections, and the first trade of an instrument in a partition. */
 final class TradeRows {
-    private static final String TRADED = "TRADED";
-
+    private final IntHashSet traded = new IntHashSet();
+    private final Map<Integer, Long> firstTrades = new HashMap<>();
     private final Set<CorrectedTrade> corrected = new LinkedHashSet<>();
     private final RowBatch batch;
     private final CandleRows candles;
-    private final NameRows names;
-    /** The taker's fill, or the buyer's in an auction or off the book, until the other side's follows. */
-    private Execution firstSide;
+    private Partition partition;
 
-    TradeRows(final RowBatch batch, final CandleRows candles, final NameRows names) {
+    TradeRows(final RowBatch batch, final CandleRows candles) {
         this.batch = batch;
         this.candles = candles;
-        this.names = names;
     }
 
-    void onFill(final Execution execution, final OrderRows.Owner owner, final boolean isPerpetual) {
-        final Order order = execution.order();
-        final Symbol symbol = order.symbol();
-        final Fill fill = execution.fill();
-        final BigDecimal price = symbol.price().of(fill.price());
-        final BigDecimal quantity = symbol.quantity().of(fill.quantity());
-        final BigDecimal notional = price.multiply(quantity);
-        batch.addNumbered(Table.FILLS, symbol.id(), fill.tradeId(), price, quantity, notional, TRADED, order.id(),
-            owner.listId(), owner.participant(), owner.session(), owner.account(), order.terms().side().name(),
-            fill.liquidity().name(), fill.commission(symbol), names.assetOf(symbol.id(), fill.isFeeInBase()),
-            isPerpetual ? symbol.quoteUnits().of(fill.profit()) : null);
-        if (firstSide == null) {
-            firstSide = execution;
-        } else {
-            onTrade(firstSide.order(), fill, order.id());
-            firstSide = null;
+    void onNewPartition(final Partition next) {
+        partition = next;
+        traded.clear();
+    }
+
+    /**
+     * Takes the taker's fill, or the buyer's in an auction or off the book. A resting order keeps the decimals that it
+     * was entered with, so the trade has the taker's, as in gateways.
+     */
+    void onTrade(final Execution firstSide) {
+        final Symbol symbol = firstSide.order().symbol();
+        final Fill fill = firstSide.fill();
+        if (traded.add(symbol.id())) {
+            firstTrades.put(symbol.id(), fill.tradeId());
         }
-    }
-
-    /** A resting order keeps the decimals that it was entered with, so the trade has the taker's, as in gateways. */
-    private void onTrade(final Order taker, final Fill fill, final long maker) {
-        final Symbol symbol = taker.symbol();
-        final BigDecimal price = symbol.price().of(fill.price());
-        final BigDecimal quantity = symbol.quantity().of(fill.quantity());
-        final boolean isBuyerMaker = taker.terms().side() == Side.SELL;
-        final boolean isOffBook = fill.liquidity() == Liquidity.OFF_BOOK;
-        batch.addNumbered(Table.TRADES, symbol.id(), fill.tradeId(), price, quantity, price.multiply(quantity), TRADED,
-            price, isBuyerMaker, isBuyerMaker ? maker : taker.id(), isBuyerMaker ? taker.id() : maker, isOffBook);
-        if (!isOffBook) {
-            candles.add(symbol.id(), batch.timeNs(), CandleColumns.of(fill.tradeId(), price, quantity, isBuyerMaker));
+        if (fill.liquidity() != Liquidity.OFF_BOOK) {
+            candles.add(symbol.id(), batch.timeNs(), CandleColumns.of(fill.tradeId(), symbol.price().of(fill.price()),
+                symbol.quantity().of(fill.quantity()), firstSide.order().terms().side() == Side.SELL));
         }
     }
 
@@ -75,7 +62,10 @@ final class TradeRows {
     }
 
     /** Must follow the batch, in its transaction. */
-    void applyCorrections(final Sql sql) {
+    void flush(final Sql sql) {
+        firstTrades.forEach((instrument, id) -> sql.update("INSERT INTO history_first_trades VALUES (?, ?, ?)"
+            + " ON CONFLICT DO NOTHING", instrument, partition.firstSequence(), id));
+        firstTrades.clear();
         corrected.forEach(trade -> trade.update(sql));
         corrected.clear();
     }

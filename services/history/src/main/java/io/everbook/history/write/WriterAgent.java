@@ -8,6 +8,8 @@ import io.everbook.gateway.json.OrderDescriptions;
 import io.everbook.gateway.state.Decision;
 import io.everbook.gateway.state.ExchangeView;
 import io.everbook.gateway.state.ExchangeViewListener;
+import io.everbook.gateway.state.Execution;
+import io.everbook.history.sql.Partition;
 import io.everbook.history.sql.Sql;
 import io.everbook.history.sql.Table;
 
@@ -20,7 +22,7 @@ import java.util.function.Consumer;
  * state, and the next one starts from the database's position. A commit with an unknown outcome needs no more.
  */
 public final class WriterAgent implements ExchangeViewListener, AutoCloseable {
-    private static final int BATCH_ROWS = 8_192;
+    private static final int BATCH_ROWS = 131_072;
     private static final long MIN_COMMIT_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(10);
     private static final long MAX_COMMIT_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(200);
     private static final long CHECK_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
@@ -32,9 +34,13 @@ public final class WriterAgent implements ExchangeViewListener, AutoCloseable {
     private final Progress progress;
     private final Consumer<String> messages;
     private final OrderDescriptions descriptions;
+    private final long partitionRecords;
     private CheckpointWriter checkpoints;
     /** Null while the records are those that the database already has. */
     private RecordRows rows;
+    private Partition partition;
+    /** The last record that has rows. */
+    private Position last;
     private Decision decision;
     private long firstAfterGap;
     private long committedNs = System.nanoTime();
@@ -44,7 +50,8 @@ public final class WriterAgent implements ExchangeViewListener, AutoCloseable {
     /** Creates an agent with a new exchange view. */
     public WriterAgent(
         final Sql sql, final Timeline timeline, final ExchangeView exchange, final RecordSource source,
-        final Progress progress, final Consumer<String> messages) {
+        final Progress progress, final Consumer<String> messages, final long partitionRecords) {
+        this.partitionRecords = partitionRecords;
         this.sql = sql;
         this.timeline = timeline;
         this.exchange = exchange;
@@ -121,11 +128,17 @@ public final class WriterAgent implements ExchangeViewListener, AutoCloseable {
             rows = new RecordRows(sql, exchange, descriptions);
             recordGaps(record);
         }
-        if (record.sequence() == firstAfterGap || isBatchFull()) {
+        if (partition == null || record.sequence() > partition.lastSequence()) {
             commit();
+            final Position stored = timeline.position();
+            timeline.commit(stored, () -> {
+                partition = Partition.open(sql, record.sequence(), partitionRecords, stored.timeNs());
+                rows.onNewPartition(partition);
+            });
         }
-        rows.batch().begin(record);
         if (record.sequence() == firstAfterGap) {
+            commit();
+            rows.batch().begin(record);
             rows.restate();
         }
     }
@@ -160,14 +173,30 @@ public final class WriterAgent implements ExchangeViewListener, AutoCloseable {
 
     @Override
     public void onRecord(final JournalRecord record) {
-        if (rows != null) {
-            rows.onRecord(record, decision);
+        if (rows == null) {
+            return;
         }
+        if (record.sequence() != firstAfterGap) {
+            if (isBatchFull() || hasBust()) {
+                commit();
+            }
+            rows.batch().begin(record);
+        }
+        rows.onRecord(record, decision);
+        last = Position.of(exchange);
+    }
+
+    private boolean hasBust() {
+        for (final Execution execution : decision.executions()) {
+            if (OrderRows.isBust(execution)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private void commit() {
         if (rows != null && rows.batch().records() > 0) {
-            final Position last = Position.of(exchange);
             progress.onCommitted(last, rows.commit(timeline, last));
             committedNs = System.nanoTime();
         }

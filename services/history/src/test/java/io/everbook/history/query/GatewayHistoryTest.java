@@ -70,6 +70,7 @@ class GatewayHistoryTest extends GatewayFixture {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     String url;
+    private final HistoryConfig writerConfig = new HistoryConfig().partitionRecords(150);
     private HistoryWriter writer;
     private long clockMs;
 
@@ -376,6 +377,30 @@ class GatewayHistoryTest extends GatewayFixture {
         assertThat(own(ANN, "myTrades?" + BTC + "startTime=0")).contains("-2026");
     }
 
+    @Test
+    void shouldSayThatHistoryWasArchivedAndServeTheRest() {
+        tradeInThePast();
+        final String candles = "klines?" + BTC + "interval=15m&endTime=" + clockMs;
+        final String expected = ok(get(candles));
+        writerConfig.partitionRecords(300).retention(Duration.ofDays(1), directory.resolve("archive"));
+        useDatabase();
+        final long startNs = System.nanoTime();
+        while (own(ANN, "myTrades?" + BTC + "fromId=1").startsWith("200")) {
+            assertThat(Duration.ofNanos(System.nanoTime() - startNs)).isLessThan(TIMEOUT);
+        }
+
+        final List<String> refused = Stream.of("myTrades?fromId=1", "myTrades?startTime=0", "allOrders?orderId=0",
+            "allOrders?endTime=" + clockMs).map(path -> own(ANN, path + "&symbol=BTCUSDT")).toList();
+        assertThat(refused).allMatch(response -> response.contains("-2026") && response.contains("archived"));
+        final List<Long> left = numbers(ok(own(ANN, "myTrades?symbol=BTCUSDT")), "id");
+        assertThat(left).doesNotContain(1L).endsWith(200L);
+        assertThat(numbers(ok(own(ANN, "myTrades?" + BTC + "fromId=199")), "id")).hasSize(4);
+        final long sinceMs = numbers(refused.get(0), "completeSince").get(0);
+        assertThat(numbers(ok(own(ANN, "myTrades?" + BTC + "startTime=" + sinceMs)), "id"))
+            .containsAll(left.subList(2, left.size()));
+        assertThat(get(candles)).isEqualTo(expected);
+    }
+
     /** Replaces the exchange with one that had 200 trades around a midnight three days ago. */
     private void tradeInThePast() {
         served.close();
@@ -424,7 +449,7 @@ class GatewayHistoryTest extends GatewayFixture {
     }
 
     private void startWriter(final EmbeddedExchange exchange) {
-        writer = HistoryWriter.launch(new HistoryConfig().database(HistoryDatabase.of(url)).acceptGap(true)
+        writer = HistoryWriter.launch(writerConfig.database(HistoryDatabase.of(url)).acceptGap(true)
             .directory(directory.resolve("writer")), exchange);
         assertThat(writer.awaitReady()).isTrue();
     }

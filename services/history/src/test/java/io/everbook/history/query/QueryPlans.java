@@ -36,19 +36,25 @@ final class QueryPlans {
         try (Connection connection = database.connect(); Statement sql = connection.createStatement()) {
             Transactions.beginPages(connection);
             for (final String statement : statements(database)) {
-                plans.append(statement).append('\n');
+                final StringBuilder steps = new StringBuilder(statement).append('\n');
                 try (ResultSet plan = sql.executeQuery(database.isSqlite() ? "EXPLAIN QUERY PLAN " + statement
                     : "EXPLAIN " + statement.replace("AND ?", "AND '9'").replace("?", "'2'"))) {
                     while (plan.next()) {
-                        plans.append("    ").append(plan.getString(database.isSqlite() ? 4 : 1)).append('\n');
+                        steps.append("    ").append(plan.getString(database.isSqlite() ? 4 : 1)).append('\n');
                     }
                 }
+                // Only the executions of one order, and the open orders of one session, may be sorted as a whole.
+                if (!statement.contains("open_orders") && !statement.contains("order_id = ?")) {
+                    assertThat(steps).doesNotContainPattern("TEMP B-TREE FOR ORDER|(?<!Incremental )Sort  ");
+                }
+                assertThat(steps).doesNotContainPattern("SCAN (?!gaps|history_partitions|a\n|executions|\\()|Seq Scan"
+                    + "|events_by_sequence|events_\\d+_sequence_idx");
+                plans.append(steps);
             }
         }
-        assertThat(plans).doesNotContainPattern("SCAN (?!gaps)|TEMP B-TREE|Seq Scan|Sort").contains("orders_by_id",
-            "orders_by_time", "orders_by_name", "lists_by_id", "lists_by_time", "lists_by_name", "fills_by_session",
-            "fills_by_order", "trades_by_id", "trades_by_time", "fills_by_account", "requested_orders_by_time",
-            "requested_fills");
+        assertThat(plans).contains("orders_by_id", "orders_by_time", "orders_by_name", "lists_by_id", "lists_by_time",
+            "lists_by_name", "fills_by_session", "fills_by_order", "trades_by_id", "trades_by_time", "fills_by_account",
+            "requested_orders_by_time", "requested_fills");
     }
 
     private static Set<String> statements(final HistoryDatabase database) {

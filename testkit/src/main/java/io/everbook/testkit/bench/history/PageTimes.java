@@ -25,6 +25,7 @@ final class PageTimes {
     /** The larger database has this many times the rows. */
     static final int GROWTH = 10;
 
+    private static final int LARGE_PARTITIONS = 40;
     private static final int PAGE = 500;
     private static final int WARM_UP = 100;
     private static final int SAMPLES = 301;
@@ -70,10 +71,10 @@ final class PageTimes {
         }
     }
 
-    private static HistoryReader filled(final Postgres server, final int size, final PrintWriter live)
+    private HistoryReader filled(final Postgres server, final int size, final PrintWriter live)
         throws SQLException {
         live.printf(Locale.ROOT, "filling tables with %,d rows%n", size).flush();
-        FilledDatabase.fill(server.url(), size);
+        FilledDatabase.fill(server.url(), size, rows / LARGE_PARTITIONS / 2 * 2);
         return new JdbcProvider().readers(server.url(), null, null).get();
     }
 

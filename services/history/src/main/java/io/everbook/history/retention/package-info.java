@@ -1,0 +1,2 @@
+/** Exports old partitions to files, and drops them. */
+package io.everbook.history.retention;
