@@ -28,7 +28,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 /** The settings {@code expectedOrders}, {@code exchangeCpus} and {@code backgroundCpus}. */
 @Timeout(60)
 class LatencySettingsTest {
-    private static final int ROW_BYTES = 136;
+    private static final int ROW_BYTES = 156;
 
     @TempDir
     private Path directory;
