@@ -1,11 +1,7 @@
 package io.everbook.testkit.process;
 
-import io.everbook.api.DefineKey;
 import io.everbook.api.EverbookException;
-import io.everbook.api.KeyRight;
 import io.everbook.cli.Everbook;
-import io.everbook.engine.Genesis;
-import io.everbook.site.access.NewKey;
 import io.everbook.site.generation.SyncedFile;
 
 import java.nio.file.Path;
@@ -17,62 +13,51 @@ import java.sql.Statement;
 
 /** Runs {@code everbook history} for sites on loopback. Used by the thread that runs the scenario or benchmark. */
 public final class HistoryProcess implements AutoCloseable {
-    /** The name of the process's configuration and logs. */
+    /** The name of the command, and the prefix of its settings. */
     public static final String NAME = "history";
 
-    private final NewKey key = NewKey.pair();
     private final Workspace workspace;
+    private final String name;
+    private final ReaderKey key;
     private final String url;
-    private final String shared;
     private volatile ChildProcess process;
 
     /**
-     * Writes the configuration. The sites must accept {@link #key()} before the start.
+     * Prepares a writer.
      *
      * @param workspace the directories of the run.
-     * @param sites the sites whose journal is read.
+     * @param name the name of its directory, configuration and logs.
+     * @param key its access to the sites.
      * @param url the JDBC URL of the database.
-     * @param lines further settings.
      */
-    public HistoryProcess(final Workspace workspace, final SiteGroup sites, final String url, final String lines) {
+    public HistoryProcess(final Workspace workspace, final String name, final ReaderKey key, final String url) {
         this.workspace = workspace;
+        this.name = name;
+        this.key = key;
         this.url = url;
-        shared = String.join("\n",
-            "history.url=" + url, "cluster.members=" + sites.members(), "cluster.standbys=" + sites.standbys(), lines);
-        SyncedFile.write(keyFile(), Genesis.OPERATOR_PARTICIPANT + ":" + key.own());
-        SyncedFile.write(workspace.configuration(NAME), settings(NAME));
     }
 
-    /** {@return the command that defines a key for the writer and for gateways} */
-    public DefineKey key() {
-        return new DefineKey().participant(Genesis.OPERATOR_PARTICIPANT).name(NAME).proof(key.known())
-            .rights(KeyRight.TRADER, KeyRight.GATEWAY, KeyRight.JOURNAL);
+    /** {@return the settings of a gateway that reads this writer's database} */
+    public String gatewaySettings() {
+        return settings("gateway", "gateway");
     }
 
-    /**
-     * {@return the settings that a writer and a gateway have in common}
-     *
-     * @param prefix {@code history} or {@code gateway}.
-     */
-    public String settings(final String prefix) {
-        return String.join("\n", shared, prefix + ".dir=" + workspace.shm().resolve(prefix),
-            prefix + ".host=127.0.0.1", prefix + ".credentialsFile=" + keyFile(), "");
-    }
-
-    private Path keyFile() {
-        return workspace.configuration("history-key");
+    private String settings(final String prefix, final String directory) {
+        return key.settings(prefix, directory) + "history.url=" + url + "\n";
     }
 
     /**
      * Starts the writer without waiting for it.
      *
      * @param java the command line of its JVM.
+     * @param lines further settings.
      * @return its process id.
      */
-    public long start(final JavaCommand java) {
-        process = ChildProcess.start(NAME,
-            java.of(Everbook.class.getName(), NAME, "--config", workspace.configuration(NAME).toString()),
-            workspace.logs(), line -> { });
+    public long start(final JavaCommand java, final String... lines) {
+        final Path file = workspace.configuration(name);
+        SyncedFile.write(file, settings(NAME, name) + String.join("\n", lines));
+        process = ChildProcess.start(
+            name, java.of(Everbook.class.getName(), NAME, "--config", file.toString()), workspace.logs(), line -> { });
         return process.pid();
     }
 

@@ -27,7 +27,7 @@ class BenchOptionsTest {
         "replication, --rounds, 0", "replication, --seconds, 0", "replication, --seconds, NaN",
         "replication, --mtu, 8193", "replication, --against, pom.xml", "replication, --latency-seconds, -1",
         "replication, --window, 0", "replication, --rate, 0", "replication, --warm-up, -1", "replication, --kills, -1",
-        "gateway, --customers, 99", "gateway, --trades, 51"})
+        "gateway, --customers, 99", "gateway, --trades, 51", "history, --records, 0", "history, --against, pom.xml"})
     void shouldRefuseWhatCannotBeMeasuredAndNameIt(final String bench, final String option, final String value) {
         assertThat(Everbook.commandLine().setErr(new PrintWriter(err)).execute("bench", bench, option, value))
             .isEqualTo(ExitCode.NOT_ABLE);

@@ -90,6 +90,11 @@ public final class Postgres implements AutoCloseable {
         complete("pg_ctl", "promote");
     }
 
+    /** {@return the id of the server's main process, whose children are all its other processes} */
+    public synchronized long pid() {
+        return server.pid();
+    }
+
     /** {@return the server's IP address and port} */
     public String address() {
         return "127.0.0.1:" + port;

@@ -135,8 +135,13 @@ public final class OperatorSession implements AutoCloseable, EventListener, Clie
         return isRepeat;
     }
 
-    /** Sends commands as fast as the window allows, and returns their outcomes in order. */
-    List<Reason> sendAll(final List<Command<?>> commands) {
+    /**
+     * Sends commands as fast as the window allows.
+     *
+     * @param commands the commands to send.
+     * @return their outcomes in order.
+     */
+    public List<Reason> sendAll(final List<Command<?>> commands) {
         final List<Long> numbers = new ArrayList<>();
         final String inDoubt = "some of the commands may have been executed; run it again to continue";
         outcomes = new HashMap<>();

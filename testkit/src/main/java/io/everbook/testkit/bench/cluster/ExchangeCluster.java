@@ -61,10 +61,16 @@ final class ExchangeCluster extends MeasuredCluster {
             statuses(config).findAny().orElseThrow(() -> new EverbookException("no site reported its status"));
         try (OperatorSession operator = OperatorSession.open(
             client(sites, Genesis.OPERATOR_PARTICIPANT, Genesis.OPERATOR_SESSION), new Explain().text("benchmark"))) {
-            for (logicVersion = status.logicVersion(); logicVersion < status.maxLogicVersion(); logicVersion++) {
+            final String pinned = settings.sites().get(ReplicationSettings.LOGIC_VERSION);
+            final int wanted = pinned == null ? status.maxLogicVersion() : Integer.parseInt(pinned);
+            for (logicVersion = status.logicVersion(); logicVersion < wanted; logicVersion++) {
                 execute(operator, new ChangeLogicVersion().logicVersion(logicVersion + 1));
             }
-            definitions.forEach(command -> execute(operator, command));
+            for (final Reason outcome : operator.sendAll(definitions)) {
+                if (outcome != Reason.NONE) {
+                    throw new EverbookException("the sites rejected a definition of the benchmark: " + outcome);
+                }
+            }
         }
         // Sites that have only just started may not yet have agreed on the one that writes the snapshots.
         int snapshots = 0;

@@ -1,45 +1,64 @@
 package io.everbook.testkit.bench.cluster;
 
 import io.everbook.api.EverbookException;
-import io.everbook.journal.JournalReader;
-import io.everbook.testing.Postgres;
 import io.everbook.testkit.bench.support.Timed;
 import io.everbook.testkit.process.HistoryProcess;
-import io.everbook.testkit.process.JavaCommand;
-import io.everbook.testkit.process.Waiting;
+import io.everbook.testkit.process.ReaderKey;
+import io.everbook.testkit.process.RunComponents;
+import io.everbook.testkit.process.SiteGroup;
+import io.everbook.testkit.process.Workspace;
+import org.agrona.concurrent.SystemNanoClock;
 
 import java.io.PrintWriter;
 import java.nio.file.Path;
-import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.function.LongSupplier;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
 
 /**
- * Compares the history writer with three sites. The sites first run at full load alone. The writer then stores that
- * journal in PostgreSQL, and finally follows a live load of half its own rate.
+ * Compares the history writer with that of a release, and the writer and a gateway with three sites. Each works alone
+ * on the flow of {@link SpotCustomers}. Not thread-safe.
  */
 public final class HistoryRate {
-    private static final int WINDOW = 2_048;
-    private static final double FULL_LOAD_SECONDS = 3;
-    private static final double POLL_SECONDS = 0.05;
-    private static final long STALL_MS = 120_000;
+    private static final double MAX_CPU_RATIO = 0.2;
+    private static final double MAX_BYTES_RATIO = 0.5;
+    private static final double MIN_GATEWAY_RATIO = 1.5;
+    /** Every release that has a history writer knows this version. */
+    private static final String RELEASED_LOGIC_VERSION = "7";
+    private static final double FULL_LOAD_SECONDS = 5;
+    private static final double STEP_SECONDS = 0.05;
     private static final double NS_PER_SECOND = 1e9;
 
     private final Map<String, Object> figures = new LinkedHashMap<>();
+    private final List<String> failed = new ArrayList<>();
     private final double seconds;
+    private final Path against;
     private final StepLog progress;
+    private long records;
+    private Workspace workspace;
+    private ReaderKey key;
+    private SpotCustomers customers;
+    private LoadClient client;
 
     /**
      * Prepares a run.
      *
-     * @param seconds the duration of the warm-up, and of the live load.
+     * @param seconds the duration of the sites' warm-up, and of the live load.
+     * @param records the length of the journal that the writers store.
+     * @param against the jar of a release, or null.
      * @param live receives the progress.
      */
-    public HistoryRate(final double seconds, final PrintWriter live) {
+    public HistoryRate(final double seconds, final long records, final Path against, final PrintWriter live) {
         this.seconds = seconds;
+        this.records = records;
+        this.against = against;
         progress = new StepLog(live);
     }
 
@@ -49,75 +68,181 @@ public final class HistoryRate {
      * @return its figures by name.
      */
     public Map<String, Object> measure() {
-        try (Postgres postgres = Postgres.start(); LoadDriver driver = new LoadDriver()) {
-            final ExchangeCluster cluster =
-                new ExchangeCluster(new ReplicationSettings(seconds, WINDOW, Map.of()), driver.aeron());
-            return cluster.started((sites, workspace) -> {
-                try (HistoryProcess writer = new HistoryProcess(workspace, sites, postgres.url(), "");
-                    Connection database = writer.connect();
-                    LoadClient client = cluster.alsoDefine(writer.key()).connect(sites, workspace)) {
-                    Runtime.getRuntime().addShutdownHook(new Thread(writer::kill));
-                    progress.accept("three sites at full load");
-                    client.together(true);
-                    cluster.warmUp(client, 1);
-                    measure(client, writer, database, workspace.journal(sites.leader().orElseThrow().name()));
-                    return figures;
-                } catch (final SQLException ex) {
-                    throw new EverbookException("PostgreSQL failed: " + ex.getMessage(), ex);
-                }
+        final Map<String, String> sites = new HashMap<>(Map.of("engine.risk", "SPOT"));
+        if (against != null) {
+            sites.put(ReplicationSettings.LOGIC_VERSION, RELEASED_LOGIC_VERSION);
+        }
+        final ReplicationSettings settings = new ReplicationSettings(seconds, SpotCustomers.IN_FLIGHT, sites);
+        try (LoadDriver driver = new LoadDriver()) {
+            final ExchangeCluster cluster = new ExchangeCluster(
+                settings, driver.aeron(), RunComponents.measuredSiteJava().flag("-Xmx1g"), settings.clientMtu());
+            return cluster.started((group, directories) -> {
+                workspace = directories;
+                key = new ReaderKey(workspace, group, SpotCustomers.symbols());
+                SpotCustomers.definitions().forEach(cluster::alsoDefine);
+                cluster.alsoDefine(key.definition()).prepare(group, workspace);
+                customers = new SpotCustomers(key.client().aeron(driver.aeron()), workspace.disk().resolve("snapshot"));
+                return measure(cluster, group);
             });
         }
     }
 
-    private void measure(
-        final LoadClient client, final HistoryProcess writer, final Connection database, final Path journal) {
-        final double sitesRate = client.windowed(Math.min(seconds, FULL_LOAD_SECONDS), WINDOW);
-        final long records = end(client, journal);
-        final LongSupplier stored = () -> writer.sequence(database);
+    /** {@return whether the run has met all its bounds} */
+    public boolean hasPassed() {
+        return failed.isEmpty();
+    }
 
-        progress.accept("the writer stores " + records + " records");
-        final long pid = writer.start(new JavaCommand());
-        await(client, stored, 1);
-        final long timed = records - stored.getAsLong();
-        final CpuMeter cpu = new CpuMeter(Map.of("writer", pid, "postgres", HistoryProcess.number(
-            database, "SELECT pid FROM pg_stat_activity WHERE application_name = 'everbook-history'")));
-        final double rate = timed / await(client, stored, records);
-        figures.put("sitesPerSecond", Math.round(sitesRate));
-        figures.put("writerPerSecond", Math.round(rate));
-        figures.put("ratio", Timed.rounded(rate / sitesRate));
-        figures.put("records", records);
-        figures.put("cpuUsPerRecord", cpu.perCommand(timed));
+    private Map<String, Object> measure(final ExchangeCluster cluster, final SiteGroup sites) {
+        try (LoadClient load = new LoadClient(List.of(customers), SystemNanoClock.INSTANCE, LoadDriver.backoff())) {
+            client = load;
+            client.together(true);
+            progress.accept("three sites decide " + records + " commands of " + SpotCustomers.COUNT + " sessions");
+            while (customers.sequence() < records) {
+                client.windowed(STEP_SECONDS, SpotCustomers.IN_FLIGHT);
+            }
+            records = end();
+            put("records", records);
+            final double writerRate = measureWriter();
+            final double sitesRate = measureSites(cluster, sites);
+            put("ratio", Timed.rounded(writerRate / sitesRate));
+            measureGateway(sitesRate);
+            figures.put("failed", failed);
+            return figures;
+        }
+    }
 
-        progress.accept("the writer stored " + Math.round(rate) + " records/s, and now follows half of that rate");
-        figures.put("livePerSecond", Math.round(client.windowed(seconds, WINDOW, rate / 2)));
-        final long total = end(client, journal);
-        figures.put("liveCatchUpSeconds", Timed.rounded(await(client, stored, total)));
+    private double measureWriter() {
+        try (MeasuredWriter writer = withoutLoad(() -> writer(HistoryProcess.NAME))) {
+            final double rate = withoutLoad(() -> store(writer));
+            progress.accept("the writer follows a live load of half its rate");
+            final long first = end();
+            final CpuMeter cpu = writer.meter();
+            put("livePerSecond", Math.round(client.windowed(seconds, SpotCustomers.IN_FLIGHT, rate / 2)));
+            final long last = end();
+            final long endNs = System.nanoTime();
+            withoutLoad(() -> ReaderRate.await(writer::sequence, last));
+            put("liveCatchUpSeconds", Timed.rounded((System.nanoTime() - endNs) / NS_PER_SECOND));
+            put("liveCpuUsPerRecord", cpu.perCommand(last - first));
+            return rate;
+        }
+    }
 
+    private MeasuredWriter writer(final String name) throws SQLException {
+        return new MeasuredWriter(url -> new HistoryProcess(workspace, name, key, url));
+    }
+
+    private double store(final MeasuredWriter writer) throws SQLException {
+        progress.accept("the writer stores the journal");
+        final ReaderRate rate = writer.store(ReaderRate.java(), records);
+        final double bytes = writer.bytesPerRecord(records, progress);
         final double rows = Stream.of("orders", "executions", "trades", "fills", "postings", "candles")
-            .mapToLong(table -> HistoryProcess.number(database, "SELECT COUNT(*) FROM " + table)).sum();
-        figures.put("rowsPerRecord", Timed.rounded(rows / total));
-        figures.put("rowsPerSecond", Math.round(rate * rows / total));
-        figures.put("bytesPerRecord",
-            HistoryProcess.number(database, "SELECT pg_database_size(current_database())") / total);
+            .mapToLong(table -> writer.number("SELECT COUNT(*) FROM " + table)).sum();
+        final double fees = writer.number("SELECT COUNT(*) FROM fills WHERE fee > 0");
+        put("writerPerSecond", Math.round(rate.perSecond()));
+        put("cpuUsPerRecord", rate.cpuUsPerRecord());
+        put("bytesPerRecord", Math.round(bytes));
+        put("rowsPerRecord", Timed.rounded(rows / records));
+        put("rowsPerSecond", Math.round(rate.perSecond() * rows / records));
+        check("feesPerRecord", Timed.rounded(fees / records), fees > 0);
+        if (against != null) {
+            try (MeasuredWriter released = writer("released")) {
+                compareCost(released, rate.totalCpuUs(), bytes);
+                compareRows(released, writer);
+            }
+        }
+        return rate.perSecond();
     }
 
-    private static long end(final LoadClient client, final Path journal) {
+    private void compareCost(final MeasuredWriter released, final double cpuUs, final double bytes) {
+        progress.accept("the writer of " + against + " stores the journal");
+        final ReaderRate rate = released.store(ReaderRate.java().classPath(against.toString()), records);
+        released.kill();
+        final double releasedBytes = released.bytesPerRecord(records, progress);
+        put("againstPerSecond", Math.round(rate.perSecond()));
+        put("againstCpuUsPerRecord", rate.cpuUsPerRecord());
+        put("againstBytesPerRecord", Math.round(releasedBytes));
+        check("againstCpuRatio", Timed.rounded(cpuUs / rate.totalCpuUs()), cpuUs <= MAX_CPU_RATIO * rate.totalCpuUs());
+        check("againstBytesRatio", Timed.rounded(bytes / releasedBytes), bytes <= MAX_BYTES_RATIO * releasedBytes);
+    }
+
+    private void compareRows(final MeasuredWriter released, final MeasuredWriter writer) {
+        final List<String> queries = released.digestQueries();
+        final List<String> expected = released.digests(queries);
+        check("tablesCompared", queries.size(), !queries.isEmpty());
+        checkEqual("tablesEqual", expected, writer.digests(queries));
+        if (released.hasOlderSchema()) {
+            progress.accept("the writer migrates the release's database, and is killed once");
+            released.migrateWithKill();
+            checkEqual("migratedTablesEqual", expected, released.digests(queries));
+        }
+    }
+
+    private void checkEqual(final String name, final List<String> expected, final List<String> found) {
+        for (int i = 0; i < expected.size(); i++) {
+            if (!expected.get(i).equals(found.get(i))) {
+                progress.accept("table, rows and hash are " + found.get(i) + "; expected " + expected.get(i));
+            }
+        }
+        check(name, expected.equals(found), expected.equals(found));
+    }
+
+    private double measureSites(final ExchangeCluster cluster, final SiteGroup sites) {
+        progress.accept("three sites at full load");
+        cluster.warmUp(client, 1);
+        final CpuMeter cpu = new CpuMeter(MeasuredCluster.pids(sites));
+        final long first = client.answered();
+        final int connections = customers.connections();
+        final double rate = client.windowed(Math.min(seconds, FULL_LOAD_SECONDS), SpotCustomers.IN_FLIGHT);
         client.drain();
-        try (JournalReader reader = JournalReader.open(journal)) {
-            return reader.lastSequence();
+        if (customers.connections() != connections) {
+            throw new ElectionException("the load lost its connection while the sites were timed");
+        }
+        put("sitesPerSecond", Math.round(rate));
+        put("sitesCpuUsPerRecord", cpu.perCommand(client.answered() - first));
+        put("sentBytesPerRecord", customers.bytesPerRecord());
+        return rate;
+    }
+
+    private void measureGateway(final double sitesRate) {
+        final long last = end();
+        progress.accept("a gateway reads " + last + " records");
+        try (MeasuredGateway gateway = new MeasuredGateway(workspace, key)) {
+            final ReaderRate rate = withoutLoad(() -> gateway.read(last));
+            final double ratio = rate.perSecond() / sitesRate;
+            put("gatewayPerSecond", Math.round(rate.perSecond()));
+            put("gatewayCpuUsPerRecord", rate.totalCpuUs());
+            check("gatewayRatio", Timed.rounded(ratio), ratio >= MIN_GATEWAY_RATIO);
         }
     }
 
-    /** Keeps the sessions alive until the database has a record, and returns the seconds that this took. */
-    private static double await(final LoadClient client, final LongSupplier stored, final long sequence) {
-        final long startNs = System.nanoTime();
-        for (long now = stored.getAsLong(); now < sequence; now = stored.getAsLong()) {
-            final long before = now;
-            Waiting.until(() -> {
-                client.rest(POLL_SECONDS);
-                return stored.getAsLong() > before;
-            }, STALL_MS, () -> "the database to pass sequence " + before);
+    private long end() {
+        client.drain();
+        return customers.sequence();
+    }
+
+    /** Runs a task on another thread, while this one keeps the sessions alive. */
+    private <T> T withoutLoad(final Callable<T> task) {
+        final FutureTask<T> result = new FutureTask<>(task);
+        new Thread(result, "bench-readers").start();
+        while (!result.isDone()) {
+            client.rest(STEP_SECONDS);
         }
-        return (System.nanoTime() - startNs) / NS_PER_SECOND;
+        try {
+            return result.get();
+        } catch (final ExecutionException | InterruptedException ex) {
+            throw new EverbookException("the benchmark failed: " + ex.getMessage(), ex);
+        }
+    }
+
+    private void check(final String name, final Object value, final boolean holds) {
+        put(name, value);
+        if (!holds) {
+            failed.add(name);
+        }
+    }
+
+    private void put(final String name, final Object value) {
+        figures.put(name, value);
+        progress.accept(name + ": " + value);
     }
 }

@@ -72,7 +72,7 @@ final class LoadClient implements AutoCloseable {
 
     /** Sends as fast as the window allows, up to a rate per second, and returns the responses per second. */
     double windowed(final double seconds, final int window, final double rate) {
-        final int limit = Math.min(window, sessions.length * LoadSession.WINDOW);
+        final int limit = Math.min(window, Stream.of(sessions).mapToInt(LoadSession::window).sum());
         final int refill = together ? limit / REFILLS : 0;
         final long from = answered;
         final long sentBefore = sent;

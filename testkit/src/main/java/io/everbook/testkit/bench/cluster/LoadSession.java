@@ -10,6 +10,11 @@ interface LoadSession extends AutoCloseable {
     /** The maximum number of commands that one session has in flight. */
     int WINDOW = 1_024;
 
+    /** The maximum number of commands that this connection has in flight. */
+    default int window() {
+        return WINDOW;
+    }
+
     /** Whether the session has logged on. */
     boolean isReady();
 

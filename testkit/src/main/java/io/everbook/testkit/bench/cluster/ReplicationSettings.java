@@ -22,6 +22,7 @@ import java.util.Set;
 record ReplicationSettings(
     int rounds, double warmUpSeconds, double seconds, int window, int rate, Map<String, String> sites,
     double latencySeconds, boolean variants) {
+    static final String LOGIC_VERSION = "cluster.initialLogicVersion";
     static final String LOG_MTU = "site.logMtu";
     static final String CLIENT_MTU = "site.clientMtu";
 

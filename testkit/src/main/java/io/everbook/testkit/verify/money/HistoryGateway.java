@@ -38,7 +38,8 @@ final class HistoryGateway implements AutoCloseable {
         signer = new Signer(deployment.addCustomer(CUSTOMER));
         deployment.bank().deposit(CUSTOMER, MoneyMarket.QUOTE, FUNDS);
         final Path file = workspace.configuration(NAME);
-        SyncedFile.write(file, writer.settings(NAME) + "json.weight=0\njson.orders=0\njson.listen=127.0.0.1:" + port);
+        SyncedFile.write(file,
+            writer.gatewaySettings() + "json.weight=0\njson.orders=0\njson.listen=127.0.0.1:" + port);
         process =
             deployment.launch(NAME, ClientHost.NAME, line -> { }, Everbook.class, NAME, "--config", file.toString());
     }
@@ -59,9 +60,9 @@ final class HistoryGateway implements AutoCloseable {
         return call("myTrades", "fromId=0", true);
     }
 
-    /** Returns the order id of each of the customer's fills. */
-    List<Long> filledOrders() {
-        return result("myTrades", "fromId=0", true).getAsJsonArray().asList().stream()
+    /** Returns the order id of each of the customer's fills that a parameter selects. */
+    List<Long> filledOrders(final String from) {
+        return result("myTrades", from, true).getAsJsonArray().asList().stream()
             .map(fill -> fill.getAsJsonObject().get("orderId").getAsLong()).toList();
     }
 

@@ -9,6 +9,7 @@ import io.everbook.testing.Postgres;
 import io.everbook.testkit.process.Cleanup;
 import io.everbook.testkit.process.HistoryProcess;
 import io.everbook.testkit.process.Hosts;
+import io.everbook.testkit.process.ReaderKey;
 import io.everbook.testkit.process.RunComponents;
 import io.everbook.testkit.process.SiteProcess;
 import io.everbook.testkit.process.Workspace;
@@ -20,18 +21,21 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * Implements {@code everbook verify --scenario history}. While customers deposit, trade and withdraw, the history
  * writer, PostgreSQL and the leader are killed in turn. A promotion then loses records that the database has stored.
- * The tables must equal the journal after each fault.
+ * The tables must equal the journal after each fault. Finally, retention moves the old partitions to the archive.
  */
 public final class HistoryScenario {
     /** The scenario's name on the command line. */
     public static final String NAME = "history";
 
     private static final int TRADES_PER_STEP = 200;
+    private static final int PARTITION_RECORDS = 500;
+    private static final String PARTITIONS = "history.partitionRecords=" + PARTITION_RECORDS;
 
     private final MoneyRun run;
     private final Workspace workspace;
@@ -83,10 +87,11 @@ public final class HistoryScenario {
     }
 
     private void start(final Postgres postgres, final Cleanup cleanup) {
-        writer = new HistoryProcess(workspace, deployment.sites(), postgres.url(), HistoryTable.SYMBOL);
+        final ReaderKey key = new ReaderKey(workspace, deployment.sites(), HistoryTable.SYMBOL);
+        writer = new HistoryProcess(workspace, HistoryProcess.NAME, key, postgres.url());
         cleanup.alsoClose(writer);
-        deployment.send(MoneyMarket.OPERATOR, List.of(writer.key()));
-        writer.start(RunComponents.siteJava());
+        deployment.send(MoneyMarket.OPERATOR, List.of(key.definition()));
+        writer.start(RunComponents.siteJava(), PARTITIONS);
         gateway = new HistoryGateway(deployment, workspace, writer);
         cleanup.alsoClose(gateway);
         gateway.buy();
@@ -97,7 +102,7 @@ public final class HistoryScenario {
 
         writer.kill();
         awaitTrades();
-        writer.start(RunComponents.siteJava());
+        writer.start(RunComponents.siteJava(), PARTITIONS);
         compare("the writer was killed", false);
 
         killDatabase(postgres);
@@ -109,7 +114,7 @@ public final class HistoryScenario {
         leader.start();
         compare("the leader was killed", false);
 
-        loseRecords();
+        dropPartitions(loseRecords());
     }
 
     private void killDatabase(final Postgres postgres) {
@@ -121,13 +126,15 @@ public final class HistoryScenario {
         run.checks.check("tradedWithoutDatabase", order != 0);
         run.checks.check("outageReported", String.valueOf(response.get("error")).contains("History is unavailable"));
         postgres.restart();
-        run.checks.check("outageFillListed", gateway.filledOrders().contains(order));
+        run.checks.check("outageFillListed", gateway.filledOrders("fromId=0").contains(order));
     }
 
-    private void loseRecords() throws SQLException {
+    /** Loses records of more than one partition, and returns the last sequence that was kept. */
+    private long loseRecords() throws SQLException {
         final SiteProcess standby = deployment.site(Deployment.STANDBY);
         awaitJournal(Deployment.STANDBY, awaitTrades());
         standby.kill();
+        awaitDatabase(deployment.lastSequence(leader().name()) + PARTITION_RECORDS);
         final long stored = awaitTrades();
         awaitDatabase(stored);
         deployment.sites().killAll();
@@ -148,14 +155,51 @@ public final class HistoryScenario {
         deployment.send(MoneyMarket.OPERATOR, List.of(new Reopen().step(InstrumentState.CONTINUOUS, 0)));
         compare("the promotion", false);
         deployment.seedOldMembers();
+        return kept;
+    }
+
+    private void dropPartitions(final long sequence) throws SQLException {
+        final HistoryArchive archive = new HistoryArchive(workspace.home(HistoryProcess.NAME).toAbsolutePath());
+        writer.kill();
+        writer.start(RunComponents.siteJava(), PARTITIONS, "history.retentionMinutes=1",
+            "history.archiveDir=" + archive.directory());
+        awaitDropped(1);
+        awaitDropped(sequence);
+        final long sinceMs = System.currentTimeMillis();
+        final long order = gateway.buy();
+        run.checks.check("retainedFillListed", gateway.filledOrders("startTime=" + sinceMs).contains(order));
+        final String error = String.valueOf(gateway.askForFills().get("error"));
+        run.checks.figures().put("responseAfterDrop", error);
+        run.checks.check("dropReported", error.contains("-2026") && error.contains("has archived"));
+
+        // A snapshot of the database does not protect against the drop of a table.
+        writer.kill();
+        try (TableChecks tables = new TableChecks(writer.connect(), run.checks)) {
+            final Map<String, Long> dropped = tables.addArchive(archive);
+            run.checks.figures().put("rowsDropped", dropped);
+            run.checks.check("allTablesShrank", dropped.values().stream().allMatch(rows -> rows > 0));
+            tables.compare(journalRows(tables.sequence()), losses);
+            run.progress("compared the archive and the tables at sequence " + tables.sequence());
+        }
+    }
+
+    private void awaitDropped(final long sequence) throws SQLException {
+        try (Connection database = writer.connect()) {
+            deployment.await("retention to drop sequence " + sequence, () -> sequence <= HistoryProcess.number(
+                database, "SELECT MAX(last_sequence) FROM history_partitions WHERE state = 'DROPPED'"));
+        }
+    }
+
+    private JournalRows journalRows(final long last) {
+        final String site = leader().name();
+        awaitJournal(site, last);
+        return new JournalRows(workspace.journal(site), 0, last);
     }
 
     private void compare(final String step, final boolean testsItself) throws SQLException {
         awaitDatabase(awaitTrades());
         try (TableChecks tables = new TableChecks(writer.connect(), run.checks)) {
-            final String site = leader().name();
-            awaitJournal(site, tables.sequence());
-            final JournalRows journal = new JournalRows(workspace.journal(site), 0, tables.sequence());
+            final JournalRows journal = journalRows(tables.sequence());
             tables.compare(journal, losses);
             run.checks.check("pagesEqual", gateway.trades(journal.trades().size()).equals(journal.trades()));
             if (testsItself) {

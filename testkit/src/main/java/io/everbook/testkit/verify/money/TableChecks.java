@@ -4,6 +4,7 @@ import io.everbook.testkit.process.HistoryProcess;
 
 import java.nio.file.Path;
 import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.EnumSet;
@@ -60,6 +61,26 @@ final class TableChecks implements AutoCloseable {
         counts.put("ordersRestored", number("SELECT COUNT(*) FROM void_orders v JOIN orders o USING (order_id)" + where
             + " AND o.updated_ns < v.updated_ns"));
         checks.checkExercised(loss, counts);
+        return counts;
+    }
+
+    /**
+     * Hides each table behind a temporary one that also has the archived rows, and returns how many rows only the
+     * archive has. A row that retention keeps in the database counts once.
+     */
+    Map<String, Long> addArchive(final HistoryArchive archive) throws SQLException {
+        final Map<String, Long> counts = new LinkedHashMap<>();
+        for (final HistoryTable table : EnumSet.complementOf(EnumSet.of(HistoryTable.CANDLES))) {
+            final long retained = number("SELECT COUNT(*) FROM " + table);
+            try (PreparedStatement create = database.prepareStatement("""
+                CREATE TEMPORARY TABLE %1$s AS
+                WITH archived AS (SELECT * FROM json_populate_recordset(NULL::public.%1$s, ?::json))
+                TABLE archived UNION ALL (TABLE public.%1$s EXCEPT ALL TABLE archived)""".formatted(table))) {
+                create.setString(1, archive.rows(table).toString());
+                create.execute();
+            }
+            counts.put(table.toString(), number("SELECT COUNT(*) FROM " + table) - retained);
+        }
         return counts;
     }
 
