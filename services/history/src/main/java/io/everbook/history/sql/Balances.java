@@ -1,5 +1,6 @@
 package io.everbook.history.sql;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +36,9 @@ public final class Balances {
     /** Returns each balance's last posting before a sequence, sorted by account and asset. */
     public static Map<Key, Last> before(final Sql sql, final long sequence) {
         final Map<Key, Last> found = new TreeMap<>(Comparator.comparingInt(Key::account).thenComparingInt(Key::asset));
-        for (final String source : List.of(Table.POSTINGS.appended(), Table.POSTINGS.mutable())) {
+        final List<String> sources = new ArrayList<>(Table.POSTINGS.appendedViews());
+        sources.add(Table.POSTINGS.mutable());
+        for (final String source : sources) {
             sql.forEach(row -> {
                 if (row.getString(3) != null) {
                     final long[] last = Stream.of(row.getString(3).split(" ")).mapToLong(Long::parseLong).toArray();

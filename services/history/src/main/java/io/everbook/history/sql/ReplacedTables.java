@@ -45,7 +45,7 @@ final class ReplacedTables {
         sql.execute("LOCK TABLE history_schema, history_position");
         final List<String> statements = sql.list(row -> row.getString(1), VIEWS);
         for (final Table table : Table.APPENDED) {
-            statements.addAll(grants(sql, table + ", " + table.appended(), table.toString()));
+            statements.addAll(grants(sql, table + ", " + String.join(", ", table.appendedViews()), table.toString()));
         }
         statements.addAll(grants(sql, "open_orders", "orders"));
         statements.addAll(grants(sql, "history_partitions, history_first_trades", "history_checksums"));

@@ -10,6 +10,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -90,9 +91,11 @@ public final class Schema {
 
     private static String script(final int version, final boolean isSqlite) {
         try (InputStream in = Schema.class.getResourceAsStream("schema-" + version + ".sql")) {
-            final String text = new String(in.readAllBytes(), UTF_8).replaceAll("--.*", "").strip();
-            return !isSqlite ? text
-                : text.replace("NUMERIC", "TEXT").replace("BYTEA", "BLOB").replace("PARTITION BY RANGE (sequence)", "");
+            final String text = new String(in.readAllBytes(), UTF_8).replaceAll("--.*|\\\\\\R", "").lines()
+                .flatMap(line -> line.contains("#") ? Table.perPosting(line).stream() : Stream.of(line))
+                .collect(Collectors.joining("\n")).strip();
+            return !isSqlite ? text : text.replace("NUMERIC", "TEXT").replace("BYTEA", "BLOB")
+                .replaceAll("(PARTITION BY RANGE|WITH) \\(.*?\\)", "");
         } catch (final IOException ex) {
             throw new UncheckedIOException(ex);
         }

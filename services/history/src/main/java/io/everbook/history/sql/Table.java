@@ -2,6 +2,8 @@ package io.everbook.history.sql;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** The documented tables, with the columns in the order in which rows give their values. */
 public enum Table {
@@ -42,6 +44,9 @@ public enum Table {
     /** The views over a mutable table and appended rows. */
     public static final List<Table> APPENDED = List.of(ORDERS, EXECUTIONS, TRADES, FILLS, POSTINGS);
 
+    /** The number of postings in a full row of {@code balance_events}. */
+    public static final int POSTINGS_PER_ROW = 4;
+
     final String columns;
     final String onConflict;
 
@@ -65,7 +70,17 @@ public enum Table {
         return APPENDED.contains(this) ? "mutable_" + this : toString();
     }
 
-    /** Returns the view of the appended rows. Only its rows that have an ordinal count. */
+    /** Repeats a text for each posting of a row, with its place instead of #. */
+    public static List<String> perPosting(final String text) {
+        return IntStream.range(0, POSTINGS_PER_ROW).mapToObj(place -> text.replace("#", "" + place)).toList();
+    }
+
+    /** Returns the views that together have the appended rows. */
+    public List<String> appendedViews() {
+        return this == POSTINGS ? perPosting(appended() + "_#") : List.of(appended());
+    }
+
+    /** Returns the only such view of any table but postings. Only its rows that have an ordinal count. */
     public String appended() {
         return "appended_" + this;
     }
@@ -77,8 +92,9 @@ public enum Table {
 
     /** Returns a statement that copies some appended rows to the mutable table. */
     public String copyToMutable(final String condition) {
-        return "INSERT INTO " + mutable() + " (" + columns + ") SELECT " + columns + " FROM " + appended()
-            + " WHERE ordinal IS NOT NULL AND " + condition;
+        final String where = " WHERE " + (this == POSTINGS ? "kind" : "ordinal") + " IS NOT NULL AND " + condition;
+        return appendedViews().stream().map(view -> "SELECT " + columns + " FROM " + view + where)
+            .collect(Collectors.joining(" UNION ALL ", "INSERT INTO " + mutable() + " (" + columns + ") ", ""));
     }
 
     @Override

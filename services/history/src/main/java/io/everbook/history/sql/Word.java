@@ -36,7 +36,7 @@ public enum Word {
     static String expand(final String script) {
         return Pattern.compile("word\\((\\w+)\\)").matcher(script).replaceAll(call -> {
             final String column = call.group(1);
-            return valueOf(column.toUpperCase(Locale.ROOT)).digits.entrySet().stream()
+            return valueOf(column.replaceFirst("_\\d", "").toUpperCase(Locale.ROOT)).digits.entrySet().stream()
                 .map(word -> " WHEN '" + word.getValue() + "' THEN '" + word.getKey() + "'")
                 .collect(Collectors.joining("", "CAST(CASE " + column, " ELSE " + column + " END AS TEXT)"));
         });

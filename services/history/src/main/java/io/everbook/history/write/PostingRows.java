@@ -17,12 +17,18 @@ import java.util.Objects;
 
 /** Produces the rows of postings. Those of trading are appended, and the few with further references are mutable. */
 final class PostingRows {
+    private static final String POSTING = "account_#, asset_#, amount_#, balance_#, kind_#";
+    private static final int POSTING_COLUMNS = POSTING.split(",").length;
+
     private final Sql sql;
     private final RowBatch batch;
     private final RowBuffer out;
     private final ExchangeView exchange;
     private final NameRows names;
     private final Postings postings;
+    /** What the postings of the unfinished row refer to, or null. */
+    private Posting.Reference shared;
+    private int free;
 
     PostingRows(final Sql sql, final RowBatch batch, final ExchangeView exchange, final NameRows names) {
         this.sql = sql;
@@ -30,7 +36,7 @@ final class PostingRows {
         this.exchange = exchange;
         this.names = names;
         out = sql.buffer(Partition.BALANCE_EVENTS,
-            "sequence, ordinal, time_ns, account, asset, amount_units, balance_units, kind, instrument, number");
+            "sequence, first_ordinal, time_ns, instrument, number, " + String.join(", ", Table.perPosting(POSTING)));
         postings = exchange.engine().money().recordPostings();
     }
 
@@ -47,6 +53,7 @@ final class PostingRows {
 
     void onRecord() {
         postings.drain(this::onPosting);
+        endRow();
     }
 
     private void onPosting(final Posting posting) {
@@ -54,17 +61,36 @@ final class PostingRows {
         names.requireAsset(posting.asset());
         names.requireInternalAccount(posting.account());
         if (reference.instrument() != 0) {
-            out.int64(batch.sequence()).int32(batch.take(Table.POSTINGS)).int64(batch.timeNs())
-                .int32(posting.account()).int32(posting.asset()).int64(posting.amount()).int64(posting.balance())
-                .text(Word.KIND.of(posting.kind().name())).int32(reference.instrument())
-                .int64(reference.number() == 0 ? RowBuffer.NULL : reference.number()).endRow();
+            append(posting);
             return;
         }
+        endRow();
         batch.addNumbered(Table.POSTINGS, posting.book().name(), posting.account(), posting.asset(), posting.amount(),
             posting.book() == Posting.Book.ACCOUNT ? posting.balance() : null, posting.kind().name(), null,
             RowBatch.unlessZero(reference.number()), RowBatch.unlessZero(reference.counterparty()),
             Objects.toString(reference.requestId(), null),
             reference.external().equals(Bytes32.ZERO) ? null : reference.external().toString());
+    }
+
+    private void append(final Posting posting) {
+        final int ordinal = batch.take(Table.POSTINGS);
+        if (free == 0 || !posting.reference().equals(shared)) {
+            endRow();
+            shared = posting.reference();
+            free = Table.POSTINGS_PER_ROW;
+            out.int64(batch.sequence()).int32(ordinal).int64(batch.timeNs()).int32(shared.instrument())
+                .int64(shared.number() == 0 ? RowBuffer.NULL : shared.number());
+        }
+        out.int32(posting.account()).int32(posting.asset()).int64(posting.amount()).int64(posting.balance())
+            .text(Word.KIND.of(posting.kind().name()));
+        free--;
+    }
+
+    private void endRow() {
+        if (shared != null) {
+            out.nulls(free * POSTING_COLUMNS).endRow();
+            shared = null;
+        }
     }
 
     void flush() {

@@ -24,7 +24,7 @@ import java.util.function.Consumer;
 public final class WriterAgent implements ExchangeViewListener, AutoCloseable {
     private static final int BATCH_ROWS = 131_072;
     private static final long MIN_COMMIT_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(10);
-    private static final long MAX_COMMIT_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(200);
+    private static final long MAX_COMMIT_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long CHECK_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final Sql sql;

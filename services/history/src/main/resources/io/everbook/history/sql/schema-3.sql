@@ -77,40 +77,36 @@ CREATE TABLE order_events (
     fill_quote_quantity NUMERIC,
     fee NUMERIC
 ) PARTITION BY RANGE (sequence);
-CREATE INDEX events_by_sequence ON order_events (sequence);
+CREATE INDEX events_by_sequence ON order_events (sequence) WITH (fillfactor = 100);
 CREATE INDEX events_by_order ON order_events (order_id);
 CREATE INDEX appended_orders_by_time ON order_events (session, instrument, entry_ns) WHERE entry_ordinal IS NOT NULL;
 CREATE INDEX appended_orders_by_id ON order_events (session, instrument, (order_id + 0))
     WHERE entry_ordinal IS NOT NULL;
-CREATE INDEX appended_orders_by_name ON order_events (session, client_order_id, entry_sequence)
-    WHERE entry_ordinal IS NOT NULL;
+CREATE INDEX appended_orders_by_name ON order_events (session, client_order_id) WHERE entry_ordinal IS NOT NULL;
 CREATE INDEX appended_fills_by_session ON order_events (session, instrument, trade_id) WHERE fill_ordinal IS NOT NULL;
 CREATE INDEX appended_fills_by_account ON order_events (account, instrument, trade_id) WHERE profit IS NOT NULL;
 CREATE INDEX appended_requested_fills ON order_events (account, instrument, trade_id)
     WHERE fill_ordinal IS NOT NULL AND session + 0 = 1 AND profit IS NULL;
 CREATE INDEX appended_trades_by_id ON order_events (instrument, trade_id) WHERE trade_ordinal IS NOT NULL;
-CREATE INDEX appended_trades_by_time ON order_events (instrument, time_ns, trade_id) WHERE trade_ordinal IS NOT NULL;
+CREATE INDEX appended_trades_by_time ON order_events (instrument, time_ns) WHERE trade_ordinal IS NOT NULL;
 
 -- The open orders that their closing executions will hold. Most rows are soon deleted, so it has few indexes.
 CREATE TABLE open_orders AS SELECT * FROM mutable_orders LIMIT 0;
 CREATE INDEX open_orders_by_id ON open_orders (order_id);
 CREATE INDEX open_orders_by_session ON open_orders (session);
 
--- The postings that refer to an instrument.
+-- Up to four consecutive postings of one trade or payment. A line with # is repeated for each, from 0 to 3.
 CREATE TABLE balance_events (
     sequence BIGINT NOT NULL,
     time_ns BIGINT,
-    amount_units BIGINT,
-    balance_units BIGINT,
     number BIGINT,
-    ordinal INTEGER,
-    account INTEGER,
-    asset INTEGER,
-    instrument INTEGER,
-    kind TEXT
+    amount_# BIGINT, balance_# BIGINT, account_# INTEGER, asset_# INTEGER,
+    kind_# TEXT,
+    first_ordinal INTEGER,
+    instrument INTEGER
 ) PARTITION BY RANGE (sequence);
-CREATE INDEX balance_events_by_sequence ON balance_events (sequence);
-CREATE INDEX appended_postings_by_account ON balance_events (account, asset, sequence);
+CREATE INDEX balance_events_by_sequence ON balance_events (sequence) WITH (fillfactor = 100);
+CREATE INDEX postings_#_by_account ON balance_events (account_#, asset_#, sequence) WITH (fillfactor = 100);
 
 -- These views have no WHERE clause, because PostgreSQL would then not use their indexes for a join with the union.
 CREATE VIEW appended_orders AS SELECT entry_sequence AS sequence, entry_ordinal AS ordinal, entry_ns AS time_ns,
@@ -141,10 +137,10 @@ CREATE VIEW appended_fills AS SELECT sequence, fill_ordinal AS ordinal, time_ns,
     CAST('TRADED' AS TEXT) AS status, order_id, list_id, participant, session, account, word(side) AS side,
     word(liquidity) AS liquidity, fee, fee_asset, profit
     FROM order_events;
-CREATE VIEW appended_postings AS SELECT sequence, ordinal, time_ns, CAST('ACCOUNT' AS TEXT) AS book, account, asset,
-    amount_units, balance_units, word(kind) AS kind, instrument, number, CAST(NULL AS INTEGER) AS counterparty,
-    CAST(NULL AS TEXT) AS request_id, CAST(NULL AS TEXT) AS external_reference
-    FROM balance_events;
+CREATE VIEW appended_postings_# AS SELECT sequence, CAST(first_ordinal + # AS INTEGER) AS ordinal, time_ns, \
+    CAST('ACCOUNT' AS TEXT) AS book, account_# AS account, asset_# AS asset, amount_# AS amount_units, \
+    balance_# AS balance_units, word(kind_#) AS kind, instrument, number, CAST(NULL AS INTEGER) AS counterparty, \
+    CAST(NULL AS TEXT) AS request_id, CAST(NULL AS TEXT) AS external_reference FROM balance_events;
 
 CREATE VIEW orders AS SELECT * FROM (SELECT * FROM mutable_orders UNION ALL SELECT * FROM open_orders
     UNION ALL SELECT sequence, ordinal, time_ns, order_id,
@@ -158,4 +154,6 @@ CREATE VIEW trades AS SELECT * FROM (SELECT * FROM mutable_trades UNION ALL SELE
     WHERE ordinal IS NOT NULL;
 CREATE VIEW fills AS SELECT * FROM (SELECT * FROM mutable_fills UNION ALL SELECT * FROM appended_fills) t
     WHERE ordinal IS NOT NULL;
-CREATE VIEW postings AS SELECT * FROM mutable_postings UNION ALL SELECT * FROM appended_postings;
+CREATE VIEW postings AS SELECT * FROM (SELECT * FROM mutable_postings
+    UNION ALL SELECT * FROM appended_postings_#
+    ) t WHERE amount_units IS NOT NULL;

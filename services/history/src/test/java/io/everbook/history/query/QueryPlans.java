@@ -43,7 +43,7 @@ final class QueryPlans {
                         steps.append("    ").append(plan.getString(database.isSqlite() ? 4 : 1)).append('\n');
                     }
                 }
-                // Only the executions of one order, and the open orders of one session, may be sorted as a whole.
+                // Only the rows of one order or name, and the open orders of one session, may be sorted as a whole.
                 if (!statement.contains("open_orders") && !statement.contains("order_id = ?")) {
                     assertThat(steps).doesNotContainPattern("TEMP B-TREE FOR ORDER|(?<!Incremental )Sort  ");
                 }
