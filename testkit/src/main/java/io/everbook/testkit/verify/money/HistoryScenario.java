@@ -34,7 +34,7 @@ public final class HistoryScenario {
     public static final String NAME = "history";
 
     private static final int TRADES_PER_STEP = 200;
-    private static final int PARTITION_RECORDS = 500;
+    private static final int PARTITION_RECORDS = 5_000;
     private static final String PARTITIONS = "history.partitionRecords=" + PARTITION_RECORDS;
 
     private final MoneyRun run;
