@@ -57,7 +57,8 @@ final class SnapshotPause implements AutoCloseable {
      */
     SnapshotPause(final Path directory, final int orders) {
         this.directory = directory;
-        engine = EngineConfig.builder().maxOrders(orders + SPARE_ORDERS).conclude();
+        engine = EngineConfig.builder().logicVersion(MatchingEngine.LOGIC_VERSION).maxOrders(orders + SPARE_ORDERS)
+            .conclude();
         exchange = EmbeddedExchange.open(EmbeddedConfig.builder().directory(directory).engine(engine)
             .clock(SystemEpochNanoClock.INSTANCE::nanoTime).conclude());
         follower = new SnapshotFollower(new FollowerSettings(journal(), snapshots(), EngineFactory.of(engine),

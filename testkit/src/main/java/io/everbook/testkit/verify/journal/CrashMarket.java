@@ -4,6 +4,7 @@ import io.everbook.api.Command;
 import io.everbook.api.DefineParticipant;
 import io.everbook.api.DefineSession;
 import io.everbook.engine.EngineConfig;
+import io.everbook.engine.MatchingEngine;
 import io.everbook.testkit.flow.FlowInstruments;
 
 import java.util.ArrayList;
@@ -13,7 +14,8 @@ import java.util.List;
  * The instruments and sessions of the child's exchange, shared by the child and the checks.
  */
 final class CrashMarket {
-    static final EngineConfig ENGINE = EngineConfig.builder().maxOrders(1 << 16).conclude();
+    static final EngineConfig ENGINE =
+        EngineConfig.builder().logicVersion(MatchingEngine.LOGIC_VERSION).maxOrders(1 << 16).conclude();
     static final int SESSIONS = 3;
     static final int CANCELLER = 14;
     static final int PARTITION = 1;
