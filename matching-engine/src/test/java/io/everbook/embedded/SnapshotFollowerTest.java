@@ -2,6 +2,7 @@ package io.everbook.embedded;
 
 import io.everbook.embedded.SnapshotFollower.Finished;
 import io.everbook.engine.EngineConfig;
+import io.everbook.engine.MatchingEngine;
 import org.agrona.concurrent.SystemEpochNanoClock;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -25,7 +26,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 @Timeout(60)
 class SnapshotFollowerTest {
-    private static final EngineConfig ENGINE = EngineConfig.builder().maxOrders(1 << 16).conclude();
+    private static final EngineConfig ENGINE =
+        EngineConfig.builder().logicVersion(MatchingEngine.LOGIC_VERSION).maxOrders(1 << 16).conclude();
 
     private final Queue<String> messages = new ConcurrentLinkedQueue<>();
     @TempDir
