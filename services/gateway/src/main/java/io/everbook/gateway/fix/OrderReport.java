@@ -51,7 +51,7 @@ final class OrderReport {
         return body.add(Tags.ORD_STATUS, status(order)).add(Tags.SYMBOL, symbol.name())
             .add(Tags.SIDE, side(order.terms().side())).add(Tags.LEAVES_QTY, symbol.quantity(), order.leaves())
             .add(Tags.CUM_QTY, symbol.quantity(), order.netExecuted())
-            .add(Tags.AVG_PX, order.averagePrice().toPlainString());
+            .add(Tags.AVG_PX, order.netExecuted() == 0 ? "0" : order.averagePrice().toPlainString());
     }
 
     static Body addTerms(final Body body, final Order order) {
@@ -94,7 +94,8 @@ final class OrderReport {
             case PRIMARY -> "R";
             default -> entered.trailingDelta() == 0 ? "" : "a";
         };
-        return ((terms.isPostOnly() ? "6 " : "") + (entered.isReduceOnly() ? "E " : "") + peg).trim();
+        return !terms.isPostOnly() && !entered.isReduceOnly() ? peg
+            : ((terms.isPostOnly() ? "6 " : "") + (entered.isReduceOnly() ? "E " : "") + peg).trim();
     }
 
     /** The side of an order that is older than the journal may not be known yet. */

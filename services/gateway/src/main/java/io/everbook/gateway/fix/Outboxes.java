@@ -43,6 +43,7 @@ final class Outboxes {
     private static final String ORIGINATED_TYPES = "01235Aj";
 
     private final Int2ObjectHashMap<Outbox> outboxes = new Int2ObjectHashMap<>();
+    private final IntFunction<Outbox> newOutbox;
     private final ExchangeView exchange;
     private final ResendStore store;
     private final ExecutionReportEncoder reports;
@@ -55,6 +56,7 @@ final class Outboxes {
     Outboxes(final ExchangeView exchange, final ResendStore store) {
         this.exchange = exchange;
         this.store = store;
+        newOutbox = session -> new Outbox(store);
         reports = new ExecutionReportEncoder(exchange);
         losses = new LossReports(exchange, store);
         copies = new DropCopyOutboxes(exchange, store, this);
@@ -92,7 +94,7 @@ final class Outboxes {
     }
 
     Outbox of(final int session) {
-        return outboxes.computeIfAbsent(session, (IntFunction<Outbox>) id -> new Outbox(store));
+        return outboxes.computeIfAbsent(session, newOutbox);
     }
 
     void onDecision(final Decision decision) {
@@ -140,7 +142,8 @@ final class Outboxes {
     /** Drop copies show a requested order once, under the operator session and the holder of its account. */
     private void addExecution(final Decision decision, final Execution execution, final long timeMs) {
         final int session = execution.order().session();
-        final Decision.Forwarded forwarded = decision.forwarded().get(execution.id());
+        final Decision.Forwarded forwarded =
+            decision.forwarded().isEmpty() ? null : decision.forwarded().get(execution.id());
         if (forwarded == null) {
             add(session, execution.id(), timeMs, report(decision, execution));
             return;

@@ -79,6 +79,9 @@ final class Parties {
 
     /** Appends the Parties group. The packed text may be null. */
     static Body addTo(final Body body, final String packed) {
+        if (packed == null) {
+            return body;
+        }
         for (final MatchResult party : counted(body, Tags.NO_PARTY_IDS, PARTY, packed)) {
             body.add(Tags.PARTY_ID, party.group(3)).add(Tags.PARTY_ID_SOURCE, party.group(1).replace("-", ""))
                 .add(Tags.PARTY_ROLE, party.group(2));
@@ -89,7 +92,7 @@ final class Parties {
     }
 
     private static List<MatchResult> counted(final Body body, final int tag, final Pattern entry, final String packed) {
-        final List<MatchResult> entries = packed == null ? List.of() : entry.matcher(packed).results().toList();
+        final List<MatchResult> entries = entry.matcher(packed).results().toList();
         if (!entries.isEmpty()) {
             body.add(tag, entries.size());
         }

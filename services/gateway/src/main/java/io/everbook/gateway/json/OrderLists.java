@@ -78,7 +78,7 @@ final class OrderLists {
 
     /** Applies a record, and returns the lists that it has started, closed, or whose legs it has renamed. */
     Collection<OrderList> onDecision(final Decision decision) {
-        final Map<Long, OrderList> changed = new LinkedHashMap<>();
+        Map<Long, OrderList> changed = null;
         for (final Execution each : decision.executions()) {
             final Order order = each.order();
             final long id = order.terms().listId();
@@ -89,11 +89,12 @@ final class OrderLists {
                 final OrderList after = before.with(order);
                 keep(after);
                 if (isNew || !after.isLive() || !each.before().equals(order.terms().name())) {
+                    changed = changed == null ? new LinkedHashMap<>() : changed;
                     changed.put(id, after);
                 }
             }
         }
-        return changed.values();
+        return changed == null ? List.of() : changed.values();
     }
 
     private void keep(final OrderList list) {

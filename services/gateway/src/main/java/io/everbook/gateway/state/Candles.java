@@ -24,6 +24,8 @@ public final class Candles {
     private final CandleSeries hours = new CandleSeries(HOUR, 12_000);
     private final CandleSeries days = new CandleSeries(DAY, 10_000);
     private final List<CandleSeries> series = List.of(new CandleSeries(SECOND, 1_000), minutes, hours, days);
+    /** The latest trades of one second, which enter the series when these are next used; null if there are none. */
+    private Candle pending;
 
     /**
      * The trades of one interval. Volumes are decimal amounts, and the taker buy volumes are also kept separately. A
@@ -78,9 +80,21 @@ public final class Candles {
 
     void add(final Market.Trade trade, final Symbol symbol) {
         final Candle one = Candle.of(trade, symbol);
-        for (final CandleSeries each : series) {
-            each.add(one);
+        if (pending != null && pending.openMs() / SECOND == one.openMs() / SECOND) {
+            pending = pending.and(one, pending.openMs());
+        } else {
+            flush();
+            pending = one;
         }
+    }
+
+    /** Must precede any other use after {@link #add}. A checkpoint's thread may call it too. */
+    synchronized Candles flush() {
+        if (pending != null) {
+            series.forEach(each -> each.add(pending));
+            pending = null;
+        }
+        return this;
     }
 
     /** Adds stored minute candles, oldest first. Of two candles of the same time, the one with more trades stays. */

@@ -9,6 +9,7 @@ import io.everbook.engine.MatchingEngine;
 import io.everbook.engine.VenueView;
 import io.everbook.perpetuals.Perpetuals;
 import io.everbook.perpetuals.PerpetualsView;
+import io.everbook.protocol.FillSettledDecoder;
 import io.everbook.protocol.InstrumentRulesChangedDecoder;
 import io.everbook.protocol.InstrumentStateChangedDecoder;
 import io.everbook.protocol.InstrumentTermsChangedDecoder;
@@ -18,6 +19,9 @@ import io.everbook.protocol.MatchingResumedDecoder;
 import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.protocol.NameChangedDecoder;
 import io.everbook.protocol.NameKind;
+import io.everbook.protocol.OrderAcceptedDecoder;
+import io.everbook.protocol.OrderAmendedDecoder;
+import io.everbook.protocol.OrderExecutedDecoder;
 import io.everbook.protocol.Reason;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.collections.IntHashSet;
@@ -275,8 +279,10 @@ public final class ExchangeView {
         for (cursor.wrap(record); cursor.next();) {
             if (cursor.header().eventNumber() != 0) {
                 dispatcher.dispatch(cursor.buffer(), cursor.offset(), executions);
-                dispatcher.dispatch(cursor.buffer(), cursor.offset(), resultReader);
-                dispatcher.dispatch(cursor.buffer(), cursor.offset(), instruments);
+                if (!concernsOnlyItsOrder(cursor.templateId())) {
+                    dispatcher.dispatch(cursor.buffer(), cursor.offset(), resultReader);
+                    dispatcher.dispatch(cursor.buffer(), cursor.offset(), instruments);
+                }
                 if (cursor.header().flags().terminal()) {
                     responseId = executionId(cursor.header().executionId());
                     responseNumber = cursor.header().eventNumber();
@@ -285,6 +291,11 @@ public final class ExchangeView {
             }
         }
         return executions.end(responseId == 0 ? null : resultReader.end(responseId, responseNumber - 1));
+    }
+
+    private static boolean concernsOnlyItsOrder(final int event) {
+        return event == OrderAcceptedDecoder.TEMPLATE_ID || event == OrderExecutedDecoder.TEMPLATE_ID
+            || event == FillSettledDecoder.TEMPLATE_ID || event == OrderAmendedDecoder.TEMPLATE_ID;
     }
 
     /** Adopts the engine's initial state, once the records that precede it have been read. */

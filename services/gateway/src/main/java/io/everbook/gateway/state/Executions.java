@@ -45,7 +45,7 @@ final class Executions extends OrderTracker {
     private final MessageHeaderDecoder command = new MessageHeaderDecoder();
     private final Map<Long, Bust> busts = new HashMap<>();
     private final ExchangeView exchange;
-    private ExtensionReports reports;
+    private ExtensionReports reports = new ExtensionReports();
     private List<Execution> made;
     private List<Decision.FailedCancel> failedCancels;
     private List<Decision.Trip> trips;
@@ -62,7 +62,7 @@ final class Executions extends OrderTracker {
         made = new ArrayList<>();
         failedCancels = new ArrayList<>(0);
         trips = new ArrayList<>(0);
-        reports = new ExtensionReports();
+        reports = reports.all().isEmpty() ? reports : new ExtensionReports();
         busts.clear();
         memo = ofCommand;
         listId = 0;
@@ -113,7 +113,7 @@ final class Executions extends OrderTracker {
         final Memo own = change.commandNumber() == 0 ? new Memo() : memo;
         final OrderTerms terms = new OrderTerms(own.nameOf(clientId), clientId, event.side(), type,
             event.timeInForce(), event.execInst().postOnly(), event.price(), NONE, NONE, event.quantity(), 0, 0,
-            instructions, own.attributes(""));
+            exchange.orderCache(event.header().session()).shared(instructions), own.attributes(""));
         return new Order(event.orderId(), event.header().session(),
             exchange.symbols().of(event.instrument()), terms, Order.Stage.of(type), event.header().timeNs())
             .withOrigin(change.holder());
@@ -286,7 +286,9 @@ final class Executions extends OrderTracker {
     }
 
     private void replace(final Execution old, final Fill fill, final Order order) {
-        exchange.orderCache(order.session()).keep(order);
+        if (order != old.order()) {
+            exchange.orderCache(order.session()).keep(order);
+        }
         int place = made.size() - 1;
         while (made.get(place) != old) {
             place--;

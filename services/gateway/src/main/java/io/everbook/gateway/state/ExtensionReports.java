@@ -40,7 +40,7 @@ final class ExtensionReports {
     }
 
     List<ExtensionReport> all() {
-        return all;
+        return all.isEmpty() ? List.of() : all;
     }
 
     /** Returns the sessions that have received an account's events. */

@@ -92,9 +92,9 @@ public final class Market {
         return offBookTrades;
     }
 
-    /** {@return the candles of all trades that the gateway has read} */
+    /** {@return the candles of all trades that the gateway has read, which are valid until the next record} */
     public Candles candles() {
-        return candles;
+        return candles.flush();
     }
 
     /**
@@ -105,7 +105,7 @@ public final class Market {
     public boolean seed(final Symbol symbol, final List<Candle> minutes, final List<Trade> latest) {
         final List<Candle> current = minutes.stream().map(stored -> updated(stored, symbol))
             .filter(Objects::nonNull).toList();
-        candles.complete(current);
+        candles().complete(current);
         seeds++;
         if (!latest.isEmpty() && (trades.isEmpty() || trades.getLast().id() < latest.get(latest.size() - 1).id())) {
             trades.clear();
@@ -121,7 +121,7 @@ public final class Market {
 
     /** Adds the later trades of its minute to a stored candle. Returns null if they are no longer kept. */
     private Candle updated(final Candle stored, final Symbol symbol) {
-        final Candle own = candles.minuteFrom(stored.openMs());
+        final Candle own = candles().minuteFrom(stored.openMs());
         if (own == null || own.openMs() != stored.openMs() || own.lastId() <= stored.lastId()) {
             return stored;
         }
@@ -139,7 +139,7 @@ public final class Market {
 
     State save() {
         return new State(
-            instrument, changedAt, List.copyOf(trades), candles.save(), new TreeMap<>(offBookRuns), offBookTrades);
+            instrument, changedAt, List.copyOf(trades), candles().save(), new TreeMap<>(offBookRuns), offBookTrades);
     }
 
     void restore(final State state) {
@@ -156,7 +156,10 @@ public final class Market {
 
     void add(final Trade trade, final Symbol symbol) {
         if (trades.size() == TRADES) {
-            offBookRuns.headMap(trades.removeFirst().id()).clear();
+            final Trade evicted = trades.removeFirst();
+            if (!offBookRuns.isEmpty()) {
+                offBookRuns.headMap(evicted.id()).clear();
+            }
         }
         trades.addLast(trade);
         candles.add(trade, symbol);

@@ -42,6 +42,8 @@ public final class Memo {
     private static final int DIGITS_MAX = 18;
     private static final int FIRST_ATTRIBUTE = 9060;
     private static final int LAST_ATTRIBUTE = 9079;
+    /** The text that precedes the value of each tag used so far. Threads that race store equal strings. */
+    private static final String[] STARTS = new String[10_000];
 
     private final StringBuilder text;
 
@@ -79,9 +81,16 @@ public final class Memo {
 
     /** {@return the first value of a tag as a number, or 0 if it is absent or not a number} */
     public long number(final int tag) {
-        final String value = get(tag);
-        return value != null && value.length() <= DIGITS_MAX && value.chars().allMatch(Character::isDigit)
-            ? Long.parseLong(value) : 0;
+        final int start = find(tag, 0);
+        long number = 0;
+        for (int at = start; start >= 0 && at < text.length() && at - start <= DIGITS_MAX; at++) {
+            final char next = text.charAt(at);
+            if (next < '0' || next > '9') {
+                return next == END ? number : 0;
+            }
+            number = 10 * number + next - '0';
+        }
+        return 0;
     }
 
     /** {@return the original text of a client order id, from the memo or else decoded from the id itself} */
@@ -119,21 +128,44 @@ public final class Memo {
      * character}
      */
     public static String printable(final String value) {
+        int valid = 0;
+        while (valid < value.length() && isPrintable(value.charAt(valid))) {
+            valid++;
+        }
+        if (valid == value.length() && valid <= VALUE_MAX) {
+            return value;
+        }
         final char[] chars = value.substring(0, Math.min(value.length(), VALUE_MAX)).toCharArray();
         for (int i = 0; i < chars.length; i++) {
-            chars[i] = chars[i] >= ' ' && chars[i] <= '~' ? chars[i] : '?';
+            chars[i] = isPrintable(chars[i]) ? chars[i] : '?';
         }
         return new String(chars);
     }
 
+    private static boolean isPrintable(final char character) {
+        return character >= ' ' && character <= '~';
+    }
+
     private int find(final int tag, final int from) {
-        final String start = END + Integer.toString(tag) + '=';
+        if (text.length() == 1) {
+            return -1;
+        }
+        final String start = startOf(tag);
         final int at = text.indexOf(start, from);
         return at < 0 ? at : at + start.length();
     }
 
+    private static String startOf(final int tag) {
+        final String known = tag < STARTS.length ? STARTS[tag] : null;
+        final String start = known == null ? END + Integer.toString(tag) + '=' : known;
+        if (known == null && tag < STARTS.length) {
+            STARTS[tag] = start;
+        }
+        return start;
+    }
+
     private String valueAt(final int at) {
-        final int end = at < 0 ? at : text.indexOf(String.valueOf(END), at);
+        final int end = at < 0 ? at : text.indexOf("" + END, at);
         return end > at ? printable(text.substring(at, end)) : null;
     }
 }

@@ -76,9 +76,15 @@ public record Order(
 
     /** {@return the mean price without busted trades, to six places more than prices have; 0 without a trade} */
     public BigDecimal averagePrice() {
-        return netExecuted() == 0 ? BigDecimal.ZERO : notional.subtract(busts.notional())
-            .divide(symbol.quantity().of(netExecuted()), symbol.price().places() + EXTRA_PLACES, RoundingMode.HALF_EVEN)
-            .stripTrailingZeros();
+        if (netExecuted() == 0) {
+            return BigDecimal.ZERO;
+        }
+        final BigDecimal net = busts == Busts.NONE ? notional : notional.subtract(busts.notional());
+        // Most orders trade at their limit, and a division costs much more than this test.
+        final boolean isAtLimit =
+            terms.price() != OrderTerms.NONE && net.equals(symbol.notional(terms.price(), netExecuted()));
+        return (isAtLimit ? symbol.price().of(terms.price()) : net.divide(symbol.quantity().of(netExecuted()),
+            symbol.price().places() + EXTRA_PLACES, RoundingMode.HALF_EVEN)).stripTrailingZeros();
     }
 
     Order with(final OrderTerms newTerms, final long newLeaves, final Stage newStage, final long timeNs) {

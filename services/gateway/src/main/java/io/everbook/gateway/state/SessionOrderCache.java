@@ -3,6 +3,7 @@ package io.everbook.gateway.state;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,8 +20,9 @@ public final class SessionOrderCache {
     public static final int KEPT = 1_024;
 
     private final Map<Long, Order> live = new LinkedHashMap<>();
-    private final Map<Long, Order> ended = new LinkedHashMap<>();
-    private final Map<UUID, Alias> names = new LinkedHashMap<>();
+    private final ClosedOrders ended = new ClosedOrders();
+    /** The names of live orders. */
+    private final Map<UUID, Alias> names = new HashMap<>();
     private final Map<UUID, Alias> earlierNames = new LinkedHashMap<>();
     private final Map<UUID, Alias> requestNames = new LinkedHashMap<>();
     private final Deque<Execution> trades = new ArrayDeque<>();
@@ -30,6 +32,12 @@ public final class SessionOrderCache {
     private String massCancel = "";
     private long massCancelled;
     private long evictedTradeNs;
+    /** Stands for its time, which would cost each trade two cache misses to read. */
+    private Execution evictedTrade;
+    private long lastTradeId;
+    /** Whether an order counts as closed only because its quantity was not known. It may close again. */
+    private boolean hasPlaceholder;
+    private Instructions lastInstructions;
 
     /** A client order id and the order that has or had it. */
     public record Alias(UUID clientId, long orderId) {
@@ -59,7 +67,8 @@ public final class SessionOrderCache {
     /** {@return the order with this id, or null if there is none or it has been evicted} */
     public Order order(final long id) {
         final Order order = live.get(id);
-        return order == null ? ended.get(id) : order;
+        final int closed = order == null && id != 0 ? ended.indexOfId(id) : -1;
+        return closed < 0 ? order : ended.get(closed);
     }
 
     /** {@return the newest order that has this name, or had it before an amend; null if none is known} */
@@ -69,7 +78,12 @@ public final class SessionOrderCache {
 
     /** {@return the newest order that has or had this client order id; null if none is known} */
     public Order order(final UUID clientId) {
-        final Alias alias = names.getOrDefault(clientId, earlierNames.get(clientId));
+        final Alias current = names.get(clientId);
+        final int closed = current == null ? ended.indexOfName(clientId, ended.size()) : -1;
+        if (closed >= 0) {
+            return live.getOrDefault(ended.get(closed).id(), ended.get(closed));
+        }
+        final Alias alias = current == null ? earlierNames.get(clientId) : current;
         return alias == null ? null : order(alias.orderId());
     }
 
@@ -100,7 +114,7 @@ public final class SessionOrderCache {
 
     /** Whether an order that was entered at this time may have ended before all that are still kept. */
     public boolean mayHaveForgotten(final long enteredNs) {
-        return ended.size() == KEPT && enteredNs <= ended.values().iterator().next().changedNs();
+        return ended.size() == KEPT && enteredNs <= ended.get(0).changedNs();
     }
 
     /** Whether an order or a name that is not found may nevertheless have existed. */
@@ -115,7 +129,7 @@ public final class SessionOrderCache {
 
     /** {@return a view of the closed orders, in the order of closing} */
     public Collection<Order> endedOrders() {
-        return ended.values();
+        return ended;
     }
 
     /** {@return a view of the trades, oldest first} */
@@ -125,7 +139,7 @@ public final class SessionOrderCache {
 
     /** {@return the time of the newest trade that is no longer kept, or 0} */
     public long evictedTradeNs() {
-        return evictedTradeNs;
+        return evictedTrade == null ? evictedTradeNs : evictedTrade.order().changedNs();
     }
 
     /** Whether the number of the last event is the whole state. Names come only with orders. */
@@ -138,9 +152,16 @@ public final class SessionOrderCache {
     }
 
     State save() {
-        return new State(participant, lastEvent, hasForgotten, List.copyOf(live.values()), List.copyOf(ended.values()),
-            List.copyOf(names.values()), List.copyOf(earlierNames.values()), List.copyOf(requestNames.values()),
-            List.copyOf(trades), massCancel, massCancelled, evictedTradeNs);
+        final Map<UUID, Alias> all = new HashMap<>(names);
+        for (int i = ended.size() - 1; i >= 0; i--) {
+            if (ended.isNamed(i)) {
+                final Alias alias = aliasOf(ended.get(i));
+                all.putIfAbsent(alias.clientId(), alias);
+            }
+        }
+        return new State(participant, lastEvent, hasForgotten, List.copyOf(live.values()), List.copyOf(ended),
+            List.copyOf(all.values()), List.copyOf(earlierNames.values()), List.copyOf(requestNames.values()),
+            List.copyOf(trades), massCancel, massCancelled, evictedTradeNs());
     }
 
     void restore(final State state) {
@@ -148,14 +169,18 @@ public final class SessionOrderCache {
         hasForgotten = state.hasForgotten();
         massCancel = state.massCancel();
         massCancelled = state.massCancelled();
-        List.of(live, ended, names, earlierNames, requestNames).forEach(Map::clear);
+        ended.clear();
+        List.of(live, names, earlierNames, requestNames).forEach(Map::clear);
         state.live().forEach(order -> live.put(order.id(), order));
-        state.ended().forEach(order -> ended.put(order.id(), order));
         state.names().forEach(alias -> names.put(alias.clientId(), alias));
+        state.ended().forEach(order ->
+            close(order, !live.containsKey(order.id()) && removeName(order), false));
         state.earlierNames().forEach(alias -> earlierNames.put(alias.clientId(), alias));
         state.requestNames().forEach(alias -> requestNames.put(alias.clientId(), alias));
         trades.clear();
         trades.addAll(state.trades());
+        lastTradeId = trades.isEmpty() ? 0 : trades.getLast().id();
+        evictedTrade = null;
         // An older checkpoint lacks this time.
         evictedTradeNs = state.evictedTradeNs() == 0 && trades.size() == KEPT ? trades.getFirst().order().changedNs()
             : state.evictedTradeNs();
@@ -170,22 +195,44 @@ public final class SessionOrderCache {
     void keep(final Order order) {
         final Order before = order.isLive() ? live.put(order.id(), order) : live.remove(order.id());
         final UUID clientId = order.terms().clientId();
-        if (before == null) {
-            names.put(clientId, new Alias(clientId, order.id()));
-        } else if (!before.terms().clientId().equals(clientId)) {
-            remember(earlierNames, removeName(before));
-            names.put(clientId, new Alias(clientId, order.id()));
+        final boolean isRenamed = before != null && !before.terms().clientId().equals(clientId);
+        if (isRenamed) {
+            if (removeName(before)) {
+                ended.removeName(before.terms().clientId());
+            }
+            remember(earlierNames, aliasOf(before));
         }
-        if (!order.isLive() && ended.put(order.id(), order) == null && ended.size() > KEPT) {
-            removeName(forgetOldest(ended));
+        if (before == null || isRenamed) {
+            names.put(clientId, aliasOf(order));
         }
+        if (!order.isLive()) {
+            close(order, removeName(order), before == null || hasPlaceholder);
+        }
+    }
+
+    private void close(final Order order, final boolean isNamed, final boolean mayBeKept) {
+        final int index = mayBeKept ? ended.indexOfId(order.id()) : -1;
+        if (index < 0) {
+            hasForgotten |= ended.append(order, isNamed);
+        } else {
+            ended.put(index, order, isNamed);
+        }
+        hasPlaceholder |= order.ended() == null && order.executed() == 0;
+    }
+
+    /** Returns an equal object that earlier orders have too, if there is one. */
+    Instructions shared(final Instructions instructions) {
+        if (!instructions.equals(lastInstructions)) {
+            lastInstructions = instructions;
+        }
+        return lastInstructions;
     }
 
     /** Gives the orders the current names of their instruments. The function returns null for no change. */
     void rename(final IntFunction<Symbol> symbols) {
         final UnaryOperator<Order> renamed = order -> order.withNamesOf(symbols.apply(order.symbol().id()));
         live.replaceAll((id, order) -> renamed.apply(order));
-        ended.replaceAll((id, order) -> renamed.apply(order));
+        ended.replaceAll(renamed);
         for (int left = trades.size(); left > 0; left--) {
             final Execution trade = trades.removeFirst();
             trades.addLast(new Execution(trade.id(), trade.kind(), renamed.apply(trade.order()), trade.before(),
@@ -195,7 +242,12 @@ public final class SessionOrderCache {
 
     /** Updates an order, unless it has been evicted. */
     void correct(final Order order) {
-        (order.isLive() ? live : ended).replace(order.id(), order);
+        final int closed = order.isLive() ? -1 : ended.indexOfId(order.id());
+        if (closed >= 0) {
+            ended.set(closed, order);
+        } else if (order.isLive()) {
+            live.replace(order.id(), order);
+        }
     }
 
     void massCancelled(final String request, final int count) {
@@ -219,24 +271,28 @@ public final class SessionOrderCache {
         aliases.remove(alias.clientId());
         aliases.put(alias.clientId(), alias);
         if (aliases.size() > KEPT) {
-            forgetOldest(aliases);
+            hasForgotten = true;
+            aliases.remove(aliases.keySet().iterator().next());
         }
     }
 
-    private Alias removeName(final Order order) {
-        final Alias alias = new Alias(order.terms().clientId(), order.id());
-        names.remove(alias.clientId(), alias);
-        return alias;
+    /** Returns whether the name still led to this order. */
+    private boolean removeName(final Order order) {
+        return names.remove(order.terms().clientId(), aliasOf(order));
     }
 
-    private <T> T forgetOldest(final Map<?, T> entries) {
-        hasForgotten = true;
-        return entries.remove(entries.keySet().iterator().next());
+    private static Alias aliasOf(final Order order) {
+        return new Alias(order.terms().clientId(), order.id());
     }
 
     void traded(final Execution trade) {
         if (trades.size() == KEPT) {
-            evictedTradeNs = trades.removeFirst().order().changedNs();
+            evictedTrade = trades.removeFirst();
+        }
+        if (trade.id() >= lastTradeId) {
+            lastTradeId = trade.id();
+            trades.addLast(trade);
+            return;
         }
         // Forwarded fills are added after the session's own fills of the same record.
         final Deque<Execution> later = new ArrayDeque<>(0);
