@@ -152,8 +152,8 @@ public final class HistoryWriter implements AutoCloseable {
 
     private void write(final Sql sql, final Timeline timeline) throws SQLException {
         problem = CATCHING_UP;
-        try (WriterAgent agent = new WriterAgent(sql, timeline, new ExchangeView(config.symbols, partition), source,
-            progress, config::warn, config.partitionRecords)) {
+        try (WriterAgent agent = new WriterAgent(sql, timeline, ExchangeView.ofLiveOrders(config.symbols, partition),
+            source, progress, config::warn, config.partitionRecords)) {
             agent.start(config.directory);
             while (!isClosing) {
                 final int work = agent.poll();

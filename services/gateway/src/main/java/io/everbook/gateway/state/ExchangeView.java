@@ -72,6 +72,7 @@ public final class ExchangeView {
     private State salvaged;
     private boolean isSettled;
     private boolean isApplying;
+    private boolean keepsHistory = true;
 
     /** The unused sessions are pairs of an id and a last event number. Older checkpoints have null. */
     record State(
@@ -93,6 +94,16 @@ public final class ExchangeView {
         checkpointed(new StatePart<>("orders", State.class, this::save, this::restore, this::salvage));
         checkpointed(new StatePart<>(
             "promotions", Promotions.State.class, promotions::save, promotions::restore, promotions::salvage));
+    }
+
+    /**
+     * Creates a view that keeps no trades, candles or look-up by name, and a closed order only until the end of its
+     * record. A bust of a closed order therefore describes that trade alone.
+     */
+    public static ExchangeView ofLiveOrders(final Map<Integer, SymbolName> names, final int partition) {
+        final ExchangeView exchange = new ExchangeView(names, partition);
+        exchange.keepsHistory = false;
+        return exchange;
     }
 
     /** Adds a listener. Listeners are notified in the order in which they were added. */
@@ -170,7 +181,7 @@ public final class ExchangeView {
     private void salvage(final State state) {
         salvaged = state;
         state.sessions().forEach((session, saved) ->
-            salvagedCaches.computeIfAbsent(session, id -> new SessionOrderCache(0)).restore(saved));
+            salvagedCaches.computeIfAbsent(session, id -> new SessionOrderCache(0, true)).restore(saved));
     }
 
     /** Returns a saved symbol under its configured name. */
@@ -245,7 +256,9 @@ public final class ExchangeView {
         final Decision decision = read(record);
         for (final Execution execution : decision.executions()) {
             withOrders.add(execution.order().symbol().id());
-            markets.onExecution(execution, record.timeNs());
+            if (keepsHistory) {
+                markets.onExecution(execution, record.timeNs());
+            }
         }
         for (final ExchangeViewListener listener : listeners) {
             listener.onDecision(decision);
@@ -257,7 +270,19 @@ public final class ExchangeView {
                 .wrapAndApplyHeader(record.buffer(), record.commandOffset(), new MessageHeaderDecoder()).participant();
             listeners.forEach(listener -> listener.onLoggedOut(participant));
         }
+        if (!keepsHistory) {
+            forgetClosed(decision.executions());
+            forgetClosed(decision.copies());
+        }
         isApplying = false;
+    }
+
+    private void forgetClosed(final List<Execution> changes) {
+        for (final Execution each : changes) {
+            if (!each.order().isLive()) {
+                orderCache(each.order().session()).forgetClosed();
+            }
+        }
     }
 
     private void onFirstRecord(final JournalRecord record) {
@@ -323,7 +348,7 @@ public final class ExchangeView {
     public SessionOrderCache orderCache(final int session) {
         SessionOrderCache orderCache = orderCaches.get(session);
         if (orderCache == null) {
-            orderCache = new SessionOrderCache(engine.participantOf(session));
+            orderCache = new SessionOrderCache(engine.participantOf(session), keepsHistory);
             orderCaches.put(session, orderCache);
         }
         return orderCache;

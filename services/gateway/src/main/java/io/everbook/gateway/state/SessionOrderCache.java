@@ -27,6 +27,7 @@ public final class SessionOrderCache {
     private final Map<UUID, Alias> requestNames = new LinkedHashMap<>();
     private final Deque<Execution> trades = new ArrayDeque<>();
     private final int participant;
+    private final boolean keepsHistory;
     private long lastEvent = -1;
     private boolean hasForgotten;
     private String massCancel = "";
@@ -50,7 +51,8 @@ public final class SessionOrderCache {
         long massCancelled, long evictedTradeNs) {
     }
 
-    SessionOrderCache(final int participant) {
+    SessionOrderCache(final int participant, final boolean keepsHistory) {
+        this.keepsHistory = keepsHistory;
         this.participant = participant;
     }
 
@@ -172,6 +174,9 @@ public final class SessionOrderCache {
         ended.clear();
         List.of(live, names, earlierNames, requestNames).forEach(Map::clear);
         state.live().forEach(order -> live.put(order.id(), order));
+        if (!keepsHistory) {
+            return;
+        }
         state.names().forEach(alias -> names.put(alias.clientId(), alias));
         state.ended().forEach(order ->
             close(order, !live.containsKey(order.id()) && removeName(order), false));
@@ -195,14 +200,14 @@ public final class SessionOrderCache {
     void keep(final Order order) {
         final Order before = order.isLive() ? live.put(order.id(), order) : live.remove(order.id());
         final UUID clientId = order.terms().clientId();
-        final boolean isRenamed = before != null && !before.terms().clientId().equals(clientId);
+        final boolean isRenamed = keepsHistory && before != null && !before.terms().clientId().equals(clientId);
         if (isRenamed) {
             if (removeName(before)) {
                 ended.removeName(before.terms().clientId());
             }
             remember(earlierNames, aliasOf(before));
         }
-        if (before == null || isRenamed) {
+        if (keepsHistory && before == null || isRenamed) {
             names.put(clientId, aliasOf(order));
         }
         if (!order.isLive()) {
@@ -262,7 +267,7 @@ public final class SessionOrderCache {
 
     /** Remembers the ClOrdID of a cancel or replace, unless it has become the name of an order. */
     void requested(final String name, final Order order) {
-        if (name != null && order != null && order(name) == null) {
+        if (keepsHistory && name != null && order != null && order(name) == null) {
             remember(requestNames, new Alias(ClientIds.of(name), order.id()));
         }
     }
@@ -285,7 +290,16 @@ public final class SessionOrderCache {
         return new Alias(order.terms().clientId(), order.id());
     }
 
+    void forgetClosed() {
+        if (!hasPlaceholder) {
+            ended.clear();
+        }
+    }
+
     void traded(final Execution trade) {
+        if (!keepsHistory) {
+            return;
+        }
         if (trades.size() == KEPT) {
             evictedTrade = trades.removeFirst();
         }

@@ -13,7 +13,7 @@ class SessionOrderCacheTest {
     private static final Decimals WHOLE = new Decimals(0);
     private static final Symbol SYMBOL = new Symbol(1, "A/B", "A", "B", WHOLE, WHOLE, WHOLE, WHOLE);
 
-    private final SessionOrderCache cache = new SessionOrderCache(2);
+    private final SessionOrderCache cache = new SessionOrderCache(2, true);
 
     @Test
     void shouldFindExactlyTheLastClosedOrdersAlsoAfterARestore() {
@@ -54,7 +54,7 @@ class SessionOrderCacheTest {
     }
 
     private SessionOrderCache restored() {
-        final SessionOrderCache restored = new SessionOrderCache(2);
+        final SessionOrderCache restored = new SessionOrderCache(2, true);
         restored.restore(cache.save());
         return restored;
     }
