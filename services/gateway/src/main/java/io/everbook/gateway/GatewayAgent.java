@@ -134,6 +134,7 @@ final class GatewayAgent implements AutoCloseable {
         link.start(recovery);
         checkpoints = new CheckpointWriter(
             exchange, recovery, config.directory, fix == null ? () -> { } : fix::sync, config.messages);
+        checkpoints.avoidPauses();
     }
 
     private void lockDirectory() {
@@ -205,11 +206,14 @@ final class GatewayAgent implements AutoCloseable {
             stopServing(now);
         }
         servers.forEach(server -> server.tick(nowNs));
+        if (notReady == null) {
+            // The first checkpoint copies the engine on this thread, so it precedes the report of readiness.
+            checkpoints.poll(nowNs);
+        }
         publishStatus();
         if (notReady == null) {
             capacity.update(exchange.engine(), ports.connections(), config.maxConnections);
             ready.complete(null);
-            checkpoints.poll(nowNs);
             seeder.tick(nowNs);
         }
     }

@@ -1,19 +1,24 @@
 package io.everbook.gateway.checkpoint;
 
+import io.everbook.api.JournalRecord;
 import io.everbook.gateway.state.ExchangeView;
+import io.everbook.gateway.state.ExchangeViewListener;
+import org.agrona.CloseHelper;
 
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
- * Decides when to take a checkpoint. The gateway's thread copies the state, and another thread writes it. A failure is
- * a warning, because it only makes the next start slower.
+ * Decides when to take a checkpoint. The gateway's thread captures the state, and another thread copies and writes it.
+ * A failure is a warning, because it only makes the next start slower.
  */
 public final class CheckpointWriter implements AutoCloseable {
     private static final long INTERVAL_RECORDS = 100_000;
@@ -22,6 +27,10 @@ public final class CheckpointWriter implements AutoCloseable {
     private static final long INTERVAL_NS = TimeUnit.MINUTES.toNanos(5);
     /** The pause after a checkpoint, as a multiple of the time that it took. */
     private static final int PAUSE_FACTOR = 10;
+    /** A smaller snapshot takes too little time to be worth a second engine. */
+    private static final long BACKGROUND_MIN_BYTES = 2 << 20;
+    /** Limits both the snapshot and the backlog of the second engine, so that it leaves memory for the first. */
+    private static final long BACKGROUND_MAX_BYTES = Runtime.getRuntime().maxMemory() / 16;
 
     private final ExchangeView exchange;
     private final Recovery recovery;
@@ -31,7 +40,9 @@ public final class CheckpointWriter implements AutoCloseable {
     private CompletableFuture<Long> notBeforeNs = CompletableFuture.completedFuture(System.nanoTime());
     private long takenNs = System.nanoTime() - INTERVAL_NS;
     private long takenSequence;
-    private long intervalRecords = INTERVAL_RECORDS;
+    private volatile long engineLength;
+    private boolean avoidsPauses;
+    private BackgroundEngine background;
 
     /** The sync action makes durable the files to which a checkpoint refers. It runs on the writing thread. */
     public CheckpointWriter(
@@ -44,10 +55,24 @@ public final class CheckpointWriter implements AutoCloseable {
         this.warnings = warnings;
     }
 
+    /** Takes the snapshots of a large engine from a {@link BackgroundEngine}, which needs as much memory again. */
+    public void avoidPauses() {
+        avoidsPauses = true;
+        exchange.add(new ExchangeViewListener() {
+            @Override
+            public void onRecord(final JournalRecord record) {
+                if (background != null) {
+                    background.onRecord(record);
+                }
+            }
+        });
+    }
+
     /** Takes a checkpoint if one is due. The first is due at once. */
     public void poll(final long nowNs) {
         if (notBeforeNs.isDone() && nowNs - notBeforeNs.join() >= 0
-            && (newRecords() >= intervalRecords || nowNs - takenNs >= INTERVAL_NS)) {
+            && (newRecords() >= Math.max(INTERVAL_RECORDS, engineLength / BYTES_PER_RECORD)
+                || nowNs - takenNs >= INTERVAL_NS)) {
             take();
         }
     }
@@ -58,22 +83,28 @@ public final class CheckpointWriter implements AutoCloseable {
 
     private void take() {
         takenNs = System.nanoTime();
-        if (newRecords() <= 0 || !exchange.canSave()) {
+        final boolean startsBackground = avoidsPauses && engineLength == 0;
+        if (newRecords() <= 0 && !startsBackground || !exchange.canSave()) {
+            return;
+        }
+        final CompletableFuture<EngineImage> engine = engineImage();
+        if (newRecords() <= 0) {
             return;
         }
         takenSequence = exchange.sequence();
         final long startNs = takenNs;
-        final CheckpointFile.Header header =
-            new CheckpointFile.Header(CheckpointFile.FORMAT, takenSequence, exchange.chain(), recovery.settings());
-        final Map<String, Object> parts = new LinkedHashMap<>();
-        exchange.parts().forEach(part -> parts.put(part.name(), part.save().get()));
-        final EngineImage engine = new EngineImage(exchange.engine());
-        intervalRecords = Math.max(INTERVAL_RECORDS, engine.length() / BYTES_PER_RECORD);
+        final CheckpointFile.Header header = new CheckpointFile.Header(
+            CheckpointFile.FORMAT, takenSequence, exchange.chain(), recovery.engineConfig().canonical());
+        final Map<String, Supplier<?>> captured = new LinkedHashMap<>();
+        exchange.parts().forEach(part -> captured.put(part.name(), part.capture().get()));
         final List<Path> outdated = recovery.takeRejected();
         notBeforeNs = CompletableFuture.supplyAsync(() -> {
             try {
+                final Map<String, Object> parts = new LinkedHashMap<>();
+                captured.forEach((name, state) -> parts.put(name, state.get()));
+                engineLength = engine.join().length();
                 sync.run();
-                new CheckpointFile(directory.next(), header).write(parts, engine);
+                new CheckpointFile(directory.next(), header).write(parts, engine.join());
                 CheckpointDirectory.delete(outdated);
                 directory.prune();
             } catch (final IOException | RuntimeException ex) {
@@ -81,6 +112,28 @@ public final class CheckpointWriter implements AutoCloseable {
             }
             return System.nanoTime() + PAUSE_FACTOR * (System.nanoTime() - startNs);
         }, task -> new Thread(task, "gateway-checkpoint").start());
+    }
+
+    private CompletableFuture<EngineImage> engineImage() {
+        if (background != null) {
+            if (background.failure() == null && engineLength <= BACKGROUND_MAX_BYTES) {
+                return background.image();
+            }
+            warnings.accept("requests wait for a checkpoint, because " + Objects.requireNonNullElse(
+                background.failure(), "the heap is too small for a background engine: raise -Xmx"));
+            stopBackground();
+        }
+        final EngineImage image = new EngineImage(exchange.engine());
+        engineLength = image.length();
+        if (avoidsPauses && engineLength >= BACKGROUND_MIN_BYTES && engineLength <= BACKGROUND_MAX_BYTES) {
+            background = new BackgroundEngine(image, recovery.engineConfig(), BACKGROUND_MAX_BYTES);
+        }
+        return CompletableFuture.completedFuture(image);
+    }
+
+    private void stopBackground() {
+        CloseHelper.close(background);
+        background = null;
     }
 
     /** Waits until the checkpoint in progress, if any, is written. */
@@ -91,6 +144,8 @@ public final class CheckpointWriter implements AutoCloseable {
     /** Takes a last checkpoint and waits until it is written. */
     @Override
     public void close() {
+        avoidsPauses = false;
+        stopBackground();
         notBeforeNs.join();
         take();
         notBeforeNs.join();

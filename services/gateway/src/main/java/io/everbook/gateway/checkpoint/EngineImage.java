@@ -7,14 +7,19 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.io.BufferedInputStream;
+import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.SequenceInputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
+import java.util.List;
 
 /**
  * An engine snapshot in memory, so that the gateway's thread never waits for the disk. Each record follows its length,
@@ -46,6 +51,13 @@ final class EngineImage {
             out.write(chunk.array(), 0, chunk.position());
         }
         out.write(new byte[Integer.BYTES]);
+    }
+
+    MatchingEngine restore(final EngineConfig config) {
+        final List<InputStream> parts = new ArrayList<>();
+        chunks.forEach(chunk -> parts.add(new ByteArrayInputStream(chunk.array(), 0, chunk.position())));
+        parts.add(new ByteArrayInputStream(new byte[Integer.BYTES]));
+        return read(new SequenceInputStream(Collections.enumeration(parts)), config);
     }
 
     static MatchingEngine read(final InputStream in, final EngineConfig config) {

@@ -28,7 +28,7 @@ public final class Recovery {
     private final List<Path> rejected = new ArrayList<>();
     private final ExchangeView exchange;
     private final Consumer<String> warnings;
-    private String settings;
+    private EngineConfig engineConfig;
     private boolean hasSalvaged;
     private long resumedSequence;
 
@@ -124,12 +124,12 @@ public final class Recovery {
 
     /** Starts the exchange view with an engine, when no candidate is left. */
     public void begin(final MatchingEngine engine, final EngineConfig config) {
-        settings = config.canonical();
+        engineConfig = config;
         exchange.begin(engine);
     }
 
-    String settings() {
-        return settings;
+    EngineConfig engineConfig() {
+        return engineConfig;
     }
 
     long resumedSequence() {

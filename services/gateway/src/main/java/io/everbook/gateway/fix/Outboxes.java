@@ -9,15 +9,14 @@ import io.everbook.gateway.state.LostRecords;
 import io.everbook.gateway.state.Memo;
 import io.everbook.gateway.state.PendingCancel;
 import io.everbook.gateway.state.StatePart;
+import io.everbook.gateway.state.StateTable;
 import io.everbook.protocol.RemarkDecoder;
-import org.agrona.collections.Int2ObjectHashMap;
 
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.function.IntFunction;
+import java.util.function.Supplier;
 
 /**
  * Generates the FIX messages for every record, regardless of which gateway serves the session. Their count depends only
@@ -42,8 +41,7 @@ final class Outboxes {
 
     private static final String ORIGINATED_TYPES = "01235Aj";
 
-    private final Int2ObjectHashMap<Outbox> outboxes = new Int2ObjectHashMap<>();
-    private final IntFunction<Outbox> newOutbox;
+    private final StateTable<Outbox, Outbox.State> outboxes;
     private final ExchangeView exchange;
     private final ResendStore store;
     private final ExecutionReportEncoder reports;
@@ -56,17 +54,17 @@ final class Outboxes {
     Outboxes(final ExchangeView exchange, final ResendStore store) {
         this.exchange = exchange;
         this.store = store;
-        newOutbox = session -> new Outbox(store);
+        outboxes = new StateTable<>(key -> new Outbox(store), (key, outbox) -> outbox.save());
         reports = new ExecutionReportEncoder(exchange);
         losses = new LossReports(exchange, store);
         copies = new DropCopyOutboxes(exchange, store, this);
-        exchange.checkpointed(new StatePart<>("fix", State.class, this::save, this::restore, losses::salvage));
+        exchange.checkpointed(new StatePart<>("fix", State.class, this::capture, this::restore, losses::salvage));
     }
 
-    private State save() {
-        final Map<Integer, Outbox.State> saved = new HashMap<>();
-        outboxes.forEach((key, outbox) -> saved.put(key, outbox.save()));
-        return new State(store.save(), saved);
+    private Supplier<State> capture() {
+        final ResendStore.State spool = store.save();
+        final Supplier<Map<Integer, Outbox.State>> saved = outboxes.capture();
+        return () -> new State(spool, saved.get());
     }
 
     private void restore(final State state) {
@@ -74,7 +72,7 @@ final class Outboxes {
         state.outboxes().forEach((key, saved) -> of(key).restore(saved));
     }
 
-    Map<Integer, Outbox> all() {
+    StateTable<Outbox, ?> all() {
         return outboxes;
     }
 
@@ -94,7 +92,7 @@ final class Outboxes {
     }
 
     Outbox of(final int session) {
-        return outboxes.computeIfAbsent(session, newOutbox);
+        return outboxes.of(session);
     }
 
     void onDecision(final Decision decision) {

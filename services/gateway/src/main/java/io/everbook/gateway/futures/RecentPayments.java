@@ -55,8 +55,8 @@ final class RecentPayments implements ExchangeViewListener {
             payments.put(kind, new Rows<>(payment -> payment.income().timeNs()));
         }
         // A checkpoint without this part was written before there were perpetuals.
-        exchange.checkpointed(
-            new StatePart<>("futures.payments", State.class, this::save, this::restore, state -> { }, true));
+        exchange.checkpointed(new StatePart<>(
+            "futures.payments", State.class, StatePart.atOnce(this::save), this::restore, state -> { }, true));
     }
 
     State save() {

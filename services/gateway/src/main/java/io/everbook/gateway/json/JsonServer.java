@@ -7,6 +7,7 @@ import io.everbook.gateway.state.Decision;
 import io.everbook.gateway.state.ExchangeView;
 import io.everbook.gateway.state.LostRecords;
 import io.everbook.gateway.state.Market;
+import io.everbook.gateway.state.StatePart;
 import io.everbook.gateway.state.Symbol;
 import io.everbook.gateway.transport.Deadlines;
 import io.everbook.gateway.transport.GatewayContext;
@@ -54,7 +55,8 @@ public final class JsonServer implements ProtocolServer {
         statuses = new OrderStatuses(exchange);
         lists = new OrderLists(exchange);
         names = new RecentNames(statuses, RecentNames.SESSION_MAX, SystemEpochNanoClock.INSTANCE, System::nanoTime);
-        exchange.checkpointed("json.names", RecentNames.State.class, names::save, names::restore);
+        exchange.checkpointed(
+            new StatePart<>("json.names", RecentNames.State.class, names::capture, names::restore, state -> { }));
         final OrderJsonEncoder encoder = new OrderJsonEncoder(exchange, statuses);
         final OrderChecks checks = new OrderChecks(gateway, names, lists, encoder);
         users = new UserStreams(exchange, encoder, keys);

@@ -41,7 +41,7 @@ final class NameWindow {
         load(new long[0]);
     }
 
-    NameWindow(final State state) {
+    void restore(final State state) {
         forgottenNs = state.forgottenNs();
         load(state.entries());
     }

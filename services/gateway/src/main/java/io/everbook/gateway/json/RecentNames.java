@@ -6,17 +6,18 @@ import io.everbook.gateway.state.Decision;
 import io.everbook.gateway.state.Execution;
 import io.everbook.gateway.state.Memo;
 import io.everbook.gateway.state.Order;
+import io.everbook.gateway.state.StateTable;
 import io.everbook.gateway.transport.Deadlines;
 import io.everbook.protocol.ExtensionCommandDecoder;
 import io.everbook.protocol.Reason;
-import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.concurrent.EpochNanoClock;
 import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.function.IntFunction;
+import java.util.function.Supplier;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -44,9 +45,10 @@ final class RecentNames {
     /** The longest time from sending a JSON request's command to its decision. */
     private static final long FLIGHT_MAX_NS = Signatures.WINDOW_MAX_NS + Signatures.AHEAD_MAX_NS;
 
-    private final Int2ObjectHashMap<NameWindow> windows = new Int2ObjectHashMap<>();
-    /** The windows that are not empty, by the time of their oldest id. */
-    private final Deadlines<NameWindow> oldest = new Deadlines<>();
+    private final StateTable<NameWindow, NameWindow.State> windows =
+        new StateTable<>(session -> new NameWindow(), (session, window) -> window.save(session));
+    /** The sessions whose windows are not empty, by the time of their oldest id. */
+    private final Deadlines<Integer> oldest = new Deadlines<>();
     private final OrderStatuses statuses;
     private final int sessionMax;
     private final EpochNanoClock wall;
@@ -87,9 +89,10 @@ final class RecentNames {
         return 1 + (Xxh64.hash(new UnsafeBuffer(bytes), 0, bytes.length, 0) >>> 5);
     }
 
-    State save() {
-        return new State(sequence, timeNs, gapNs,
-            windows.keySet().stream().sorted().map(session -> windows.get(session).save(session)).toList());
+    Supplier<State> capture() {
+        final State own = new State(sequence, timeNs, gapNs, null);
+        final Supplier<Map<Integer, NameWindow.State>> saved = windows.capture();
+        return () -> new State(own.sequence(), own.timeNs(), own.gapNs(), List.copyOf(saved.get().values()));
     }
 
     void restore(final State state) {
@@ -97,9 +100,11 @@ final class RecentNames {
         timeNs = state.timeNs();
         gapNs = state.gapNs();
         gapSeenNs = monotonic.nanoTime();
-        state.sessions().forEach(each -> windows.put(each.session(), new NameWindow(each)));
-        total = windows.values().stream().mapToLong(NameWindow::size).sum();
-        windows.values().forEach(this::schedule);
+        for (final NameWindow.State each : state.sessions()) {
+            of(each.session()).restore(each);
+            total += of(each.session()).size();
+            schedule(each.session());
+        }
     }
 
     void onDecision(final Decision decision) {
@@ -130,9 +135,9 @@ final class RecentNames {
     private void sweep(final long nowNs) {
         if (nowNs / SWEEP_NS != sweptNs / SWEEP_NS) {
             sweptNs = nowNs;
-            for (final NameWindow window : oldest.takeDue(nowNs - WINDOW_NS)) {
-                trim(window, nowNs - WINDOW_NS);
-                schedule(window);
+            for (final int session : oldest.takeDue(nowNs - WINDOW_NS)) {
+                trim(of(session), nowNs - WINDOW_NS);
+                schedule(session);
             }
         }
     }
@@ -165,13 +170,14 @@ final class RecentNames {
         total++;
         trim(window, 0);
         if (window.size() == 1) {
-            schedule(window);
+            schedule(result.session());
         }
     }
 
-    private void schedule(final NameWindow window) {
+    private void schedule(final int session) {
+        final NameWindow window = of(session);
         if (window.size() > 0) {
-            oldest.set(window, window.oldestNs());
+            oldest.set(session, window.oldestNs());
         }
     }
 
@@ -182,7 +188,7 @@ final class RecentNames {
     }
 
     NameWindow of(final int session) {
-        return windows.computeIfAbsent(session, (IntFunction<NameWindow>) id -> new NameWindow());
+        return windows.of(session);
     }
 
     /** Every id that the session has used after this time is known; 0 if all are. */

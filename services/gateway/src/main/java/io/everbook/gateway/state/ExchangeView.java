@@ -44,7 +44,8 @@ import java.util.stream.LongStream;
 public final class ExchangeView {
     private static final Memo NO_MEMO = new Memo();
 
-    private final Int2ObjectHashMap<SessionOrderCache> orderCaches = new Int2ObjectHashMap<>();
+    private final StateTable<SessionOrderCache, SessionOrderCache.State> orderCaches =
+        new StateTable<>(this::newOrderCache, (session, orderCache) -> orderCache.save());
     private final List<ExchangeViewListener> listeners = new ArrayList<>();
     private final EventDispatcher dispatcher = new EventDispatcher();
     private final EventCursor cursor = new EventCursor();
@@ -79,6 +80,20 @@ public final class ExchangeView {
         long firstSequence, long firstExecutionId, long sequence, long chain, Set<Integer> paused,
         Map<Integer, SessionOrderCache.State> sessions, List<Market.State> markets, long firstTimeNs,
         long[] unusedSessions) {
+
+        private State with(final Map<Integer, SessionOrderCache.State> all, final List<Market.State> allMarkets) {
+            final Map<Integer, SessionOrderCache.State> used = new HashMap<>();
+            final LongStream.Builder unused = LongStream.builder();
+            all.forEach((session, saved) -> {
+                if (saved.isUnused()) {
+                    unused.add(session).add(saved.lastEvent());
+                } else {
+                    used.put(session, saved);
+                }
+            });
+            return new State(firstSequence, firstExecutionId, sequence, chain, paused, used, allMarkets, firstTimeNs,
+                unused.build().toArray());
+        }
     }
 
     /** Creates a view that is empty until {@link #begin} is called. */
@@ -91,9 +106,9 @@ public final class ExchangeView {
         this.names = names;
         this.listsPairNames = listsPairNames;
         markets = new Markets(partition, listeners);
-        checkpointed(new StatePart<>("orders", State.class, this::save, this::restore, this::salvage));
-        checkpointed(new StatePart<>(
-            "promotions", Promotions.State.class, promotions::save, promotions::restore, promotions::salvage));
+        checkpointed(new StatePart<>("orders", State.class, this::capture, this::restore, this::salvage));
+        checkpointed(new StatePart<>("promotions", Promotions.State.class, StatePart.atOnce(promotions::save),
+            promotions::restore, promotions::salvage));
     }
 
     /**
@@ -122,7 +137,7 @@ public final class ExchangeView {
     /** Registers state that is derived from records, so that checkpoints hold it. */
     public <T> void checkpointed(
         final String name, final Class<T> type, final Supplier<T> save, final Consumer<T> restore) {
-        checkpointed(new StatePart<>(name, type, save, restore, state -> { }));
+        checkpointed(new StatePart<>(name, type, StatePart.atOnce(save), restore, state -> { }));
     }
 
     /** Registers state that can also be salvaged. */
@@ -140,18 +155,12 @@ public final class ExchangeView {
         return isSettled && !isApplying && sequence == engine.sequence();
     }
 
-    private State save() {
-        final Map<Integer, SessionOrderCache.State> sessions = new HashMap<>();
-        final LongStream.Builder unused = LongStream.builder();
-        orderCaches.forEach((session, orderCache) -> {
-            if (orderCache.isUnused()) {
-                unused.add(session).add(orderCache.lastEvent());
-            } else {
-                sessions.put(session, orderCache.save());
-            }
-        });
-        return new State(firstSequence, firstExecutionId, sequence, chain, Set.copyOf(paused), sessions, markets.save(),
-            firstTimeNs, unused.build().toArray());
+    private Supplier<State> capture() {
+        final State own = new State(
+            firstSequence, firstExecutionId, sequence, chain, Set.copyOf(paused), null, null, firstTimeNs, null);
+        final Supplier<Map<Integer, SessionOrderCache.State>> sessions = orderCaches.capture();
+        final Supplier<Map<Integer, Market.State>> allMarkets = markets.capture();
+        return () -> own.with(sessions.get(), List.copyOf(allMarkets.get().values()));
     }
 
     private void restore(final State state) {
@@ -168,7 +177,7 @@ public final class ExchangeView {
             orderCache((int) unused[i]).restoreUnused(unused[i + 1]);
         }
         // A symbol's setting may have been removed since the checkpoint.
-        orderCaches.values().forEach(orderCache -> orderCache.rename(id -> {
+        orderCaches.forEach((session, orderCache) -> orderCache.rename(id -> {
             withOrders.add(id);
             return symbols.of(id);
         }));
@@ -206,7 +215,7 @@ public final class ExchangeView {
 
     /** Returns the sessions that have had an event or have live orders, in ascending order. */
     public List<Integer> sessions() {
-        return orderCaches.keySet().stream().sorted().toList();
+        return orderCaches.ids();
     }
 
     /** Called when the gateway has read the whole journal, and needs no salvaged state any more. */
@@ -346,12 +355,11 @@ public final class ExchangeView {
 
     /** {@return the cached orders and trades of a session that exists in the engine} */
     public SessionOrderCache orderCache(final int session) {
-        SessionOrderCache orderCache = orderCaches.get(session);
-        if (orderCache == null) {
-            orderCache = new SessionOrderCache(engine.participantOf(session), keepsHistory);
-            orderCaches.put(session, orderCache);
-        }
-        return orderCache;
+        return orderCaches.of(session);
+    }
+
+    private SessionOrderCache newOrderCache(final int session) {
+        return new SessionOrderCache(engine.participantOf(session), keepsHistory);
     }
 
     /** {@return the book and trades of an instrument} */
@@ -418,7 +426,7 @@ public final class ExchangeView {
             }
         }
         if (changed.keySet().stream().anyMatch(withOrders::contains)) {
-            orderCaches.values().forEach(orderCache -> orderCache.rename(changed::get));
+            orderCaches.forEach((session, orderCache) -> orderCache.rename(changed::get));
         }
     }
 

@@ -5,32 +5,31 @@ import io.everbook.engine.VenueView;
 import io.everbook.feed.MarketDataBuilder;
 import io.everbook.protocol.Liquidity;
 import io.everbook.protocol.Side;
-import org.agrona.collections.Int2ObjectHashMap;
 
 import java.util.List;
-import java.util.function.IntFunction;
+import java.util.Map;
+import java.util.function.Supplier;
 
 /**
  * Maintains the {@link Market} of every instrument. It is used only by the gateway's thread.
  */
 final class Markets {
-    private final Int2ObjectHashMap<Market> markets = new Int2ObjectHashMap<>();
+    private final StateTable<Market, Market.State> markets;
     private final List<ExchangeViewListener> listeners;
     private final MarketDataBuilder builder;
-    private final IntFunction<Market> newMarket;
 
     Markets(final int partition, final List<ExchangeViewListener> listeners) {
         this.listeners = listeners;
         builder = new MarketDataBuilder(partition, (channel, packet, offset, length) -> { }, this::onLevel);
-        newMarket = instrument -> new Market(instrument, builder);
+        markets = new StateTable<>(id -> new Market(id, builder), (id, market) -> market.save());
     }
 
     Market of(final int instrument) {
-        return markets.computeIfAbsent(instrument, newMarket);
+        return markets.of(instrument);
     }
 
-    List<Market.State> save() {
-        return markets.values().stream().map(Market::save).toList();
+    Supplier<Map<Integer, Market.State>> capture() {
+        return markets.capture();
     }
 
     void restore(final List<Market.State> saved) {

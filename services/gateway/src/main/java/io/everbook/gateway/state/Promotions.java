@@ -8,7 +8,6 @@ import io.everbook.protocol.MessageHeaderDecoder;
 
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 
 /**
@@ -36,7 +35,7 @@ final class Promotions {
     /** Returns the loss if the record begins an unplanned generation, and otherwise null. */
     LostRecords onRecord(
         final JournalRecord record, final int logicVersion, final Collection<SessionOrderCache> salvagedCaches,
-        final Map<Integer, SessionOrderCache> keptCaches) {
+        final StateTable<SessionOrderCache, ?> keptCaches) {
         final boolean begins = record.connection() == 0 && record.commandLength() >= STARTED_LENGTH
             && header.wrap(record.buffer(), record.commandOffset()).templateId() == GenerationStartedDecoder.TEMPLATE_ID
             && started.wrapAndApplyHeader(record.buffer(), record.commandOffset(), header).generation() > generation;
@@ -67,7 +66,7 @@ final class Promotions {
     /** The upper half of the old generation's ids is left for the reports that correct the void ones. */
     private LostRecords loss(
         final State kept, final long firstVoidId, final Collection<SessionOrderCache> salvagedCaches,
-        final Map<Integer, SessionOrderCache> keptCaches) {
+        final StateTable<SessionOrderCache, ?> keptCaches) {
         final boolean hasReadLostRecords = salvaged.generation() < generation && salvaged.sequence() >= sequence;
         final Collection<SessionOrderCache> orderCaches = hasReadLostRecords ? salvagedCaches : List.of();
         return new LostRecords(generation, kept.timeNs(), timeNs, firstVoidId,
@@ -76,7 +75,7 @@ final class Promotions {
                 .toList(),
             orderCaches.stream()
                 .flatMap(cache -> Stream.concat(cache.liveOrders().stream(), cache.endedOrders().stream()))
-                .filter(order -> isVoid(order, kept.timeNs(), keptCaches.get(order.session()))).toList());
+                .filter(order -> isVoid(order, kept.timeNs(), keptCaches.find(order.session()))).toList());
     }
 
     /** Kept and lost records have the same time if engine time stood still, so the order itself is compared then. */

@@ -49,6 +49,11 @@ public final class SessionOrderCache {
         int participant, long lastEvent, boolean hasForgotten, List<Order> live, List<Order> ended, List<Alias> names,
         List<Alias> earlierNames, List<Alias> requestNames, List<Execution> trades, String massCancel,
         long massCancelled, long evictedTradeNs) {
+
+        /** Whether the number of the last event is the whole state. Names come only with orders. */
+        boolean isUnused() {
+            return live.isEmpty() && ended.isEmpty() && trades.isEmpty() && !hasForgotten && massCancelled == 0;
+        }
     }
 
     SessionOrderCache(final int participant, final boolean keepsHistory) {
@@ -142,11 +147,6 @@ public final class SessionOrderCache {
     /** {@return the time of the newest trade that is no longer kept, or 0} */
     public long evictedTradeNs() {
         return evictedTrade == null ? evictedTradeNs : evictedTrade.order().changedNs();
-    }
-
-    /** Whether the number of the last event is the whole state. Names come only with orders. */
-    boolean isUnused() {
-        return live.isEmpty() && ended.isEmpty() && trades.isEmpty() && !hasForgotten && massCancelled == 0;
     }
 
     void restoreUnused(final long lastEventNumber) {

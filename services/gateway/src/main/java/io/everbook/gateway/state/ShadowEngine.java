@@ -12,21 +12,22 @@ import io.everbook.protocol.Reason;
 
 /**
  * The gateway's own copy of the engine. It executes every command again and compares the result with the record's
- * events. It supplies the state that events do not contain: balances, reserves and keys. It is used only by the
- * gateway's thread.
+ * events. It supplies the state that events do not contain: balances, reserves and keys. It is not thread-safe.
  */
-final class ShadowEngine {
+public final class ShadowEngine {
     private final EventCursor cursor = new EventCursor();
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final CommandRejectedDecoder rejected = new CommandRejectedDecoder();
     private final CommandRefusedDecoder refused = new CommandRefusedDecoder();
     private final CheckedEngine engine;
 
-    ShadowEngine(final MatchingEngine engine) {
+    /** Wraps an engine, to which no other caller may apply commands. */
+    public ShadowEngine(final MatchingEngine engine) {
         this.engine = new CheckedEngine(engine);
     }
 
-    void apply(final JournalRecord record) {
+    /** Applies the next record, and throws an {@link EverbookException} if the result differs. */
+    public void apply(final JournalRecord record) {
         final String difference = engine.replay(record, isQuarantined(record));
         if (difference != null) {
             throw new EverbookException("the gateway diverged from the exchange at sequence " + record.sequence()

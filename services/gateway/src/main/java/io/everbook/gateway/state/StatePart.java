@@ -11,18 +11,27 @@ import java.util.function.Supplier;
  * @param <T>     an immutable record, which another thread writes to the checkpoint.
  * @param name    the part's key in the checkpoint.
  * @param type    the class of the record.
- * @param save    copies the current state.
+ * @param capture fixes the current state, and returns what completes its copy on any thread.
  * @param restore sets the state, before the first record is read.
  * @param salvage receives the state of a checkpoint that cannot be resumed, before any other is restored.
  * @param isOptional whether a checkpoint without this part can be resumed.
  */
 public record StatePart<T>(
-    String name, Class<T> type, Supplier<T> save, Consumer<T> restore, Consumer<T> salvage, boolean isOptional) {
+    String name, Class<T> type, Supplier<Supplier<T>> capture, Consumer<T> restore, Consumer<T> salvage,
+    boolean isOptional) {
     /** Creates a part that a checkpoint must have. */
     public StatePart(
-        final String name, final Class<T> type, final Supplier<T> save, final Consumer<T> restore,
+        final String name, final Class<T> type, final Supplier<Supplier<T>> capture, final Consumer<T> restore,
         final Consumer<T> salvage) {
-        this(name, type, save, restore, salvage, false);
+        this(name, type, capture, restore, salvage, false);
+    }
+
+    /** {@return a capture that makes the whole copy on the gateway's thread} */
+    public static <T> Supplier<Supplier<T>> atOnce(final Supplier<T> save) {
+        return () -> {
+            final T state = save.get();
+            return () -> state;
+        };
     }
 
     /** Restores this part from the parts of a checkpoint. */

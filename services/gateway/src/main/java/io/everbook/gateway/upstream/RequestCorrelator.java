@@ -28,7 +28,7 @@ import java.util.function.BooleanSupplier;
 
 /**
  * Submits the protocol servers' commands, and passes each command's decision to its callback. It is the exchange view's
- * last listener, so all other state already reflects the record. It is used only by the gateway's thread.
+ * last listener for decisions, so all other state already reflects the record. It runs on the gateway's thread.
  */
 public final class RequestCorrelator implements ExchangeViewListener {
     private static final long TICKETS = 100_000_000_000_000_000L;

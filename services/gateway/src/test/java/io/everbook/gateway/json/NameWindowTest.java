@@ -14,7 +14,11 @@ class NameWindowTest {
             window.close(last, -last, OrderStatus.FILLED, last);
             first = Math.max(first, last - new int[] {5, 70, 0, 30}[(int) last / 150]);
             window.trim(first, Integer.MAX_VALUE);
-            window = last % 97 == 0 ? new NameWindow(window.save(2)) : window;
+            if (last % 97 == 0) {
+                final NameWindow.State saved = window.save(2);
+                window = new NameWindow();
+                window.restore(saved);
+            }
 
             assertThat(window.forgottenNs()).isEqualTo(first - 1);
             assertThat(window.find(first - 1)).isNull();

@@ -25,7 +25,7 @@ class LiveOrdersViewTest extends GatewayFixture {
         assertThat(read(lean)).hasSize(6).isEqualTo(read(new ExchangeView(Map.of(), 1)));
         assertThat(lean.orderCache(ANN).liveOrders()).hasSize(1);
         assertThat(lean.orderCache(ANN).order("offer")).isNull();
-        assertThat(lean.orderCache(BOB).isUnused()).isTrue();
+        assertThat(lean.orderCache(BOB).save().isUnused()).isTrue();
         assertThat(lean.market(lean.symbols().of(1)).trades()).isEmpty();
     }
 

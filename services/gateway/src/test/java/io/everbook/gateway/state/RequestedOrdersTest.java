@@ -131,7 +131,7 @@ class RequestedOrdersTest {
         final Gson gson = new Gson();
         final Map<String, Object> parts = new HashMap<>();
         first.parts().forEach(
-            part -> parts.put(part.name(), gson.fromJson(gson.toJson(part.save().get()), part.type())));
+            part -> parts.put(part.name(), gson.fromJson(gson.toJson(part.capture().get().get()), part.type())));
         restored.begin(first.engine());
         restored.parts().forEach(part -> part.restoreFrom(parts));
 
