@@ -46,7 +46,8 @@ final class RecordStream {
     }
 
     long gapFrom() {
-        return Math.max(1, next);
+        return next > 0 ? next
+            : listener instanceof ResumingJournalListener resuming ? resuming.firstNeededSequence() : 1;
     }
 
     long gapTo() {

@@ -26,6 +26,11 @@ public interface ResumingJournalListener extends JournalListener {
         return Long.MAX_VALUE;
     }
 
+    /** {@return the first record that is needed after {@link #onBeginning}; the sites' journal may begin later} */
+    default long firstNeededSequence() {
+        return 1;
+    }
+
     /**
      * Decides whether to resume from that state. If the listener declines, the client asks for the next state.
      *

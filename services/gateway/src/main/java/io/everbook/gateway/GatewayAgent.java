@@ -131,6 +131,9 @@ final class GatewayAgent implements AutoCloseable {
         }
         exchange.add(correlator);
         final Recovery recovery = new Recovery(exchange, config.directory, config.messages);
+        if (config.history != null && config.history.startsAtSnapshot) {
+            recovery.allowSnapshotStart();
+        }
         link.start(recovery);
         checkpoints = new CheckpointWriter(
             exchange, recovery, config.directory, fix == null ? () -> { } : fix::sync, config.messages);

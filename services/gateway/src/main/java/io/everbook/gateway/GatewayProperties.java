@@ -136,6 +136,9 @@ public final class GatewayProperties {
         .byDefault(HistorySettings.DEFAULT_TIMEOUT_MS);
     private static final ConfigKey<Instant> SINCE = KEYS.add("history.since", GatewayProperties::instant,
         "The time at which the published history begins, such as `2026-03-01T09:30:00Z`.");
+    private static final ConfigKey<Boolean> AT_SNAPSHOT = KEYS.add("history.startAtSnapshot", FLAG,
+        "Whether a new gateway [skips the records](../operate/gateways.md#checkpoints) before the newest snapshot.")
+        .byDefault(false);
 
     private GatewayProperties() {
     }
@@ -198,7 +201,7 @@ public final class GatewayProperties {
         values.find(USER).ifPresent(history::user);
         values.find(PASSWORD).ifPresent(history::password);
         values.find(SINCE).ifPresent(history::since);
-        return history;
+        return history.startAtSnapshot(values.get(AT_SNAPSHOT));
     }
 
     private static List<String> masterKeys(final String key, final String files) {

@@ -19,6 +19,8 @@ public final class HistorySettings {
     private static final int THREADS_MAX = 64;
     private static final int TIMEOUT_MAX_MS = 60_000;
 
+    boolean startsAtSnapshot;
+
     private final String url;
     private String user;
     private String password;
@@ -94,6 +96,18 @@ public final class HistorySettings {
         GatewayConfig.require(!since.isBefore(Instant.EPOCH) && !since.isAfter(Instant.now()),
             "history.since=" + since + " must be from 1970 to the present");
         sinceNs = Duration.between(Instant.EPOCH, since).toNanos();
+        return this;
+    }
+
+    /**
+     * Sets whether a gateway without any checkpoint skips the records before the newest snapshot. It then starts
+     * quickly, but knows as little of older FIX sessions and open orders as if those records had been deleted.
+     *
+     * @param isEnabled true to skip them; the default is false.
+     * @return this.
+     */
+    public HistorySettings startAtSnapshot(final boolean isEnabled) {
+        startsAtSnapshot = isEnabled;
         return this;
     }
 

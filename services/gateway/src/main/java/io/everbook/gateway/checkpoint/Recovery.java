@@ -29,6 +29,7 @@ public final class Recovery {
     private final ExchangeView exchange;
     private final Consumer<String> warnings;
     private EngineConfig engineConfig;
+    private BiPredicate<Long, Long> maySkipTo = (sequence, chain) -> false;
     private boolean hasSalvaged;
     private long resumedSequence;
 
@@ -51,8 +52,12 @@ public final class Recovery {
         }
     }
 
-    /** Keeps only the candidates whose sequence and checksum a database has, and salvages nothing from any other. */
+    /**
+     * Keeps only the candidates whose sequence and checksum a database has, and salvages nothing from any other.
+     * Without one, reading starts at a snapshot that passes the same test, since the database has all that precedes it.
+     */
     public void restrictTo(final BiPredicate<Long, Long> isInDatabase) {
+        maySkipTo = isInDatabase;
         hasSalvaged = true;
         for (final CheckpointFile file : List.copyOf(candidates)) {
             if (!isInDatabase.test(file.header().sequence(), file.header().chain())) {
@@ -60,6 +65,20 @@ public final class Recovery {
                 skip(file.path(), "the database does not have its sequence " + file.header().sequence());
             }
         }
+    }
+
+    /**
+     * Lets a view that has no checkpoint at all skip the records before a snapshot. One with an unusable checkpoint may
+     * have reported lost records, and must read the promotion to correct them.
+     */
+    public void allowSnapshotStart() {
+        final boolean isNew = candidates.isEmpty() && rejected.isEmpty();
+        maySkipTo = (sequence, chain) -> isNew;
+    }
+
+    /** Whether the records before the snapshot with this sequence and checksum need not be read. */
+    public boolean maySkipTo(final long sequence, final long chain) {
+        return maySkipTo.test(sequence, chain);
     }
 
     /** Returns the sequence of the current candidate, or 0 if none is left. */

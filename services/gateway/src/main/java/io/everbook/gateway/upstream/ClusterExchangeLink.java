@@ -78,6 +78,7 @@ public final class ClusterExchangeLink extends ExchangeLink implements ResumingJ
     private Batch batch;
     private long snapshotSequence;
     private long snapshotChain;
+    private long firstNeeded = 1;
     private long polledNs = System.nanoTime();
     private long caughtUpNs = polledNs - CATCH_UP_TIMEOUT_NS;
     private long recordNs = polledNs;
@@ -228,6 +229,11 @@ public final class ClusterExchangeLink extends ExchangeLink implements ResumingJ
     }
 
     @Override
+    public long firstNeededSequence() {
+        return firstNeeded;
+    }
+
+    @Override
     public long savedSequence() {
         return recovery.sequence();
     }
@@ -249,6 +255,7 @@ public final class ClusterExchangeLink extends ExchangeLink implements ResumingJ
         final SnapshotFile snapshot = SnapshotFile.load(copy);
         snapshotSequence = snapshot.sequence();
         snapshotChain = snapshot.chain();
+        firstNeeded = recovery.maySkipTo(snapshotSequence, snapshotChain) ? Math.max(1, snapshotSequence) : 1;
         recovery.begin(snapshot.restore(engine), engine);
         IoUtil.delete(snapshot.path().toFile(), true);
     }

@@ -7,6 +7,8 @@ import io.everbook.api.TradingSession;
 import io.everbook.embedded.EmbeddedConfig;
 import io.everbook.embedded.EmbeddedExchange;
 import io.everbook.embedded.EngineStart;
+import io.everbook.embedded.SnapshotFile;
+import io.everbook.engine.MatchingEngine;
 import io.everbook.gateway.checkpoint.Recovery;
 import io.everbook.gateway.state.ExchangeView;
 import io.everbook.gateway.state.ExchangeViewListener;
@@ -18,6 +20,7 @@ import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentTerminationException;
 import org.agrona.concurrent.UnsafeBuffer;
 
+import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -72,21 +75,43 @@ public final class EmbeddedExchangeLink extends ExchangeLink implements Exchange
         start(recovery, exchange.config(), journal, messages);
     }
 
-    /** Starts an exchange view from a checkpoint or as early as possible, and moves the reader to its next record. */
+    /** Starts an exchange view from a checkpoint, a snapshot or genesis, and moves the reader to its next record. */
     public static void start(
         final Recovery recovery, final EmbeddedConfig config, final JournalReader journal,
         final Consumer<String> messages) {
-        final EngineStart start = new EngineStart(config.engine(), config.directory().resolve("snapshots"));
+        final Path snapshots = config.directory().resolve("snapshots");
+        final EngineStart start = new EngineStart(config.engine(), snapshots);
         while (recovery.sequence() > 0) {
             if (recovery.tryResume(seekAfter(journal, recovery.sequence(), recovery.chain()), start.config())) {
                 return;
             }
         }
-        recovery.begin(start.earliest(journal), start.config());
+        final MatchingEngine late = lateEngine(recovery, start, snapshots, journal);
+        recovery.begin(late == null ? start.earliest(journal) : late, start.config());
         start.passedOver().forEach(reason -> messages.accept("the gateway skips a snapshot: " + reason));
         if (journal.lastSequence() > 0) {
-            journal.seek(journal.firstSequence());
+            journal.seek(Math.max(journal.firstSequence(), late == null ? 0 : late.sequence()));
         }
+    }
+
+    /** Returns the engine of the newest snapshot before which no record is needed, or null. */
+    private static MatchingEngine lateEngine(
+        final Recovery recovery, final EngineStart start, final Path snapshots, final JournalReader journal) {
+        for (final Path file : SnapshotFile.list(snapshots)) {
+            final long sequence = SnapshotFile.sequenceOf(file);
+            if (sequence > journal.firstSequence() && sequence <= journal.lastSequence()) {
+                journal.seek(sequence + 1);
+                if (recovery.maySkipTo(sequence, journal.chain())) {
+                    try {
+                        return start.latest(journal, sequence);
+                    } catch (final EverbookException damaged) {
+                        // A newer snapshot may still be intact. The caller reports those that were skipped.
+                        return null;
+                    }
+                }
+            }
+        }
+        return null;
     }
 
     private static boolean seekAfter(final JournalReader journal, final long sequence, final long chain) {

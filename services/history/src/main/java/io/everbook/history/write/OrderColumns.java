@@ -76,9 +76,20 @@ record OrderColumns(
         final BigDecimal omitted = stored.executed.add(filled).subtract(executed);
         final BigDecimal added = omitted.max(BigDecimal.ZERO);
         return new OrderColumns(order.terms().hasName(stored.name) ? stored.name : name,
-            hasNewTerms ? pricing : stored.pricing, quantity.add(added), executed.add(added),
+            hasNewTerms ? pricingAfter(stored, order) : stored.pricing, quantity.add(added), executed.add(added),
             omitted.signum() < 0 ? notional : stored.notional.add(value),
             added.signum() > 0 && order.isLive() ? stored.status : status, endReason, isWorking);
+    }
+
+    /** The engine forgets the type of a stop when it triggers, and never knows that a trailing stop takes profit. */
+    private Pricing pricingAfter(final OrderColumns stored, final Order order) {
+        final String before = stored.pricing.type;
+        final boolean takesProfit = before.startsWith("TAKE_PROFIT");
+        final boolean hasTriggered = stored.isWorking && (takesProfit || before.startsWith("STOP_LOSS"));
+        final String type = takesProfit && order.terms().instructions().trailingDelta() != 0
+            ? pricing.type.replace("STOP_LOSS", "TAKE_PROFIT") : pricing.type;
+        return new Pricing(
+            hasTriggered ? before : type, pricing.timeInForce, pricing.price, pricing.stopPrice, pricing.display);
     }
 
     Object[] values() {
