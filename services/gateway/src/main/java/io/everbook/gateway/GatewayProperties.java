@@ -61,7 +61,8 @@ public final class GatewayProperties {
     private static final ConfigKey<List<String>> MASTER_KEYS =
         KEYS.add("hmac.masterKeyFiles", GatewayProperties::masterKeys,
         "The files of the [master keys](../operate/security.md#hmac-keys), separated by commas; new keys use the"
-            + " first.").whenAbsent("No HMAC keys");
+            + " first. Gateways also need them to accept each other's [listen keys](../integrate/json.md#listen-keys).")
+        .whenAbsent("No HMAC keys");
     private static final ConfigKey<String[]> PROXIES = KEYS.add("proxy.trusted", LIST,
         "The addresses or networks of [proxies](../operate/load-balancer.md) that may state a customer's address,"
             + " separated by commas.").whenAbsent("None");
