@@ -1,6 +1,7 @@
 package io.everbook.history;
 
 import io.everbook.api.EverbookException;
+import io.everbook.history.sql.HostSockets;
 import io.everbook.journal.Platform;
 import org.postgresql.Driver;
 import org.postgresql.PGProperty;
@@ -117,6 +118,7 @@ public final class HistoryDatabase {
         final Properties settings = postgresSettings(isWriter);
         if (PGProperty.PG_HOST.getOrDefault(given).contains(",")) {
             settings.setProperty("targetServerType", isWriter ? "primary" : "preferPrimary");
+            settings.setProperty("socketFactory", HostSockets.class.getName());
         }
         final Connection connection = new Driver().connect(url, settings);
         if (!PGProperty.SOCKET_TIMEOUT.isPresent(given)) {
@@ -168,7 +170,7 @@ public final class HistoryDatabase {
         // Without this, the driver sends the application's name in a SET statement.
         settings.setProperty("assumeMinServerVersion", "15");
         // These limit the logon at each host. With loginTimeout, a dead host would use up the time of the next ones.
-        settings.setProperty("connectTimeout", "5");
+        settings.setProperty("connectTimeout", Integer.toString(HostSockets.CONNECT_TIMEOUT_SECONDS));
         settings.setProperty("socketTimeout", "10");
         return settings;
     }
