@@ -1,5 +1,6 @@
 package io.everbook.history;
 
+import io.everbook.api.BustTrade;
 import io.everbook.api.CancelOrder;
 import io.everbook.gateway.history.HistoryReader;
 import io.everbook.gateway.history.OrderFilter;
@@ -116,6 +117,52 @@ abstract class StorageContract extends PerpetualsContract {
         promote(kept, 1);
         write();
         assertThat(rows("SELECT status FROM orders WHERE client_order_id = 'resting'")).containsExactly("NEW");
+    }
+
+    @Test
+    void shouldKeepAnOrderWhoseBustWasLostBetweenTheExportAndTheDrop() throws IOException {
+        tradeInAnExpiredPartition();
+        final long kept = exchange.sequence();
+        submit(OPERATOR, new BustTrade().instrument(1).bust(1));
+        write();
+        // The export has left out both orders, because the bust has changed them.
+        rows("UPDATE history_partitions SET state = 'EXPORTED' WHERE first_sequence = 1");
+        promote(kept, 1);
+        write();
+
+        dropFirstPartition();
+
+        assertThat(rows("SELECT client_order_id FROM orders WHERE status = 'FILLED'")).containsOnly("sold", "bought");
+    }
+
+    @Test
+    void shouldRecordOnlyTheCorrectionWhenADroppedTradeIsBusted() {
+        tradeInAnExpiredPartition();
+        dropFirstPartition();
+        final List<String> orders = rows(Table.ORDERS);
+
+        submit(OPERATOR, new BustTrade().instrument(1).bust(1));
+        write();
+
+        assertThat(rows("SELECT trade_id, status FROM trade_corrections")).containsExactly("1 BUSTED");
+        assertThat(rows(Table.ORDERS)).containsExactlyInAnyOrderElementsOf(orders);
+    }
+
+    private void tradeInAnExpiredPartition() {
+        order(ANN, "sold", Side.SELL, 10_000, 500);
+        order(BOB, "bought", Side.BUY, 10_000, 500);
+        while (exchange.sequence() < PARTITION_RECORDS) {
+            submit(ANN, new CancelOrder().instrument(1).clientOrderId("unknown"));
+        }
+        nowNs += TimeUnit.DAYS.toNanos(3);
+        order(BOB, "late", Side.BUY, 10_000, 500);
+    }
+
+    private void dropFirstPartition() {
+        try (HistoryWriter writer = launch(config("writer").retention(Duration.ofDays(1), directory.resolve("old")))) {
+            caughtUp(writer);
+            await(() -> rows("SELECT * FROM history_partitions WHERE state = 'DROPPED'").size() == 1);
+        }
     }
 
     private List<String> rows(final Table table) {

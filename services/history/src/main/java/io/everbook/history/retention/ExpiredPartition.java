@@ -103,7 +103,10 @@ record ExpiredPartition(Sql sql, Partition partition, Runnable checkRunning) {
 
     /** The further condition under which the mutable row t is dropped. The legs of a list are dropped together. */
     private String isObsolete(final Table table) {
-        final String isCurrent = "(" + Table.IS_OPEN + " OR updated_ns >= " + partition.untilNs() + ")";
+        final String isChanged = "updated_ns >= " + partition.untilNs();
+        // A void change counts too, or a loss after the export would let an order be dropped that is in no file.
+        final String isCurrent = "(" + Table.IS_OPEN + " OR " + isChanged
+            + " OR order_id IN (SELECT order_id FROM void_orders WHERE " + isChanged + "))";
         final String hasLater = "EXISTS (SELECT 1 FROM " + table.mutable() + " WHERE sequence + 0 <= "
             + partition.lastSequence() + " AND sequence >= t.sequence"
             + " AND (sequence + 0, ordinal) > (t.sequence, t.ordinal) AND ";

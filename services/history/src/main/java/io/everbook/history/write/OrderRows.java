@@ -7,6 +7,7 @@ import io.everbook.gateway.state.Execution;
 import io.everbook.gateway.state.Fill;
 import io.everbook.gateway.state.Instructions;
 import io.everbook.gateway.state.Order;
+import io.everbook.history.sql.Partition;
 import io.everbook.history.sql.RowBuffer;
 import io.everbook.history.sql.Sql;
 import io.everbook.history.sql.Table;
@@ -70,6 +71,9 @@ final class OrderRows {
         } else if (order.terms().side() == Side.NULL_VAL) {
             // Only its trigger is known. Its next event, or the end of the gap, adds the order.
             return;
+        } else if (isBust(execution) && !order.isLive() && hasDroppedRows()) {
+            // The order is in the archive, and a bust does not have its terms.
+            return;
         } else {
             row = rows.computeIfAbsent(order.id(), id -> enter(order));
             row.isAppendable |= kind == Execution.Kind.ACCEPTED && OrderEncoder.canEncode(order);
@@ -80,6 +84,10 @@ final class OrderRows {
             events.fill(row, execution, otherOrderId);
         }
         end(row, row.isAppendable && (order.ended() != null || kind == Execution.Kind.TRADED && !order.isLive()));
+    }
+
+    private boolean hasDroppedRows() {
+        return !sql.list(Partition::read, Partition.ALL).stream().allMatch(Partition::isRetained);
     }
 
     private void continueStored(final OrderRow row, final Execution execution, final long bustedPrice) {
