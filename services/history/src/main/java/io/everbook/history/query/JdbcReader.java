@@ -103,9 +103,11 @@ final class JdbcReader implements HistoryReader {
         final String listed = instruments(among.keySet());
         final ReadConnection.Mapper<OrderRow> mapper =
             row -> RowMappers.order(row, among.get(row.getInt("instrument")));
+        final String named = " AND session = ? AND client_order_id = ? AND "
+            + (sql.isSqlite() ? "client_order_id = ?" : "hashtext(client_order_id) = hashtext(?)");
         return certain(id != 0 ? order(id, mapper, IN_INSTRUMENTS + " AND " + OWN_ORDER, listed, session, id)
-            : name == null ? null : sources().one(new Selection(Table.ORDERS, any -> true, IN_INSTRUMENTS
-                + " AND session = ? AND client_order_id = ?", listed, session, name), "sequence", false, mapper));
+            : name == null ? null : sources().one(new Selection(Table.ORDERS, any -> true, IN_INSTRUMENTS + named,
+                listed, session, name, name), "sequence", false, mapper));
     }
 
     private <T> T order(

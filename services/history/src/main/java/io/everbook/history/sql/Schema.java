@@ -95,7 +95,7 @@ public final class Schema {
                 .flatMap(line -> line.contains("#") ? Table.perPosting(line).stream() : Stream.of(line))
                 .collect(Collectors.joining("\n")).strip();
             return !isSqlite ? text : text.replace("NUMERIC", "TEXT").replace("BYTEA", "BLOB")
-                .replaceAll("(PARTITION BY RANGE|WITH) \\(.*?\\)", "");
+                .replaceAll("(PARTITION BY RANGE|WITH) \\(.*?\\)|hashtext", "");
         } catch (final IOException ex) {
             throw new UncheckedIOException(ex);
         }

@@ -1,6 +1,6 @@
 -- Version 3 of the history schema adds orders that are tied to a position, and partitions that are only appended to.
 -- No step reads or copies existing rows: they stay in the renamed tables, and views show both kinds.
--- word(column) stands for the expression that expands an abbreviation. SQLite has no partitions.
+-- word(column) stands for the expression that expands an abbreviation. SQLite has no partitions and no hashtext.
 
 ALTER TABLE orders ADD COLUMN position_tie TEXT;
 ALTER TABLE void_orders ADD COLUMN position_tie TEXT;
@@ -82,7 +82,8 @@ CREATE INDEX events_by_order ON order_events (order_id);
 CREATE INDEX appended_orders_by_time ON order_events (session, instrument, entry_ns) WHERE entry_ordinal IS NOT NULL;
 CREATE INDEX appended_orders_by_id ON order_events (session, instrument, (order_id + 0))
     WHERE entry_ordinal IS NOT NULL;
-CREATE INDEX appended_orders_by_name ON order_events (session, client_order_id) WHERE entry_ordinal IS NOT NULL;
+CREATE INDEX appended_orders_by_name ON order_events (session, hashtext(client_order_id))
+    WHERE entry_ordinal IS NOT NULL;
 CREATE INDEX appended_fills_by_session ON order_events (session, instrument, trade_id) WHERE fill_ordinal IS NOT NULL;
 CREATE INDEX appended_fills_by_account ON order_events (account, instrument, trade_id) WHERE profit IS NOT NULL;
 CREATE INDEX appended_requested_fills ON order_events (account, instrument, trade_id)

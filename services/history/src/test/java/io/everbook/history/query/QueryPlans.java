@@ -54,7 +54,8 @@ final class QueryPlans {
         }
         assertThat(plans).contains("orders_by_id", "orders_by_time", "orders_by_name", "lists_by_id", "lists_by_time",
             "lists_by_name", "fills_by_session", "fills_by_order", "trades_by_id", "trades_by_time", "fills_by_account",
-            "requested_orders_by_time", "requested_fills");
+            "requested_orders_by_time", "requested_fills",
+            database.isSqlite() ? "appended_orders_by_name" : "session_hashtext_idx");
     }
 
     private static Set<String> statements(final HistoryDatabase database) {
