@@ -16,6 +16,7 @@ import io.everbook.history.query.Sources.Selection;
 import io.everbook.history.sql.Partition;
 import io.everbook.history.sql.Table;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -204,17 +205,31 @@ final class JdbcReader implements HistoryReader {
         final String select = "trade_id BETWEEN ? AND ? AND status <> 'BUSTED' AND ";
         final long firstId = Math.max(page.fromId(), firstTradeId(symbol, page.startNs()));
         final long lastId = lastTradeId(symbol, page.endNs());
-        final Predicate<Partition> partitions =
+        final ToLongFunction<Execution> timeNs = row -> row.order().changedNs();
+        final List<Execution> found = new ArrayList<>();
+        Predicate<Partition> partitions =
             sources().withTrades(symbol.id(), page).and(sources().during(enteredNs, Long.MAX_VALUE));
-        final Stream<Owner> conditions = enteredNs < 0 ? Stream.of() : orderId == 0 ? Stream.of(owners)
-            : Stream.of(new Owner("order_id = ?", List.of(orderId)));
-        final List<Execution> rows = page.cut(conditions.flatMap(owner -> sources().page(new Selection(Table.FILLS,
-            partitions, select + owner.condition() + (orderId == 0 ? " AND instrument = ?" : " AND instrument + 0 = ?"),
-            Stream.of(List.of(firstId, lastId), owner.values(), List.of(symbol.id())).flatMap(List::stream).toArray()),
-            orderId == 0 ? "trade_id, ordinal" : "trade_id", page.isForward(), page.limit() + 1, mapper).stream())
-            .sorted(Comparator.comparingLong(row -> row.fill().tradeId())).toList(), row -> row.fill().tradeId());
-        requireTrades(symbol, page, Math.max(enteredNs, page.reachNs(rows, row -> row.order().changedNs())),
-            endNs(page, rows, row -> row.order().changedNs()), orderId != 0 || hasBound(page));
+        final List<Owner> conditions = enteredNs < 0 ? List.of() : orderId == 0 ? List.of(owners)
+            : List.of(new Owner("order_id = ?", List.of(orderId)));
+        for (final Owner owner : conditions) {
+            final Selection selection = new Selection(Table.FILLS, partitions,
+                select + owner.condition() + (orderId == 0 ? " AND instrument = ?" : " AND instrument + 0 = ?"),
+                Stream.of(List.of(firstId, lastId), owner.values(), List.of(symbol.id())).flatMap(List::stream)
+                    .toArray());
+            final List<Execution> own = sources().page(
+                selection, orderId == 0 ? "trade_id, ordinal" : "trade_id", page.isForward(), page.limit() + 1, mapper);
+            found.addAll(own);
+            if (own.size() > page.limit()) {
+                // The next owner rarely has fills, and would otherwise search every partition beyond this full page.
+                partitions = partitions.and(page.isForward()
+                    ? sources().during(0, timeNs.applyAsLong(own.get(page.limit())))
+                    : sources().during(timeNs.applyAsLong(own.get(0)), Long.MAX_VALUE));
+            }
+        }
+        found.sort(Comparator.comparingLong(row -> row.fill().tradeId()));
+        final List<Execution> rows = page.cut(found, row -> row.fill().tradeId());
+        requireTrades(symbol, page, Math.max(enteredNs, page.reachNs(rows, timeNs)), endNs(page, rows, timeNs),
+            orderId != 0 || hasBound(page));
         return rows;
     }
 
