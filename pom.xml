@@ -5,7 +5,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.everbook</groupId>
   <artifactId>everbook</artifactId>
-  <version>0.2.0</version>
+  <version>0.3.0</version>
   <packaging>pom</packaging>
   <name>Everbook</name>
   <description>An embeddable matching engine with a journal, replicated across sites with Aeron Cluster.</description>
@@ -59,8 +59,8 @@
     <maven.source.skip>${unpublished}</maven.source.skip>
     <maven.javadoc.skip>${unpublished}</maven.javadoc.skip>
     <cyclonedx.skip>${unpublished}</cyclonedx.skip>
-    <!-- Published modules set the phase to install. They then also install a pom that redirects 0.1.0-SNAPSHOT, the
-         version of earlier releases, to this version. -->
+    <!-- Published modules set the phase to install. They then also install poms that redirect the versions of
+         earlier releases to this one. -->
     <relocation.phase>none</relocation.phase>
     <relocation.pom>library.xml</relocation.pom>
 
@@ -615,17 +615,46 @@
         <artifactId>maven-resources-plugin</artifactId>
         <executions>
           <execution>
-            <id>write-relocation</id>
+            <id>write-relocation-0.1</id>
             <phase>package</phase>
             <goals>
               <goal>copy-resources</goal>
             </goals>
             <configuration>
               <skip>${unpublished}</skip>
-              <outputDirectory>${project.build.directory}/relocation</outputDirectory>
+              <outputDirectory>${project.build.directory}/relocation/0.1</outputDirectory>
+              <filters>
+                <filter>${maven.multiModuleProjectDirectory}/.mvn/relocation/0.1.properties</filter>
+              </filters>
               <resources>
                 <resource>
                   <directory>${maven.multiModuleProjectDirectory}/.mvn/relocation</directory>
+                  <includes>
+                    <include>${relocation.pom}</include>
+                  </includes>
+                  <filtering>true</filtering>
+                </resource>
+              </resources>
+            </configuration>
+          </execution>
+          <execution>
+            <id>write-relocation-0.2</id>
+            <phase>package</phase>
+            <goals>
+              <goal>copy-resources</goal>
+            </goals>
+            <configuration>
+              <skip>${unpublished}</skip>
+              <outputDirectory>${project.build.directory}/relocation/0.2</outputDirectory>
+              <filters>
+                <filter>${maven.multiModuleProjectDirectory}/.mvn/relocation/0.2.properties</filter>
+              </filters>
+              <resources>
+                <resource>
+                  <directory>${maven.multiModuleProjectDirectory}/.mvn/relocation</directory>
+                  <includes>
+                    <include>${relocation.pom}</include>
+                  </includes>
                   <filtering>true</filtering>
                 </resource>
               </resources>
@@ -637,14 +666,25 @@
         <artifactId>maven-install-plugin</artifactId>
         <executions>
           <execution>
-            <id>install-relocation</id>
+            <id>install-relocation-0.1</id>
             <phase>${relocation.phase}</phase>
             <goals>
               <goal>install-file</goal>
             </goals>
             <configuration>
-              <file>${project.build.directory}/relocation/${relocation.pom}</file>
-              <pomFile>${project.build.directory}/relocation/${relocation.pom}</pomFile>
+              <file>${project.build.directory}/relocation/0.1/${relocation.pom}</file>
+              <pomFile>${project.build.directory}/relocation/0.1/${relocation.pom}</pomFile>
+            </configuration>
+          </execution>
+          <execution>
+            <id>install-relocation-0.2</id>
+            <phase>${relocation.phase}</phase>
+            <goals>
+              <goal>install-file</goal>
+            </goals>
+            <configuration>
+              <file>${project.build.directory}/relocation/0.2/${relocation.pom}</file>
+              <pomFile>${project.build.directory}/relocation/0.2/${relocation.pom}</pomFile>
             </configuration>
           </execution>
         </executions>

@@ -5,7 +5,7 @@
   <parent>
     <groupId>io.everbook</groupId>
     <artifactId>everbook</artifactId>
-    <version>0.2.0</version>
+    <version>0.3.0</version>
   </parent>
   <artifactId>everbook-perpetuals</artifactId>
   <name>Everbook Perpetuals</name>
@@ -14,6 +14,7 @@
   <properties>
     <module.name>io.everbook.perpetuals</module.name>
     <unpublished>false</unpublished>
+    <relocation.phase>install</relocation.phase>
     <argLine>${jvm.engine.tests}</argLine>
   </properties>
 

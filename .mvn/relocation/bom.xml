@@ -4,7 +4,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.everbook</groupId>
   <artifactId>${project.artifactId}</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>${earlier.version}</version>
   <packaging>pom</packaging>
   <dependencyManagement>
     <dependencies>

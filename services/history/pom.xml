@@ -5,7 +5,7 @@
   <parent>
     <groupId>io.everbook</groupId>
     <artifactId>everbook-replication-parent</artifactId>
-    <version>0.2.0</version>
+    <version>0.3.0</version>
     <relativePath>../../replication</relativePath>
   </parent>
   <artifactId>everbook-history</artifactId>
@@ -15,6 +15,7 @@
   <properties>
     <module.name>io.everbook.history</module.name>
     <unpublished>false</unpublished>
+    <relocation.phase>install</relocation.phase>
   </properties>
 
   <dependencies>
