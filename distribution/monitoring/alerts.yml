@@ -139,7 +139,7 @@ groups:
             A wallet service has not resumed its channel since a promotion, so no withdrawal can be committed.
           action: >-
             Start the wallet service. If it cannot return, suspend its channel.
-          runbook: docs/operate/troubleshooting.md#alerts
+          runbook: docs/operate/troubleshooting.md#a-wallet-service-does-not-return
 
       - alert: EverbookClocksApart
         expr: max by (site) (abs(everbook_clock_ahead_seconds)) > 0.05
@@ -152,7 +152,7 @@ groups:
           action: >-
             Check time synchronisation on that host, for example with 'chronyc tracking'. To see the offset from each
             site, run 'everbook doctor --config FILE'.
-          runbook: docs/operate/troubleshooting.md#alerts
+          runbook: docs/operate/troubleshooting.md#symptoms
 
       - alert: EverbookEngineTimeAhead
         expr: max(everbook_engine_time_ahead_seconds and on (site) everbook_site_leader == 1) > 1
