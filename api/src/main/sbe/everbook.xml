@@ -377,7 +377,7 @@
       <validValue name="POSITION_LIMIT" description="The order would exceed a position limit, or the size that its leverage allows. Since logic version 7.">96</validValue>
       <validValue name="UNKNOWN_EXTENSION" description="No active extension has that id and command type (EXT-2). Since logic version 7.">97</validValue>
       <validValue name="EXTENSION_FAILED" description="The extension has failed and has not been activated again (EXT-4). Since logic version 7.">98</validValue>
-      <validValue name="WITHDRAWALS_SUSPENDED" description="An extension currently lets no money in this asset leave (EXT-9). Since logic version 7.">99</validValue>
+      <validValue name="WITHDRAWALS_SUSPENDED" description="An extension currently does not let this money leave (EXT-9). Since logic version 7.">99</validValue>
       <validValue name="TOO_MANY_ICEBERG_PARTS" description="The iceberg has more parts than its instrument allows (ICE-3). Since logic version 8.">100</validValue>
       <validValue name="TOO_MANY_PARKED_ORDERS" description="The account has as many parked orders as the instrument allows (STP-5). Since logic version 8.">101</validValue>
     </enum>

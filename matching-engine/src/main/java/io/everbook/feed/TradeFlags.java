@@ -36,7 +36,7 @@ public final class TradeFlags {
     }
 
     /**
-     * Checks whether an extension booked the trade or entered the taker's order, as in a liquidation.
+     * Checks whether an extension booked the trade, or entered the taker's order in the operator's session.
      *
      * @param trade a live trade.
      * @return whether the flag is set.
@@ -46,7 +46,7 @@ public final class TradeFlags {
     }
 
     /**
-     * Checks whether an extension booked the trade or entered the taker's order, as in a liquidation.
+     * Checks whether an extension booked the trade, or entered the taker's order in the operator's session.
      *
      * @param trade a fetched trade.
      * @return whether the flag is set.

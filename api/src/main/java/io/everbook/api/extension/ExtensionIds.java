@@ -46,11 +46,11 @@ public final class ExtensionIds {
     }
 
     /**
-     * Checks whether an extension requested an order.
+     * Checks whether an extension requested an order that the operator's session owns.
      *
      * @param session the session that owns the order.
      * @param clientIdHigh the upper half of the client order id.
-     * @return true for a requested order, including a side of an off-book trade.
+     * @return true for such an order, including a side of an off-book trade; false in a customer's session.
      */
     public static boolean isRequested(final int session, final long clientIdHigh) {
         return session == OPERATOR_SESSION && (clientIdHigh & ORDER_MARKER) == ORDER_MARKER;

@@ -64,8 +64,8 @@ final class StandbyFence {
         final List<Integer> silent = isOverridden ? List.of() : view.members.stream()
             .filter(id -> id != view.self && !view.shows(id, peer -> true)).toList();
         return silent.isEmpty() ? waitingFor() : view.names(silent) + " to start, because a new exchange needs all its"
-            + " members. './everbook standby override' begins it without them. Warning: if one of them holds an"
-            + " earlier exchange, the two logs can mix and destroy it";
+            + " members. './everbook standby override' elects a leader without them, but above logic version 1 clients"
+            + " still wait. Warning: if one of them holds an earlier exchange, the two logs can mix and destroy it";
     }
 
     /** Returns the silent standbys. The log records the override before any client can connect. */

@@ -40,8 +40,9 @@ public final class StandbyCommand {
     }
 
     @Command(description = "Let members resume after a cold start without a standby's confirmation that it was not"
-        + " promoted. If it was promoted, this causes a split brain. Also lets a new exchange begin without one of its"
-        + " members. The request goes to every waiting member, whichever site --config or --site selects.")
+        + " promoted. If it was promoted, this causes a split brain. Also lets a new exchange elect a leader without"
+        + " one of its members; above logic version 1, clients still wait for that member. The request goes to every"
+        + " waiting member, whichever site --config or --site selects.")
     int override(@Mixin final StandbyOptions options, @Mixin final Report report) {
         final String reason = options.reason();
         final Standby standby = options.standby();

@@ -41,7 +41,7 @@ import java.util.stream.Stream;
 public final class StatusCommand implements Callable<Integer> {
     private static final String NO_RESPONSE = "no site responded: check that the sites run, that a firewall admits UDP"
         + " to their inquiry ports and from them to --host, and that the key is valid. Behind NAT, the sites must run"
-        + " this release or a later one";
+        + " release 0.3.0 or later";
     private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final Table table = new Table("site", "role", ">epoch", ">sequence", ">lag", ">chain", "ready");

@@ -44,7 +44,7 @@ record GatewayFiles(Path directory, Path data, UserPrincipal owner) {
         files.directory(data, owner);
         files.file(privateKey, "1:" + key.own() + "\n", owner);
         files.file(publicKey(), key.known() + "\n", owner);
-        files.file(config(), "# Settings of a gateway. docs/operate/gateways.md describes every key.\n"
+        files.file(config(), "# Settings of a gateway. docs/reference/configuration.md describes every key.\n"
             + line("gateway.dir", data)
             + line("gateway.host", IpEndpoint.host(site.self().inquiry()))
             + line("gateway.credentialsFile", privateKey)
