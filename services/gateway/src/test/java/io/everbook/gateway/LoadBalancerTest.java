@@ -93,6 +93,7 @@ class LoadBalancerTest extends ProxyRig {
 
         assertThat(Stream.generate(() -> ask(line, forged).substring(0, 3)).limit(200)).isSubsetOf("401", "429");
         assertThat(ask(line, cancel)).startsWith("200");
+        assertThat(ask(line, signed(ANN, "POST", "countdownCancelAll", "countdownTime=600000"))).startsWith("200");
         assertThat(ask(line, HEALTH)).startsWith("200");
         assertThat(logOn(line, ANN, "")).isEqualTo("200");
         assertThat(status(line, "openOrders.cancelAll", "symbol=BTCUSDT&" + time())).isEqualTo("200");

@@ -27,6 +27,8 @@ final class Api {
     /** A WebSocket's cancels, and the logon that precedes them. Over HTTP, every signed DELETE route is a cancel. */
     private static final Set<String> PROTECTED =
         Set.of("order.cancel", "orderList.cancel", "openOrders.cancelAll", "session.logon");
+    /** It schedules a cancel, and is protected like one. */
+    private static final String COUNTDOWN = "countdownCancelAll";
 
     private final Map<String, Method> methods = new LinkedHashMap<>();
     private final RequestWeights weights;
@@ -137,7 +139,7 @@ final class Api {
         signed("mmp.status", "GET" + V3 + "mmp", 4, 0, protection::status);
         signed("mmp.set", "POST" + V3 + "mmpSet", 1, 0, protection::set);
         signed("mmp.reset", "POST" + V3 + "mmpReset", 1, 0, protection::reset);
-        signed("countdownCancelAll", "POST" + V3 + "countdownCancelAll", 1, 0, protection::countDown);
+        signed(COUNTDOWN, "POST" + V3 + COUNTDOWN, 1, 0, protection::countDown);
         signed("session.cancelOnDisconnect", null, 4, 0, disconnects::set);
     }
 
@@ -251,8 +253,8 @@ final class Api {
     /** Handles a request. The response may be sent immediately or later. */
     void take(final String name, final ApiRequest call) {
         final Method method = methods.get(name);
-        call.isProtected =
-            PROTECTED.contains(name) || method != null && method.isSigned() && name.startsWith("DELETE ");
+        call.isProtected = PROTECTED.contains(name)
+            || method != null && method.isSigned() && (name.startsWith("DELETE ") || name.endsWith(COUNTDOWN));
         call.kind = method == null ? RequestMetrics.Kind.OTHER : kind(name, method, call.isProtected);
         call.params.isForFutures = name.contains(" /fapi/");
         if (!call.isProtected) {
