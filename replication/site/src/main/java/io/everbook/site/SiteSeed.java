@@ -103,10 +103,9 @@ public final class SiteSeed {
 
     /** In the order of their names. */
     private static List<Path> own(final Path directory) throws IOException {
-        try (Stream<Path> files = Files.isDirectory(directory) ? Files.list(directory) : Stream.empty()) {
-            return files.filter(file -> !file.getFileName().toString().startsWith(EVIDENCE))
-                .filter(file -> !file.endsWith(KnownSites.FILE)).sorted().toList();
-        }
+        return SiteDirectory.entries(directory).stream()
+            .filter(file -> !file.getFileName().toString().startsWith(EVIDENCE) && !file.endsWith(KnownSites.FILE))
+            .toList();
     }
 
     static void requireEmpty(final Path directory) {

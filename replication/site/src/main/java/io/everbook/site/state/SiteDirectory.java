@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import java.util.stream.Stream;
 
 /**
@@ -250,17 +251,36 @@ public final class SiteDirectory implements AutoCloseable {
 
     /** Syncs every file to disk and records a clean stop. */
     public void markStopped() {
-        try (Stream<Path> files = Files.walk(root)) {
-            for (final Path file : (Iterable<Path>) files::iterator) {
-                // Closing any handle of a lock file would release its lock.
-                if (file.equals(root) || !OsLock.isHeldByThisProcess(file)) {
-                    AtomicFiles.force(file);
-                }
+        try {
+            for (final Path entry : entries(root)) {
+                syncTree(entry);
             }
+            AtomicFiles.force(root);
             Files.deleteIfExists(root.resolve("running"));
             AtomicFiles.force(root);
         } catch (final IOException ex) {
             throw new EverbookException("cannot remove " + root.resolve("running") + ": " + ex, ex);
+        }
+    }
+
+    private static void syncTree(final Path tree) throws IOException {
+        try (Stream<Path> files = Files.walk(tree)) {
+            for (final Path file : (Iterable<Path>) files::iterator) {
+                // Closing any handle of a lock file would release its lock.
+                if (!OsLock.isHeldByThisProcess(file)) {
+                    AtomicFiles.force(file);
+                }
+            }
+        }
+    }
+
+    /**
+     * Lists a data directory, which need not exist, in the order of the names. It omits the {@code lost+found} of a
+     * mount point, which only root can read or move.
+     */
+    public static List<Path> entries(final Path directory) throws IOException {
+        try (Stream<Path> files = Files.isDirectory(directory) ? Files.list(directory) : Stream.empty()) {
+            return files.filter(file -> !file.endsWith("lost+found")).sorted().toList();
         }
     }
 

@@ -49,6 +49,19 @@ class SiteDirectoryTest {
         }
     }
 
+    /** The dangling link stands for missing permissions, which would not stop a test that runs as root. */
+    @Test
+    void shouldRecordACleanStopOnAMountPointWhoseLostAndFoundIsUnreadable() throws IOException {
+        Files.createSymbolicLink(root.resolve("lost+found"), root.resolve("unreadable"));
+        Files.createFile(root.resolve("running"));
+
+        try (SiteDirectory directory = SiteDirectory.open(root)) {
+            directory.markStopped();
+        }
+
+        assertThat(root.resolve("running")).doesNotExist();
+    }
+
     @Test
     void shouldKeepANewDirectoryToItsOwner() throws IOException {
         final Path site = root.resolve("new/site");

@@ -11,7 +11,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * The site's directory during a restore. Files are written to a draft directory inside it, and no site starts while
@@ -33,7 +32,7 @@ final class RestoreDirectory implements AutoCloseable {
         isNew = Files.notExists(root);
         PrivateDirectories.create(root);
         for (final String name : names(root)) {
-            if (!name.equals(LOCK) && !name.equals("lost+found")
+            if (!name.equals(LOCK)
                 && !(Files.exists(draft) && (isRestored(name) || name.equals(SiteDirectory.RESTORING)))) {
                 throw new EverbookException("the site's directory " + root + " contains " + name + ", but must be"
                     + " empty; stop the site, move the directory away and keep it as evidence");
@@ -91,8 +90,6 @@ final class RestoreDirectory implements AutoCloseable {
     }
 
     private static List<String> names(final Path directory) throws IOException {
-        try (Stream<Path> files = Files.list(directory)) {
-            return files.map(file -> file.getFileName().toString()).sorted().toList();
-        }
+        return SiteDirectory.entries(directory).stream().map(file -> file.getFileName().toString()).toList();
     }
 }

@@ -8,6 +8,7 @@ import io.everbook.site.IpEndpoint;
 import io.everbook.site.SiteConfig;
 import io.everbook.site.SiteMember;
 import io.everbook.site.access.NewKey;
+import io.everbook.site.state.SiteDirectory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -25,7 +26,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 
 /**
  * {@code everbook init} creates a site's configuration and directories. It never overwrites a file, and removes what it
@@ -308,13 +308,9 @@ public final class InitCommand implements Callable<Integer> {
         return file;
     }
 
-    /** Ignores lost+found, which exists if the directory is a mount point. */
     private static void requireEmpty(final Path directory) throws IOException {
-        try (Stream<Path> entries = Files.isDirectory(directory) ? Files.list(directory) : Stream.empty()) {
-            require(entries.allMatch(entry -> entry.endsWith("lost+found")),
-                directory + " is not empty and may belong to another site; move it away, or choose another directory"
-                    + " with --data");
-        }
+        require(SiteDirectory.entries(directory).isEmpty(), directory
+            + " is not empty and may belong to another site; move it away, or choose another directory with --data");
     }
 
     private static void requireOwned(final Path directory, final UserPrincipal owner) throws IOException {
