@@ -27,7 +27,7 @@ public final class DivergenceException extends EverbookException {
     static DivergenceException journalAhead(final String where, final long sequence, final String difference) {
         return new DivergenceException(sequence, difference, "the journal is ahead of the log: from sequence "
             + sequence + " on it holds records of commands that are not in the log (" + difference + "; " + where
-            + "). Nothing was changed. To list these records and continue without them, run ./everbook journal cut"
+            + "). Nothing was changed. To list these records and continue without them, run everbook journal cut"
             + " --to " + (sequence - 1) + " JOURNAL --out NEW, then replace JOURNAL with NEW");
     }
 

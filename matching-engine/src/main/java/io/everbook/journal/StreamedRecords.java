@@ -81,7 +81,7 @@ public final class StreamedRecords {
             || Xxh64.hash(pending, position, content, journal.chain()) != checksum) {
             throw new EverbookException("the record at sequence " + (journal.lastSequence() + 1) + " of " + source
                 + " does not continue the checksum chain in " + journal.directory() + ": compare journals with"
-                + " ./everbook journal diff");
+                + " everbook journal diff");
         }
         if (RecordLayout.fault(header, length) == null) {
             reportLogicVersion(position + content);

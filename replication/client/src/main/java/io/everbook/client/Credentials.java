@@ -76,7 +76,7 @@ public final class Credentials implements CredentialsSupplier {
             return KeyFactory.getInstance("Ed25519").generatePrivate(new PKCS8EncodedKeySpec(pkcs8(secret)));
         } catch (final IllegalArgumentException | GeneralSecurityException ex) {
             throw new EverbookException("cannot read the private key after '" + KEY + "': expected 64 hexadecimal"
-                + " digits, as written by './everbook key'", ex);
+                + " digits, as written by 'everbook key'", ex);
         }
     }
 

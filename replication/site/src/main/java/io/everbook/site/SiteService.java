@@ -396,7 +396,7 @@ public final class SiteService implements ClusteredService {
             }
             throw new EverbookException(Category.FATAL,
                 "the command at sequence " + records.sequence() + " could not be decided: " + ex
-                + ". If every site halts at this command, quarantine it on every site and restart them: ./everbook"
+                + ". If every site halts at this command, quarantine it on every site and restart them: everbook"
                 + " quarantine --config FILE --sequence " + records.sequence() + " --reason TEXT", ex);
         }
     }

@@ -31,7 +31,7 @@ final class HealthWarnings {
         final HealthWarnings concerns = new HealthWarnings();
         concerns.ofQuorum(cluster);
         cluster.sites().forEach(site -> cluster.of(site).ifPresentOrElse(concerns::ofSite,
-            () -> concerns.add(site.name() + " does not respond.", "Start it on its host: ./everbook site --config"
+            () -> concerns.add(site.name() + " does not respond.", "Start it on its host: everbook site --config"
                 + " FILE")));
         cluster.leader().map(PeerStatus::money).ifPresent(concerns::ofMoney);
         cluster.leader().ifPresent(leader -> ExtensionMetrics.decode(leader.figures()).forEach(concerns::ofExtension));
@@ -45,7 +45,7 @@ final class HealthWarnings {
             add("There is no leader, so no orders are accepted.",
                 cluster.spare() >= 0 ? "A quorum is available and is electing a"
                 + " leader."
-                : "Start the members. If they cannot be recovered: ./everbook promote --config FILE --reason TEXT");
+                : "Start the members. If they cannot be recovered: everbook promote --config FILE --reason TEXT");
         } else if (cluster.spare() == 0) {
             add("One more member failure will stop the exchange.", "Restore the other members first.");
         }
@@ -53,7 +53,7 @@ final class HealthWarnings {
 
     private void ofSite(final PeerStatus status) {
         if (!status.notReady().isEmpty()) {
-            add(status.name() + " is not ready: " + status.notReady() + ".", "./everbook doctor --config FILE");
+            add(status.name() + " is not ready: " + status.notReady() + ".", "everbook doctor --config FILE");
         }
         if (ClusterView.figure(status, "diskShort") > 0) {
             add(status.name() + " is short of disk space.", "Enlarge its disk, or remove unrelated files.");
@@ -62,18 +62,18 @@ final class HealthWarnings {
             add("New orders are rejected for lack of disk space.", "Free space on a majority of the members.");
         }
         if (ClusterView.figure(status, "sitesDiffering") > 0) {
-            add(status.name() + " has diverged from another site.", "./everbook journal diff DIR DIR");
+            add(status.name() + " has diverged from another site.", "everbook journal diff DIR DIR");
         }
         if (status.standby() != null && status.standby().lagMs() > STANDBY_LAG_MS) {
             add(status.name() + " is " + status.standby().lagMs() / 1_000 + " s behind.",
-                "./everbook doctor --config FILE");
+                "everbook doctor --config FILE");
         }
     }
 
     private void ofMoney(final MoneyStatus money) {
         if (money.waitingMs() > WITHDRAWAL_WAIT_MS) {
             add("A withdrawal has waited " + money.waitingMs() / 1_000 + " s for the safe mark.",
-                "Check the standby with the promotion right, and the disks: ./everbook status --config FILE");
+                "Check the standby with the promotion right, and the disks: everbook status --config FILE");
         }
         if (money.closedChannels() > 0) {
             add("A channel has not resumed since the promotion, so no withdrawal can be committed.",
@@ -98,7 +98,7 @@ final class HealthWarnings {
         final long size = disk.getTotalSpace();
         if (size > 0 && 100 * (size - disk.getUsableSpace()) / size >= FULL_PERCENT) {
             add("The disk of " + site.name() + " has " + (disk.getUsableSpace() >> 20) + " MiB left.",
-                "Run ./everbook journal archive DIR --to DIR, then configure journal retention.");
+                "Run everbook journal archive DIR --to DIR, then configure journal retention.");
         }
     }
 

@@ -44,7 +44,7 @@ class JournalRepairTest {
             TestFlow.ALL.forEach(sites::start);
             assertThat(sites.process(0).awaitExit(20)).isEqualTo(1);
             assertThat(sites.process(0).err()).contains("the journal is ahead of the log: from sequence " + (last + 1))
-                .contains("./everbook journal cut --to " + last);
+                .contains("everbook journal cut --to " + last);
             assertThat(run("journal", "verify", journal.toString(), "--config", sites.writeConfig(0).toString(),
                 "--json")).isEqualTo(ExitCode.CHECK_FAILED);
             assertThat(said.toString()).contains("\"valid\":false").contains("\"sequence\":" + (last + 1));

@@ -94,7 +94,7 @@ public final class DivergenceWatch {
             throw new EverbookException(Category.FATAL,
                 "this site has diverged from the other sites: " + against.inWords() + ". It last agreed with a peer at"
                 + " sequence " + chains.agreedSequence() + ". Keep its directory as evidence, find the difference with"
-                + " ./everbook journal diff, and rebuild the site with ./everbook site --config FILE --seed-from PEER");
+                + " everbook journal diff, and rebuild the site with everbook site --config FILE --seed-from PEER");
         }
         if (against.takeUnreported()) {
             complaint.about(against.inWords());

@@ -117,7 +117,7 @@ final class StandbyReplica implements StandbyFeedReceiver.Sink {
         if (records.chain() != checksum) {
             SyncedFile.write(resources.directory.differs(), records.sequence() + "\n");
             throw new EverbookException(Category.FATAL, "this standby has diverged from its source at sequence "
-                + records.sequence() + ". Keep its directory as evidence, find the difference with ./everbook journal"
+                + records.sequence() + ". Keep its directory as evidence, find the difference with everbook journal"
                 + " diff, and restart the standby with an empty directory");
         }
         if (!hasAgreed) {

@@ -107,7 +107,7 @@ final class Admission {
         }
         if (view.safe.isOutOfReach()) {
             return await("a site that holds the safe records up to sequence " + view.safe.mark().sequence() + " to"
-                + " respond. If none is left, './everbook promote --force' discards them");
+                + " respond. If none is left, 'everbook promote --force' discards them");
         }
         if (view.members.stream().anyMatch(id -> id >= Epoch.SITES) || !view.applies(Safeguard.LOST_TAIL_GENERATION)) {
             return Decision.VOTE;

@@ -86,7 +86,7 @@ final class FeedControl {
             }
             case OTHER_CHAIN -> {
                 isLeftBehind = source.beacon().hops() != Beacon.NONE;
-                avoid("has different records up to sequence " + sequence + ": see ./everbook journal diff");
+                avoid("has different records up to sequence " + sequence + ": see everbook journal diff");
             }
             default -> { }
         }

@@ -75,7 +75,7 @@ final class HistoryComparison {
                 + ". Stop the sites of the wrong one and move their directories away";
         }
         return view.name(rival.site()) + " is in generation " + rival.history().number() + " and this site in "
-            + view.history().number() + ", and their histories conflict. Run './everbook promote --force' on a site"
+            + view.history().number() + ", and their histories conflict. Run 'everbook promote --force' on a site"
             + " whose history is to be kept";
     }
 

@@ -56,7 +56,7 @@ final class StandbyFence {
     String waitingFor() {
         final List<Integer> silent = isOverridden ? List.of() : silent();
         return silent.isEmpty() ? "" : "confirmation from " + view.names(silent) + " that no standby was promoted, or"
-            + " for './everbook standby override'";
+            + " for 'everbook standby override'";
     }
 
     /** The same for an exchange's first election. A silent member may be running an exchange that has no leader. */
@@ -64,7 +64,7 @@ final class StandbyFence {
         final List<Integer> silent = isOverridden ? List.of() : view.members.stream()
             .filter(id -> id != view.self && !view.shows(id, peer -> true)).toList();
         return silent.isEmpty() ? waitingFor() : view.names(silent) + " to start, because a new exchange needs all its"
-            + " members. './everbook standby override' elects a leader without them, but above logic version 1 clients"
+            + " members. 'everbook standby override' elects a leader without them, but above logic version 1 clients"
             + " still wait. Warning: if one of them holds an earlier exchange, the two logs can mix and destroy it";
     }
 

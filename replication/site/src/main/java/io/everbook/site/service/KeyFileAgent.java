@@ -51,7 +51,7 @@ public final class KeyFileAgent implements Agent {
             errors.warn("auth." + open.get(0)
                 + (open.size() > 1 ? " (and " + (open.size() - 1) + " more)" : "")
                 + " is authorised for all sessions of its participant, from any address and without expiry: create"
-                + " keys with './everbook participants key', then revoke 'auth'");
+                + " keys with 'everbook participants key', then revoke 'auth'");
         }
     }
 

@@ -26,7 +26,7 @@ public final class AdminTokens {
             require(name.matches("[\\w.-]{1,32}"),
                 setting + ": a name must have 1 to 32 letters, digits, dots, dashes and underscores");
             require(token.matches("[\\w.~+/-]{32,256}={0,2}"), setting + " is not a token; expected 32 to 256"
-                + " hexadecimal or Base64 characters without quotes, as written by './everbook secret token'");
+                + " hexadecimal or Base64 characters without quotes, as written by 'everbook secret token'");
             require(nameOf(BEARER + token) == null, setting + " has the same token as another name");
             digests.put(name, Proofs.sha256(token.getBytes(UTF_8), 0));
         });

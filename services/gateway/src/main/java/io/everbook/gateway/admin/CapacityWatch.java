@@ -46,7 +46,7 @@ public final class CapacityWatch {
             warned.remove(setting);
         } else if (share >= WARN_FROM && warned.add(setting)) {
             messages.accept(setting + " is " + limit + ", and " + used + " are in use; raise it"
-                + (setting.startsWith("engine.") ? " with './everbook limits'" : ", or add a gateway"));
+                + (setting.startsWith("engine.") ? " with 'everbook limits'" : ", or add a gateway"));
         }
         return Map.entry(setting, share);
     }

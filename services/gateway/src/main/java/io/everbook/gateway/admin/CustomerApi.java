@@ -162,7 +162,7 @@ final class CustomerApi {
             case TOO_MANY -> customers().keys(customer) != null
                 ? AdminError.TOO_MANY_KEYS.reply("the customer has " + Keys.PER_PARTICIPANT + " keys; revoke one")
                 : AdminError.NO_CAPACITY.reply("the limit of participants, accounts or sessions is reached; raise it"
-                    + " with './everbook limits'");
+                    + " with 'everbook limits'");
             default -> AdminError.UNAVAILABLE.reply("the exchange rejected the command with " + reason);
         };
     }

@@ -51,7 +51,7 @@ public final class MasterKey {
         final Matcher parts = TEXT.matcher(text.strip().toLowerCase(Locale.ROOT));
         if (!parts.matches()) {
             throw new EverbookException(source + " is not a master key; expected " + PREFIX
-                + "ID:KEY, as written by './everbook secret master'");
+                + "ID:KEY, as written by 'everbook secret master'");
         }
         final MasterKey master = new MasterKey(HEX.parseHex(parts.group(2)));
         if (!master.id.equals(parts.group(1))) {

@@ -69,7 +69,7 @@ public final class RequestCorrelator implements ExchangeViewListener {
             return "the gateway has no leader, or is reading the journal";
         }
         return Feature.MEMOS.isIn(exchange.engine().logicVersion()) ? null
-            : "gateways need logic version " + Feature.MEMOS.since() + ": run './everbook upgrade commit'";
+            : "gateways need logic version " + Feature.MEMOS.since() + ": run 'everbook upgrade commit'";
     }
 
     /** Submits a command for an existing session, and returns its ticket. */

@@ -58,7 +58,7 @@ public final class UpstreamKeys {
         final Matcher key = CREDENTIALS.matcher(SavedText.secret(credentialsFile.name(), file));
         if (!key.matches()) {
             throw new EverbookException(credentialsFile.name() + " " + file
-                + " does not contain an Ed25519 key as written by './everbook key'");
+                + " does not contain an Ed25519 key as written by 'everbook key'");
         }
         final ClientConfig client = new ClientConfig().members(values.get(members)).localAddress(values.get(host))
             .participant(Integer.parseInt(key.group(1))).secret(key.group(2)).mtu(values.get(mtu));

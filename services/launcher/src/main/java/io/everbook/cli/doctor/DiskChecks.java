@@ -75,7 +75,7 @@ final class DiskChecks {
     }
 
     private void space(final long free) {
-        final String fix = "enlarge the disk, or configure journal retention and run: ./everbook journal archive "
+        final String fix = "enlarge the disk, or configure journal retention and run: everbook journal archive "
             + config.directory().resolve("journal") + " --to DIR --follow";
         try {
             final double days = free / bytesPerDay();
@@ -84,7 +84,7 @@ final class DiskChecks {
                 fix);
         } catch (final EverbookException ex) {
             findings.wrong("space", "cannot read the journal: " + ex.getMessage(),
-                "./everbook journal verify " + config.directory().resolve("journal"));
+                "everbook journal verify " + config.directory().resolve("journal"));
         }
     }
 

@@ -41,7 +41,7 @@ final class NetworkChecks {
     private static final long PATHS_NS = TimeUnit.SECONDS.toNanos(3);
     private static final long REST_NS = TimeUnit.MICROSECONDS.toNanos(100);
     private static final String FIREWALL =
-        "allow UDP in both directions; ./everbook network --config FILE generates the rules";
+        "allow UDP in both directions; everbook network --config FILE generates the rules";
 
     private final Map<Integer, PeerStatus> running = new HashMap<>();
     private final Map<Integer, Long> aheadNs = new HashMap<>();
@@ -160,7 +160,7 @@ final class NetworkChecks {
         final String trouble = SiteRules.outsideTunnel(config);
         findings.add("tunnel", trouble == null, Objects.requireNonNullElse(trouble, "no traffic outside a tunnel was"
             + " detected"),
-            "generate the WireGuard files: ./everbook network --config FILE --endpoint SITE=ADDRESS:PORT");
+            "generate the WireGuard files: everbook network --config FILE --endpoint SITE=ADDRESS:PORT");
     }
 
     private void probe(final Probes probes, final long waitNs) throws IOException {

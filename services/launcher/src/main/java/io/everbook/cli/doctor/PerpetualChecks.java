@@ -49,7 +49,7 @@ final class PerpetualChecks {
             check(replay());
         } catch (final RuntimeException | OutOfMemoryError ex) {
             findings.wrong(CHECK, "cannot read the settings of perpetuals: " + ex,
-                "give doctor the site's heap size in EVERBOOK_JAVA_OPTS, or run: ./everbook journal verify " + journal);
+                "give doctor the site's heap size in EVERBOOK_JAVA_OPTS, or run: everbook journal verify " + journal);
         }
     }
 
@@ -80,7 +80,7 @@ final class PerpetualChecks {
                 areSafe = false;
                 final String[] causeAndRemedy = unsafe.split("; ", 2);
                 findings.wrong(CHECK, name + ": " + causeAndRemedy[0], causeAndRemedy[causeAndRemedy.length - 1]
-                    + " in the section 'perpetual' of the venue file, and run: ./everbook venue apply FILE");
+                    + " in the section 'perpetual' of the venue file, and run: everbook venue apply FILE");
             }
         }
         if (areSafe && !markets.isEmpty()) {
