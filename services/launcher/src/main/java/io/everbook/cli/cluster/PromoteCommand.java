@@ -108,9 +108,8 @@ public final class PromoteCommand implements Callable<Integer> {
     }
 
     private void printLoss(final PromotionReport done) {
-        report.line("records kept up to sequence %d, which is %d behind the members' last known commit",
-            done.lastSequence(),
-            done.behind());
+        report.line("records kept up to sequence %d; %d later records are known to be lost, and more may be",
+            done.lastSequence(), done.behind());
         report.line("commands and events after the kept numbers are lost; each client reports its own loss:");
         report.line(ROW, "session", "participant", "kept command", "known lost", "kept event");
         done.sessions().stream().filter(each -> each.loggedOn() || each.knownCommand() > each.keptCommand())
@@ -130,7 +129,8 @@ public final class PromoteCommand implements Callable<Integer> {
                 "leaderMs", proof.leaderMs(), "notTraded", proof.notTraded())));
             report.line("drill passed: a copy at sequence %d became leader after %d ms, and %s",
                 proof.sequence(), proof.leaderMs(),
-                proof.notTraded().isEmpty() ? "two test sessions traded" : "decided commands; " + proof.notTraded());
+                proof.notTraded().isEmpty() ? "two test sessions traded" : "decided commands. Its test sessions could"
+                    + " not trade, which is expected with risk checks or dual control: " + proof.notTraded());
             return ExitCode.DONE;
         } catch (final EverbookException failed) {
             results.put("proven", false);

@@ -88,7 +88,8 @@ public final class KeyCommand implements Callable<Integer> {
             write(file, participant + ":" + own + "\n");
             report.line("private credentials (for --credentials-file): %s", file);
         }
-        report.line("add this line to every site's configuration, or pass its value to 'everbook participants key':");
+        report.line("to authorise the key, use this line in a venue file, with 'everbook participants key', or in every"
+            + " site's configuration:");
         report.line("auth.%d=%s", participant, known);
         report.field("participant", participant).field("secret", file == null ? own : null).field("auth", known).end();
     }
