@@ -28,9 +28,9 @@ final class ReplacementProgress {
         unlisted.stream().forEach(site -> lines.accept(sites.listed().has(site)
             ? "stop " + site.name() + ", list it as " + SiteMember.renderAll(List.of(site))
                 + " in its own configuration file, and start it at the new address with its existing directory"
-            : "on the machine of " + site.name() + ", with a copy of another site's configuration file, run: everbook"
-                + " init --site " + site.name() + " --like FILE --members \"" + sites.members().render()
-                + "\" --standbys \"" + standbys.render() + "\", and start it"));
+            : "copy another site's configuration FILE to the host of " + site.name() + ", and start that site after"
+                + " running: everbook init --site " + site.name() + " --like FILE --members \""
+                + sites.members().render() + "\" --standbys \"" + standbys.render() + '"'));
     }
 
     void listed(final SiteSet come) {
