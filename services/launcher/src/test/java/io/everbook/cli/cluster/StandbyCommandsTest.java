@@ -49,7 +49,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 /**
- * An operator's way through standbys.md, on three members and two standbys, with an ordinary client.
+ * An operator's way through disaster-recovery.md, on three members and two standbys, with an ordinary client.
  */
 @Tag(Suite.SYSTEM)
 @Tag(Suite.SLOW)
@@ -79,6 +79,7 @@ class StandbyCommandsTest {
     void shouldOutliveItsQuorumAndComeBack() throws IOException {
         start();
         standbysFollowAndServeReaders();
+        givePromotionRightToDelta();
         aDrillProvesOne();
         theRightIsPassedOn();
         theQuorumIsLost();
@@ -117,6 +118,13 @@ class StandbyCommandsTest {
         open.push(Readers.launch(ReadersConfig.of(SiteConfig.load(sites.writeConfig(DELTA)),
             Set.of(ReaderKind.OUTCOMES, ReaderKind.MARKET_DATA)).conclude()));
         assertThat(askOutcome(1)).isEqualTo(OutcomeStatus.NEW);
+    }
+
+    /** Epsilon has the promotion right if delta was paused when the first leader assigned it. */
+    private void givePromotionRightToDelta() {
+        if (at(0, "status").lines().anyMatch(line -> line.matches("epsilon .*; can be promoted.*"))) {
+            assertThat(at(0, "standby pass --to delta --reason first")).endsWith("exit 0");
+        }
     }
 
     private void aDrillProvesOne() {
