@@ -139,7 +139,7 @@ final class Api {
         signed("mmp.status", "GET" + V3 + "mmp", 4, 0, protection::status);
         signed("mmp.set", "POST" + V3 + "mmpSet", 1, 0, protection::set);
         signed("mmp.reset", "POST" + V3 + "mmpReset", 1, 0, protection::reset);
-        signed(COUNTDOWN, "POST" + V3 + COUNTDOWN, 1, 0, protection::countDown);
+        signed(COUNTDOWN, "POST" + V3 + "countdownCancelAll", 1, 0, protection::countDown);
         signed("session.cancelOnDisconnect", null, 4, 0, disconnects::set);
     }
 
