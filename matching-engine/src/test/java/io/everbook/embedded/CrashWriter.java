@@ -5,6 +5,7 @@ import io.everbook.api.EventListener;
 import io.everbook.api.TradingSession;
 import io.everbook.engine.EngineConfig;
 import io.everbook.engine.Genesis;
+import io.everbook.engine.MatchingEngine;
 import io.everbook.protocol.LogonAcceptedDecoder;
 
 import java.io.FileDescriptor;
@@ -23,7 +24,8 @@ import java.util.concurrent.locks.LockSupport;
  * {@link Sabotage}.
  */
 final class CrashWriter implements StopPoints {
-    static final EngineConfig ENGINE = EngineConfig.builder().maxOrders(1 << 18).conclude();
+    static final EngineConfig ENGINE =
+        EngineConfig.builder().logicVersion(MatchingEngine.LOGIC_VERSION).maxOrders(1 << 18).conclude();
     static final int SNAPSHOT_INTERVAL = 400;
 
     private final FileOutputStream out = new FileOutputStream(FileDescriptor.out);
