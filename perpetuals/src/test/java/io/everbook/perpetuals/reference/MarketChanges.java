@@ -149,7 +149,8 @@ final class MarketChanges {
             require(market.prices.quorumEndMs() >= market.nowMs && reprice(market), "PRC-6 an early index", event);
             equal("PRC-6", market.published, event);
             model.tally.add("PRC-6", "caught up by the timer");
-            // A pause without grace ends in the same record.
+        } else if (market.isPaused && !event.paused()) {
+            // A pause without grace ends in the record of the new index, but after the stops that it triggers.
             advance(market, market.nowMs);
         }
         market.published = event;

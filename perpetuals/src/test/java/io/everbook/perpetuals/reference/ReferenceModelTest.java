@@ -117,6 +117,14 @@ class ReferenceModelTest {
         assertReached("ADL-5: suspended until an overdue visit");
     }
 
+    /** In this episode, a held index takes effect during a pause without grace, and a stop trips the breaker. */
+    @Test
+    void shouldKeepThePauseIfTheNewIndexStartsAnAuction() {
+        play(1_498_193_642_337L, 1, 4_200, 6);
+
+        assertReached("PRC-6: caught up by the timer\nstate: CIRCUIT_BREAKER");
+    }
+
     /** Every episode ends with the settlement of all instruments, so short ones reach its rules more often. */
     @Test
     void shouldAgreeWithTheModelOnTheDebtsOfFinalSettlements() {
