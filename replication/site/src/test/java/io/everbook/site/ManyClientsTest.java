@@ -36,6 +36,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 class ManyClientsTest {
     private static final int CLIENTS = 240;
     private static final int AT_ONCE = 20;
+    /** The followers already have channels to the first 128 clients, so only the last ones wait for the new leader. */
+    private static final int WAITING = 100;
     private static final String LOST = "leader heartbeat timeout";
 
     @Test
@@ -47,12 +49,13 @@ class ManyClientsTest {
             final List<AeronCluster> clients = connect(sites, aeron);
             final int leader = sites.awaitLeader();
             final long term = clients.get(0).leadershipTermId();
-            final AeronCluster active = clients.get(CLIENTS / 2);
+            final List<AeronCluster> waiting = clients.subList(CLIENTS - WAITING, CLIENTS);
+            final AeronCluster active = waiting.get(WAITING / 2);
             trade(sites, active);
             sites.process(leader).kill();
 
             awaitNewLeader(sites, leader, clients);
-            assertThat(inOrderOfChannels(sites.aeronDirectory(TestCluster.NAMES.get(active.leaderMemberId())), clients))
+            assertThat(inOrderOfChannels(sites.aeronDirectory(TestCluster.NAMES.get(active.leaderMemberId())), waiting))
                 .as("the one that trades is connected to its new leader first").startsWith(endpoint(active));
             assertThat(clients).extracting(AeronCluster::leadershipTermId).containsOnly(term + 1);
             assertThat(IntStream.range(0, TestCluster.NAMES.size()).filter(site -> site != leader)

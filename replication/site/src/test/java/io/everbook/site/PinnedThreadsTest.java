@@ -111,7 +111,8 @@ class PinnedThreadsTest {
     private List<String> pinned(final long pid) {
         return Stream.of(new File("/proc/" + pid + "/task").listFiles()).map(File::toPath)
             .map(task -> status(task, "Name") + " " + status(task, "Cpus_allowed_list"))
-            .filter(thread -> !thread.endsWith(" " + all)).sorted().toList();
+            // The thread that prefaults the journal's pages avoids the engine's CPU, with or without the setting.
+            .filter(thread -> !thread.endsWith(" " + all) && !thread.startsWith("everbook-journa ")).sorted().toList();
     }
 
     private static String status(final Path task, final String field) {

@@ -67,9 +67,8 @@ class SnapshotTest {
     @Tag(Suite.SLOW)
     void shouldComeBackFromAKillInTheMiddleOfTheFollowersSnapshot() {
         try (TestCluster sites = new TestCluster("midsnapshot")) {
-            sites.set("timers.profile", PATIENT).set("snapshot.interval", ON_REQUEST);
-            sites.start(0);
-            sites.start(1);
+            sites.set("timers.profile", PATIENT).set("snapshot.interval", ON_REQUEST).startAll();
+            sites.process(KILLED).kill();
             sites.awaitLeader();
             sites.start(KILLED, "halt", "MID_SNAPSHOT");
             ALL.forEach(sites::awaitReady);
