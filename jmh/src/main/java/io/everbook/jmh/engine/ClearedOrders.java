@@ -15,7 +15,6 @@ import io.everbook.api.NewOrder;
 import io.everbook.api.SetFees;
 import io.everbook.engine.EngineConfig;
 import io.everbook.engine.EventBuffer;
-import io.everbook.engine.MatchingEngine;
 import io.everbook.jmh.Defaults;
 import io.everbook.perpetuals.PerpetualCommands;
 import io.everbook.perpetuals.PerpetualSettings;
@@ -77,8 +76,7 @@ public class ClearedOrders extends Defaults {
     @Setup(Level.Trial)
     public void open() {
         final boolean isPerpetual = "perpetual".equals(product);
-        final EngineConfig.Builder config =
-            EngineConfig.builder().spotRisk().logicVersion(MatchingEngine.LOGIC_VERSION);
+        final EngineConfig.Builder config = CommandPathEngine.config().spotRisk();
         exchange = new CommandPathEngine(
             isPerpetual ? config.extension(Perpetuals.NAME, new Perpetuals()) : config, 2, 64, 0);
         exchange.operate(new DefineInstrument().instrument(INSTRUMENT).priceRange(1, 2 * MID));

@@ -45,7 +45,7 @@ final class CommandPathEngine {
      * @param instruments the number of instruments.
      */
     CommandPathEngine(final int traders, final int window, final int instruments) {
-        this(EngineConfig.builder().maxInstruments(instruments), traders, window, instruments);
+        this(config().maxInstruments(instruments), traders, window, instruments);
     }
 
     CommandPathEngine(final EngineConfig.Builder config, final int traders, final int window, final int instruments) {
@@ -58,6 +58,11 @@ final class CommandPathEngine {
         for (int trader = FIRST; trader < FIRST + traders; trader++) {
             addSession(trader, new DefineSession().window(window).trader(true));
         }
+    }
+
+    /** Returns the settings of a new exchange, which starts at the newest logic version. */
+    static EngineConfig.Builder config() {
+        return EngineConfig.builder().logicVersion(MatchingEngine.LOGIC_VERSION);
     }
 
     /** Defines a participant and a session with this id, and logs the session on. */

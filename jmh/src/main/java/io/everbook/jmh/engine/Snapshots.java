@@ -1,7 +1,6 @@
 package io.everbook.jmh.engine;
 
 import io.everbook.api.NewOrder;
-import io.everbook.engine.EngineConfig;
 import io.everbook.engine.MatchingEngine;
 import io.everbook.engine.SnapshotSource;
 import io.everbook.jmh.Defaults;
@@ -69,7 +68,7 @@ public class Snapshots extends Defaults {
     @Benchmark
     @OperationsPerInvocation(ORDERS)
     public MatchingEngine restore() {
-        return MatchingEngine.restore(EngineConfig.builder().maxInstruments(1).conclude(), new Kept());
+        return MatchingEngine.restore(CommandPathEngine.config().maxInstruments(1).conclude(), new Kept());
     }
 
     private final class Kept implements SnapshotSource {

@@ -2,7 +2,6 @@ package io.everbook.testkit.bench.journal;
 
 import io.everbook.api.EverbookException;
 import io.everbook.api.Xxh64;
-import io.everbook.engine.EngineConfig;
 import io.everbook.engine.EventBuffer;
 import io.everbook.engine.MatchingEngine;
 import io.everbook.journal.BareQueue;
@@ -91,7 +90,7 @@ final class JournalBenchmarks {
 
     /** Returns the commands per second that the engine processes without a journal. */
     double engine() {
-        final MatchingEngine engine = new MatchingEngine(EngineConfig.defaults());
+        final MatchingEngine engine = new MatchingEngine(Script.ENGINE);
         final EventBuffer events = new EventBuffer();
         final RepeatedBlock block = new RepeatedBlock();
         Script.begin((connection, command) -> apply(engine, connection, RepeatedBlock.offHeap(command), events));

@@ -2,7 +2,6 @@ package io.everbook.testkit.bench.journal;
 
 import io.everbook.embedded.CommandPipeline;
 import io.everbook.embedded.StopPoints;
-import io.everbook.engine.EngineConfig;
 import io.everbook.engine.MatchingEngine;
 import io.everbook.journal.JournalConfig;
 import io.everbook.journal.JournalWriter;
@@ -42,7 +41,7 @@ final class JournaledScript implements AutoCloseable {
      */
     JournaledScript(final Path directory, final StopPoints stopPoints) {
         journal = JournalWriter.open(config(directory));
-        pipeline = new CommandPipeline(new MatchingEngine(EngineConfig.defaults()), 0, journal, stopPoints);
+        pipeline = new CommandPipeline(new MatchingEngine(Script.ENGINE), 0, journal, stopPoints);
         Script.begin((connection, command) -> process(connection, RepeatedBlock.offHeap(command)));
     }
 

@@ -4,7 +4,9 @@ import io.everbook.api.Command;
 import io.everbook.api.DefineParticipant;
 import io.everbook.api.DefineSession;
 import io.everbook.api.MassCancel;
+import io.everbook.engine.EngineConfig;
 import io.everbook.engine.Genesis;
+import io.everbook.engine.MatchingEngine;
 import io.everbook.protocol.CommandHeaderEncoder;
 import io.everbook.protocol.ConnectionOpenedEncoder;
 import io.everbook.protocol.LogonEncoder;
@@ -23,6 +25,8 @@ import java.util.List;
  * command numbers.
  */
 public final class Script {
+    /** The settings of a new exchange, which starts at the newest logic version. */
+    public static final EngineConfig ENGINE = EngineConfig.defaults().beginningWith(MatchingEngine.LOGIC_VERSION);
     /** The partition of the exchange. */
     public static final int PARTITION = 1;
     /** The id of the participant that owns the trading sessions. */

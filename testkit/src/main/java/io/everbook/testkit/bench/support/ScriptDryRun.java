@@ -1,7 +1,6 @@
 package io.everbook.testkit.bench.support;
 
 import io.everbook.api.EverbookException;
-import io.everbook.engine.EngineConfig;
 import io.everbook.engine.EventBuffer;
 import io.everbook.engine.MatchingEngine;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -16,7 +15,7 @@ import java.util.List;
  */
 public final class ScriptDryRun {
     private static final int REPETITIONS = 2;
-    private final MatchingEngine engine = new MatchingEngine(EngineConfig.defaults());
+    private final MatchingEngine engine = new MatchingEngine(Script.ENGINE);
     private final EventBuffer events = new EventBuffer();
     private final UnsafeBuffer command = new UnsafeBuffer(new byte[0]);
     private final ExchangeResponses responses = new ExchangeResponses();
