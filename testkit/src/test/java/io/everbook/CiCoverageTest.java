@@ -27,17 +27,19 @@ class CiCoverageTest {
 
     /** The full suite filters by no tag, so only its name can hide a class from Surefire. */
     @Test
-    void shouldNameEveryTestClassSoThatTheFullSuiteFindsIt() throws IOException {
+    void shouldRunEveryTestClassInTheFullSuiteOrByName() throws IOException {
         final List<String> classes = new ArrayList<>();
         for (final Path source : testSources()) {
             final String text = Files.readString(source);
             if (TEST_METHOD.matcher(text).find() && !ABSTRACT_CLASS.matcher(text).find()) {
-                classes.add(source.getFileName().toString());
+                classes.add(source.getFileName().toString().replace(".java", ""));
             }
         }
 
-        assertThat(classes).hasSizeGreaterThan(200).allMatch(name -> name.endsWith("Test.java"));
-        assertThat(nightly()).contains("maven_tests -Pfull");
+        final String nightly = nightly();
+        assertThat(classes).hasSizeGreaterThan(200)
+            .allMatch(name -> name.endsWith("Test") || nightly.contains(" -Dtest=" + name + " "));
+        assertThat(nightly).contains("maven_tests -Pfull");
     }
 
     @Test

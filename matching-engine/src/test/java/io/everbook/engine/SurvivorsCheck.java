@@ -1,7 +1,6 @@
 package io.everbook.engine;
 
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.w3c.dom.Element;
 import org.w3c.dom.NodeList;
 
@@ -17,10 +16,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Every mutant that survived PIT in a module is explained in that module's {@code surviving-mutants.txt}. The property
- * {@code everbook.mutated} names the module's directory.
+ * {@code everbook.mutated} names the module's directory. The name of this class keeps it out of the suites, because it
+ * needs PIT's report.
  */
-@EnabledIfSystemProperty(named = "everbook.mutated", matches = ".+")
-class SurvivorsTest {
+class SurvivorsCheck {
     private static final Set<String> SURVIVED = Set.of("SURVIVED", "NO_COVERAGE");
 
     private final Path module = Path.of(System.getProperty("everbook.mutated"));
