@@ -16,4 +16,9 @@ class RecoveryPolicy {
     boolean fills() {
         return true;
     }
+
+    /** Returns whether the logon asks for the missed events. If not, their replay takes a further round trip. */
+    boolean fillsAtLogon() {
+        return fills();
+    }
 }

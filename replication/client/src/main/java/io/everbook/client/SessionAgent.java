@@ -169,7 +169,7 @@ final class SessionAgent implements ClusterLink.Listener, EgressAdapter.Handler 
             giveUp("no response to the logon");
             return 1;
         }
-        final long nextEvent = policy.fills() ? events.next() : 0;
+        final long nextEvent = policy.fillsAtLogon() ? events.next() : 0;
         return logonTimer.isDue(nowNs) && publisher.logon(logon.sharedGeneration(), nextEvent) ? onLogonSent() : 0;
     }
 

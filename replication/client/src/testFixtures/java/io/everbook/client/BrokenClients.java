@@ -27,6 +27,21 @@ public final class BrokenClients {
         return new ExchangeClient(config, fillNothing());
     }
 
+    /**
+     * A correct client that always repeats a decided command in doubt, because no replay can come before its resend.
+     *
+     * @param config its settings.
+     * @return the client.
+     */
+    public static ExchangeClient repeating(final ClientConfig config) {
+        return new ExchangeClient(config.inDoubt(InDoubt.ASK_BY_RESEND), new RecoveryPolicy() {
+            @Override
+            boolean fillsAtLogon() {
+                return false;
+            }
+        });
+    }
+
     static RecoveryPolicy resendNothing() {
         return new RecoveryPolicy() {
             @Override

@@ -1,7 +1,6 @@
 package io.everbook.testkit.demo;
 
 import io.everbook.client.BrokenClients;
-import io.everbook.client.ExchangeClient;
 import io.everbook.testkit.process.ControlledSite;
 import io.everbook.testkit.process.ForgetfulSite;
 import io.everbook.testkit.process.JavaCommand;
@@ -20,7 +19,7 @@ final class BrokenParts {
         return switch (what) {
             case "resend" -> new RunComponents(java, site, BrokenClients::withoutResend);
             case "fill" -> new RunComponents(java, site, BrokenClients::withoutFill);
-            case "dedupe" -> new RunComponents(java, ForgetfulSite.class.getName(), ExchangeClient::new);
+            case "dedupe" -> new RunComponents(java, ForgetfulSite.class.getName(), BrokenClients::repeating);
             default -> throw new IllegalArgumentException("--break takes resend, dedupe or fill, not " + what);
         };
     }
