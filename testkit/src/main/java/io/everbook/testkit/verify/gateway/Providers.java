@@ -18,7 +18,6 @@ import io.everbook.perpetuals.Perpetuals;
 import io.everbook.protocol.Reason;
 import io.everbook.site.SiteConfig;
 import io.everbook.site.access.NewKey;
-import io.everbook.site.access.SecretDigest;
 import io.everbook.standby.Promotion;
 import io.everbook.standby.PromotionReport;
 import io.everbook.standby.Standby;
@@ -46,7 +45,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -70,7 +68,7 @@ public final class Providers implements AutoCloseable {
     private final ChildProcess[] gateways = new ChildProcess[NAMES.size()];
     private final int[] ports = freePorts(2 * NAMES.size());
     private final Set<Integer> ready = ConcurrentHashMap.newKeySet();
-    private final String password = UUID.randomUUID().toString();
+    private final NewKey password = NewKey.secret();
     private final Workspace workspace;
     private final JavaCommand java;
     private final SiteGroup sites;
@@ -264,12 +262,11 @@ public final class Providers implements AutoCloseable {
     /** Lets every participant log on with {@link #password()}. */
     void definePasswords() {
         administer(signers.keySet().stream().<Command<?>>map(
-            id -> SandboxMarket.key(id, SandboxMarket.PASSWORD, new NewKey(password, SecretDigest.slow(password))))
-                .toList());
+            id -> SandboxMarket.key(id, SandboxMarket.PASSWORD, password)).toList());
     }
 
     String password() {
-        return password;
+        return password.own();
     }
 
     boolean areGatewaysAlive() {
