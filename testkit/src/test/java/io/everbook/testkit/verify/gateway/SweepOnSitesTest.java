@@ -143,7 +143,7 @@ class SweepOnSitesTest {
             assertThat(json.receive()).contains("\"id\":\"late\"", "\"status\":503", "-1008", "BUSY");
             fix.send("q", "11=offers|530=1|54=2|55=BTC/USDT|60=" + FixClient.now());
             assertThat(afterTheSweep(fix)).contains("|11=offer|", "|150=4|", "|58=MASS_CANCEL|");
-            assertThat(fix.receive()).contains("|35=r|", "|531=1|", "|533=1|");
+            assertThat(afterTheSweep(fix)).contains("|35=r|", "|531=1|", "|533=1|");
 
             assertThat(json.receive().substring(0, 600)).contains("\"id\":\"big\"", "\"FILLED\"");
             json.send(JsonClient.order("late", 1, "1"), true);
