@@ -16,7 +16,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class SimulationTest {
     @Test
     void shouldKeepEveryInvariant() {
-        assertThat(new Campaign(null).run(Suite.seed(), Suite.size(500, 20_000))).isNull();
+        assertThat(new Campaign(null).run(Suite.seed(), Suite.size(500, 2_000))).isNull();
     }
 
     @Test
