@@ -68,7 +68,7 @@ public final class Providers implements AutoCloseable {
     private final ChildProcess[] gateways = new ChildProcess[NAMES.size()];
     private final int[] ports = freePorts(2 * NAMES.size());
     private final Set<Integer> ready = ConcurrentHashMap.newKeySet();
-    private final NewKey password = NewKey.secret();
+    private final Map<Integer, NewKey> passwords = new TreeMap<>();
     private final Workspace workspace;
     private final JavaCommand java;
     private final SiteGroup sites;
@@ -259,14 +259,15 @@ public final class Providers implements AutoCloseable {
         return workspace;
     }
 
-    /** Lets every participant log on with {@link #password()}. */
+    /** Lets every participant log on with a generated {@link #password}. */
     void definePasswords() {
+        signers.keySet().forEach(id -> passwords.put(id, NewKey.secret()));
         administer(signers.keySet().stream().<Command<?>>map(
-            id -> SandboxMarket.key(id, SandboxMarket.PASSWORD, password)).toList());
+            id -> SandboxMarket.key(id, SandboxMarket.PASSWORD, passwords.get(id))).toList());
     }
 
-    String password() {
-        return password.own();
+    String password(final int participant) {
+        return passwords.get(participant).own();
     }
 
     boolean areGatewaysAlive() {

@@ -45,10 +45,12 @@ final class QuickFixCpp implements FixEngine {
             // QuickFIX resets its numbers at the end of a session's day, so that day starts just before the run.
             final String dayStart =
                 LocalTime.now(ZoneOffset.UTC).minusMinutes(1).format(DateTimeFormatter.ofPattern("HH:mm:ss"));
-            Files.writeString(settings, FixEngine.settings(sessions, logs, "StartTime=" + dayStart,
-                "EndTime=" + dayStart, "DataDictionary=" + extract("/" + DICTIONARY, settings.getParent()),
-                "FileStorePath=" + providers.workspace().shm().resolve(PROGRAM),
-                "LogonFields=553=" + SandboxMarket.PASSWORD + "|554=" + providers.password()));
+            Files.writeString(settings, FixEngine.settings(sessions,
+                client -> List.of(
+                    "LogonFields=553=" + SandboxMarket.PASSWORD + "|554=" + providers.password(client.id())),
+                logs, "StartTime=" + dayStart, "EndTime=" + dayStart,
+                "DataDictionary=" + extract("/" + DICTIONARY, settings.getParent()),
+                "FileStorePath=" + providers.workspace().shm().resolve(PROGRAM)));
         } catch (final IOException ex) {
             throw new UncheckedIOException(ex);
         }

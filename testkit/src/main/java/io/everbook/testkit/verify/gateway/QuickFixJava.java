@@ -36,8 +36,8 @@ final class QuickFixJava extends ApplicationAdapter implements FixEngine {
         sessions.forEach(client -> clients.put(client.session(), client));
         try {
             final SessionSettings settings = new SessionSettings(new ByteArrayInputStream(FixEngine.settings(
-                sessions, providers.workspace().logs(), "NonStopSession=Y", "DataDictionary=" + DICTIONARY)
-                .getBytes(Charset.defaultCharset())));
+                sessions, client -> List.of(), providers.workspace().logs(), "NonStopSession=Y",
+                "DataDictionary=" + DICTIONARY).getBytes(Charset.defaultCharset())));
             initiator = new SocketInitiator(
                 this, new MemoryStoreFactory(), settings, new FileLogFactory(settings), new DefaultMessageFactory());
             initiator.start();
