@@ -35,11 +35,15 @@ class FailoverCommandTest {
         }
     }
 
+    /**
+     * The seed pauses the leader for 154 ms. The heartbeat timeout is shorter than that, but three of them must cover
+     * the round trips in which the far member copies a missed term, or that member may never join.
+     */
     @Test
     void shouldCountTheElectionsThatPausesCauseUnderUnsafeTimers() {
         final JsonObject calm = onMap(ExitCode.CHECK_FAILED, "--calm", "0.1", "--seed", "2",
             "--set", "timers.profile=WAN", "--set", "timers.heartbeatInterval=10",
-            "--set", "timers.heartbeatTimeout=70", "--set", "timers.electionTimeout=60",
+            "--set", "timers.heartbeatTimeout=110", "--set", "timers.electionTimeout=60",
             "--set", "timers.statusInterval=5").getAsJsonObject("calm");
 
         assertThat(calm.get("elections").getAsInt()).isPositive();
