@@ -125,11 +125,24 @@ final class AccountFlow {
         driver.send(TRADER, PerpetualCommands.moveMargin(position.unit.account, position.market.id, amount), () -> {
             final boolean isUnused = position.unit == position.cross || position.isEmpty() && position.unit.wallet == 0;
             if (model.respond(amount > 0 ? "margin in" : "margin out", isUnused ? Reason.INVALID_COMBINATION
-                : debitFault(amount > 0 ? position.cross : position.unit, Math.abs(amount), false))) {
+                : amount > 0 ? topUpFault(position, amount) : debitFault(position.unit, -amount, false))) {
                 model.settleFunding(position, "when margin moves");
                 model.moveMargin(position, amount);
             }
         }, "margin", amount, position);
+    }
+
+    /** The move first pays the position its funding, a gain that can be held. A rejection undoes that payment. */
+    private Reason topUpFault(final Position position, final long amount) {
+        final boolean isHeld = position.market.hasSafeguards && position.owed() < 0
+            && driver.invariants.view().market(position.market.id).withdrawalsSuspended();
+        final long gain = isHeld ? -position.owed() : 0;
+        final boolean isUndone = model.peek() instanceof Event.Rejected;
+        if (isHeld) {
+            model.tally.add("ADL-5", isUndone ? "funding of a rejected move" : "funding of a move");
+        }
+        position.cross.possibleGain += gain;
+        return debitFault(position.cross, amount + (isUndone ? gain : 0), false);
     }
 
     /** Often the most that may leave the unit, or one more. */
@@ -147,6 +160,14 @@ final class AccountFlow {
         }
         model.tally.add("ADL-5", "gain held");
         return namesSuspension ? Reason.WITHDRAWALS_SUSPENDED : Reason.INSUFFICIENT_BALANCE;
+    }
+
+    /** The ledger checks the balance first, which lacks the funding that a sweep has yet to pay in. */
+    private Reason balanceOr(final Unit unit, final long amount, final Reason otherwise) {
+        if (amount > unit.wallet && amount <= unit.withdrawable()) {
+            model.tally.add("MGN-6", "funding not yet received");
+        }
+        return amount > unit.wallet ? Reason.INSUFFICIENT_BALANCE : otherwise;
     }
 
     /** {@link Invariants} checks when the view reports a suspension, which stops all withdrawals before version 8. */
@@ -168,8 +189,7 @@ final class AccountFlow {
             : new AdjustBalance().account(unit.account).asset(unit.asset.id).withdraw(amount);
         driver.send(isHeld ? TRADER : OPERATOR, command, () -> {
             if (model.respond("withdrawal", isHeld && isOverdrawn(unit) ? Reason.ACCOUNT_OVERDRAWN
-                : amount > unit.wallet ? Reason.INSUFFICIENT_BALANCE
-                : suspensionOr(unit.asset, debitFault(unit, amount, true)))) {
+                : balanceOr(unit, amount, suspensionOr(unit.asset, debitFault(unit, amount, true))))) {
                 unit.wallet -= amount;
                 if (isHeld) {
                     hold(unit, amount, new CancelWithdrawal().account(unit.account).requestId(id));
@@ -180,8 +200,8 @@ final class AccountFlow {
 
     private void transfer(final Unit from, final Unit to, final long amount) {
         driver.send(TRADER, transfer(from.asset, from.account, to.account, amount), () -> {
-            if (model.respond(
-                "transfer", isOverdrawn(from) ? Reason.ACCOUNT_OVERDRAWN : debitFault(from, amount, true))) {
+            if (model.respond("transfer", isOverdrawn(from) ? Reason.ACCOUNT_OVERDRAWN
+                : balanceOr(from, amount, debitFault(from, amount, true)))) {
                 from.wallet -= amount;
                 to.wallet += amount;
             }
@@ -208,7 +228,7 @@ final class AccountFlow {
     private void buySpot(final Unit unit, final long price) {
         final long quantity = Math.max(1, amount(unit) / price);
         driver.send(TRADER, driver.exchange.order(unit.account, SPOT, quantity, price), () -> {
-            if (model.respond("spot", debitFault(unit, price * quantity, false))) {
+            if (model.respond("spot", balanceOr(unit, price * quantity, debitFault(unit, price * quantity, false)))) {
                 final long orderId = model.take(Event.Accepted.class).orderId();
                 unit.wallet -= price * quantity;
                 if (price == 1) {

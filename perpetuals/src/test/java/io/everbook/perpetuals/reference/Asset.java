@@ -24,7 +24,7 @@ final class Asset {
 
     /** ADL-5: whether an outage certainly holds gains back. */
     boolean isSuspendedByOutage() {
-        return markets.stream().anyMatch(market -> market.suspendsWithdrawals);
+        return markets.stream().anyMatch(market -> market.suspendsWithdrawals && market.openInterest() > 0);
     }
 
     void forgetCertainGains() {

@@ -36,8 +36,8 @@ final class Follower {
 
     Follower(final Model model) {
         this.model = model;
-        trades = new Trades(model);
         changes = new MarketChanges(model);
+        trades = new Trades(model, changes);
         matching = new Matching(model, trades, changes);
         admissions = new Admissions(model, matching);
         liquidations = new Liquidations(model, matching, trades);
@@ -225,7 +225,7 @@ final class Follower {
         if (!event.frozen() && taker != null) {
             market.interrupted = null;
             model.tally.add("run", "resumed");
-            matching.run(taker);
+            matching.resume(taker);
         }
     }
 }

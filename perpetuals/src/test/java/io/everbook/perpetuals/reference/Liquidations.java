@@ -157,9 +157,10 @@ final class Liquidations {
         }
     }
 
-    /** The due work of this record has ended. */
+    /** Other work follows. The visit may go on later, and takes turns with a final settlement even within a record. */
     void interrupt() {
-        if (model.isCrowded() || !model.isIdle) {
+        if (model.isCrowded() || !model.isIdle
+            || model.markets.stream().anyMatch(market -> market.isSettling && !market.isSettled)) {
             isInterrupted = unit != null;
         } else {
             finish();

@@ -42,6 +42,7 @@ final class MarketChanges {
 
     void outage(final Market market) {
         model.respond("outage", Reason.NONE);
+        catchUp(market);
         market.accrue();
         market.prices.expireAll();
         market.pricedUntilMs = Math.min(market.pricedUntilMs, market.nowMs - 1);
@@ -60,6 +61,7 @@ final class MarketChanges {
 
     void configure(final Market market, final PerpetualSettings settings) {
         model.respond("settings", Reason.NONE);
+        catchUp(market);
         market.accrue();
         market.settings = settings;
         market.funding.nextMs = (market.nowMs / settings.intervalMs() + 1) * settings.intervalMs();
@@ -93,6 +95,7 @@ final class MarketChanges {
         final boolean isStopped = EnumSet.of(
             InstrumentState.HALTED, InstrumentState.CANCEL_ONLY, InstrumentState.CLOSED).contains(market.state);
         if (model.respond("final settlement", isStopped && !market.isSettling ? Reason.NONE : Reason.WRONG_STATE)) {
+            catchUp(market);
             market.history.add(price);
             market.isSettling = true;
             market.awaitsSweep = true;
@@ -121,6 +124,14 @@ final class MarketChanges {
         require(event.reason() != StateReason.REOPENING || market.isPriced() || !market.isContinuous(),
             "PAU-1 a plan has opened an unpriced instrument", market);
         model.tally.add("state", event.reason());
+    }
+
+    /** Other due work can fill a record, so a change first takes the funding steps that the timer has not. */
+    void catchUp(final Market market) {
+        while (model.peek() instanceof PerpetualEvent.FundingRateFixed step && step.instrument() == market.id) {
+            onFunding(model.take(PerpetualEvent.FundingRateFixed.class));
+            model.tally.add("FND-3", "before a change");
+        }
     }
 
     /** One event can stand for several equal intervals. */
@@ -167,6 +178,7 @@ final class MarketChanges {
     /** Returns false if the index is held back. */
     private boolean reprice(final Market market) {
         final long before = market.mark;
+        catchUp(market);
         market.accrue();
         if (!market.history.offer(market.prices.medianIndex())) {
             market.pricedUntilMs = Math.min(market.pricedUntilMs, market.nowMs - 1);

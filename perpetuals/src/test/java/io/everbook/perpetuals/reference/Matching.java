@@ -92,7 +92,20 @@ final class Matching {
         return taker;
     }
 
-    void run(final Order taker) {
+    /** A liquidation order ends at its next match if it has lost its cause meanwhile (LIQ-3). */
+    void resume(final Order taker) {
+        final Market market = taker.position.market;
+        if (taker.tag != 0 && !(market.allowsLiquidation() && taker.position.unit.isUnsafe()
+            && !taker.position.unit.isLeftAlone())
+            && market.isMatching() && reaches(taker, taker.bound, market.book(-taker.sign))) {
+            model.tally.add("LIQ-3", "cause lost");
+            model.end("verdict", taker, Verdict.REFUSED.reason());
+        } else {
+            run(taker);
+        }
+    }
+
+    private void run(final Order taker) {
         final Market market = taker.position.market;
         final TreeSet<Order> book = market.book(-taker.sign);
         while (taker.lots > 0 && market.isMatching() && reaches(taker, taker.bound, book)) {

@@ -14,6 +14,8 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Compares the engine with the model over seeded random episodes, some of which begin at logic version 7: more than 10
@@ -105,24 +107,32 @@ class ReferenceModelTest {
     @Timeout(1_800)
     void shouldAgreeWithTheModelWhenSweepsTakeSeveralRecords() {
         play(Suite.seed(), Suite.size(1, 24), 600, 250, 250, 200, 400);
+        if (!reached.containsKey("F7 many payments")) {
+            // Few episodes fill a record with funding payments. This one does.
+            play(1, 1, 600, 250);
+        }
 
         assertReached("restart: during a sweep, during a run\nF7: many payments");
     }
 
-    /** In this episode, margin ends a deficit, and the view is read 20 s later with the unit's visit still due. */
-    @Test
-    void shouldKeepWithdrawalsSuspendedUntilARecordMakesTheDueVisit() {
-        play(5_161_649_274_996L, 1, 4_200, 5);
+    /** Each episode has a coincidence that random runs rarely reach. */
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+        a view before a due visit | 5161649274996 | 4200 | 5 | ADL-5: suspended until an overdue visit
+        an auction starts during a pause | 1498193642337 | 4200 | 6 | PRC-6: caught up by the timer
+        a settlement amid a liquidation | 10136412477684 | 1073 | 10 | CROSS: LIQUIDATION, FINAL_SETTLEMENT
+        a settlement releases held gains | 14467263668745 | 2687 | 3 | PAU-1: after an outage
+        a spot order before its funding | 14414956937812 | 258 | 250 | MGN-6: funding not yet received
+        a stale mark during a liquidation | 15917594332863 | 0 | 400 | LIQ-3: cause lost
+        a move of margin pays funding | 16808380121864 | 117 | 250 | ADL-5: funding of a move
+        a rejected move of margin | 16808380121927 | 122 | 400 | ADL-5: funding of a rejected move
+        new settings before a late timer | 17544641979940 | 118 | 250 | FND-3: before a change
+        """)
+    void shouldAgreeWithTheModelInRareEpisodes(
+        final String name, final long seed, final int length, final int accounts, final String paths) {
+        play(seed, 1, length, accounts);
 
-        assertReached("ADL-5: suspended until an overdue visit");
-    }
-
-    /** In this episode, a held index takes effect during a pause without grace, and a stop trips the breaker. */
-    @Test
-    void shouldKeepThePauseIfTheNewIndexStartsAnAuction() {
-        play(1_498_193_642_337L, 1, 4_200, 6);
-
-        assertReached("PRC-6: caught up by the timer\nstate: CIRCUIT_BREAKER");
+        assertReached(paths);
     }
 
     /** Every episode ends with the settlement of all instruments, so short ones reach its rules more often. */

@@ -18,6 +18,7 @@ import java.util.function.UnaryOperator;
 final class Trades {
     final List<Trade> all = new ArrayList<>();
     private final Model model;
+    private final MarketChanges changes;
 
     record Party(Position position, int rate, long fee) {
     }
@@ -25,8 +26,9 @@ final class Trades {
     record Trade(long id, long price, long lots, Party buyer, Party seller) {
     }
 
-    Trades(final Model model) {
+    Trades(final Model model, final MarketChanges changes) {
         this.model = model;
+        this.changes = changes;
     }
 
     /** The first order is the taker, or else the buyer. Returns the trade id. */
@@ -98,6 +100,7 @@ final class Trades {
 
     /** Both fees leave the accounts' balances first, so every event of the trade shows a cross wallet without them. */
     private void settle(final Trade trade, final PositionCause buyerCause, final PositionCause sellerCause) {
+        changes.catchUp(trade.buyer.position.market);
         trade.buyer.position.cross.wallet -= trade.buyer.fee;
         trade.seller.position.cross.wallet -= trade.seller.fee;
         fill(trade, trade.buyer, 1, buyerCause);
