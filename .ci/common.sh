@@ -22,8 +22,8 @@ check() {
     if "$@"; then
         passed=$((passed + 1))
     else
+        echo "FAILED with exit code $?: $name"
         failures+=("$name")
-        echo "FAILED: $name"
     fi
 }
 
