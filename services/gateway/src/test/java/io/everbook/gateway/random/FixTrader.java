@@ -173,7 +173,9 @@ final class FixTrader extends Trader {
         final OrderState order = fact.order();
         final Oracle.Moment moment = nextChange(request);
         assertThat(moment.facts()).as("the oldest unconfirmed change").contains(fact);
-        report.expect(11, request.get(11)).expect(150, Map.of("D", '0', "F", '4', "G", '5').get(step.type()));
+        // A replace closes an order as Canceled if a bust has meanwhile taken all its fills.
+        final char replaced = order.end == EndReason.AMENDED_BELOW_EXECUTED ? execType(fact) : '5';
+        report.expect(11, request.get(11)).expect(150, Map.of("D", '0', "F", '4', "G", replaced).get(step.type()));
         coverage.accept(step.type());
         if (request.has(41)) {
             checkTarget(request.has(37) && !idsByName.containsKey(request.get(41)) ? request.without(41) : request,
