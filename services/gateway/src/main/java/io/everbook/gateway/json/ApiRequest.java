@@ -22,6 +22,8 @@ public abstract class ApiRequest {
     long validUntilNs;
     /** Whether a request of several commands has had an effect already. */
     boolean isPartlyDone;
+    /** Whether the session's later commands have waited for its next one. */
+    boolean hasTurn;
     /** Whether it is a cancel or a logon, which the traffic of other customers must not get refused. */
     boolean isProtected;
     /** Null for a request that the metrics leave out. */

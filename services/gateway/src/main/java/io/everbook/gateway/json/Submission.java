@@ -32,6 +32,7 @@ final class Submission implements RequestCallback {
     private final Consumer<Decision> then;
     private long[] keys = NO_KEYS;
     private boolean awaitsAll;
+    private boolean mayContinue;
     private ApiException refusal;
 
     private Submission(
@@ -90,6 +91,21 @@ final class Submission implements RequestCallback {
         awaitsAll = true;
     }
 
+    /** Declares that the request may need another command, which later requests must not overtake. */
+    void keepTurn() {
+        mayContinue = true;
+    }
+
+    @Override
+    public boolean mayContinue() {
+        return mayContinue;
+    }
+
+    @Override
+    public boolean isContinuation() {
+        return call.hasTurn;
+    }
+
     @Override
     public Verdict check(final Iterable<RequestCallback> inFlight) {
         setDeadline.run();
@@ -128,6 +144,7 @@ final class Submission implements RequestCallback {
 
     @Override
     public void onDecided(final Decision decision) {
+        call.hasTurn = mayContinue;
         call.attempt(() -> {
             if (refusal != null) {
                 // An order that the refusal shows may have changed meanwhile.

@@ -41,6 +41,8 @@ import java.util.stream.Stream;
  */
 final class TradingApi {
     private static final int BUSY_RETRIES_MAX = 1_000;
+    /** Half of what one command cancels, because the commands in flight can add orders. */
+    private static final int MANY_ORDERS = 5_000;
 
     private final RequestCorrelator correlator;
     private final ExchangeView exchange;
@@ -198,7 +200,7 @@ final class TradingApi {
     /** One command cancels at most 10,000 orders, so it is repeated until none remains open. */
     private void cancelAll(final ApiRequest call, final int instrument, final JsonArray cancelled, final int retries) {
         final MassCancel command = new MassCancel().instrument(instrument);
-        Submission.send(correlator, call, command, new Memo(), none -> { }, decision -> {
+        Submission.send(correlator, call, command, new Memo(), this::keepTurnIfMany, decision -> {
             final Reason reason = decision.result().reason();
             if (reason == Reason.BUSY && call.isPartlyDone && retries > 0) {
                 cancelAll(call, instrument, cancelled, retries - 1);
@@ -220,6 +222,12 @@ final class TradingApi {
                 call.reply(cancelled);
             }
         });
+    }
+
+    private void keepTurnIfMany(final Submission submission) {
+        if (exchange.orderCache(submission.session()).liveOrders().size() > MANY_ORDERS) {
+            submission.keepTurn();
+        }
     }
 
     void amend(final ApiRequest call) {
@@ -406,6 +414,7 @@ final class TradingApi {
                 submission.awaitAll();
                 throw ApiError.CANCEL_REJECTED.of("Unknown order list sent.");
             }
+            submission.keepTurn();
             legId = list.legs().stream().filter(OrderLists.Leg::isLive)
                 .min(Comparator.comparing(leg -> leg.id() != list.id())).orElseThrow().id();
             return legId;

@@ -22,10 +22,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 import java.nio.file.Path;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.function.BiConsumer;
@@ -132,7 +130,7 @@ public final class EmbeddedExchangeLink extends ExchangeLink implements Exchange
 
     /** A request that has to wait for the records of earlier ones holds back its own session until the next poll. */
     private int submitAll() {
-        final Map<Integer, List<Request>> inFlight = new HashMap<>();
+        final Map<Integer, Deque<Request>> inFlight = new HashMap<>();
         final IntHashSet heldSessions = new IntHashSet();
         final Deque<Unsent> held = new ArrayDeque<>();
         final int count = unsent.size();
@@ -140,7 +138,7 @@ public final class EmbeddedExchangeLink extends ExchangeLink implements Exchange
             final Unsent next = unsent.removeFirst();
             final int session = next.request().session();
             if (heldSessions.contains(session)
-                || guarded(() -> offer(next, inFlight.computeIfAbsent(session, id -> new ArrayList<>()))) == 0) {
+                || guarded(() -> offer(next, inFlight.computeIfAbsent(session, id -> new ArrayDeque<>()))) == 0) {
                 heldSessions.add(session);
                 held.addFirst(next);
             }
@@ -204,11 +202,15 @@ public final class EmbeddedExchangeLink extends ExchangeLink implements Exchange
 
     @Override
     void send(final Request request, final BiConsumer<Request, String> back) {
-        unsent.addLast(new Unsent(request, back));
+        if (request.callback().isContinuation()) {
+            unsent.addFirst(new Unsent(request, back));
+        } else {
+            unsent.addLast(new Unsent(request, back));
+        }
     }
 
     /** Returns 0 if the request has to wait, otherwise 1. */
-    private int offer(final Unsent next, final List<Request> inFlight) {
+    private int offer(final Unsent next, final Deque<Request> inFlight) {
         final Request request = next.request();
         String refusal = "the request was withdrawn";
         if (request.isWanted().getAsBoolean()) {

@@ -4,7 +4,7 @@ import io.everbook.api.Command;
 import io.everbook.api.Remark;
 import io.everbook.gateway.state.Memo;
 
-import java.util.Collection;
+import java.util.Deque;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -17,7 +17,10 @@ import java.util.function.BooleanSupplier;
  */
 record Request(long ticket, int session, Command<?> command, BooleanSupplier isWanted, RequestCallback callback) {
     /** Returns what to send after the session's requests in flight, or null if this one has to wait for them. */
-    Command<?> checkedCommand(final Collection<Request> inFlight) {
+    Command<?> checkedCommand(final Deque<Request> inFlight) {
+        if (!inFlight.isEmpty() && inFlight.getLast().callback().mayContinue()) {
+            return null;
+        }
         return switch (callback.check(() -> inFlight.stream().map(Request::callback).iterator())) {
             case SEND -> command;
             case WAIT -> null;

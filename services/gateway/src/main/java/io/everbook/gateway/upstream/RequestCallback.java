@@ -26,6 +26,16 @@ public interface RequestCallback {
         return Verdict.SEND;
     }
 
+    /** Whether the decision may lead to another command of this request. The session's later commands wait for it. */
+    default boolean mayContinue() {
+        return false;
+    }
+
+    /** Whether this is such a further command, which goes ahead of those that wait. */
+    default boolean isContinuation() {
+        return false;
+    }
+
     /** Called when the command's record has been read. */
     void onDecided(Decision decision);
 

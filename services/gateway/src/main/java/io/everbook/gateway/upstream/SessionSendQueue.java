@@ -45,7 +45,11 @@ final class SessionSendQueue {
     }
 
     void add(final Request request) {
-        unsent.addLast(request);
+        if (request.callback().isContinuation()) {
+            unsent.addFirst(request);
+        } else {
+            unsent.addLast(request);
+        }
     }
 
     void decided(final Request request, final long nowNs) {

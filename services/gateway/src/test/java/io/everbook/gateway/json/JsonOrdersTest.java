@@ -1,6 +1,8 @@
 package io.everbook.gateway.json;
 
+import io.everbook.api.NewOrder;
 import io.everbook.gateway.sandbox.JsonClient;
+import io.everbook.protocol.Side;
 import org.junit.jupiter.api.Test;
 
 import java.util.Collections;
@@ -87,6 +89,22 @@ class JsonOrdersTest extends JsonRig {
     }
 
     @Test
+    void shouldNotCancelALaterOrderWithTheSecondCommandOfACancelAll() {
+        for (int i = 1; i <= 10_001; i++) {
+            served.exchange().submitter(ANN).submit(new NewOrder().instrument(1).clientOrderId(0, i).side(Side.BUY)
+                .limit(10_000).quantity(100_000)).join();
+        }
+
+        final JsonClient ann = loggedOn(ANN);
+        final String time = "recvWindow=60000&timestamp=" + System.currentTimeMillis();
+        ann.send(JsonClient.request("1", "openOrders.cancelAll", BTC + time), false);
+        ann.send(JsonClient.request("2", "order.place", BTC + BID + "&newClientOrderId=later&" + time), false);
+        assertThat(ask(ann, "openOrders.status symbol=ETHUSDT")).as("a query overtakes both").contains("'result':[]");
+
+        assertThat(call(ANN, "GET", "openOrders", "symbol=BTCUSDT")).containsOnlyOnce("'orderId'").contains("'later'");
+    }
+
+    @Test
     void shouldFindAndCancelAListWhoseWorkingOrderFills() {
         assertThat(call(ANN, "POST", "orderList/otoco", BTC + "listClientOrderId=all&workingType=LIMIT&workingSide=SELL"
             + "&workingPrice=100&workingQuantity=2&pendingSide=BUY&pendingQuantity=2&pendingAboveType=STOP_LOSS"
@@ -97,8 +115,11 @@ class JsonOrdersTest extends JsonRig {
         assertThat(ask(ann, "openOrderLists.status")).contains("'EXECUTING','listClientOrderId':'all'");
         assertThat(call(BOB, "GET", "orderList", "origClientOrderId=all")).contains("-2013");
 
-        assertThat(pipeline(ann, "order.place " + BTC + BID, "orderList.cancel " + BTC + "listClientOrderId=all")
-            .get(1)).containsSubsequence("'ALL_DONE'", "'CANCELED'", "'CANCELED'");
+        final List<String> responses = pipeline(ann, "order.place " + BTC + BID,
+            "orderList.cancel " + BTC + "listClientOrderId=all",
+            "order.place " + BTC + "side=SELL&type=LIMIT&price=90&quantity=1&timeInForce=IOC");
+        assertThat(responses.get(2)).as("an order after the cancel").contains("'status':'EXPIRED'", "'fills':[]");
+        assertThat(responses.get(1)).containsSubsequence("'ALL_DONE'", "'CANCELED'", "'CANCELED'");
         assertThat(ask(ann, "orderList.status origClientOrderId=all")).contains("'listOrderStatus':'ALL_DONE'");
         assertThat(pipeline(ann, "orderList.place.oco " + OCO, "orderList.cancel " + BTC + "listClientOrderId=exit")
             .get(1)).contains("'ALL_DONE'");

@@ -47,8 +47,38 @@ class SessionSendQueueTest implements RequestCallback {
         assertThat(checks).isOne();
     }
 
+    @Test
+    void shouldSendAllCommandsOfARequestBeforeTheNextRequest() {
+        final Request first = request(1, new Part(true, false));
+        queue.add(first);
+        queue.add(request(2, new Part(false, false)));
+        queue.send(batch, 0, true);
+        queue.onLogon(mark + 1, OWN, 0);
+        assertThat(queue.send(batch, 0, true)).isOne();
+
+        queue.decided(first, 0);
+        queue.add(request(3, new Part(true, true)));
+        assertThat(queue.send(batch, 0, true)).as("the continuation goes first, and holds the other back").isOne();
+    }
+
+    private record Part(boolean mayContinue, boolean isContinuation) implements RequestCallback {
+        @Override
+        public void onDecided(final Decision decision) {
+            throw new AssertionError("no record was read");
+        }
+
+        @Override
+        public void onFailed(final String reason, final boolean isInDoubt) {
+            throw new AssertionError(reason);
+        }
+    }
+
     private Request request(final long ticket) {
-        return new Request(ticket, 2, new Remark(), () -> true, this);
+        return request(ticket, this);
+    }
+
+    private static Request request(final long ticket, final RequestCallback callback) {
+        return new Request(ticket, 2, new Remark(), () -> true, callback);
     }
 
     @Override
