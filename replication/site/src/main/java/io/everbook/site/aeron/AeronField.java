@@ -2,6 +2,7 @@ package io.everbook.site.aeron;
 
 import io.aeron.FragmentAssembler;
 import io.aeron.cluster.ClusterMember;
+import io.aeron.driver.media.UdpTransportPoller;
 import io.aeron.logbuffer.FragmentHandler;
 import org.agrona.UnsafeApi;
 import org.agrona.concurrent.status.Position;
@@ -37,6 +38,8 @@ public enum AeronField {
     SESSIONS("cluster.SessionManager", "sessions", List.class),
     PENDING_SESSIONS("cluster.SessionManager", "pendingUserSessions", List.class),
     MAX_SESSIONS("cluster.SessionManager", "maxConcurrentSessions", int.class),
+    DATA_POLLER("driver.MediaDriver$Context", "dataTransportPoller", UdpTransportPoller.class),
+    CONTROL_POLLER("driver.MediaDriver$Context", "controlTransportPoller", UdpTransportPoller.class),
     DATAGRAM_LENGTH("driver.NetworkPublication", "mtuLength", int.class),
     SENDER_POSITION("driver.NetworkPublication", "senderPosition", Position.class),
     IS_EXCLUSIVE("driver.NetworkPublication", "isExclusive", boolean.class),

@@ -40,6 +40,7 @@
  * <li>A catch-up and the live log share one image: {@code CatchupEndpointTest}.
  * <li>A sender answers NAKs for any gaps and round-trip measurements, and a receiver accepts more than its own window:
  *     {@code LongLinkTest}.
+ * <li>Its thread may poll the sockets between duty cycles: {@code SocketSleeperTest}.
  * <li>Subscriptions with the same tag share their ports: {@code LogPortsTest}.
  * <li>Its directory has two sub-directories and a heartbeat in {@code cnc.dat}: {@code DriverDirectoryTest}.
  * </ul>

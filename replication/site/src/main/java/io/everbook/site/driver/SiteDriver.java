@@ -57,12 +57,11 @@ public final class SiteDriver {
         final SendFailures failures = new SendFailures(errors, LOGGER, SystemNanoClock.INSTANCE);
         metrics.add("sendsRefused", failures::count);
         owners.guard(config.clusterSecret()::opens, config.timers().sessionTimeoutNs());
-        return AcceleratedClock.give(new MediaDriver.Context(), config.timers())
+        return AcceleratedClock.give(sleeper.give(new MediaDriver.Context()), config.timers())
             .aeronDirectoryName(config.aeronDirectory())
             .dirDeleteOnStart(true)
             .dirDeleteOnShutdown(false)
             .threadingMode(ThreadingMode.SHARED)
-            .sharedIdleStrategy(sleeper)
             .asyncExecutorEnabled(false)
             .termBufferSparseFile(true)
             .performStorageChecks(Platform.hasFileStores())

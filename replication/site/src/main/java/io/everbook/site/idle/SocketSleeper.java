@@ -1,6 +1,8 @@
 package io.everbook.site.idle;
 
 import io.aeron.driver.MediaDriver;
+import io.aeron.driver.media.UdpTransportPoller;
+import io.everbook.site.aeron.AeronField;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -15,13 +17,23 @@ import java.util.function.Consumer;
  * The idle strategy of a site's media driver. It waits on a selector, so a packet wakes it; with Aeron's strategies a
  * packet would wait for the end of the sleep.
  *
+ * <p>A duty cycle reads one packet from each socket, but may send one to each peer. Busy drivers would thus fill each
+ * other's sockets, and the retransmissions would keep them full. A driver that finds no rest therefore reads the
+ * waiting packets between its duty cycles.
+ *
  * <p>Heartbeats and status messages do not wake any other thread. Used by the driver's thread.
  */
 public final class SocketSleeper extends Sleeper implements AutoCloseable {
     private static final Consumer<SelectionKey> NOTHING = key -> { };
+    /** A single message causes fewer duty cycles with work in a row, so its path has no further system call. */
+    private static final int BUSY_CYCLES = 8;
+    /** A flood must not keep the driver from sending. */
+    private static final long READING_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
     private final Selector selector;
+    private MediaDriver.Context driver;
     private int concerned;
+    private int busyCycles;
 
     /** Opens the selector on which the driver's thread waits. */
     public SocketSleeper(final ThreadWaker waker) {
@@ -36,6 +48,12 @@ public final class SocketSleeper extends Sleeper implements AutoCloseable {
     /** Returns the sleeper of the driver with this context, if the driver uses one. */
     public static Optional<SocketSleeper> of(final MediaDriver.Context context) {
         return Optional.ofNullable(context.sharedIdleStrategy() instanceof SocketSleeper sleeper ? sleeper : null);
+    }
+
+    /** Makes this the idle strategy of a driver that has not started yet, and returns its context. */
+    public MediaDriver.Context give(final MediaDriver.Context context) {
+        driver = context;
+        return context.sharedIdleStrategy(this);
     }
 
     /** Registers a socket whose packets wake the driver. */
@@ -69,9 +87,25 @@ public final class SocketSleeper extends Sleeper implements AutoCloseable {
 
     @Override
     protected int concerned(final int workCount) {
+        busyCycles = workCount > 0 ? Math.min(busyCycles + 1, BUSY_CYCLES) : 0;
+        if (busyCycles == BUSY_CYCLES) {
+            readBacklog();
+        }
         final int parts = concerned;
         concerned = 0;
         return parts;
+    }
+
+    private void readBacklog() {
+        final long endNs = System.nanoTime() + READING_NS;
+        int bytes;
+        do {
+            bytes = read(AeronField.DATA_POLLER) + read(AeronField.CONTROL_POLLER);
+        } while (bytes > 0 && System.nanoTime() - endNs < 0);
+    }
+
+    private int read(final AeronField poller) {
+        return ((UdpTransportPoller) poller.get(driver)).pollTransports();
     }
 
     @Override

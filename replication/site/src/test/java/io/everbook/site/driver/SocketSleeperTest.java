@@ -34,6 +34,7 @@ class SocketSleeperTest {
     private static final String SECOND = "aeron:udp?endpoint=" + FreePorts.endpoint();
     private static final int STREAM = 5;
     private static final int MESSAGE = 100;
+    private static final int PACKETS = 120;
 
     @Test
     @Timeout(30)
@@ -100,6 +101,46 @@ class SocketSleeperTest {
         }
     }
 
+    @Test
+    @Timeout(30)
+    void shouldReadMoreThanOnePacketPerDutyCycleWhileTheDriverIsBusy() {
+        final ThreadWaker alarm = new ThreadWaker(SystemNanoClock.INSTANCE, TimeUnit.MILLISECONDS.toNanos(1));
+        try (SocketSleeper sleeper = new SocketSleeper(alarm);
+            MediaDriver busy = MediaDriver.launch(sleeper.give(invoked()));
+            MediaDriver peer = MediaDriver.launch(invoked());
+            Aeron here = invoke(busy);
+            Aeron there = invoke(peer)) {
+            final Subscription port = here.addSubscription(FIRST, STREAM);
+            final ExclusivePublication publication = there.addExclusivePublication(FIRST, STREAM);
+            Deadline.await(30, () -> "the stream", () -> {
+                here.conductorAgentInvoker().invoke();
+                busy.sharedAgentInvoker().invoke();
+                peer.sharedAgentInvoker().invoke();
+                return port.isConnected() && publication.availableWindow() > 0;
+            });
+            for (int i = 0; i < PACKETS; i++) {
+                assertThat(publication.offer(new UnsafeBuffer(new byte[MESSAGE]))).isPositive();
+                peer.sharedAgentInvoker().invoke();
+            }
+
+            for (int i = 0; i < PACKETS * 3 / 4; i++) {
+                sleeper.idle(busy.sharedAgentInvoker().invoke());
+            }
+
+            assertThat(port.poll((buffer, offset, length, header) -> { }, PACKETS)).isEqualTo(PACKETS);
+        }
+    }
+
+    private static MediaDriver.Context invoked() {
+        return new MediaDriver.Context().aeronDirectoryName(CommonContext.generateRandomDirName())
+            .threadingMode(ThreadingMode.INVOKER).asyncExecutorEnabled(false).dirDeleteOnShutdown(true);
+    }
+
+    private static Aeron invoke(final MediaDriver driver) {
+        return Aeron.connect(new Aeron.Context().aeronDirectoryName(driver.aeronDirectoryName())
+            .useConductorAgentInvoker(true).driverAgentInvoker(driver.sharedAgentInvoker()));
+    }
+
     private static void bring(final Aeron aeron, final Subscription subscription) {
         final UnsafeBuffer message = new UnsafeBuffer(new byte[MESSAGE]);
         try (ExclusivePublication publication = aeron.addExclusivePublication(FIRST, STREAM)) {
@@ -115,12 +156,11 @@ class SocketSleeperTest {
 
     private static MediaDriver.Context context(final ThreadWaker alarm) {
         final SocketSleeper sleeper = alarm.add(new SocketSleeper(alarm));
-        return AcceleratedClock.give(new MediaDriver.Context(), SiteTimers.of(Map.of()))
+        return AcceleratedClock.give(sleeper.give(new MediaDriver.Context()), SiteTimers.of(Map.of()))
             .aeronDirectoryName(CommonContext.generateRandomDirName())
             .threadingMode(ThreadingMode.SHARED)
             .asyncExecutorEnabled(false)
             .dirDeleteOnShutdown(true)
-            .sharedIdleStrategy(sleeper)
             .sharedThreadFactory(task -> new Thread(() -> {
                 try (sleeper) {
                     task.run();
