@@ -43,16 +43,10 @@ final class Operator {
         return require(await(command), "done");
     }
 
-    /** Switches the leadership to a site unless it already leads, and again if an election got the command refused. */
+    /** Switches the leadership to a site unless it already leads. */
     void lead(final SiteProcess site) {
         if (!leads(site)) {
-            final String command = "switchover --to " + site.name();
-            final long epoch = targets.epoch();
-            JsonObject result = await(type(site, command));
-            if (result.getAsJsonArray("moves").get(0).getAsJsonObject().has("refused") && targets.epoch() != epoch) {
-                context.measured("a switchover met an election", true);
-                result = await(type(site, command));
-            }
+            final JsonObject result = await(type(site, "switchover --to " + site.name()));
             context.require(
                 context.watch(() -> leads(site), RunContext.BOUND_MS), site.name() + " did not take over: " + result);
         }
