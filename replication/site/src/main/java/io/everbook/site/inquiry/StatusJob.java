@@ -65,17 +65,20 @@ final class StatusJob extends InquiryJob {
     }
 
     /**
-     * Accepts another request from the same requester, if the previous response has been sent.
+     * Accepts another request from the same requester, in place of one that still waits for its response. A publication
+     * for each repetition would slow down a requester that is already slow.
      *
      * @return whether the request was accepted.
      */
     boolean takes(final String channel, final int stream, final long nextCorrelationId, final long nowNs) {
-        if (!isAnswered || stream != responseStream || !channel.equals(responseChannel)) {
+        if (stream != responseStream || !channel.equals(responseChannel)) {
             return false;
         }
         correlationId = nextCorrelationId;
+        if (isAnswered) {
+            renew(nowNs);
+        }
         isAnswered = false;
-        renew(nowNs);
         return true;
     }
 

@@ -36,7 +36,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -47,7 +46,7 @@ class InquiryAgentTest {
     private static final String HOST = "127.0.0.1";
     private static final int PORT = FreePorts.reserve(10);
     private static final int ANSWERS = 21;
-    private static final int NOBODY = PORT + 9;
+    private static final String UNREACHABLE = "aeron:udp?endpoint=" + HOST + ":" + (PORT + 9);
 
     private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
     private final List<PeerStatus> answers = new ArrayList<>();
@@ -85,8 +84,8 @@ class InquiryAgentTest {
     @Test
     void shouldAnswerWhileManyQuestionsCannotBeAnswered() {
         final long endNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(900);
-        while (System.nanoTime() - endNs < 0) {
-            send(question("aeron:udp?endpoint=" + HOST + ":" + NOBODY));
+        for (int stream = ANSWERS + 1; System.nanoTime() - endNs < 0; stream++) {
+            send(question(UNREACHABLE, stream));
         }
 
         final Timing timing = Timing.start();
@@ -97,12 +96,22 @@ class InquiryAgentTest {
     @Test
     void shouldAnswerWhoeverAsksAgainOverOnePublication() {
         askOnce();
-        final long opened = lastOpened();
+        final List<Long> first = opened(ANSWERS);
         for (int i = 0; i < 10; i++) {
             askOnce();
         }
 
-        assertThat(lastOpened()).isEqualTo(opened).isPositive();
+        assertThat(opened(ANSWERS)).isEqualTo(first).hasSize(1);
+    }
+
+    @Test
+    void shouldOpenOnePublicationForARequesterThatHasNotConnectedYet() {
+        for (int i = 0; i < 10; i++) {
+            assertThat(stranger.offer(message, 0, question(UNREACHABLE, ANSWERS + 1))).isPositive();
+        }
+        awaitStatus();
+
+        assertThat(opened(ANSWERS + 1)).hasSize(1);
     }
 
     @Test
@@ -116,21 +125,21 @@ class InquiryAgentTest {
         assertThat(answers.get(0).configuration()).contains("cluster.member.0=").doesNotContain("fingerprint");
     }
 
-    /** The newest publication of answers. */
-    private long lastOpened() {
-        final AtomicLong last = new AtomicLong();
+    /** Returns the ids of a stream's publications. */
+    private List<Long> opened(final int stream) {
+        final List<Long> ids = new ArrayList<>();
         aeron.countersReader().forEach((counter, type, key, label) -> {
             if (type == AeronCounters.DRIVER_SENDER_POSITION_TYPE_ID
-                && key.getInt(StreamCounter.STREAM_ID_OFFSET) == ANSWERS) {
-                last.accumulateAndGet(key.getLong(StreamCounter.REGISTRATION_ID_OFFSET), Math::max);
+                && key.getInt(StreamCounter.STREAM_ID_OFFSET) == stream) {
+                ids.add(key.getLong(StreamCounter.REGISTRATION_ID_OFFSET));
             }
         });
-        return last.get();
+        return ids;
     }
 
     @Test
     void shouldRefuseATextThatIsLongerThanItsMessage() {
-        final int length = question("aeron:udp");
+        final int length = question("aeron:udp", ANSWERS);
         for (final int claimed : new int[] {Integer.MAX_VALUE, -1, 100_000_000, 10}) {
             message.putInt(length - "aeron:udp".length() - Integer.BYTES, claimed);
             send(length);
@@ -140,7 +149,6 @@ class InquiryAgentTest {
         assertThat(printed.toString()).containsPattern("WARN \\S+ 1 inquiries refused");
     }
 
-    /** A question that comes before the last is answered gets a publication of its own. */
     private void askOnce() {
         answers.clear();
         Deadline.await(30, () -> "a way to ask", () -> inquiry.poll() >= 0 && inquiry.ask(0) != StatusInquiry.NOT_SENT);
@@ -160,11 +168,11 @@ class InquiryAgentTest {
         Deadline.await(30, () -> "room", () -> agent.doWork() >= 0 && stranger.offer(message, 0, length) > 0);
     }
 
-    private int question(final String answerTo) {
+    private int question(final String answerTo, final int stream) {
         final byte[] channel = answerTo.getBytes(StandardCharsets.US_ASCII);
         final SiteStatusRequestEncoder request = new SiteStatusRequestEncoder()
             .wrapAndApplyHeader(message, 0, new MessageHeaderEncoder())
-            .correlationId(1).responseStream(1).pad1(0).putResponseChannel(channel, 0, channel.length);
+            .correlationId(1).responseStream(stream).pad1(0).putResponseChannel(channel, 0, channel.length);
         return MessageHeaderEncoder.ENCODED_LENGTH + request.encodedLength();
     }
 
