@@ -31,8 +31,10 @@ import java.util.function.IntConsumer;
 public final class Switchover implements AutoCloseable {
     private static final int RESPONSE_STREAM = 24;
     private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(1);
-    private static final long ANSWER_NS = TimeUnit.SECONDS.toNanos(3);
-    private static final long MOVE_NS = TimeUnit.SECONDS.toNanos(10);
+    /** How long a member may stay silent after the leader has responded. */
+    private static final long SILENCE_NS = TimeUnit.SECONDS.toNanos(3);
+    /** The timeout of each step. It is long, because a switchover is often needed on an overloaded host. */
+    private static final long STEP_NS = TimeUnit.SECONDS.toNanos(10);
     private static final long ASK_NS = TimeUnit.MILLISECONDS.toNanos(50);
     private static final long CLIENTS_FIRST_NS = TimeUnit.MILLISECONDS.toNanos(250);
 
@@ -80,13 +82,15 @@ public final class Switchover implements AutoCloseable {
     }
 
     /**
-     * Queries the sites and waits briefly for their responses.
+     * Queries the sites. It waits up to 10 s for a leader, and then up to 3 s for the other members.
      *
      * @return the statuses by site id, without the sites that did not respond.
      */
     public Map<Integer, PeerStatus> states() {
         answers.clear();
-        pollUntil(() -> members().stream().allMatch(member -> answers.containsKey(member.id())), ANSWER_NS);
+        if (pollUntil(() -> answers.values().stream().anyMatch(PeerStatus::leads), STEP_NS)) {
+            pollUntil(() -> members().stream().allMatch(member -> answers.containsKey(member.id())), SILENCE_NS);
+        }
         return Map.copyOf(answers);
     }
 
@@ -116,7 +120,7 @@ public final class Switchover implements AutoCloseable {
             .max((a, b) -> Long.compare(a.epoch(), b.epoch()))
             .orElseThrow(() -> new EverbookException("no site reports that it is the leader"));
         final PeerStatus next = fit(before.get(idOf(target, leader.member())), target, leader);
-        if (!pollUntil(() -> session.poll(System.nanoTime(), true), ANSWER_NS)) {
+        if (!pollUntil(() -> session.poll(System.nanoTime(), true), STEP_NS)) {
             throw new EverbookException("the leader, " + leader.name() + ", did not accept a session");
         }
         holdNs = 0;
@@ -131,7 +135,7 @@ public final class Switchover implements AutoCloseable {
     }
 
     private Moved await(final PeerStatus leader, final PeerStatus next) {
-        if (!awaitNewLeader() || !pollUntil(() -> leaderAfter(leader.epoch()) != null, ANSWER_NS)) {
+        if (!awaitNewLeader() || !pollUntil(() -> leaderAfter(leader.epoch()) != null, STEP_NS)) {
             throw new EverbookException("the leader, " + leader.name() + ", did not complete the switchover; see its"
                 + " log for the reason");
         }
@@ -142,8 +146,8 @@ public final class Switchover implements AutoCloseable {
 
     /** Sends no status queries until clients have had time to reconnect, so as not to delay them. */
     private boolean awaitNewLeader() {
-        nextAskNs = System.nanoTime() + MOVE_NS;
-        final boolean isNotified = pollUntil(() -> newLeaderNs != 0, MOVE_NS);
+        nextAskNs = System.nanoTime() + STEP_NS;
+        final boolean isNotified = pollUntil(() -> newLeaderNs != 0, STEP_NS);
         nextAskNs = System.nanoTime() + CLIENTS_FIRST_NS;
         return isNotified;
     }

@@ -18,6 +18,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 class SwitchoverTest {
     private static final List<String> NAMES = List.of("alpha", "beta", "gamma");
 
+    private volatile long stalledUntilNs = System.nanoTime();
+
     @Test
     void shouldMoveTheLeadershipToTheNamedSiteAndRefuseWhatCannotTakeOver() {
         try (TestCluster sites = new TestCluster("switchover")) {
@@ -30,9 +32,10 @@ class SwitchoverTest {
                 Switchover switchover =
                     new Switchover(SiteConfig.load(sites.writeConfig(0)), null, driver.aeronDirectoryName())) {
                 sites.await(() -> "all are ready", () -> isReady(switchover));
+                stalledUntilNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(4);
                 final Switchover.Moved moved = switchover.move(NAMES.get(target));
 
-                assertThat(moved.moved()).isTrue();
+                assertThat(moved.moved()).as("although the operator's host has stalled").isTrue();
                 assertThat(moved.from()).isEqualTo(NAMES.get(leader));
                 assertThat(moved.to()).isEqualTo(NAMES.get(target));
                 assertRefused(switchover, NAMES.get(target), "is already the leader");
@@ -114,12 +117,20 @@ class SwitchoverTest {
             .hasMessageContaining(why);
     }
 
-    private static MediaDriver driver(final TestCluster sites) {
+    private MediaDriver driver(final TestCluster sites) {
         return MediaDriver.launch(new MediaDriver.Context()
             .aeronDirectoryName(sites.aeronDirectory("operator"))
             .dirDeleteOnStart(true)
             .dirDeleteOnShutdown(true)
             .threadingMode(ThreadingMode.SHARED)
+            .nanoClock(this::timeAfterStall)
             .termBufferSparseFile(true));
+    }
+
+    private long timeAfterStall() {
+        while (stalledUntilNs - System.nanoTime() > 0) {
+            LockSupport.parkNanos(stalledUntilNs - System.nanoTime());
+        }
+        return System.nanoTime();
     }
 }
