@@ -18,16 +18,16 @@ import java.util.function.Consumer;
  * packet would wait for the end of the sleep.
  *
  * <p>A duty cycle reads one packet from each socket, but may send one to each peer. Busy drivers would thus fill each
- * other's sockets, and the retransmissions would keep them full. A driver that finds no rest therefore reads the
- * waiting packets between its duty cycles.
+ * other's sockets, and the retransmissions would keep them full. A driver that has had work in several consecutive duty
+ * cycles therefore reads the waiting packets before the next one.
  *
  * <p>Heartbeats and status messages do not wake any other thread. Used by the driver's thread.
  */
 public final class SocketSleeper extends Sleeper implements AutoCloseable {
     private static final Consumer<SelectionKey> NOTHING = key -> { };
-    /** A single message causes fewer duty cycles with work in a row, so its path has no further system call. */
+    /** The consecutive duty cycles with work after which the backlog is read. Light traffic stays below it. */
     private static final int BUSY_CYCLES = 8;
-    /** A flood must not keep the driver from sending. */
+    /** The time limit for reading the backlog, so that a flood cannot keep the driver from sending. */
     private static final long READING_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
     private final Selector selector;
