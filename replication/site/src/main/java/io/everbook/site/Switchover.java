@@ -43,6 +43,7 @@ public final class Switchover implements AutoCloseable {
     private final Aeron aeron;
     private final StatusInquiry inquiry;
     private final SystemSession session;
+    private long queryCorrelationId;
     private long nextAskNs;
     private long holdNs;
     private long newLeaderNs;
@@ -61,8 +62,7 @@ public final class Switchover implements AutoCloseable {
             .aeronDirectoryName(aeronDirectory)
             .useConductorAgentInvoker(true)
             .errorHandler(error -> { }));
-        inquiry = new StatusInquiry(
-            aeron, host, RESPONSE_STREAM, config.sites(), answer -> answers.put(answer.member(), answer))
+        inquiry = new StatusInquiry(aeron, host, RESPONSE_STREAM, config.sites(), this::onStatus)
             .showing(config.clusterSecret()::forRequest);
         session = new SystemSession(
             config, new Roster(config.sites(), List.of(), config.member()), aeron, host, new Watch());
@@ -88,6 +88,7 @@ public final class Switchover implements AutoCloseable {
      */
     public Map<Integer, PeerStatus> states() {
         answers.clear();
+        queryCorrelationId = aeron.nextCorrelationId();
         if (pollUntil(() -> answers.values().stream().anyMatch(PeerStatus::leads), STEP_NS)) {
             pollUntil(() -> members().stream().allMatch(member -> answers.containsKey(member.id())), SILENCE_NS);
         }
@@ -115,11 +116,12 @@ public final class Switchover implements AutoCloseable {
      * @throws EverbookException if the switchover is refused, or no new leader is seen in time.
      */
     public Moved move(final String target, final IntConsumer sender) {
-        final Map<Integer, PeerStatus> before = states();
-        final PeerStatus leader = before.values().stream().filter(PeerStatus::leads)
+        final PeerStatus leader = states().values().stream().filter(PeerStatus::leads)
             .max((a, b) -> Long.compare(a.epoch(), b.epoch()))
             .orElseThrow(() -> new EverbookException("no site reports that it is the leader"));
-        final PeerStatus next = fit(before.get(idOf(target, leader.member())), target, leader);
+        final int targetId = idOf(target, leader.member());
+        pollUntil(() -> answers.containsKey(targetId), STEP_NS - SILENCE_NS);
+        final PeerStatus next = fit(answers.get(targetId), target, leader);
         if (!pollUntil(() -> session.poll(System.nanoTime(), true), STEP_NS)) {
             throw new EverbookException("the leader, " + leader.name() + ", did not accept a session");
         }
@@ -132,6 +134,13 @@ public final class Switchover implements AutoCloseable {
     @Override
     public void close() {
         CloseHelper.quietCloseAll(session, inquiry, aeron);
+    }
+
+    /** A late response to an earlier query says nothing about the site's present state. */
+    private void onStatus(final PeerStatus status) {
+        if (status.correlationId() > queryCorrelationId) {
+            answers.put(status.member(), status);
+        }
     }
 
     private Moved await(final PeerStatus leader, final PeerStatus next) {
