@@ -8,6 +8,7 @@ import io.aeron.driver.media.UdpChannel;
 import io.aeron.logbuffer.FrameDescriptor;
 import io.aeron.protocol.DataHeaderFlyweight;
 import io.aeron.protocol.HeaderFlyweight;
+import io.aeron.protocol.NakFlyweight;
 import io.aeron.protocol.SetupFlyweight;
 import io.aeron.protocol.StatusMessageFlyweight;
 import io.everbook.client.connection.Mtu;
@@ -29,12 +30,18 @@ import java.util.concurrent.TimeUnit;
  * <p>Aeron has one MTU for both, and a recording keeps its MTU for ever. This endpoint lets Aeron collect more frames
  * for a longer datagram, and divides the frames among shorter ones. A single frame that is too long goes in two halves
  * if every receiver is a {@link DatagramReceiver}, and whole otherwise. Retransmissions and beacons always use small
- * datagrams, so that a stream continues on a path that drops the configured length. Used by the sender's thread.
+ * datagrams, so that a stream continues on a path that drops the configured length.
+ *
+ * <p>Aeron's own receiver requests a whole gap again with each packet that shortens it, and Aeron would retransmit the
+ * rest every 10 ms. That keeps a slow receiver's socket full. The pause before the same data is sent to such a receiver
+ * again therefore doubles each time. Used by the sender's thread.
  */
 public class DatagramSender extends RelayingSender {
     private static final int HEADER = DataHeaderFlyweight.HEADER_LENGTH;
     /** Longer than the interval between a receiver's status messages. */
     private static final long RECEIVER_GONE_NS = TimeUnit.SECONDS.toNanos(3);
+    private static final long MIN_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(16);
+    private static final long MAX_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(256);
 
     private final Long2ObjectHashMap<Stream> streams = new Long2ObjectHashMap<>();
     private final DataHeaderFlyweight frames = new DataHeaderFlyweight();
@@ -51,12 +58,19 @@ public class DatagramSender extends RelayingSender {
         private boolean isJoined;
         private long plainReceiverNs = System.nanoTime() - RECEIVER_GONE_NS;
         private int resentTermId;
+        private int resentOffset;
         private long resentEnd;
+        private long resentNs;
+        private long pauseNs;
 
         Stream(final NetworkPublication publication) {
             this.publication = publication;
             frameLength = AeronField.DATAGRAM_LENGTH.getInt(publication);
             datagramLength = frameLength;
+        }
+
+        boolean wasJustResent(final int termId, final int termOffset) {
+            return termId == resentTermId && termOffset >= resentOffset && termOffset < resentEnd;
         }
     }
 
@@ -115,11 +129,26 @@ public class DatagramSender extends RelayingSender {
     }
 
     @Override
+    public void onNakMessage(
+        final NakFlyweight nak, final UnsafeBuffer buffer, final int length, final InetSocketAddress source) {
+        final Stream stream = find(nak.sessionId(), nak.streamId());
+        if (stream != null && !stream.isJoined && stream.wasJustResent(nak.termId(), nak.termOffset())
+            && System.nanoTime() - stream.resentNs < stream.pauseNs) {
+            nak.length(0); // Aeron counts an empty NAK, and sends nothing.
+        }
+        super.onNakMessage(nak, buffer, length, source);
+    }
+
+    @Override
     public void resendHook(
         final int sessionId, final int streamId, final int termId, final int termOffset, final int length) {
         final Stream stream = find(sessionId, streamId);
         if (stream != null) {
+            stream.pauseNs =
+                stream.wasJustResent(termId, termOffset) ? Math.min(2 * stream.pauseNs, MAX_PAUSE_NS) : MIN_PAUSE_NS;
+            stream.resentNs = System.nanoTime();
             stream.resentTermId = termId;
+            stream.resentOffset = termOffset;
             stream.resentEnd = (long) termOffset + length;
         }
     }

@@ -47,6 +47,8 @@ class NarrowPathTest {
     private int longest;
     private int paddedLength;
     private int lossPercent;
+    private int path;
+    private int tooLong;
 
     @AfterEach
     void close() {
@@ -69,10 +71,10 @@ class NarrowPathTest {
 
     @ParameterizedTest
     @CsvSource({"true, 1408, 1200", "false, 1376, 1392"})
-    void shouldDeliverEverythingWhenTheMtuIsTooLarge(final boolean isSite, final int frameLength, final int path) {
-        launch(isSite, Mtu.MAX, Mtu.MAX, path);
+    void shouldDeliverEverythingWhenTheMtuIsTooLarge(final boolean isSite, final int frameLength, final int mtu) {
+        launch(isSite, Mtu.MAX, Mtu.MAX, mtu);
         transfer(LOG, frameLength);
-        assertThat(longest).isGreaterThan(path);
+        assertThat(longest).isGreaterThan(mtu);
     }
 
     @Test
@@ -80,6 +82,21 @@ class NarrowPathTest {
         launch(false, Mtu.MAX, Mtu.MAX, Mtu.MAX);
         transfer(EGRESS, Mtu.SMALL);
         assertThat(longest).isEqualTo(Mtu.SMALL);
+    }
+
+    @Test
+    void shouldRetransmitLessAndLessOftenWhatAClientKeepsRequesting() {
+        launch(false, Mtu.DEFAULT, Mtu.DEFAULT, 500);
+        final Subscription from = aeron.addSubscription("aeron:udp?endpoint=" + endpoint, EGRESS);
+        final ExclusivePublication to = aeron.addExclusivePublication("aeron:udp?endpoint=" + endpoint, EGRESS);
+        until(() -> to.offer(new UnsafeBuffer(new byte[1_000])) > 0);
+        until(() -> tooLong > 1);
+        final long startNs = System.nanoTime();
+        until(() -> tooLong > 7);
+        assertThat(System.nanoTime() - startNs).as("six more copies").isGreaterThan(TimeUnit.MILLISECONDS.toNanos(500));
+
+        path = Mtu.MAX;
+        until(() -> from.poll((buffer, offset, length, header) -> assertThat(length).isEqualTo(1_000), 1) == 1);
     }
 
     @Test
@@ -96,9 +113,9 @@ class NarrowPathTest {
 
     @ParameterizedTest
     @CsvSource({"8192, 1392, 1376", "8192, 8191, 8160", "1376, 1200, 1184", "1400, 1392, 1376", "8192, 8192, 8192"})
-    void shouldFindWhatALossyPathCarries(final int mtu, final int path, final int expected) throws IOException {
+    void shouldFindWhatALossyPathCarries(final int mtu, final int pathMtu, final int expected) throws IOException {
         lossPercent = 20;
-        launch(true, mtu, mtu, path);
+        launch(true, mtu, mtu, pathMtu);
         aeron.addSubscription("aeron:udp?endpoint=" + endpoint, LOG);
         final long[] nowNs = {System.nanoTime()};
         try (PathProbe probe = new PathProbe(InetAddress.getLoopbackAddress(), IpEndpoint.address(endpoint), mtu)) {
@@ -143,7 +160,8 @@ class NarrowPathTest {
         });
     }
 
-    private void launch(final boolean isSite, final int logMtu, final int clientMtu, final int path) {
+    private void launch(final boolean isSite, final int logMtu, final int clientMtu, final int pathMtu) {
+        path = pathMtu;
         driver = MediaDriver.launchEmbedded(new MediaDriver.Context()
             .threadingMode(ThreadingMode.INVOKER).asyncExecutorEnabled(false).dirDeleteOnShutdown(true)
             .publicationTermBufferLength(1 << 17).errorHandler(errors::add)
@@ -153,26 +171,27 @@ class NarrowPathTest {
                 ? new DatagramReceiver(new ConnectionOwners(), channel, dispatcher, status, context) {
                     @Override
                     public boolean isValidFrame(final UnsafeBuffer buffer, final int length) {
-                        return passes(buffer, length, path);
+                        return passes(buffer, length);
                     }
                 }
                 : new ReceiveChannelEndpoint(channel, dispatcher, status, context) {
                     @Override
                     public boolean isValidFrame(final UnsafeBuffer buffer, final int length) {
-                        return passes(buffer, length, path);
+                        return passes(buffer, length);
                     }
                 }));
         aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(driver.aeronDirectoryName())
             .useConductorAgentInvoker(true).driverAgentInvoker(driver.sharedAgentInvoker()));
     }
 
-    private boolean passes(final UnsafeBuffer buffer, final int length, final int path) {
+    private boolean passes(final UnsafeBuffer buffer, final int length) {
         final int last = length - DataHeaderFlyweight.HEADER_LENGTH;
         if (FrameDescriptor.isPaddingFrame(buffer, last)
             && DataHeaderFlyweight.termId(buffer, last) == DataHeaderFlyweight.termId(buffer, 0)) {
             paddedLength = length;
         }
         longest = Math.max(longest, length);
+        tooLong += length > path ? 1 : 0;
         return length <= path && (lossPercent == 0 || random.nextInt(100) >= lossPercent);
     }
 }
