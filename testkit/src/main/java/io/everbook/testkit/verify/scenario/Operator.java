@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -58,10 +59,20 @@ final class Operator {
             lead(members.get((members.indexOf(site) + members.size() - 1) % members.size()));
         }
         stop(site);
-        targets.start(site);
-        if (!context.watch(() -> site.state().caughtUp(), PATIENCE_MS)) {
-            throw new EverbookException(site.name() + " did not catch up after its restart");
+        start(List.of(site));
+    }
+
+    /** Starts stopped sites and waits until they have caught up under load. Catching up late misses a time bound. */
+    void start(final List<SiteProcess> sites) {
+        final BooleanSupplier caughtUp = () -> sites.stream().allMatch(site -> site.state().caughtUp());
+        final long startNs = System.nanoTime();
+        sites.forEach(targets::start);
+        if (!context.watch(caughtUp, 4 * PATIENCE_MS)) {
+            throw new EverbookException(Continents.names(sites) + " did not catch up");
         }
+        final long ms = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs);
+        context.requireTiming(ms <= PATIENCE_MS,
+            Continents.names(sites) + " caught up after " + ms + " ms; the limit is " + PATIENCE_MS + " ms");
     }
 
     void stop(final SiteProcess site) {

@@ -57,7 +57,7 @@ final class ThreeProviders implements RunScript {
         replaceTheNearFollowers();
         returnTheLeadership();
         lose("provider a is lost", atA);
-        restart(atA);
+        operator.start(atA);
         latencyMs("after the loss of provider a");
     }
 
@@ -74,7 +74,7 @@ final class ThreeProviders implements RunScript {
         operator.atMost("lag ms of the far member", TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs), 1_000);
         lose("provider b is lost", atB);
         lossy.close();
-        restart(atB);
+        operator.start(atB);
     }
 
     private void returnTheLeadership() {
@@ -91,7 +91,7 @@ final class ThreeProviders implements RunScript {
         cuts.forEach(ActiveLinkFault::close);
         context.clients().flow(true);
         context.requireAnswers("the crash of the leader");
-        restart(List.of(atA.get(0)));
+        operator.start(List.of(atA.get(0)));
         final long startNs = System.nanoTime();
         latencyMs("under the far leader");
         context.require(context.watch(() -> targets.leader().filter(site -> site != far).isPresent(), RETURN_MS),
@@ -110,13 +110,6 @@ final class ThreeProviders implements RunScript {
             context.requireAnswers(what);
             cuts.forEach(ActiveLinkFault::close);
         });
-    }
-
-    private void restart(final List<SiteProcess> sites) {
-        sites.forEach(targets::start);
-        context.require(
-            context.watch(() -> sites.stream().allMatch(site -> site.state().caughtUp()), Operator.PATIENCE_MS),
-            Continents.names(sites) + " did not catch up");
     }
 
     /** Records the median latency and the leader, after the last change has settled. */
