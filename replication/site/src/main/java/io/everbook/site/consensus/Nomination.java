@@ -100,6 +100,7 @@ public final class Nomination {
     void elected(final int leader) {
         elected = leader;
         isFounding = false;
+        preference = null;
     }
 
     /** The winner of the last election, or -1. Any thread may ask. */

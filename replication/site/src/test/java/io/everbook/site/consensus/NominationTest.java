@@ -73,6 +73,16 @@ class NominationTest {
     }
 
     @Test
+    void shouldNotWaitForTheTargetOfASwitchoverThatHasEnded() {
+        final Nomination successor = nomination(0, 0);
+        successor.prefer(2, startNs, TIMERS);
+
+        successor.elected(2);
+
+        assertThat(successor.appointed(startNs + MS, true, BALLOT)).isEqualTo(Aeron.NULL_VALUE);
+    }
+
+    @Test
     void shouldWaitAnewInTheNextRound() {
         final Nomination nomination = nomination(2, 0);
 
