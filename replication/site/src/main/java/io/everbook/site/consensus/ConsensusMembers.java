@@ -171,7 +171,7 @@ public final class ConsensusMembers {
         }
     }
 
-    /** Sets the leader's last heartbeat time, which may be in the future. */
+    /** Sets the leader's last heartbeat time. */
     void setLeaderHeartbeatTime(final long atNs) {
         if (all.length > 0) {
             AeronField.LAST_LOG_UPDATE_NS.setLong(agent, atNs);
@@ -186,6 +186,13 @@ public final class ConsensusMembers {
     /** When this site last received any message from a leader, including while it joins the log. */
     long leaderMessageNs() {
         return all.length > 0 ? AeronField.LAST_LEADER_UPDATE_NS.getLong(agent) : 0;
+    }
+
+    /** Raises the heartbeat timeout to at least this value, until it is set again. */
+    void extendHeartbeatTimeout(final long nanoseconds) {
+        if (all.length > 0) {
+            setHeartbeatTimeout(Math.max(nanoseconds, AeronField.HEARTBEAT_TIMEOUT_NS.getLong(agent)));
+        }
     }
 
     /** Sets the heartbeat timeout. The module uses its own copy of the value in its context. */

@@ -135,6 +135,9 @@ public final class ElectionClock implements ClusterClock {
             enter(now);
         }
         timeout.apply(now, quorum, clock.timeNanos());
+        if (isSettled) {
+            stalledTerm.apply(leads(), context.commitPositionCounter().getPlain(), clock.timeNanos());
+        }
         electingNs = isSettled ? electingNs : nowNs;
         if (nowNs - electingNs < CLIENTS_COME_NS) {
             members.hurry();
@@ -149,7 +152,6 @@ public final class ElectionClock implements ClusterClock {
         if (isSettled && leads()) {
             catchup.apply(clock.timeNanos(), roundTripsNs);
             stalled.apply(clock.timeNanos());
-            stalledTerm.apply(context.commitPositionCounter().getPlain(), clock.timeNanos());
             sessions.connect(clock.timeNanos());
         }
     }
@@ -184,7 +186,7 @@ public final class ElectionClock implements ClusterClock {
     }
 
     /**
-     * Allows the followers of a new leader time to join its log. A member that rejoins an established leader gets no
+     * Allows a new leader and its followers time to join the log. A member that rejoins an established leader gets no
      * extra time, because its vote is needed if that leader fails.
      */
     private void onElected() {
@@ -193,9 +195,11 @@ public final class ElectionClock implements ClusterClock {
         nomination.elected(members.leader());
         if (leads()) {
             members.setHeartbeatTimes(joinedNs);
-            stalledTerm.elected(context.commitPositionCounter().getPlain(), nowNs);
         } else {
-            members.setLeaderHeartbeatTime(returned ? nowNs : joinedNs);
+            members.setLeaderHeartbeatTime(nowNs);
+        }
+        if (leads() || !returned) {
+            stalledTerm.elected(context.commitPositionCounter().getPlain(), nowNs);
         }
         heartbeats.countFrom(timeout.isStarted() ? joinedNs : nowNs + WARMING_UP_NS);
         if (timeout.isStarted()) {

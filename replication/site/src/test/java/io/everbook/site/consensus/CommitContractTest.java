@@ -176,6 +176,22 @@ class CommitContractTest {
         assertThat(cluster.committed()).isEqualTo(firstEnd);
     }
 
+    @Test
+    void shouldWaitForAFollowerThatIsSilentWhileItJoins() {
+        startWithUncommittedRecord(true);
+        final long term = cluster.elect(firstTerm, firstEnd);
+        final long secondEnd = cluster.join(term, firstEnd);
+
+        // The heartbeats of 2.4 s outlast the timeout of 1 s and its extension after an election.
+        for (int i = 0; i < 6; i++) {
+            cluster.awaitTwoCommitMessages();
+        }
+        cluster.append(term, secondEnd);
+
+        cluster.await("the first commit", () -> cluster.committed() == secondEnd);
+        assertThat(cluster.context.leadershipTermIdCounter().get()).isEqualTo(term);
+    }
+
     private void startWithUncommittedRecord(final boolean isGuarded) {
         cluster = new ScriptedCluster(directory, isGuarded);
         firstTerm = cluster.elect(-1, 0);

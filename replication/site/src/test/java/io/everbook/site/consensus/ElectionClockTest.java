@@ -37,7 +37,9 @@ class ElectionClockTest {
         new UnsafeBuffer(ByteBuffer.allocateDirect(COUNTERS * CountersManager.METADATA_LENGTH)),
         new UnsafeBuffer(ByteBuffer.allocateDirect(COUNTERS * CountersManager.COUNTER_LENGTH)));
     private final Counter state = new Counter(counters, counters.allocate("state"));
+    private final Counter committed = new Counter(counters, counters.allocate("committed"));
     private final ConsensusModule.Context context = new ConsensusModule.Context()
+        .commitPositionCounter(committed)
         .electionStateCounter(state)
         .clusterNodeRoleCounter(new Counter(counters, counters.allocate("role")));
     private final FakeConductor conductor = new FakeConductor(MS);
@@ -46,13 +48,13 @@ class ElectionClockTest {
     @ParameterizedTest
     @EnumSource(names = {"FOLLOWER_CATCHUP", "FOLLOWER_LOG_AWAIT", "LEADER_READY"})
     void shouldBeThreeTimesAsPatientWhileTheNewLeadersLogIsJoined(final ElectionState joining) {
-        enter(ElectionState.CLOSED);
+        settle();
         assertThat(silenceMs()).isEqualTo(200);
 
         conductor.timeOfLastLeaderUpdateNs = clock.timeNanos();
         enter(joining);
         assertThat(silenceMs()).isEqualTo(600);
-        enter(ElectionState.CLOSED);
+        settle();
         assertThat(silenceMs()).isEqualTo(200);
     }
 
@@ -60,15 +62,13 @@ class ElectionClockTest {
     @Tag(Suite.SLOW)
     void shouldStayAsPatientForAWhileAfterTheFirstElectionOfANewGeneration() {
         clock.founds();
-        enter(ElectionState.CLOSED);
-        clock.time();
+        settle();
         assertThat(silenceMs()).isEqualTo(600);
 
         Deadline.await(20, () -> "the usual limit", () -> clock.time() > 0 && silenceMs() == 200);
 
         enter(ElectionState.CANVASS);
-        enter(ElectionState.CLOSED);
-        clock.time();
+        settle();
         assertThat(silenceMs()).isEqualTo(200);
     }
 
@@ -78,7 +78,7 @@ class ElectionClockTest {
         enter(ElectionState.CANVASS);
         assertThat(conductor.slowTickDeadlineNs).isZero();
 
-        enter(ElectionState.CLOSED);
+        settle();
         Deadline.await(20, () -> "its own pace", () -> {
             conductor.slowTickDeadlineNs = Long.MAX_VALUE;
             return clock.time() > 0 && conductor.slowTickDeadlineNs == Long.MAX_VALUE;
@@ -87,7 +87,7 @@ class ElectionClockTest {
 
     @Test
     void shouldNotCatchUpWithALeaderThatIsLost() {
-        enter(ElectionState.CLOSED);
+        settle();
         conductor.timeOfLastLeaderUpdateNs = clock.timeNanos() - 201 * MS;
         enter(ElectionState.FOLLOWER_CATCHUP);
 
@@ -96,20 +96,20 @@ class ElectionClockTest {
 
     @Test
     void shouldGiveEveryBallotTwiceTheTimeOfTheLostOneBefore() {
-        enter(ElectionState.CLOSED);
+        settle();
         for (final long ms : new long[] {20, 40, 80, 160, 200, 200}) {
             enter(ElectionState.CANVASS);
             assertThat(context.electionTimeoutNs()).isEqualTo(ms * MS);
             enter(ElectionState.CANDIDATE_BALLOT);
         }
-        enter(ElectionState.CLOSED);
+        settle();
         assertThat(context.electionTimeoutNs()).isEqualTo(20 * MS);
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void shouldEndABallotAsSoonAsItIsDecided(final boolean vote) {
-        enter(ElectionState.CLOSED);
+        settle();
         ClusterMember.becomeCandidate(conductor.activeMembers, 7, 0);
         enter(ElectionState.CANDIDATE_BALLOT);
         assertThat(context.electionTimeoutNs()).as("late votes count").isEqualTo(60 * MS);
@@ -122,19 +122,20 @@ class ElectionClockTest {
     @ParameterizedTest
     @EnumSource(names = {"FOLLOWER_CATCHUP", "FOLLOWER_BALLOT"})
     void shouldGiveTimeToALeaderThatIsNewAndNoneToOneThatItReturnsTo(final ElectionState way) {
-        enter(ElectionState.CLOSED);
+        settle();
         enter(ElectionState.CANVASS);
         enter(way);
         enter(ElectionState.FOLLOWER_READY);
         enter(ElectionState.CLOSED);
 
-        final long aheadNs = conductor.timeOfLastLogUpdateNs - clock.timeNanos();
-        assertThat(aheadNs > 300 * MS).isEqualTo(way == ElectionState.FOLLOWER_BALLOT);
+        assertThat(conductor.silenceLimitNs() / MS).isEqualTo(way == ElectionState.FOLLOWER_BALLOT ? 2_500 : 200);
+        settle();
+        assertThat(silenceMs()).as("after the first commit").isEqualTo(200);
     }
 
     @Test
     void shouldWaitForNoLeaderWhereAQuorumCanvasses() {
-        enter(ElectionState.CLOSED);
+        settle();
         enter(ElectionState.CANVASS);
         assertThat(context.leaderHeartbeatTimeoutNs()).isEqualTo(200 * MS);
 
@@ -144,8 +145,15 @@ class ElectionClockTest {
             LockSupport.parkNanos(10 * MS);
         }
         assertThat(context.leaderHeartbeatTimeoutNs()).isZero();
-        enter(ElectionState.CLOSED);
+        settle();
         assertThat(context.leaderHeartbeatTimeoutNs()).isEqualTo(200 * MS);
+    }
+
+    /** Ends the election, and commits the first record of its term. */
+    private void settle() {
+        enter(ElectionState.CLOSED);
+        committed.increment();
+        clock.time();
     }
 
     private void enter(final ElectionState next) {
