@@ -27,6 +27,8 @@ public final class AeronTexts {
         "insufficient usable storage", LOW_STORAGE, "No space left", "Disk quota exceeded", "unsafe memory access");
     /** The error of a service's request to a consensus module that has closed. */
     public static final String MODULE_CLOSED = "publication is not connected";
+    /** The timeout of a cluster client that is paused while it turns to a new leader. It then closes itself. */
+    public static final String LEADER_CHANGE_TIMEOUT = "failed to add new leader ingress publication";
     /** The alias of a leader's log channel. */
     public static final String LOG_ALIAS = "log";
     /** The segment in the error of a replay. Groups: recording id, base position. */

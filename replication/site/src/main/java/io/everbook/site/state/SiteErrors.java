@@ -138,7 +138,8 @@ public final class SiteErrors implements ErrorHandler {
 
     private boolean isWarning(final Throwable error) {
         return error instanceof AeronException aeronError && aeronError.category() == AeronException.Category.WARN
-            || passed(error, AeronTexts.LOG_REPLAY) && deleted.covers(error.getMessage()) || isLostAddress(error);
+            || passed(error, AeronTexts.LOG_REPLAY) && deleted.covers(error.getMessage()) || isLostAddress(error)
+            || mentions(error, AeronTexts.LEADER_CHANGE_TIMEOUT);
     }
 
     /** A connection to another site cannot be opened while this host's interface is down. Its owner retries. */

@@ -68,6 +68,7 @@ class AeronClassesContractTest {
         assertThat(classFile("io.aeron.cluster.service.ClusteredServiceAgent")).contains(AeronTexts.LOG_GAP);
         assertThat(classFile("io.aeron.archive.ArchiveConductor")).contains(AeronTexts.LOW_STORAGE);
         assertThat(classFile("io.aeron.cluster.service.ConsensusModuleProxy")).contains(AeronTexts.MODULE_CLOSED);
+        assertThat(classFile("io.aeron.cluster.client.AeronCluster")).contains(AeronTexts.LEADER_CHANGE_TIMEOUT);
     }
 
     private static String classFile(final String name) {

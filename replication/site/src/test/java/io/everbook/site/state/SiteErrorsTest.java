@@ -3,6 +3,7 @@ package io.everbook.site.state;
 import io.aeron.archive.client.ArchiveException;
 import io.aeron.cluster.client.ClusterException;
 import io.aeron.exceptions.AeronException;
+import io.aeron.exceptions.TimeoutException;
 import io.everbook.logging.Log;
 import org.junit.jupiter.api.Test;
 
@@ -55,6 +56,13 @@ class SiteErrorsTest {
 
         assertThat(printed.toString().lines().limit(2).map(line -> line.split(" ")[0]))
             .containsExactly("WARN", "ERROR");
+    }
+
+    @Test
+    void shouldOnlyWarnWhenItsOwnSessionTimesOutDuringAChangeOfLeader() {
+        errors.onError(new TimeoutException("failed to add new leader ingress publication (leaderMemberId=1)"));
+
+        assertThat(printed.toString().lines()).singleElement().asString().startsWith("WARN");
     }
 
     @Test
