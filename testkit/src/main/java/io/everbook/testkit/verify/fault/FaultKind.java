@@ -59,7 +59,8 @@ public enum FaultKind {
     /** The leader's firewall refuses what it sends to a follower. */
     SENDS_REFUSED(Where.SITE, NetworkFault::refuseSends, NetworkFault.REFUSED),
     /** A site's interface is gone, and its address with it. */
-    LOST_INTERFACE(Where.SITE, NetworkFault::loseInterface, NetworkFault.REFUSED),
+    LOST_INTERFACE(Where.SITE, NetworkFault::loseInterface, NetworkFault.REFUSED,
+        "ERROR .*channel error - Cannot assign requested address.*"),
     /** A follower's inbound bandwidth from the other sites is limited to 1 Mbit/s. */
     ONE_MEGABIT(Where.SITE, NetworkFault::oneMegabit),
     /** A follower is started with another configuration. */
