@@ -152,6 +152,12 @@ report_shows() {
     [[ -s $work/report ]] && jq -e "$1" "$work/report" >/dev/null
 }
 
+# Prints what the sites of the last report logged about their elections, because a runner does not keep the files.
+print_elections() {
+    as_root grep -rE --include='*.err' 'election|consensus module|heartbeat|hands over' "$(jq -r .files "$work/report")/logs" |
+        sed 's,^[^:]*/,,' | sort -s -k2,2
+}
+
 # Random faults for some minutes from a seed. Fails on any safety violation and on an outage above 5 s; never retries.
 random_faults() {
     local line
@@ -159,5 +165,6 @@ random_faults() {
     while IFS= read -r line; do
         skips+=("random faults: $line")
     done < <(jq -r '.figures // {} | to_entries[] | select(.key | test("^NOT? ")) | "\(.key): \(.value)"' "$work/report")
-    report_shows '.correctness == "VALID" and .longestOutageMs <= 5000 and .faultsInFlight > 0'
+    report_shows '.correctness == "VALID" and .longestOutageMs <= 5000 and .faultsInFlight > 0' ||
+        { print_elections; return 1; }
 }
