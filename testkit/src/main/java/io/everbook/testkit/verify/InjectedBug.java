@@ -1,5 +1,7 @@
 package io.everbook.testkit.verify;
 
+import io.everbook.testkit.verify.check.Invariant;
+import io.everbook.testkit.verify.check.Tally;
 import io.everbook.testkit.verify.scenario.Scenario;
 
 import java.util.List;
@@ -62,6 +64,13 @@ enum InjectedBug {
     /** The promotion bugs need a scenario. All others are detected with random faults. */
     List<String> options() {
         return compareTo(NO_GENERATION_CHECK) < 0 ? List.of() : List.of("--scenario", Scenario.SUPERSEDED.label());
+    }
+
+    /** A busy machine misses timing bounds without any bug, so a miss counts only for the bug that causes outages. */
+    List<Invariant> detectedBy(final Tally tally) {
+        return tally.violations().stream()
+            .filter(invariant -> this == STANDSTILL ? invariant == Invariant.I28 : tally.incorrect(invariant) > 0)
+            .toList();
     }
 
     String label() {

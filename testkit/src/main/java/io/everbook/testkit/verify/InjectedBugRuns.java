@@ -1,6 +1,5 @@
 package io.everbook.testkit.verify;
 
-import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.everbook.cli.support.ExitCode;
@@ -66,7 +65,7 @@ final class InjectedBugRuns {
         final int exitCode = BuildOutput.REPLICATION.run(MAIN, arguments, lines::add);
         final JsonObject reported = lines.isEmpty() || !lines.get(lines.size() - 1).startsWith("{")
             ? new JsonObject() : JsonParser.parseString(lines.get(lines.size() - 1)).getAsJsonObject();
-        final List<String> by = violated(reported);
+        final List<String> by = detectedBy(reported);
         final boolean caught = exitCode == ExitCode.CHECK_FAILED && !by.isEmpty();
         verdicts.add(caught ? Verdict.VALID : reported.has("rigFailure") ? Verdict.UNKNOWN : Verdict.INVALID);
         results.add(result(bug, caught, by, reported));
@@ -88,15 +87,16 @@ final class InjectedBugRuns {
         return result;
     }
 
-    private static List<String> violated(final JsonObject reported) {
+    private static List<String> detectedBy(final JsonObject reported) {
         final List<String> by = new ArrayList<>();
-        final JsonArray violated = reported.has("violated") ? reported.getAsJsonArray("violated") : new JsonArray();
-        violated.forEach(invariant -> by.add(invariant.getAsString()));
+        if (reported.has("detectedBy")) {
+            reported.getAsJsonArray("detectedBy").forEach(invariant -> by.add(invariant.getAsString()));
+        }
         return by;
     }
 
     private static String first(final JsonObject reported) {
-        return violated(reported).stream().findFirst().map(invariant -> reported.getAsJsonObject("failures")
+        return detectedBy(reported).stream().findFirst().map(invariant -> reported.getAsJsonObject("failures")
             .getAsJsonArray(invariant).get(0).getAsString()).orElse("");
     }
 

@@ -57,7 +57,7 @@ public final class PlanCommand implements Callable<Integer> {
             throw new EverbookException("plan cannot run on this host: " + unavailable);
         }
         final Workspace workspace = new Workspace("plan", null);
-        final VerifyConfig config = new VerifyConfig(1, 0, List.of(), rate, null, false, false, null, false);
+        final VerifyConfig config = new VerifyConfig(1, 0, List.of(), rate, null, false, null, null, false);
         final Topology topology = new Topology(roundTripsMs);
         try (Cleanup cleanup = new Cleanup(workspace);
             VerifyRun run = new VerifyRun(config, workspace, RunComponents.real(), cleanup, line -> { })) {

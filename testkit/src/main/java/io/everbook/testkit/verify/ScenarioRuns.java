@@ -84,7 +84,7 @@ final class ScenarioRuns {
         final VerifyConfig config = new VerifyConfig(
             seed == null ? System.nanoTime() & 0xFFFF_FFFFL : seed + before, 0, List.of(), scenario.rate(rate),
             directory == null ? null : directory.resolve(scenario.label() + (before == 0 ? "" : "-" + before)),
-            keep, false, scenario, scenario.isOnMap());
+            keep, null, scenario, scenario.isOnMap());
         final Workspace workspace = new Workspace("verify", config.directory());
         report.line("%s, seed %d", scenario.label(), config.seed());
         final Verdict verdict;

@@ -148,21 +148,24 @@ public final class VerifyCommand implements Callable<Integer> {
     private long seeds;
 
     private final RunComponents parts;
+    private final InjectedBug bug;
 
     /**
      * Creates the command.
      */
     public VerifyCommand() {
-        this(null);
+        this(null, null);
     }
 
     /**
      * Creates the command with replaced components.
      *
      * @param parts the components, or null for the production components.
+     * @param bug the bug that they contain, or null.
      */
-    VerifyCommand(final RunComponents parts) {
+    VerifyCommand(final RunComponents parts, final InjectedBug bug) {
         this.parts = parts;
+        this.bug = bug;
     }
 
     @Override
@@ -224,7 +227,7 @@ public final class VerifyCommand implements Callable<Integer> {
         if (scenario != null && parts != null) {
             final Scenario shown = scenarios().get(0);
             return run(
-                new VerifyConfig(chosenSeed(), 0, List.of(), rate, directory, keep, false, shown, shown.isOnMap()),
+                new VerifyConfig(chosenSeed(), 0, List.of(), rate, directory, keep, bug, shown, shown.isOnMap()),
                 shown.play());
         }
         if (scenario != null) {
@@ -234,7 +237,7 @@ public final class VerifyCommand implements Callable<Integer> {
         if (planted != null) {
             return new InjectedBugRuns(options(), report).run(bugs());
         }
-        return run(new VerifyConfig(chosenSeed(), minutes, kinds(), rate, directory, keep, parts != null, null,
+        return run(new VerifyConfig(chosenSeed(), minutes, kinds(), rate, directory, keep, bug, null,
             parts == null && !flat), null);
     }
 

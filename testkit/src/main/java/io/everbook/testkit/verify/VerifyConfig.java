@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * @param rate commands per second across all sessions.
  * @param directory the directory for the run's files, or null for a temporary one.
  * @param keep whether to keep the files after a successful run.
- * @param checkEarly whether to check after every period and stop at the first violation.
+ * @param bug the injected bug, or null for none. A random run then checks after every period, until it detects the bug.
  * @param scenario the scenario to run, or null for none.
  * @param isOnMap whether the hosts are on the {@link RealisticMap} instead of a flat network.
  */
@@ -31,7 +31,7 @@ record VerifyConfig(
     int rate,
     Path directory,
     boolean keep,
-    boolean checkEarly,
+    InjectedBug bug,
     Scenario scenario,
     boolean isOnMap) {
     /** Sites, by provider. */
@@ -60,7 +60,7 @@ record VerifyConfig(
     /** The kinds of the random schedule. The injected bugs that it must find need only the three members. */
     List<FaultKind> kinds() {
         return !faults.isEmpty() ? faults : Stream.of(FaultKind.values())
-            .filter(kind -> !checkEarly || !kind.needsStandby() && kind != FaultKind.RESTORED_DISK).toList();
+            .filter(kind -> bug == null || !kind.needsStandby() && kind != FaultKind.RESTORED_DISK).toList();
     }
 
     private boolean needsStandby() {

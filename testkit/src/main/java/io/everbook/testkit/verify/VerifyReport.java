@@ -120,6 +120,9 @@ final class VerifyReport {
         fields.put("longestGapMs", run.faults().longestGapMsByKind());
         fields.put("longestSilenceMs", run.outages());
         fields.put("violated", run.tally().violations());
+        if (run.config().bug() != null) {
+            fields.put("detectedBy", run.config().bug().detectedBy(run.tally()));
+        }
         fields.put("failures", run.tally().failures());
         fields.put("files", workspace.disk().toString());
         fields.put("repeat", repeat);

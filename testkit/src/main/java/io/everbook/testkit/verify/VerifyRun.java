@@ -63,7 +63,7 @@ final class VerifyRun implements AutoCloseable {
     private final FaultTargets targets;
     private final FaultLog faults;
     private final RunContext context;
-    private List<Invariant> caughtEarly = List.of();
+    private boolean isCaughtEarly;
     private Clients.Counts counts;
     private Map<String, Long> outages = Map.of();
     private long longestOutageMs;
@@ -137,7 +137,7 @@ final class VerifyRun implements AutoCloseable {
             clients.define();
             clients.flow(true);
             play.play(context);
-            if (caughtEarly.isEmpty()) {
+            if (!isCaughtEarly) {
                 end();
             }
         } catch (final RuntimeException e) {
@@ -263,21 +263,21 @@ final class VerifyRun implements AutoCloseable {
     }
 
     private boolean goesOn() {
-        if (config.checkEarly()) {
+        if (config.bug() != null) {
             clients.flow(false);
             settle();
             clients.flush();
             final Tally early = new Tally();
             new RunChecks(early).check(evidence(false));
             context.checkOutages(early);
-            caughtEarly = Stream.concat(early.violations().stream(), tally.violations().stream()).distinct().toList();
+            isCaughtEarly = !config.bug().detectedBy(early).isEmpty() || !config.bug().detectedBy(tally).isEmpty();
             clients.flow(true);
         }
-        return caughtEarly.isEmpty();
+        return !isCaughtEarly;
     }
 
     private void check() {
-        checks.check(evidence(caughtEarly.isEmpty() && tally.incorrect(Invariant.RUN) == 0));
+        checks.check(evidence(!isCaughtEarly && tally.incorrect(Invariant.RUN) == 0));
         if (config.scenario() != Scenario.ROLLING_UPGRADE && counts.acknowledged() > 0
             && checks.initialLogicVersion() != MatchingEngine.LOGIC_VERSION) {
             throw new RigException("the exchange started at logic version " + checks.initialLogicVersion()

@@ -21,7 +21,8 @@ public final class FaultyVerify {
      * @param args the mistake, then the options.
      */
     public static void main(final String[] args) {
-        final VerifyCommand verify = new VerifyCommand(parts(InjectedBug.valueOf(args[0])));
+        final InjectedBug bug = InjectedBug.valueOf(args[0]);
+        final VerifyCommand verify = new VerifyCommand(parts(bug), bug);
         System.exit(new CommandLine(verify).execute(Arrays.stream(args).skip(1).toArray(String[]::new)));
     }
 

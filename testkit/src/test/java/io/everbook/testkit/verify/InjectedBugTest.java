@@ -1,6 +1,8 @@
 package io.everbook.testkit.verify;
 
 import io.everbook.engine.FaultyEngine;
+import io.everbook.testkit.verify.check.Invariant;
+import io.everbook.testkit.verify.check.Tally;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
@@ -15,5 +17,17 @@ class InjectedBugTest {
 
         assertThat(bugs).containsAll(Stream.of(FaultyEngine.values()).map(Enum::name).toList());
         assertThat(Stream.of(InjectedBug.values())).allMatch(bug -> InjectedBug.of(bug.label()) == bug);
+    }
+
+    @Test
+    void shouldCountALongOutageOnlyForTheBugThatCausesOutages() {
+        final Tally tally = new Tally();
+        tally.checkTiming(Invariant.I28, false, () -> "an outage");
+        assertThat(Stream.of(InjectedBug.values()).filter(bug -> !bug.detectedBy(tally).isEmpty()))
+            .containsExactly(InjectedBug.STANDSTILL);
+
+        tally.violated(Invariant.I1, "a duplicate");
+        assertThat(InjectedBug.NO_DEDUPE.detectedBy(tally)).containsExactly(Invariant.I1);
+        assertThat(InjectedBug.STANDSTILL.detectedBy(tally)).containsExactly(Invariant.I28);
     }
 }
