@@ -26,7 +26,7 @@ public interface BookView {
     long price(Side side, int level);
 
     /**
-     * Returns the total open quantity of a level.
+     * Returns the total open quantity of a level, including the hidden part of icebergs.
      *
      * @param side the side of the book.
      * @param level the level, where 0 is the best.

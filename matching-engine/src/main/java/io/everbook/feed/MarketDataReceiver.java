@@ -337,7 +337,10 @@ public final class MarketDataReceiver {
         return source.receivedNs();
     }
 
-    /** {@return the sequence of the last record that the books reflect, or 0 before the first snapshot} */
+    /**
+     * {@return the sequence of the last record that the books reflect, or 0 before the first snapshot} A record of
+     * several packets is reflected only in part until {@link MarketDataListener#onEndOfEvent}.
+     */
     public long sequence() {
         return sequence;
     }

@@ -97,6 +97,8 @@ class MarketDataOverAeronTest {
         final MarketDataSubscriber subscriber = rig.subscribe(rig.udp(rig.driver(seed, 0)), FeedChannel.ORDERS, NOBODY);
         rig.settle(subscriber);
 
+        // The sweep must take the whole iceberg, because only the engine's book includes hidden quantity.
+        rig.cancelOffers();
         rig.sweep(1);
         rig.run(10);
         rig.settle(subscriber);

@@ -8,6 +8,7 @@ import io.everbook.api.DefineInstrument;
 import io.everbook.api.DefineParticipant;
 import io.everbook.api.DefineSession;
 import io.everbook.api.EventListener;
+import io.everbook.api.MassCancel;
 import io.everbook.api.NewOrder;
 import io.everbook.api.NewSpecialOrder;
 import io.everbook.api.SetOrderLimits;
@@ -212,6 +213,12 @@ final class PublishRig implements AutoCloseable {
         sessions[1].submit(new NewOrder().instrument(INSTRUMENT).clientOrderId(0, ++names).side(Side.BUY)
             .quantity(1_000L * thousands).limit(10_000));
         until(() -> exchange.poll() == 0);
+    }
+
+    void cancelOffers() {
+        for (final TradingSession session : sessions) {
+            session.submit(new MassCancel().side(Side.SELL));
+        }
     }
 
     void step() {
