@@ -49,6 +49,10 @@
       <!-- Exempts signatures kept for compatibility, such as the old constructor of a record that has grown. -->
       <property name="ignoreAnnotatedBy" value="Deprecated"/>
     </module>
+    <module name="MatchXpath">
+      <property name="query" value="//METHOD_CALL[(IDENT | DOT/IDENT)[matches(@text, '^(run|supply|complete)Async$')] and not(ELIST/COMMA)]"/>
+      <message key="matchxpath.match" value="Pass an executor. The common pool can have a single thread, which one task can block."/>
+    </module>
     <module name="TypeName"/>
     <module name="MethodName"/>
     <module name="MemberName"/>

@@ -1,5 +1,7 @@
 package io.everbook.examples;
 
+import io.everbook.testing.Suite;
+
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.util.List;
@@ -40,7 +42,7 @@ final class Output implements AutoCloseable {
             } catch (final Exception ex) {
                 throw new CompletionException(ex);
             }
-        });
+        }, Suite.NEW_THREAD);
     }
 
     /** Waits until the running program has printed the text. */

@@ -1,5 +1,6 @@
 package io.everbook.embedded;
 
+import io.everbook.testing.Suite;
 import org.junit.jupiter.api.Test;
 
 import java.util.concurrent.CompletableFuture;
@@ -13,11 +14,11 @@ class EntryGuardTest {
     @Test
     void shouldRefuseAnotherThreadForTheSameReasonWhetherOrNotTheOwnerIsInside() {
         guard.own(Thread.currentThread());
-        assertThatThrownBy(CompletableFuture.runAsync(guard::enter, task -> new Thread(task).start())::get)
+        assertThatThrownBy(CompletableFuture.runAsync(guard::enter, Suite.NEW_THREAD)::get)
             .hasMessageContaining("its own thread");
 
         guard.enter();
-        assertThatThrownBy(CompletableFuture.runAsync(guard::enter, task -> new Thread(task).start())::get)
+        assertThatThrownBy(CompletableFuture.runAsync(guard::enter, Suite.NEW_THREAD)::get)
             .hasMessageContaining("its own thread");
     }
 
@@ -26,7 +27,7 @@ class EntryGuardTest {
         guard.own(Thread.currentThread());
         guard.enter();
         try {
-            assertThatThrownBy(() -> CompletableFuture.runAsync(guard::ownWhenLeft, task -> new Thread(task).start())
+            assertThatThrownBy(() -> CompletableFuture.runAsync(guard::ownWhenLeft, Suite.NEW_THREAD)
                 .get(30, TimeUnit.SECONDS)).hasMessageContaining("its own thread");
         } finally {
             guard.leave();

@@ -18,6 +18,7 @@ import io.everbook.protocol.OrderExecutedDecoder;
 import io.everbook.protocol.Reason;
 import io.everbook.protocol.Side;
 import io.everbook.protocol.TimeInForce;
+import io.everbook.testing.Suite;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentInvoker;
 import org.agrona.concurrent.AgentRunner;
@@ -128,7 +129,7 @@ class SubmitterTest {
 
     private static void runTogether(final int threads, final IntConsumer task) {
         CompletableFuture.allOf(IntStream.range(0, threads).mapToObj(thread -> CompletableFuture.runAsync(
-            () -> task.accept(thread), work -> new Thread(work).start())).toArray(CompletableFuture[]::new)).join();
+            () -> task.accept(thread), Suite.NEW_THREAD)).toArray(CompletableFuture[]::new)).join();
     }
 
     private static void submitAll(

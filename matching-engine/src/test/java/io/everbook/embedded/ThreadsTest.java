@@ -7,6 +7,7 @@ import io.everbook.api.TradingSession;
 import io.everbook.engine.EngineConfig;
 import io.everbook.protocol.OrderAcceptedDecoder;
 import io.everbook.protocol.Side;
+import io.everbook.testing.Suite;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,7 +47,8 @@ class ThreadsTest {
                     await(told);
                 }
             });
-            final CompletableFuture<Long> first = CompletableFuture.supplyAsync(() -> session.submit(order(1)));
+            final CompletableFuture<Long> first =
+                CompletableFuture.supplyAsync(() -> session.submit(order(1)), Suite.NEW_THREAD);
             await(inside);
 
             assertThatThrownBy(() -> other.submit(order(2))).isInstanceOf(EverbookException.class)
@@ -104,7 +106,7 @@ class ThreadsTest {
             for (int i = 1; i <= 100; i++) {
                 final int id = i;
                 final CompletableFuture<Long> number =
-                    CompletableFuture.supplyAsync(() -> session.submit(order(id)), work -> new Thread(work).start());
+                    CompletableFuture.supplyAsync(() -> session.submit(order(id)), Suite.NEW_THREAD);
                 assertThat(number.join()).isEqualTo(i);
             }
         }

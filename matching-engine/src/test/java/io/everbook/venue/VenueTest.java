@@ -29,6 +29,7 @@ import io.everbook.protocol.InstrumentState;
 import io.everbook.protocol.NameKind;
 import io.everbook.protocol.Reason;
 import io.everbook.protocol.Side;
+import io.everbook.testing.Suite;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -257,7 +258,8 @@ class VenueTest {
         final IntFunction<VenueResult> person =
             session -> rig.venue(session).apply(VenueFile.parse(file), plan -> { }, Duration.ofMinutes(2));
 
-        final CompletableFuture<VenueResult> first = CompletableFuture.supplyAsync(() -> person.apply(2));
+        final CompletableFuture<VenueResult> first =
+            CompletableFuture.supplyAsync(() -> person.apply(2), Suite.NEW_THREAD);
 
         assertThat(List.of(person.apply(3), first.join())).allMatch(VenueResult::isComplete);
         assertThat(rig.engine().venue().instruments()).hasSize(50);

@@ -46,7 +46,7 @@ class MalformedMessagesTest {
             final Measurement before = measure(sites, tradeFor(MEASURED_NS));
             longestNs = 0;
             final Timing timing = Timing.start();
-            final CompletableFuture<Long> sent = CompletableFuture.supplyAsync(() -> flood(sites));
+            final CompletableFuture<Long> sent = CompletableFuture.supplyAsync(() -> flood(sites), Suite.NEW_THREAD);
             final double during = trade(() -> !sent.isDone());
             final long silenceNs = longestNs;
             final Measurement after = measure(sites, tradeFor(MEASURED_NS));

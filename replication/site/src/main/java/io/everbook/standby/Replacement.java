@@ -194,7 +194,8 @@ public final class Replacement {
 
     /** Keeps polling the sites while a request runs. */
     private String await(final Supplier<AdminRequest.Response> request) {
-        final CompletableFuture<AdminRequest.Response> answer = CompletableFuture.supplyAsync(request);
+        final CompletableFuture<AdminRequest.Response> answer =
+            CompletableFuture.supplyAsync(request, task -> new Thread(task).start());
         sites.sees(answer::isDone, Duration.ofDays(1));
         require(answer.join().isDone(), PlainText.of(answer.join().text()));
         return answer.join().text();

@@ -65,7 +65,7 @@ class ClientInPlannedMoveTest {
 
     private void move(final Aeron aeron) {
         final Set<Long> ahead = new HashSet<>();
-        final CompletableFuture<Boolean> moved = CompletableFuture.supplyAsync(this::switchOver);
+        final CompletableFuture<Boolean> moved = CompletableFuture.supplyAsync(this::switchOver, Suite.NEW_THREAD);
         until("a new leader", () -> {
             final boolean isTold = client.counter(ClientCounter.LEADER_CHANGES) > 0;
             ahead.addAll(isTold ? Set.of() : ingressStreams(aeron.countersReader(), ""));

@@ -111,7 +111,7 @@ class ClientOnThreeSitesTest {
         final long logons = buyer.counter(ClientCounter.LOGONS);
         final Timing timing = Timing.start();
         final CompletableFuture<Void> killed =
-            CompletableFuture.runAsync(() -> three.sites.process(leader).kill());
+            CompletableFuture.runAsync(() -> three.sites.process(leader).kill(), Suite.NEW_THREAD);
         three.flowUntil("the next leader", () -> ClientState.LOGGED_ON != buyer.state());
         final long lastNs = buys.lastAnswerNs;
         three.flowUntil("logon", () -> buyer.counter(ClientCounter.LOGONS) > logons);

@@ -70,7 +70,7 @@ class PinnedThreadsTest {
         CompletableFuture.runAsync(() -> {
             idle.idle(0);
             look.run();
-            CompletableFuture.runAsync(look, child -> new Thread(child).start()).join();
+            CompletableFuture.runAsync(look, Suite.NEW_THREAD).join();
             idle.idle(1);
             look.run();
         }, agent -> threads.newThread(agent).start()).join();

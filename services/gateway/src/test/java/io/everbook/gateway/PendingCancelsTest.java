@@ -105,7 +105,7 @@ class PendingCancelsTest extends FuturesFixture {
         final CompletableFuture<String> response = new CompletableFuture<>();
 
         sweep(INSTRUMENT, PERPETUAL_LOT, 90, 0,
-            () -> response.completeAsync(() -> futures(ANN, "DELETE v1/allOpenOrders")));
+            () -> response.completeAsync(() -> futures(ANN, "DELETE v1/allOpenOrders"), Suite.NEW_THREAD));
 
         assertThat(response.join()).startsWith("200 ");
         assertThat(futures(ANN, "GET v1/openOrders")).isEqualTo("200 []");

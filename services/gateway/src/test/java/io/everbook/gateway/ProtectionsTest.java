@@ -4,6 +4,7 @@ import io.everbook.gateway.sandbox.FixClient;
 import io.everbook.gateway.sandbox.FuturesFixture;
 import io.everbook.gateway.sandbox.JsonClient;
 import io.everbook.gateway.sandbox.SandboxMarket;
+import io.everbook.testing.Suite;
 import org.junit.jupiter.api.Test;
 
 import java.time.Duration;
@@ -137,7 +138,7 @@ class ProtectionsTest extends FuturesFixture {
     @Test
     void shouldCancelWhenAConnectionStopsRespondingToPings() {
         final JsonClient responding = protectedSocket(BOB, 2_000);
-        final CompletableFuture<String> reading = CompletableFuture.supplyAsync(responding::receive);
+        final CompletableFuture<String> reading = CompletableFuture.supplyAsync(responding::receive, Suite.NEW_THREAD);
         order(BOB, BID);
         protectedSocket(ANN, 2_500);
         order(ANN, BID);

@@ -1,5 +1,7 @@
 package io.everbook.testing;
 
+import java.util.concurrent.Executor;
+
 /**
  * The JUnit tags that assign a test to a suite. A test without a tag belongs to the fast suite, {@code mvn verify}.
  * The profiles in the root POM select tests by these tags.
@@ -14,6 +16,8 @@ public final class Suite {
     public static final String SLOW = "slow";
     /** The one system test that the fast suite runs: a failover of three real sites. */
     public static final String SMOKE = "smoke";
+    /** Runs each task on its own thread, so that a task that blocks cannot hold up another. */
+    public static final Executor NEW_THREAD = task -> new Thread(task).start();
 
     private Suite() {
     }

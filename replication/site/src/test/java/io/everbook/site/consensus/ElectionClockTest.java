@@ -43,7 +43,7 @@ class ElectionClockTest {
         .electionStateCounter(state)
         .clusterNodeRoleCounter(new Counter(counters, counters.allocate("role")));
     private final FakeConductor conductor = new FakeConductor(MS);
-    private final ElectionClock clock = CompletableFuture.supplyAsync(this::create).join();
+    private final ElectionClock clock = CompletableFuture.supplyAsync(this::create, Suite.NEW_THREAD).join();
 
     @ParameterizedTest
     @EnumSource(names = {"FOLLOWER_CATCHUP", "FOLLOWER_LOG_AWAIT", "LEADER_READY"})

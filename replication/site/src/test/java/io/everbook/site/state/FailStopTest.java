@@ -2,6 +2,7 @@ package io.everbook.site.state;
 
 import io.everbook.logging.Log;
 import io.everbook.site.Deadline;
+import io.everbook.testing.Suite;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentRunner;
@@ -47,7 +48,7 @@ class FailStopTest implements Agent {
     void shouldIgnoreAnErrorOfASiteThatIsClosing() {
         stop.beginClosing();
 
-        CompletableFuture.runAsync(() -> stop.halt(1, fault)).join();
+        CompletableFuture.runAsync(() -> stop.halt(1, fault), Suite.NEW_THREAD).join();
 
         assertThat(calls).isEmpty();
         assertThat(stop.hasFailed()).isFalse();

@@ -164,7 +164,7 @@ class SafeMarkOnSitesTest implements EventListener {
     /** The clients are polled meanwhile, because a command waits for the missing standby. */
     private String command(final String words) {
         final CompletableFuture<String> output =
-            CompletableFuture.supplyAsync(() -> run(words + " --config " + config));
+            CompletableFuture.supplyAsync(() -> run(words + " --config " + config), Suite.NEW_THREAD);
         await(words, output::isDone);
         return output.join();
     }

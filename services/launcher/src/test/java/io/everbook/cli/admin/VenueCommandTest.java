@@ -72,7 +72,7 @@ class VenueCommandTest {
         final Path file = write("venue.yaml", largeVenue());
         final Path exported = directory.resolve("exported.yaml");
 
-        final CompletableFuture<Void> load = CompletableFuture.runAsync(() -> trade(config));
+        final CompletableFuture<Void> load = CompletableFuture.runAsync(() -> trade(config), Suite.NEW_THREAD);
         try {
             sites.await(() -> "the first orders", () -> orders.get() > 0 || load.isDone());
             final int left = timed("interrupted apply", () -> applyHalfway(file));

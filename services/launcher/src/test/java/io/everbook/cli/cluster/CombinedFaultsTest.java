@@ -71,7 +71,7 @@ class CombinedFaultsTest {
             Files.createFile(directory.resolve("stall-" + site));
         }
         final CompletableFuture<String> move = CompletableFuture.supplyAsync(
-            () -> at(followers.get(0), "promote --planned --members alpha,beta,gamma --reason test"));
+            () -> at(followers.get(0), "promote --planned --members alpha,beta,gamma --reason test"), Suite.NEW_THREAD);
         sites.await(() -> "the move to reach the log", () -> Journals.lastSequence(sites.directory(leader)) > level);
         submit();
         awaitOutput(leader, "generation=");

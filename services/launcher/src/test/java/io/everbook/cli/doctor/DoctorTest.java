@@ -3,6 +3,7 @@ package io.everbook.cli.doctor;
 import io.everbook.site.SiteConfig;
 import io.everbook.site.generation.Generation;
 import io.everbook.testing.FreePorts;
+import io.everbook.testing.Suite;
 import org.agrona.IoUtil;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -168,7 +169,7 @@ class DoctorTest {
             Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
         }
         final CompletableFuture<Findings> there =
-            CompletableFuture.supplyAsync(() -> DoctorCommand.examine(far, setup, 3 * WAIT_NS));
+            CompletableFuture.supplyAsync(() -> DoctorCommand.examine(far, setup, 3 * WAIT_NS), Suite.NEW_THREAD);
 
         assertThat(List.of(DoctorCommand.examine(own, setup, 3 * WAIT_NS), there.join())).allSatisfy(findings -> {
             assertThat(findings.wrong()).isEmpty();

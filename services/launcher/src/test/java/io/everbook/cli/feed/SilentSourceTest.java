@@ -74,7 +74,7 @@ class SilentSourceTest {
             .aeronDirectory(aeron.resolve("driver").toString()).live(live).requests(requests).conclude());
         final CompletableFuture<Integer> exitCode = CompletableFuture.supplyAsync(() ->
             Everbook.commandLine().setOut(new PrintWriter(out, true)).execute(
-                "market-data", "--live", live, "--requests", requests, "--seconds", "15"));
+                "market-data", "--live", live, "--requests", requests, "--seconds", "15"), Suite.NEW_THREAD);
         try {
             Deadline.await(60, out::toString, () -> out.toString().contains("FOLLOWING: "));
         } finally {

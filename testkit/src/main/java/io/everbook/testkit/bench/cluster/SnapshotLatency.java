@@ -76,7 +76,8 @@ public final class SnapshotLatency {
             awaitSnapshot(client);
             withMs[i] = slowestMs(client);
             withoutMs[i] = slowestMs(client);
-            final CompletableFuture<?> stopped = CompletableFuture.supplyAsync(() -> sites.snapshot(leader));
+            final CompletableFuture<?> stopped =
+                CompletableFuture.supplyAsync(() -> sites.snapshot(leader), task -> new Thread(task).start());
             stoppedMs[i] = slowestMs(client);
             stopped.join();
         }

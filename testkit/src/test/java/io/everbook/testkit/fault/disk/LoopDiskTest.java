@@ -64,7 +64,7 @@ class LoopDiskTest {
 
     @Test
     void shouldLetWritersWaitWhileItIsSlow() throws IOException {
-        final CompletableFuture<Void> stall = CompletableFuture.runAsync(() -> disk.stall(500));
+        final CompletableFuture<Void> stall = CompletableFuture.runAsync(() -> disk.stall(500), Suite.NEW_THREAD);
         long longestNs = 0;
         while (!stall.isDone()) {
             final long startNs = System.nanoTime();

@@ -81,7 +81,8 @@ class EnrolmentOnSitesTest {
     @Test
     void shouldAgreeOnOneSecretAndNotReviveALostOne() {
         IntStream.range(KEPT, KEPT + 20).forEach(customer -> {
-            final CompletableFuture<String> other = CompletableFuture.supplyAsync(() -> enrol(1, customer));
+            final CompletableFuture<String> other =
+                CompletableFuture.supplyAsync(() -> enrol(1, customer), Suite.NEW_THREAD);
             assertThat(enrol(0, customer)).isEqualTo(other.join());
         });
         final String kept = enrol(0, KEPT);
