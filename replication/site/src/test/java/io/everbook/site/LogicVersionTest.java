@@ -2,22 +2,28 @@ package io.everbook.site;
 
 import io.everbook.api.ChangeLogicVersion;
 import io.everbook.api.NewOrder;
+import io.everbook.client.Credentials;
 import io.everbook.protocol.CommandRejectedDecoder;
 import io.everbook.protocol.LogicVersionChangedDecoder;
 import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.protocol.OrderAcceptedDecoder;
 import io.everbook.protocol.Reason;
+import io.everbook.site.query.StateClient;
 import io.everbook.standby.Standby;
 import io.everbook.testing.Suite;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 @Tag(Suite.SYSTEM)
 class LogicVersionTest {
@@ -79,12 +85,25 @@ class LogicVersionTest {
             sites.await(() -> "the wait for gamma",
                 () -> statuses(config).anyMatch(status -> status.notReady().endsWith("waiting for gamma")));
 
+            sites.awaitLeader();
+            final CompletableFuture<?> early = CompletableFuture.supplyAsync(() -> venue(config), Suite.NEW_THREAD);
+            assertThatExceptionOfType(TimeoutException.class).isThrownBy(() -> early.get(3, TimeUnit.SECONDS));
+
             sites.start(2);
 
             sites.await(() -> "the newest version", () -> statuses(config).filter(status ->
                 status.notReady().isEmpty() && status.logicVersion() == status.maxLogicVersion()).count() == 3);
+            sites.await(() -> "the end of the early query", early::isDone);
+            assertThat(venue(config)).isNotEmpty();
             assertThat(change(sites, 1)).isEqualTo(CHANGED);
             sites.succeeded();
+        }
+    }
+
+    private static List<byte[]> venue(final SiteConfig config) {
+        final byte[] operator = ("1:" + TestCluster.OPERATOR_SECRET).getBytes(StandardCharsets.US_ASCII);
+        try (StateClient state = new StateClient(config.sites(), Credentials.of(operator), config.host())) {
+            return state.pages("venue", "");
         }
     }
 

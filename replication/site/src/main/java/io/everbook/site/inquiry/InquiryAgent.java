@@ -214,9 +214,13 @@ public final class InquiryAgent implements Agent {
         }
     }
 
-    /** A leader that has applied the start of its own term has applied every acknowledged command. */
+    /**
+     * A leader that has applied the start of its own term has applied every acknowledged command. A new exchange does
+     * not respond until it has its logic version, and the requester retries.
+     */
     private void query(final String source, final StateRequest request) {
-        if (probe.role(state.standing()) == Beacon.LEADER && state.leader() == config.member()) {
+        if (probe.role(state.standing()) == Beacon.LEADER && state.leader() == config.member()
+            && !state.firstStart().isWaiting()) {
             final InquirySlots places = places(source);
             authenticator.state(source, request, () -> sendPage(places, request), refusal -> places.begin(
                 () -> new StateJob(aeron, request, CompletableFuture.failedFuture(new EverbookException(refusal)),

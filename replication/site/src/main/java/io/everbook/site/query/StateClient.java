@@ -121,7 +121,7 @@ public final class StateClient implements AutoCloseable {
             TimeUnit.SECONDS.toNanos(TIMEOUT_S));
         if (response == null) {
             throw new EverbookException("no leader responded to a query within " + TIMEOUT_S + " s; check with"
-                + " 'everbook status' that one of the listed sites leads, and that it runs release 0.2.0 or later");
+                + " 'everbook status' that one of the listed sites leads, is ready, and runs release 0.2.0 or later");
         }
         final byte[] bytes = new byte[page.bytesLength()];
         page.getBytes(bytes, 0, bytes.length);
