@@ -61,9 +61,14 @@ enum InjectedBug {
         return words;
     }
 
-    /** The promotion bugs need a scenario. All others are detected with random faults. */
+    /** A bug needs a scenario if the random faults do not reach it. */
     List<String> options() {
-        return compareTo(NO_GENERATION_CHECK) < 0 ? List.of() : List.of("--scenario", Scenario.SUPERSEDED.label());
+        return switch (this) {
+            case TIME_NOT_CLAMPED -> List.of("--scenario", Scenario.CLOCK_STEPS.label());
+            case NO_GENERATION_CHECK, PROMOTION_BELOW, LOSS_KEPT_SILENT ->
+                List.of("--scenario", Scenario.SUPERSEDED.label());
+            default -> List.of();
+        };
     }
 
     /** A busy machine misses timing bounds without any bug, so a miss counts only for the bug that causes outages. */

@@ -134,6 +134,8 @@ public enum FaultKind {
     NEW_TUNNEL_KEY(Where.STAGED, NetworkFault::changeKey, NetworkFault.REFUSED),
     /** All machines lose their power at once. */
     ALL_POWER_CUT(Where.STAGED, AllPowerFault::of, DiskFault.EXPECTED),
+    /** All sites restart with clocks that are behind. */
+    ALL_CLOCKS_BEHIND(Where.STAGED, AllClocksBehindFault::new),
     /** A site comes back with an old copy of its disk. */
     OLD_DISK(Where.STAGED, OldDiskFault::of),
     /** A leader that was cut off is started again and still cut off, though clients reach it. */
@@ -228,7 +230,7 @@ public enum FaultKind {
 
     /** {@return whether the fault affects all sites at once} */
     public boolean strikesAll() {
-        return this == POISON || this == ALL_POWER_CUT;
+        return this == POISON || this == ALL_POWER_CUT || this == ALL_CLOCKS_BEHIND;
     }
 
     /** {@return whether sites other than the target may log errors because of this fault} */

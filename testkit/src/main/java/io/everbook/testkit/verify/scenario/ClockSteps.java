@@ -13,7 +13,8 @@ import io.everbook.testkit.verify.run.RunScript;
  *
  *
  * <p><b>Steps.</b> Six times, a site's clock is stepped forwards or backwards by between 0.1 s and one hour. Then a
- * follower restarts with a clock that is seconds behind, and the leader is killed.
+ * follower restarts with a clock that is seconds behind, and the leader is killed. Finally, all sites restart with
+ * clocks that are a minute behind.
  *
  *
  * <p><b>Checks.</b> No outage exceeds the limit (I28), and record timestamps never decrease (I4).
@@ -29,5 +30,7 @@ final class ClockSteps implements RunScript {
         }
         context.strike(FaultKind.CLOCK_SKEW).last().recover();
         context.steady(3_000);
+        context.strike(FaultKind.ALL_CLOCKS_BEHIND).recover();
+        context.steady(1_000);
     }
 }
