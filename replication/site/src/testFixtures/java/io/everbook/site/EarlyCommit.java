@@ -70,7 +70,8 @@ final class EarlyCommit {
             last = position;
             movedNs = nowNs;
         }
-        return always || nowNs - movedNs > SILENCE_NS;
+        // Before the first commit, a repeated election would stop the site before any client has a wrong response.
+        return position > 0 && (always || nowNs - movedNs > SILENCE_NS);
     }
 
     private static int find(final CountersReader counters, final int type, final int except) {
