@@ -53,7 +53,7 @@ public final class CatchupCompletion {
             progress = new Progress[all.length];
         }
         for (int i = 0; i < all.length; i++) {
-            if (all[i].catchupReplaySessionId() == Aeron.NULL_VALUE) {
+            if (all[i].catchupReplaySessionId() == Aeron.NULL_VALUE && !members.catchups().isCatchingUp(all[i].id())) {
                 progress[i] = null;
             } else {
                 progress[i] = progress[i] == null ? new Progress() : progress[i];
@@ -77,6 +77,7 @@ public final class CatchupCompletion {
             its.nearNs = nowNs;
         } else if (nowNs - its.nearNs >= LISTENING_NS + forDistanceNs) {
             members.endCatchup(member);
+            its.nearNs = 0;
         }
     }
 }

@@ -23,6 +23,7 @@ public final class ConsensusMembers {
     /** An age that exceeds every heartbeat timeout and every measured interval. */
     private static final long UNHEARD_NS = 600_000_000_000L;
 
+    private final CatchupReports catchups = new CatchupReports();
     private final int self;
     private volatile ClusterMember[] all;
     private volatile long logEnd = -1;
@@ -54,7 +55,7 @@ public final class ConsensusMembers {
             final FragmentHandler adapter = (FragmentHandler) AeronField.ASSEMBLER_DELEGATE.get(assembler);
             logTerm = new LogTerm(this, context);
             AeronField.ASSEMBLER_DELEGATE.set(assembler,
-                new TermFence(this, context, logTerm, new CutGuard(this, adapter, LOGGER)));
+                new TermFence(this, context, logTerm, new CutGuard(this, catchups.before(adapter), LOGGER)));
             return module;
         } catch (final Throwable ex) {
             CloseHelper.quietClose(module);
@@ -141,12 +142,16 @@ public final class ConsensusMembers {
         return ClusterMember.isQuorumLeader(all, term);
     }
 
+    CatchupReports catchups() {
+        return catchups;
+    }
+
     /** Ends a member's catch-up by briefly treating it as having reached the leader's position. */
     void endCatchup(final ClusterMember member) {
         final long reported = member.logPosition();
         member.logPosition(Long.MAX_VALUE);
         try {
-            AeronMethod.TRACK_CATCHUP.call(agent, member, member.leadershipTermId(), (short) 0);
+            AeronMethod.TRACK_CATCHUP.call(agent, member, member.leadershipTermId(), CatchupReports.FLAG);
         } finally {
             member.logPosition(reported);
         }

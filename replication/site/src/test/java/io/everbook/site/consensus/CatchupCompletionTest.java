@@ -1,7 +1,10 @@
 package io.everbook.site.consensus;
 
 import io.aeron.cluster.ClusterMember;
+import io.aeron.cluster.codecs.AppendPositionEncoder;
+import io.aeron.cluster.codecs.MessageHeaderEncoder;
 import io.everbook.site.driver.CatchupEndpoint;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
 import java.util.concurrent.TimeUnit;
@@ -15,7 +18,8 @@ class CatchupCompletionTest {
 
     private final FakeConductor conductor = new FakeConductor(0);
     private final ClusterMember returning = conductor.activeMembers[1];
-    private final CatchupCompletion catchup = new CatchupCompletion(conductor.members(0));
+    private final ConsensusMembers members = conductor.members(0);
+    private final CatchupCompletion catchup = new CatchupCompletion(members);
 
     CatchupCompletionTest() {
         conductor.activeMembers[0].logPosition(LOG);
@@ -59,6 +63,26 @@ class CatchupCompletionTest {
         }
 
         assertThat(returning.catchupReplaySessionId()).isEqualTo(-1);
+    }
+
+    @Test
+    void shouldEndACatchUpThatOnlyTheMemberKnowsOf() {
+        returning.catchupReplaySessionId(-1).logPosition(LOG - 1_000);
+        reportForASecond(CatchupReports.FLAG);
+        assertThat(conductor.flaggedCompletions).isOne();
+
+        reportForASecond((short) 0);
+        assertThat(conductor.flaggedCompletions).isOne();
+    }
+
+    private void reportForASecond(final short flags) {
+        final UnsafeBuffer report = new UnsafeBuffer(new byte[64]);
+        new AppendPositionEncoder().wrapAndApplyHeader(report, 0, new MessageHeaderEncoder())
+            .followerMemberId(returning.id()).flags(flags);
+        members.catchups().onMessage(report, 0);
+        apply(returning.timeOfLastAppendPositionNs());
+        hearLater();
+        apply(returning.timeOfLastAppendPositionNs());
     }
 
     private void apply(final long nowNs) {

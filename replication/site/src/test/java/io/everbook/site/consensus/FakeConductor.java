@@ -7,6 +7,7 @@ import io.aeron.cluster.ClusterMember;
 final class FakeConductor {
     final ClusterMember[] activeMembers =
         ClusterMember.parse("0,a:1,a:2,a:3,a:4,a:5|1,b:1,b:2,b:3,b:4,b:5|2,c:1,c:2,c:3,c:4,c:5");
+    int flaggedCompletions;
     final long leaderHeartbeatTimeoutNs;
     long timeOfLastLogUpdateNs;
     long timeOfLastLeaderUpdateNs;
@@ -25,6 +26,7 @@ final class FakeConductor {
 
     /** As Aeron's ends a catch-up. */
     void trackCatchupCompletion(final ClusterMember follower, final long leadershipTermId, final short flags) {
+        flaggedCompletions += flags == CatchupReports.FLAG ? 1 : 0;
         if (follower.logPosition() >= activeMembers[0].logPosition()) {
             follower.catchupReplaySessionId(Aeron.NULL_VALUE);
         }
