@@ -37,6 +37,8 @@ final class Preconnector {
     static final long KEPT_NS = TimeUnit.SECONDS.toNanos(3);
     /** The time after which a stream that has never connected is replaced. */
     static final long CONNECT_NS = TimeUnit.SECONDS.toNanos(10);
+    /** After a pause of this length, clients may have timed out the streams. */
+    static final long PAUSE_NS = TimeUnit.SECONDS.toNanos(1);
     private static final int OPENED_A_CHECK = 8;
     private static final long NONE = Aeron.NULL_VALUE;
 
@@ -129,6 +131,10 @@ final class Preconnector {
         if (listening != NONE && cluster.role() == Cluster.Role.LEADER && isSettled.getAsBoolean()) {
             // The consensus module has subscribed again, and a second subscription would apply back-pressure.
             stopListening();
+        }
+        if (nowNs - checkedNs >= PAUSE_NS) {
+            // The status messages that waited in the socket make even a lost stream look connected for a while.
+            closeStreams();
         }
         if (Math.abs(nowNs - checkedNs) >= CHECK_NS) {
             checkedNs = nowNs;

@@ -81,9 +81,19 @@ class PreconnectorTest {
         cluster.put("clientSessions", List.of(session(1, CLIENTS)));
         await(1, 1);
         isSettled = false;
-        nowNs += Preconnector.KEPT_NS;
 
         await(0, 0);
+    }
+
+    @Test
+    void shouldNotHandOverAStreamFromBeforeAPause() {
+        cluster.put("clientSessions", List.of(session(1, CLIENTS)));
+        receiveInvitation();
+        isSettled = false;
+        nowNs += Preconnector.PAUSE_NS;
+        poll();
+
+        assertThat(preconnector.take(1)).isNull();
     }
 
     @Test
