@@ -192,6 +192,20 @@ class CommitContractTest {
         assertThat(cluster.context.leadershipTermIdCounter().get()).isEqualTo(term);
     }
 
+    @Test
+    void shouldEndTheCatchUpOfAMemberThatIsNearAndHasNoReplay() {
+        cluster = new ScriptedCluster(directory, true);
+        final long term = cluster.elect(-1, 0);
+        cluster.join(term, 0);
+
+        cluster.await("the end of the catch-up", () -> {
+            cluster.append(term, 0, CatchupReports.FLAG);
+            return cluster.isCatchupStopped;
+        });
+
+        assertThat(cluster.committed()).as("the member has acknowledged nothing").isZero();
+    }
+
     private void startWithUncommittedRecord(final boolean isGuarded) {
         cluster = new ScriptedCluster(directory, isGuarded);
         firstTerm = cluster.elect(-1, 0);

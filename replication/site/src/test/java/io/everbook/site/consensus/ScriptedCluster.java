@@ -20,6 +20,7 @@ import io.aeron.cluster.codecs.MessageHeaderEncoder;
 import io.aeron.cluster.codecs.NewLeadershipTermEncoder;
 import io.aeron.cluster.codecs.RequestVoteDecoder;
 import io.aeron.cluster.codecs.RequestVoteEncoder;
+import io.aeron.cluster.codecs.StopCatchupDecoder;
 import io.aeron.cluster.codecs.VoteDecoder;
 import io.aeron.cluster.codecs.VoteEncoder;
 import io.aeron.cluster.service.ClusteredService;
@@ -69,6 +70,8 @@ final class ScriptedCluster implements AutoCloseable {
     final Map<Long, Long> acknowledged = new HashMap<>();
     /** The term of the module's log in its latest canvass. */
     long canvassedTerm;
+    /** Whether member 1 was told to end its catch-up. */
+    boolean isCatchupStopped;
     final ConsensusModule.Context context = new ConsensusModule.Context();
     final Aeron aeron;
 
@@ -172,8 +175,12 @@ final class ScriptedCluster implements AutoCloseable {
     }
 
     void append(final long term, final long position) {
+        append(term, position, (short) 0);
+    }
+
+    void append(final long term, final long position, final short flags) {
         send(new AppendPositionEncoder().wrapAndApplyHeader(out, 0, header).leadershipTermId(term)
-            .logPosition(position).followerMemberId(1).flags((short) 0).limit());
+            .logPosition(position).followerMemberId(1).flags(flags).limit());
     }
 
     void commit(final long term, final long position) {
@@ -253,6 +260,8 @@ final class ScriptedCluster implements AutoCloseable {
         } else if (in.templateId() == AppendPositionDecoder.TEMPLATE_ID) {
             final AppendPositionDecoder append = new AppendPositionDecoder().wrapAndApplyHeader(buffer, offset, in);
             acknowledged.put(append.leadershipTermId(), append.logPosition());
+        } else if (in.templateId() == StopCatchupDecoder.TEMPLATE_ID) {
+            isCatchupStopped = true;
         }
     }
 
