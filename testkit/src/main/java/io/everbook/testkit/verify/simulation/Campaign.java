@@ -2,9 +2,12 @@ package io.everbook.testkit.verify.simulation;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.LongStream;
 
 /** Runs consecutive seeds until one fails, and shrinks that one. */
 final class Campaign {
+    private static final int SEEDS_PER_CPU = 100;
+
     final Coverage coverage = new Coverage();
     long runs;
     long ticks;
@@ -20,22 +23,43 @@ final class Campaign {
         }
     }
 
+    /** What remains of a run. The violation is null if it has passed. */
+    private record Run(Schedule schedule, Violation violation, int ticks, Coverage coverage) {
+    }
+
     Campaign(final InjectedBug bug) {
         this.bug = bug;
     }
 
     /** Returns null if no seed fails. */
     Failure run(final long firstSeed, final long seeds) {
-        for (long i = 0; i < seeds; i++) {
-            final World world = new World(Schedule.of(firstSeed + i), bug, coverage, null);
-            final Violation violation = world.play();
-            runs++;
-            ticks += world.tick;
-            if (violation != null) {
-                return shrink(world.schedule, violation.check);
+        return run(firstSeed, seeds, 1);
+    }
+
+    /** Gives the same result and counts as {@link #run(long, long)}. */
+    Failure runOnAllCpus(final long firstSeed, final long seeds) {
+        return run(firstSeed, seeds, SEEDS_PER_CPU * Runtime.getRuntime().availableProcessors());
+    }
+
+    private Failure run(final long firstSeed, final long seeds, final int batch) {
+        for (long done = 0; done < seeds; done += batch) {
+            final LongStream offsets = LongStream.range(done, Math.min(seeds, done + batch));
+            for (final Run run : offsets.parallel().mapToObj(offset -> play(firstSeed + offset)).toList()) {
+                runs++;
+                ticks += run.ticks;
+                coverage.add(run.coverage);
+                if (run.violation != null) {
+                    return shrink(run.schedule, run.violation.check);
+                }
             }
         }
         return null;
+    }
+
+    private Run play(final long seed) {
+        final World world = new World(Schedule.of(seed), bug, new Coverage(), null);
+        final Violation violation = world.play();
+        return new Run(world.schedule, violation, world.tick, world.coverage);
     }
 
     private Failure shrink(final Schedule schedule, final Violation.Check check) {

@@ -2,6 +2,7 @@ package io.everbook.testkit.verify.simulation;
 
 import io.everbook.site.protocol.SiteProtocol;
 
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -55,6 +56,19 @@ final class Coverage {
 
     void onCheck(final Violation.Check check) {
         checks[check.ordinal()]++;
+    }
+
+    void add(final Coverage other) {
+        add(faults, other.faults);
+        add(operatorActions, other.operatorActions);
+        add(transitions, other.transitions);
+        add(moneyCases, other.moneyCases);
+        add(outcomes, other.outcomes);
+        Arrays.setAll(checks, i -> checks[i] + other.checks[i]);
+    }
+
+    private static void add(final Map<String, Long> sums, final Map<String, Long> counts) {
+        counts.forEach((name, count) -> sums.merge(name, count, Long::sum));
     }
 
     Map<String, Long> checks() {

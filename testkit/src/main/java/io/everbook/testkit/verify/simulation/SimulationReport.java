@@ -52,7 +52,7 @@ public final class SimulationReport {
         final Campaign campaign = new Campaign(null);
         Campaign.Failure failure = null;
         while (failure == null && campaign.runs < seeds) {
-            failure = campaign.run(firstSeed + campaign.runs, Math.min(SEEDS_PER_LINE, seeds - campaign.runs));
+            failure = campaign.runOnAllCpus(firstSeed + campaign.runs, Math.min(SEEDS_PER_LINE, seeds - campaign.runs));
             progress.printf("%d of %d seeds%n", campaign.runs, seeds).flush();
         }
         final Coverage coverage = campaign.coverage;
@@ -84,7 +84,7 @@ public final class SimulationReport {
         for (final InjectedBug bug : bugs) {
             final long startNs = System.nanoTime();
             final Campaign campaign = new Campaign(bug);
-            final Campaign.Failure failure = campaign.run(firstSeed, seeds);
+            final Campaign.Failure failure = campaign.runOnAllCpus(firstSeed, seeds);
             final long ms = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs);
             results.add(new TreeMap<>(Map.of("bug", bug.label(), "found", failure != null, "seeds", campaign.runs,
                 "ms", ms, "failure", failure == null ? Map.of() : fields(failure))));

@@ -13,4 +13,13 @@ class InjectedBugShrinkTest {
         assertThat(failure.check()).isEqualTo(Violation.Check.M4_RELEASED_WHEN_SAFE);
         assertThat(failure.steps()).isLessThan(Schedule.of(failure.seed()).steps().size());
     }
+
+    @Test
+    void shouldStopAtTheSameSeedWithTheSameCountsOnAllCpus() {
+        final Campaign serial = new Campaign(InjectedBug.RELEASE_ON_ACKNOWLEDGEMENT);
+        final Campaign parallel = new Campaign(InjectedBug.RELEASE_ON_ACKNOWLEDGEMENT);
+
+        assertThat(parallel.runOnAllCpus(1, 100)).isNotNull().isEqualTo(serial.run(1, 100));
+        assertThat(parallel).usingRecursiveComparison().isEqualTo(serial);
+    }
 }
