@@ -61,8 +61,7 @@ final class Admission {
     Decision withoutLeader(final Beacon own) {
         markLeader = Beacon.NONE;
         final boolean needsRecovery = needsRecovery(own);
-        final boolean mayRecover = needsRecovery && (hasConsent() || !view.applies(Safeguard.CONSENT))
-            && view.anyLeader == Beacon.NONE;
+        final boolean mayRecover = needsRecovery && hasConsent() && view.anyLeader == Beacon.NONE;
         final boolean mayBeNew = !needsRecovery && own.recovery().isNew() && own.sequence() == 0;
         if (!mayRecover && !mayBeNew || settledCount != members.size()) {
             settledCount = members.size();
@@ -87,8 +86,13 @@ final class Admission {
         return needsRecovery ? recovery(own) : Decision.VOTE;
     }
 
+    /** A member can lose its disk or withdraw its consent while a recovery is being prepared. */
+    boolean mayFinishRecovery(final Beacon own) {
+        return needsRecovery(own) && hasConsent() && !view.safe.isOutOfReach();
+    }
+
     /** Whether an election among the members that answer could lose a committed record. */
-    boolean needsRecovery(final Beacon own) {
+    private boolean needsRecovery(final Beacon own) {
         members.clear();
         members.add(own);
         int intact = isIntact(own) ? 1 : 0;
@@ -163,7 +167,7 @@ final class Admission {
             isAsked |= asks;
             consenting += asks || isIntact(member) ? 1 : 0;
         }
-        return isAsked && view.isMajority(consenting);
+        return isAsked && view.isMajority(consenting) || !view.applies(Safeguard.CONSENT);
     }
 
     private boolean isSpent(final Beacon member) {

@@ -172,8 +172,8 @@ public final class SiteProtocol {
         return promise;
     }
 
-    boolean needsRecovery() {
-        return admission.needsRecovery(announce());
+    boolean mayFinishRecovery() {
+        return admission.mayFinishRecovery(announce());
     }
 
     /** Begins a generation that this site has founded. */

@@ -76,7 +76,7 @@ final class Takeover {
         return copy(false)
             .then(() -> checkSelf(true))
             .then(() -> require(present.stream().allMatch(id -> view.shows(id, this::hasStopped))
-                && site.needsRecovery() && !view.safe.isOutOfReach(), "the set of responding sites has changed"))
+                && site.mayFinishRecovery(), "the state or the set of responding sites has changed"))
             .then(() -> begin(view.settings.haltsOnColdStart()));
     }
 

@@ -274,6 +274,7 @@ class TakeoverTest {
         assertThat(postponement(each -> each.peer(1).safe = new RecordId(30, 0))).contains("has changed");
         assertThat(postponement(each -> each.responding.values().forEach(peer -> peer.with(Trust.INTACT))))
             .contains("has changed");
+        assertThat(postponement(each -> each.peer(1).with(Trust.LOST))).as("it now needs consent").contains("changed");
         assertThat(postponement(each -> each.obstacle = PromotionBlocker.QUARANTINED)).contains("quarantine");
         assertThat(postponement(each -> each.peer(STANDBY).holds(30))).contains("could not copy them");
     }
