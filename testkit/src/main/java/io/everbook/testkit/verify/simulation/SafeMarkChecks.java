@@ -189,7 +189,11 @@ final class SafeMarkChecks {
             && promotions.stream().anyMatch(each -> each.founder == record.parent.rightHolder))) {
             return "by-overruled-standby";
         }
-        return by(Way.RECOVERY, all).findAny().isPresent() ? "by-missed-recovery" : null;
+        if (by(Way.RECOVERY, all).findAny().isPresent()) {
+            return "by-missed-recovery";
+        }
+        return SiteIds.of(mark.safe.syncedBy).stream().allMatch(id -> hasLostDisk(id, mark.safe))
+            ? "with-every-copy" : null;
     }
 
     /** The sites that had synced the record did not respond to the recovery, or had lost their disks. */

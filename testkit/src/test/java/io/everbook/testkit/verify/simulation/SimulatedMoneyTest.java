@@ -85,6 +85,14 @@ class SimulatedMoneyTest {
         assertThat(standby.process.protocol.obstacle()).isEqualTo(PromotionBlocker.NOBODY_NAMED);
     }
 
+    @Test
+    void shouldCountTheLossOfTheOnlyCopyOfASafeRecordAsALimit() {
+        final Campaign campaign = new Campaign(null);
+
+        assertThat(campaign.run(2_026_123_191_261L, 1)).isNull();
+        assertThat(campaign.coverage.outcomes).containsKey("safe-dropped-with-every-copy");
+    }
+
     private void start() {
         world.machines.forEach(machine -> machine.startAt = 0);
         world.run(50);
