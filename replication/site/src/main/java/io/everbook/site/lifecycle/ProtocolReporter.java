@@ -42,8 +42,7 @@ final class ProtocolReporter implements Ports.Observer {
     @Override
     public void onWaiting(final String what, final boolean isOutage) {
         site.state.outage(isOutage ? what : "");
-        if (!what.isEmpty() && site.state.standing().state() == SiteProtocol.State.WAITING
-            && System.nanoTime() - printedNs > REPEAT_NS) {
+        if (!what.isEmpty() && !site.state.standing().state().votes() && System.nanoTime() - printedNs > REPEAT_NS) {
             printedNs = System.nanoTime();
             site.reporter.log("role=STARTING waiting for " + what);
         }

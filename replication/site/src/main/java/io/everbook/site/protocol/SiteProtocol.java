@@ -151,6 +151,9 @@ public final class SiteProtocol {
             guardElections();
         } else if (state().copies() && histories.successor() == null) {
             copy();
+        } else if (view.history().number() < view.settings.seededGeneration() && view.heardLeader != Beacon.NONE) {
+            ports.observer().onWaiting("generation " + view.settings.seededGeneration() + ", from which this site was"
+                + " seeded. If that generation is lost, start with an empty directory and --seed-from", false);
         }
         if (nowNs - startNs > LISTEN_NS) {
             requests.poll();

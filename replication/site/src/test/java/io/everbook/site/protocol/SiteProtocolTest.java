@@ -186,7 +186,11 @@ class SiteProtocolTest {
     void shouldTakeNoPartInAGenerationBeforeTheOneThatItWasSeededFrom() {
         site.seededGeneration = 33;
         assertThat(site.hearing(1, 2, STANDBY).start().step().state()).isEqualTo(State.STARTING);
+        assertThat(site.waitingFor).isEmpty();
+        site.peer(2).leads();
+        assertThat(site.step().waitingFor).startsWith("generation 33, from which this site was seeded");
 
+        site.peer(2).follows(Beacon.NONE);
         site.peer(1).in(moved(FIRST, 1, 0b110, RECORDS));
         assertThat(site.step().state()).isEqualTo(State.STANDBY);
     }

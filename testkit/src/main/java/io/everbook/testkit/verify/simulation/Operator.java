@@ -115,7 +115,8 @@ final class Operator {
         boolean isDone = false;
         for (final SimulatedProcess site : world.running()) {
             if (leader != null && leader.fork.isEmpty() && leader.lists.current().ids().contains(site.id)
-                && (site.shared.state().isFinal() || site.notReady.contains("has deleted"))) {
+                && (site.shared.state().isFinal() || site.notReady.contains("has deleted")
+                || site.waitingFor.endsWith("--seed-from"))) {
                 world.trace(() -> site + " is seeded from " + leader);
                 site.machine.wipe(0);
                 site.machine.disk.seededGeneration = leader.shared.history().number();
