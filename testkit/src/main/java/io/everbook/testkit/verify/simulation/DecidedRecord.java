@@ -16,6 +16,8 @@ import io.everbook.protocol.WithdrawalUpdatedDecoder;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** A node in the tree of all histories of a run: a record, its effect on money, and the disks that it has reached. */
 final class DecidedRecord implements EventListener {
@@ -88,14 +90,10 @@ final class DecidedRecord implements EventListener {
         return !updates.isEmpty() && updates.get(updates.size() - 1).state == state;
     }
 
-    /** Whether a withdrawal is open and can no longer be cancelled. */
-    boolean binds(final Withdrawal terms) {
-        for (final MoneyView.OpenWithdrawal each : open) {
-            if (each.state() != WithdrawalState.HELD && each.terms().equals(terms)) {
-                return true;
-            }
-        }
-        return false;
+    /** The withdrawals that are open and can no longer be cancelled. */
+    Set<Withdrawal> bound() {
+        return open.stream().filter(each -> each.state() != WithdrawalState.HELD).map(MoneyView.OpenWithdrawal::terms)
+            .collect(Collectors.toSet());
     }
 
     @Override
