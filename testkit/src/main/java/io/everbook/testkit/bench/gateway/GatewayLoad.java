@@ -19,7 +19,6 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
-import java.util.stream.LongStream;
 
 /**
  * Measures the throughput and memory of one gateway on an embedded exchange, with its clients in the same process.
@@ -29,8 +28,6 @@ final class GatewayLoad {
     private static final int BURST = 128;
     private static final int CONNECTIONS = 1_000;
     private static final int ROUNDS = 4;
-    /** Only every fourth serial collection removes all garbage, and direct buffers are freed after a collection. */
-    private static final int COLLECTIONS = 5;
     private static final int FIX = SandboxMarket.FIRST_TRADER;
 
     private final SandboxExchange served;
@@ -149,10 +146,6 @@ final class GatewayLoad {
 
     /** Returns the memory used on the heap and in direct buffers. */
     static long memoryBytes() {
-        return LongStream.generate(GatewayLoad::bytesAfterGc).limit(COLLECTIONS).min().orElseThrow();
-    }
-
-    private static long bytesAfterGc() {
         System.gc();
         return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed()
             + ManagementFactory.getPlatformMXBeans(BufferPoolMXBean.class).stream()
