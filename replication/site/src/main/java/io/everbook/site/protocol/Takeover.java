@@ -50,21 +50,16 @@ final class Takeover {
         number = Epoch.generationAfter(before, view.self);
     }
 
-    /** The promotion right is checked again after copying, because the copied records may have transferred it. */
+    /** The checks are repeated after copying: members may have returned, or a record may have moved the right. */
     Procedure promotion() {
         if (request.isForced() && site.histories.isForked() && view.anyLeader != Beacon.NONE) {
             return resolutionWhileServing();
         }
-        steps.until(() -> view.anyLeader == Beacon.NONE, SILENCE_S, this::whoLeads)
-            .then(() -> check(request.isForced()))
-            .then(this::requireNoQuorum);
+        steps.until(() -> view.anyLeader == Beacon.NONE, SILENCE_S, this::whoLeads).then(this::checkPromotion);
         if (site.promise() != 0 || !allNewMembers(peer -> peer.recovery().trust() == Trust.INTACT)) {
             stopMembers(() -> true);
         }
-        copy(request.isForced())
-            .then(() -> require(view.anyLeader == Beacon.NONE, whoLeads()))
-            .then(() -> check(request.isForced()))
-            .then(() -> begin(!request.keepsTrading()));
+        copy(request.isForced()).then(this::checkPromotion).then(() -> begin(!request.keepsTrading()));
         return untilLed();
     }
 
@@ -180,7 +175,9 @@ final class Takeover {
                 + (obstacle.yieldsToForce() ? ". --force overrides this check. Warning: " + obstacle.risk() : ""));
     }
 
-    private void requireNoQuorum() {
+    private void checkPromotion() {
+        require(view.anyLeader == Beacon.NONE, whoLeads());
+        check(request.isForced());
         final int count = view.countMembers(peer -> peer.sequence() > 0) + (view.isMember(view.self) ? 1 : 0);
         require(request.isForced() || !view.isMajority(count), count + " of " + view.members.size() + " members"
             + " respond and may elect a leader at any moment. Stop them first, or use --force. Warning: "

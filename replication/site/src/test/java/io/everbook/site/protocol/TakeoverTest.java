@@ -134,6 +134,15 @@ class TakeoverTest {
     }
 
     @Test
+    void shouldNotPromoteBesideAMajorityThatReturnedWhileItCopied() {
+        site.start().jump(2_100).peer(0).holds(22);
+        promote(0, false).run(1_000).hearing(1).append(22);
+
+        assertThat(site.refusal(response)).startsWith("2 of 3 members respond");
+        assertThat(site.generation()).isZero();
+    }
+
+    @Test
     void shouldDiscardRecordsThatItCannotCopyOnlyByForce() {
         site.start().jump(2_100).peer(0).holds(22);
         assertThat(promote(0, false).refusal(response)).contains("could not copy them in 20 s");
