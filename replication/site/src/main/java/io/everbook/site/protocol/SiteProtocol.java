@@ -151,7 +151,7 @@ public final class SiteProtocol {
             guardElections();
         } else if (state().copies() && histories.successor() == null) {
             copy();
-        } else if (view.history().number() < view.settings.seededGeneration() && view.heardLeader != Beacon.NONE) {
+        } else if (awaitsSeededGeneration() && view.heardLeader != Beacon.NONE) {
             ports.observer().onWaiting("generation " + view.settings.seededGeneration() + ", from which this site was"
                 + " seeded. If that generation is lost, start with an empty directory and --seed-from", false);
         }
@@ -193,7 +193,7 @@ public final class SiteProtocol {
             proposal = Math.max(proposal, peer.recovery().proposal());
         }
         followList();
-        if (state().isFinal() || view.history().number() < view.settings.seededGeneration()) {
+        if (state().isFinal() || awaitsSeededGeneration()) {
             return;
         }
         if (!view.isMember(view.self)) {
@@ -207,6 +207,10 @@ public final class SiteProtocol {
         }
         promise = proposal;
         lastPromise = proposal == 0 ? lastPromise : proposal;
+    }
+
+    private boolean awaitsSeededGeneration() {
+        return view.history().number() < view.settings.seededGeneration();
     }
 
     /** A removal can race with a move that makes this site a member. The move prevails, because the log decided it. */
