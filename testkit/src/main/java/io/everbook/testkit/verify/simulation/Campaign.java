@@ -6,7 +6,7 @@ import java.util.stream.LongStream;
 
 /** Runs consecutive seeds until one fails, and shrinks that one. */
 final class Campaign {
-    private static final int SEEDS_PER_CPU = 100;
+    private static final int BATCH_SIZE_PER_CPU = 100;
 
     final Coverage coverage = new Coverage();
     long runs;
@@ -38,7 +38,7 @@ final class Campaign {
 
     /** Gives the same result and counts as {@link #run(long, long)}. */
     Failure runOnAllCpus(final long firstSeed, final long seeds) {
-        return run(firstSeed, seeds, SEEDS_PER_CPU * Runtime.getRuntime().availableProcessors());
+        return run(firstSeed, seeds, BATCH_SIZE_PER_CPU * Runtime.getRuntime().availableProcessors());
     }
 
     private Failure run(final long firstSeed, final long seeds, final int batch) {

@@ -91,7 +91,7 @@ final class DecidedRecord implements EventListener {
     }
 
     /** The withdrawals that are open and can no longer be cancelled. */
-    Set<Withdrawal> bound() {
+    Set<Withdrawal> committed() {
         return open.stream().filter(each -> each.state() != WithdrawalState.HELD).map(MoneyView.OpenWithdrawal::terms)
             .collect(Collectors.toSet());
     }

@@ -78,7 +78,8 @@ final class MoneyCases {
                 && start.open.stream().anyMatch(each -> each.terms().equals(lost.updates.get(0).terms())));
             count(MoneyCase.MARK_LOST_AFTER_PAYMENT, lost.stored.is(MarkSafeDecoder.TEMPLATE_ID)
                 && lost.updates.stream().map(DecidedRecord.Update::terms)
-                    .anyMatch(terms -> world.wallet.outside.paid.containsKey(terms) && start.bound().contains(terms)));
+                    .anyMatch(terms -> world.wallet.outside.paid.containsKey(terms)
+                        && start.committed().contains(terms)));
             count(MoneyCase.PAID_SETTLEMENT_LOST, lost.reports(WithdrawalState.PAID));
             count(MoneyCase.FAILED_SETTLEMENT_LOST, lost.reports(WithdrawalState.FAILED));
             count(MoneyCase.DEPOSIT_AND_LATER_TRADE_LOST,

@@ -160,10 +160,10 @@ final class MoneyChecks {
     /** Only the wallet service can know that committed money has not left, so only its entry may end the hold. */
     private void checkCommitments(final DecidedRecord record) {
         final Map<Withdrawal, Long> paid = world.wallet.outside.paid;
-        final Set<Withdrawal> bound = record.bound();
+        final Set<Withdrawal> committed = record.committed();
         for (final MoneyView.OpenWithdrawal before : record.parent.open) {
             if (before.state() != WithdrawalState.HELD && !before.terms().isRefund()
-                && !bound.contains(before.terms())) {
+                && !committed.contains(before.terms())) {
                 checks.require(Violation.Check.M3_PAID_IS_GONE, record.entryResult != null
                     && world.wallet.log.read(record.lastEntry) instanceof WalletEntry.Settlement settlement
                     && settlement.claim() == before.claim()
@@ -174,7 +174,7 @@ final class MoneyChecks {
         if (record.isChannelOpen && !record.parent.isChannelOpen
             && record.stored.end().generation() >= world.wallet.log.generation()) {
             paid.forEach((terms, claim) -> checks.require(Violation.Check.M3_PAID_IS_GONE,
-                claim <= record.lastEntry || bound.contains(terms),
+                claim <= record.lastEntry || committed.contains(terms),
                 () -> record + " opens the channel without the paid " + terms));
         }
     }
