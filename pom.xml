@@ -456,9 +456,11 @@
               <value>-XX:TieredStopAtLevel=1</value>
               <value>-Deverbook.root=${maven.multiModuleProjectDirectory}</value>
               <!-- PIT starts JUnit for each test, and each start would leave a thread of SystemTagGuard behind. -->
-              <value>-Djunit.jupiter.extensions.autodetection.enabled=false</value>
+              <value>-Djunit.jupiter.extensions.autodetection.include=io.everbook.testing.QuickMutationStart</value>
+              <value>-Djunit.jupiter.extensions.autodetection.enabled=true</value>
               <!-- Each start would also warn that several modules have a junit-platform.properties. -->
               <value>-Djava.util.logging.config.file=/dev/null</value>
+              <value>-Djunit.platform.stacktrace.pruning.enabled=false</value>
               <value>-Deverbook.commands=400</value>
               <value>-Deverbook.unshrunk=true</value>
               <value>--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED</value>

@@ -160,7 +160,14 @@
               <targetTests>
                 <param>io.everbook.engine.*Test</param>
               </targetTests>
+              <!-- Each survivor runs all the tests that cover it, so slow tests that cover everything stay out. -->
               <excludedTestClasses>
+                <param>io.everbook.engine.*.Hostile*Test</param>
+                <param>io.everbook.engine.OrderLookupCostTest</param>
+                <param>io.everbook.engine.Wallet*Test</param>
+                <param>io.everbook.engine.KeysTest</param>
+                <param>io.everbook.engine.AccessReplayTest</param>
+                <param>io.everbook.engine.reference.CustodyBoundsTest</param>
                 <param>io.everbook.engine.rules.reference.*</param>
                 <param>io.everbook.engine.rules.RuleTest</param>
                 <param>io.everbook.engine.rules.InjectedBugsTest</param>

@@ -3,6 +3,7 @@ package io.everbook.engine.reference;
 import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -20,16 +21,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 class DifferentialTest {
     private static final int FRESH_SEEDS = 0;
     private static final int FIXED_SEEDS = 4;
-    private static final int COMMANDS = 5_000;
+    private static final int COMMANDS = Integer.getInteger("everbook.commands", 5_000);
 
     @Test
     void shouldEqualTheReferenceOnRandomCommands() {
         final Campaign campaign = new Campaign(ReferenceEngine::new);
         final List<Long> seeds = seeds();
-        final int commands = Integer.getInteger("everbook.commands", COMMANDS);
-        System.out.println("Differential run of " + commands + " commands on each of the seeds " + seeds);
+        System.out.println("Differential run of " + COMMANDS + " commands on each of the seeds " + seeds);
         for (final long seed : seeds) {
-            final Campaign.Failure failure = campaign.run(seed, commands);
+            final Campaign.Failure failure = campaign.run(seed, COMMANDS);
             assertThat(failure).withFailMessage(() -> failure.toString()).isNull();
         }
         System.out.print(campaign.tally());
@@ -43,7 +43,7 @@ class DifferentialTest {
         for (long seed = -1; seed >= -FIXED_SEEDS; seed--) {
             assertThat(campaign.run(seed, COMMANDS)).isNull();
         }
-        assertThat(CustodyCoverage.expected()).filteredOn(what -> campaign.tally().of(what) == 0).isEmpty();
+        assertReached(campaign.tally(), CustodyCoverage.expected());
     }
 
     @Test
@@ -53,9 +53,9 @@ class DifferentialTest {
             assertThat(campaign.run(CommandGenerator.CALENDAR_SEEDS - i, COMMANDS)).isNull();
             assertThat(SlicedRun.failure(CommandGenerator.CALENDAR_SEEDS - i, COMMANDS / 2, new Tally())).isNull();
         }
-        assertThat(List.of("done SetName", "done SetHolidays", "reason NAME_TAKEN", "reason UNKNOWN_CALENDAR",
-            "rule CAL-3 missed close", "rule CAL-4 halted at the close", "rule CAL-4 auction continues"))
-            .filteredOn(what -> campaign.tally().of(what) == 0).isEmpty();
+        assertReached(campaign.tally(),
+            List.of("done SetName", "done SetHolidays", "reason NAME_TAKEN", "reason UNKNOWN_CALENDAR",
+                "rule CAL-3 missed close", "rule CAL-4 halted at the close", "rule CAL-4 auction continues"));
     }
 
     @Test
@@ -67,7 +67,7 @@ class DifferentialTest {
             assertThat(campaign.run(seed, COMMANDS, CommandGenerator.limitsOf(seed).with(families))).isNull();
         }
 
-        assertThat(campaign.tally().of("reason NO_SPACE")).isPositive();
+        assertReached(campaign.tally(), List.of("reason NO_SPACE"));
     }
 
     @Test
@@ -82,8 +82,15 @@ class DifferentialTest {
             });
 
         // TiedFlowTest reaches the rare cases, which this flow needs a long run for.
-        assertThat(List.of("end POSITION_CLOSED", "list BRACKET", "rule TPS-2 replaced", "rule TPS-2 resized"))
-            .filteredOn(what -> campaign.tally().of(what) == 0).isEmpty();
+        assertReached(campaign.tally(),
+            List.of("end POSITION_CLOSED", "list BRACKET", "rule TPS-2 replaced", "rule TPS-2 resized"));
+    }
+
+    /** Only a run of the default length is known to reach every case. The mutation tests use shorter runs. */
+    static void assertReached(final Tally tally, final Collection<String> cases) {
+        if (System.getProperty("everbook.commands") == null) {
+            assertThat(cases).filteredOn(what -> tally.of(what) == 0).isEmpty();
+        }
     }
 
     private static List<Long> seeds() {

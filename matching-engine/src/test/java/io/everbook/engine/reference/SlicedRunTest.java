@@ -4,6 +4,7 @@ import org.junit.jupiter.api.Test;
 
 import java.util.List;
 
+import static io.everbook.engine.reference.DifferentialTest.assertReached;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** {@code ./everbook verify --engine} plays millions of commands. {@code -Deverbook.seed=N} repeats one seed. */
@@ -20,7 +21,7 @@ class SlicedRunTest {
             assertThat(SlicedRun.failure(seed, COMMANDS, tally)).isNull();
         }
 
-        assertThat(SlicedRun.EXPECTED).allMatch(what -> tally.of(what) > 0);
+        assertReached(tally, SlicedRun.EXPECTED);
     }
 
     @Test
@@ -31,7 +32,6 @@ class SlicedRunTest {
             assertThat(SlicedRun.failure(seed, COMMANDS / 2, tally)).isNull();
         }
 
-        assertThat(List.of("check M1", "check M4", "check M5", "check WRK-1 same state"))
-            .allMatch(what -> tally.of(what) > 0);
+        assertReached(tally, List.of("check M1", "check M4", "check M5", "check WRK-1 same state"));
     }
 }
