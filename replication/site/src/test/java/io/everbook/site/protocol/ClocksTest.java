@@ -81,6 +81,7 @@ class ClocksTest {
             site.peer(id).echoes = false;
         }
         assertThat(site.start().elect(1).run(200).state()).isEqualTo(State.WAITING);
+        assertThat(site.waitingFor).isEqualTo("a measurement of the other sites' clocks");
 
         site.peer(1).delayNs = 0;
         site.peer(2).delayNs = 0;

@@ -280,6 +280,7 @@ class TakeoverTest {
     @Test
     void shouldPostponeARecoveryWhoseGroundsHaveChanged() {
         assertThat(postponement(each -> each.silence(2).jump(400))).endsWith("the set of responding sites has changed");
+        assertThat(postponement(each -> each.silence(STANDBY).jump(400))).contains("has changed");
         assertThat(postponement(each -> each.peer(1).safe = new RecordId(30, 0))).contains("has changed");
         assertThat(postponement(each -> each.responding.values().forEach(peer -> peer.with(Trust.INTACT))))
             .contains("has changed");
