@@ -3,6 +3,7 @@ package io.everbook.engine;
 import io.everbook.engine.book.OrderId;
 import io.everbook.engine.gate.CommandGate;
 import io.everbook.engine.partition.EngineState;
+import io.everbook.engine.state.Budget;
 
 /**
  * Engines that know other logic versions than the build's.
@@ -47,6 +48,16 @@ public final class VersionedEngine {
         final EngineState blank = new EngineState(config.bounds(), OrderId.MAX_GENERATION, Integer.MAX_VALUE, events);
         return source == null ? new MatchingEngine(blank.withGenesis(), CommandGate::new)
             : MatchingEngine.restore(blank, CommandGate::new, source);
+    }
+
+    /**
+     * {@return what the last record has left of its budget, or 0 if records have no limit}
+     *
+     * @param engine the engine.
+     */
+    public static long budgetLeft(final MatchingEngine engine) {
+        final Budget budget = engine.money().state().budget();
+        return budget.isLimited() ? budget.left() : 0;
     }
 
     private static EngineState blank(final EngineConfig config, final int maxLogicVersion) {
