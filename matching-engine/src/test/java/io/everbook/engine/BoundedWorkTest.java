@@ -279,6 +279,30 @@ class BoundedWorkTest {
         assertThat(rig.send(SELLER, limit(++ids, SELL, 100, 10)).get(0)).endsWith("TOO_MANY_OPEN_ORDERS");
     }
 
+    @Test
+    void shouldLimitOnlyReduceOnlyOrdersWhileAPositionHasNone() {
+        open(EngineConfig.builder().positionRisk());
+        for (int i = 0; i < 10_000; i++) {
+            rig.send(SELLER, limit(++ids, SELL, 100, 10));
+        }
+
+        assertThat(rig.send(SELLER, sale(10).stop(50).reduceOnly()).get(0)).endsWith("TOO_MANY_OPEN_ORDERS");
+        assertThat(rig.send(SELLER, limit(++ids, SELL, 100, 10)).get(0)).contains("ACCEPTED");
+    }
+
+    @Test
+    void shouldPreventASelfTradeOnlyAmongTheOrdersThatShareAPrice() {
+        ledger.deposit(5, BASE, 10).rules(new ChangeInstrumentRules().allocation(Allocation.PRO_RATA, 0));
+        for (int i = 0; i < 1_000; i++) {
+            rig.send(SELLER, limit(++ids, SELL, 100, 10));
+        }
+        assertThat(rig.send(BUYER, limit(1, SELL, 100, 10)).get(0)).contains("ACCEPTED");
+
+        rig.send(BUYER, sale(10).side(BUY).limit(100).selfTradePrevention(SelfTradePrevention.CANCEL_NEWEST));
+
+        assertThat(ledger.funds(5, BASE)).isEqualTo("20/10");
+    }
+
     private NewSpecialOrder sale(final long quantity) {
         return new NewSpecialOrder().instrument(7).clientOrderId(0, ++ids).side(SELL).quantity(quantity);
     }

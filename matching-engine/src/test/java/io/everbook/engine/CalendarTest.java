@@ -2,6 +2,7 @@ package io.everbook.engine;
 
 import io.everbook.api.AssignCalendar;
 import io.everbook.api.ChangeInstrumentRules;
+import io.everbook.api.ChangeLogicVersion;
 import io.everbook.api.Command;
 import io.everbook.api.DefineCalendar;
 import io.everbook.api.EventDispatcher;
@@ -38,6 +39,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 
 import static io.everbook.protocol.InstrumentState.CANCEL_ONLY;
 import static io.everbook.protocol.InstrumentState.CLOSED;
@@ -261,6 +263,21 @@ class CalendarTest {
         assertThat(first).hasSizeLessThan(Budget.EVENTS_PER_RECORD / 2).last().asString().endsWith("BUSY");
         assertThat(told(first).split("; ")).filteredOn("fill"::equals).hasSize(4_000);
         assertThat(rig.engine().venue().instruments()).allMatch(listing -> listing.state() == CONTINUOUS);
+    }
+
+    @Test
+    @Rule("AUC-6")
+    void shouldLeaveTheEndOfItsOwnAuctionToTheCalendarWhenLogicVersion8Begins() {
+        operator(calendar(Map.of(9, CONTINUOUS, 12, OPENING_AUCTION, 14, CONTINUOUS, 18, CLOSED)));
+        at(0, 11);
+        operator(new ChangeInstrumentRules().instrument(7).circuitBreaker(500, 1, 5 * HOUR_NS));
+        cross(100);
+        at(0, 12);
+        rig.open(SITES, Genesis.SITES);
+        IntStream.range(0, 3).forEach(member -> rig.report(SITES, member, 8));
+
+        assertThat(operator(new ChangeLogicVersion().logicVersion(8))).isEmpty();
+        assertThat(rig.engine().nextDueNs()).isEqualTo(ns(0, 14));
     }
 
     private String restartFromAnAuctionAt(final long timeNs) {

@@ -2,7 +2,10 @@ package io.everbook.engine.book;
 
 import io.everbook.engine.state.Hasher;
 import io.everbook.protocol.Allocation;
+import io.everbook.protocol.InstrumentState;
 import org.junit.jupiter.api.Test;
+
+import java.util.List;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -39,6 +42,7 @@ class BreakerTest {
         breaker.traded(RULES, 600, 50);
         assertThat(breaker.lowest(RULES, 700)).isEqualTo(50);
         assertThat(breaker.highest(RULES, 700)).isEqualTo(200);
+        assertThat(List.of(breaker.value(0, 1), breaker.value(0, 2))).containsExactly(50L, 200L);
         final long later = 1_000L * Breaker.MAX_BUCKETS + 500;
         breaker.traded(RULES, later, 100);
         assertThat(breaker.lowest(RULES, later)).isEqualTo(100);
@@ -69,5 +73,30 @@ class BreakerTest {
         assertThat(new Instrument.Filters(1, 1, 5, 5, 0, 1).isValid()).isFalse();
         assertThat(new Instrument.Filters(1, 1, 5, 4, 1, 1).isValid()).isFalse();
         assertThat(new Instrument.Filters(1, 1, 5, 5, 2, 1).isValid()).isFalse();
+    }
+
+    @Test
+    void shouldForgetTheBoundsOfAnAuctionAtItsEnd() {
+        final AuctionBounds bounds = new AuctionBounds();
+        assertThat(bounds.isUsed()).isFalse();
+        bounds.extended(RULES, 1);
+        bounds.keep(5, InstrumentState.CLOSED);
+        assertThat(bounds.isRunning()).isTrue();
+
+        bounds.ended(RULES, 2);
+
+        assertThat(bounds.isRunning()).isFalse();
+        assertThat(bounds.keptNs()).isZero();
+    }
+
+    @Test
+    void shouldNotCountAuctionsAsConsecutiveThatAreAFullLengthApart() {
+        final AuctionBounds bounds = new AuctionBounds();
+        for (int auction = 1; auction <= 3; auction++) {
+            final long nowNs = auction * RULES.auctionLengthNs();
+            bounds.started(nowNs);
+            bounds.ended(RULES, nowNs);
+            assertThat(bounds.mayStart(nowNs)).isTrue();
+        }
     }
 }

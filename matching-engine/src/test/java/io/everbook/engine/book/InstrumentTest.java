@@ -5,6 +5,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+import java.util.ArrayList;
+import java.util.List;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 class InstrumentTest {
@@ -27,5 +30,27 @@ class InstrumentTest {
         assertThat(instrument.hasTerms()).isFalse();
         instrument.terms(InstrumentTerms.NONE);
         assertThat(instrument.hasTerms()).isTrue();
+    }
+
+    @Test
+    void shouldListAndCompareTheRowsOfAFullTickTable() {
+        final TickTable table = new TickTable(row -> 100 * row, row -> 5);
+        final List<String> rows = new ArrayList<>();
+        table.forEach((from, size) -> rows.add(size + " from " + from));
+
+        assertThat(rows).hasSize(TickTable.ROWS).startsWith("5 from 0", "5 from 100");
+        assertThat(table).isEqualTo(new TickTable(row -> 100 * row, row -> 5))
+            .isNotEqualTo(new TickTable(row -> 100 * row, row -> 10));
+    }
+
+    @Test
+    void shouldBeUpToDateOnlyWhenBothOfferedPricesAreApplied() {
+        final Ownership ownership = new Ownership(1, true);
+        ownership.offer(100, 101);
+
+        ownership.apply(SpecialTerms.ON_MARK);
+        assertThat(ownership.isUpToDate()).isFalse();
+        ownership.apply(SpecialTerms.ON_INDEX);
+        assertThat(ownership.isUpToDate()).isTrue();
     }
 }

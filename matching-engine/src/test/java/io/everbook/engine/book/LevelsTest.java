@@ -22,10 +22,14 @@ class LevelsTest {
     private final BookSide offers = instrument.book().side(Side.SELL.value());
 
     private int offer(final long price) {
+        return offer(price, 0);
+    }
+
+    private int offer(final long price, final long flags) {
         final OrderSlab slab = orders.slab();
         final int order = slab.allocate();
         slab.terms(order, price, 1, 1);
-        slab.traits(order, Side.SELL.value(), TimeInForce.GTC.value(), 0);
+        slab.traits(order, Side.SELL.value(), TimeInForce.GTC.value(), flags);
         instrument.book().rest(order);
         return order;
     }
@@ -158,5 +162,33 @@ class LevelsTest {
         offer(110);
         withdraw(order);
         assertThat(offers.changes()).isNotEqualTo(before);
+    }
+
+    @Test
+    void shouldFreeAHiddenLevelAndStillSkipTheHiddenOneBeforeIt() {
+        offer(100, OrderSlab.HIDDEN);
+        final int last = offer(110, OrderSlab.HIDDEN);
+        final int level = offers.worst();
+        offer(120);
+        withdraw(last);
+        offer(130);
+
+        assertThat(offers.worst()).isEqualTo(level);
+        assertThat(offers.price(offers.bestShown())).isEqualTo(120);
+    }
+
+    @Test
+    void shouldWalkThroughALevelAndEndAfterTheMarketOrders() {
+        final OrderSlab slab = orders.slab();
+        final int first = offer(100);
+        final int second = offer(100);
+        final int market = slab.allocate();
+        slab.terms(market, InstrumentRules.NO_PRICE, 1, 1);
+        slab.traits(market, Side.BUY.value(), TimeInForce.GTC.value(), OrderSlab.MARKET);
+        instrument.book().rest(market);
+
+        assertThat(AuctionPairs.after(instrument.book(), slab, first)).isEqualTo(second);
+        assertThat(BookWalk.after(instrument.book(), slab, second)).isEqualTo(market);
+        assertThat(BookWalk.after(instrument.book(), slab, market)).isEqualTo(OrderSlab.NONE);
     }
 }

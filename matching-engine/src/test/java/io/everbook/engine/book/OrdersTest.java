@@ -1,6 +1,7 @@
 package io.everbook.engine.book;
 
 import io.everbook.engine.state.Hasher;
+import io.everbook.protocol.Side;
 import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;
@@ -221,5 +222,50 @@ class OrdersTest {
             orders.specials().addTo(order, hasher);
             assertThat(hashes.add(hasher.value())).as("word %d", word).isTrue();
         }
+    }
+
+    @Test
+    void shouldGuessTheSlotOfALiveOrderOrElseSlotZero() {
+        final int[] slots = LongStream.rangeClosed(1, 20).mapToInt(this::named).toArray();
+        orders.end(slots[9]);
+
+        assertThat(orders.guess(Orders.nameHash(0, 0, 5))).isEqualTo(slots[4]);
+        assertThat(orders.guess(Orders.nameHash(0, 0, 10))).isZero();
+    }
+
+    @Test
+    void shouldKeepItsOrdersWhenItAllocatesAhead() {
+        final int[] slots = LongStream.rangeClosed(1, 100).mapToInt(this::named).toArray();
+        orders.slab().bound(100_000);
+
+        orders.expect(1_000_000);
+
+        assertThat(LongStream.rangeClosed(1, 100).mapToInt(name -> orders.find(0, 0, name)).toArray()).isEqualTo(slots);
+        assertThat(orders.slab().find(orders.slab().number(slots[9]))).isEqualTo(slots[9]);
+    }
+
+    @Test
+    void shouldEndASelectionWhenAnOrderEnters() {
+        orders.slab().traits(named(1), Side.BUY.value(), 0, 0);
+        final OrderSelection selection = orders.select(0, OrderSelection.ANY, OrderSelection.ANY, OrderSelection.ANY);
+        assertThat(selection.count()).isOne();
+
+        enter(0, 2);
+        assertThat(selection.next()).isEqualTo(OrderSlab.NONE);
+    }
+
+    @Test
+    void shouldRefuseTheRowBeyondATable() {
+        assertThatThrownBy(() -> new OffHeapTable(4, 8).get(4, 0)).hasMessage("row 4 of 4");
+    }
+
+    @Test
+    void shouldClearOnlyTheGivenFlag() {
+        final int order = orders.slab().allocate();
+        orders.specials().attach(order);
+        orders.specials().flag(order, SpecialTerms.EXIT | SpecialTerms.TIED);
+        orders.specials().unflag(order, SpecialTerms.EXIT);
+
+        assertThat(orders.specials().get(order, SpecialTerms.FLAGS)).isEqualTo(SpecialTerms.TIED);
     }
 }

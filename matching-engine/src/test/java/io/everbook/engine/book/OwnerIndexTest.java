@@ -105,6 +105,46 @@ class OwnerIndexTest {
         }
     }
 
+    @Test
+    void shouldGroupAnAccountFromMoreThanAFewOrdersUntilItHasNone() {
+        final SlotRows rows = new SlotRows(AccountIndex.FIELDS);
+        assertThat(rows.reserve(AccountIndex.FEW)).isGreaterThan(AccountIndex.FEW);
+        final AccountIndex index = new AccountIndex(slab, rows, 0);
+        final int[] entered = IntStream.rangeClosed(0, AccountIndex.FEW).map(i -> enter(0, 1)).toArray();
+
+        IntStream.of(entered).forEach(index::add);
+        assertThat(index.groups(1, false)).isInstanceOf(LinkedGroups.class);
+
+        IntStream.of(entered).forEach(index::removeFromGroups);
+        IntStream.of(entered).forEach(index::remove);
+        assertThat(index.groups(1, false)).isInstanceOf(ScannedGroups.class);
+    }
+
+    @Test
+    void shouldLinkTheHighestSlot() {
+        final SlotRows rows = new SlotRows(1);
+        rows.reserve(0);
+        rows.set(0, 0, OrderId.MAX_SLOTS - 1);
+
+        assertThat(rows.get(0, 0)).isEqualTo(OrderId.MAX_SLOTS - 1);
+    }
+
+    @Test
+    void shouldNotFollowAChainIntoAPlaceThatAnotherOwnerHasTaken() {
+        final List<Integer> indexed = new ArrayList<>();
+        final IndexBacklog backlog = new IndexBacklog(indexed::add);
+        for (int order = 1; order <= IndexBacklog.SIZE + 1; order++) {
+            backlog.advanceTo(IndexBacklog.FIRST_ENTRY + order);
+            backlog.add(order == 1 || order == 5 ? 0 : 1, order);
+        }
+        assertThat(backlog.isWaiting(IndexBacklog.FIRST_ENTRY + 1)).isFalse();
+
+        backlog.catchUpOwner(0);
+        assertThat(indexed).containsExactly(1, 5);
+        backlog.catchUpOwner(1);
+        assertThat(indexed.size()).isEqualTo(IndexBacklog.SIZE + 1);
+    }
+
     private void change(final int steps, final int targetSize) {
         for (int i = 0; i < steps; i++) {
             if (random.nextInt(2 * targetSize) >= live.size()) {

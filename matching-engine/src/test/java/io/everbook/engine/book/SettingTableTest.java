@@ -101,6 +101,16 @@ class SettingTableTest {
         assertThat(List.of(hash(7, 0, 0), hash(7, 1, 0), hash(7, 0, 1), hash(7, 0, 2))).doesNotHaveDuplicates();
     }
 
+    @Test
+    void shouldWriteTheWordsInOrderOfTheirOffsets() {
+        final List<Long> words = new ArrayList<>();
+        final Row<long[]> later = Row.of("later", Type.NUMBER, 4, values -> values[1], "");
+
+        new SettingTable<>(List.of(later, GROWN.rows().get(0))).write(new long[] {1, 2}, words::add);
+
+        assertThat(words).containsExactly(1L, 2L);
+    }
+
     private static long[] three(final LongSupplier words) {
         return new long[] {words.getAsLong(), words.getAsLong(), words.getAsLong()};
     }

@@ -85,4 +85,25 @@ class StopsTest {
         assertThat(elected).hasSize(40);
         assertThat(stops.isEmpty()).isTrue();
     }
+
+    @Test
+    void shouldStopMovingTheExtremeOfARemovedStop() {
+        sell(OrderType.TRAILING_STOP, SpecialTerms.NONE, 100);
+        final int removed = sell(OrderType.TRAILING_STOP, SpecialTerms.NONE, 200);
+        isElectedAt(1_000);
+        stops.remove(removed);
+        isElectedAt(2_000);
+
+        assertThat(orders.specials().get(removed, SpecialTerms.EXTREME)).isEqualTo(1_000);
+    }
+
+    @Test
+    void shouldFindANegativeExtremeBelowTheRootUnderTheOldRule() {
+        sell(OrderType.TRAILING_STOP, SpecialTerms.NONE, 100);
+        stops.startTrail(1_000);
+        final int negative = sell(OrderType.TRAILING_STOP, SpecialTerms.NONE, 200);
+        stops.startTrail(-5);
+
+        assertThat(take(1_000)).isEqualTo(negative);
+    }
 }

@@ -1,11 +1,15 @@
 package io.everbook.engine.match;
 
 import io.everbook.engine.match.Liquidity.Own;
+import io.everbook.engine.state.Budget;
 import io.everbook.protocol.Side;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -86,6 +90,38 @@ class LiquidityTest {
         assertThat(liquidity.quantity()).isEqualTo(Long.MAX_VALUE);
         assertThat(liquidity.price()).isEqualTo(100);
         assertThat(liquidity.next()).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 9, true, 11", "true, 65534, true, 65536", "true, 65535, false, 65537",
+        "true, 65540, false, 65537", "false, 65540, true, 65542"})
+    void shouldPayForEachReadAndStopAtTheLimitOfALimitedRecord(
+        final boolean isLimited, final long wanted, final boolean holds, final long reads) {
+        IntStream.range(0, 65_550).forEach(i -> book.offer(OTHER, 100, 1));
+        final Budget budget = new Budget(1);
+        budget.limit(isLimited);
+        budget.renew(0);
+        final Liquidity paying = new Liquidity(book.orders, book.slab::session, budget);
+
+        assertThat(begin(paying, book, Own.SKIP, 100).holds(wanted)).isEqualTo(holds);
+        assertThat(budget.size() - budget.left()).isEqualTo(reads);
+    }
+
+    @Test
+    void shouldReadALevelAsFarAsTheRiskCheckNeedsIt() {
+        IntStream.range(0, 10).forEach(i -> book.offer(OTHER, 100, 1));
+
+        assertThat(begin(Own.COUNT, 100).riskChecked(5).next(1)).isTrue();
+        assertThat(liquidity.quantity()).isEqualTo(5);
+    }
+
+    @Test
+    void shouldStillSaturateALevelThatFallsToExactly63Bits() {
+        book.offer(OTHER, 100, Long.MAX_VALUE);
+        book.offer(OTHER, 100, 1);
+        book.instrument.book().remove(book.offer(OTHER, 100, 5));
+
+        assertThat(begin(Own.COUNT, 100).holds(Long.MAX_VALUE)).isTrue();
     }
 
     private void offers() {

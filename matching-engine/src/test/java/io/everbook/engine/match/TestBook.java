@@ -13,7 +13,7 @@ import io.everbook.protocol.TimeInForce;
  * A book without an engine: offers of any owner, each owner a session of its own.
  */
 final class TestBook {
-    final Orders orders = new Orders(1_000, OrderId.MAX_GENERATION);
+    final Orders orders = new Orders(70_000, OrderId.MAX_GENERATION);
     final OrderSlab slab = orders.slab();
     final Instrument instrument = new Instruments(1, orders).add(1,
         new Instrument.Filters(1, 1, 1, Long.MAX_VALUE, 1, Long.MAX_VALUE), InstrumentState.CONTINUOUS);

@@ -71,17 +71,22 @@ public final class Exchange {
 
     /**
      * The engine that is tested, made anew from its snapshot before every third of its first hundred commands.
+     * A restore rebuilds derived state and so hides errors in it. A twin that is never restored must therefore agree.
      *
      * @param limits of the engine.
      * @return the exchange.
      */
     public static Exchange ofRestoredEngine(final Limits limits) {
         final FastEngine engine = new FastEngine(limits, (byte) 0x55);
+        final FastEngine twin = new FastEngine(limits, (byte) 0x55);
         return new Exchange((sequence, timeNs, connection, command) -> {
             if (sequence % 3 == 0 && sequence < 100) {
                 engine.restore(engine.snapshot());
             }
-            engine.apply(sequence, timeNs, connection, command);
+            final byte[] expected = twin.apply(sequence, timeNs, connection, command);
+            if (!Arrays.equals(engine.apply(sequence, timeNs, connection, command), expected)) {
+                throw new AssertionError("restored: " + engine.events() + ", but never restored: " + twin.events());
+            }
             return engine.events();
         });
     }

@@ -33,7 +33,9 @@ class DamagedWordsTest {
         assertThat(accounts.participant(accounts.keyOf(5))).isEqualTo(2);
         assertRefused("or a duplicate account", () -> accounts.read(words(1, 5, 2, 0, 1), participants));
         assertRefused("participant is not defined", () -> accounts.read(words(1, 6, 3, 0, 1), participants));
-        accounts.read(words(1, 6, 2, 0, 1), participants);
+        assertRefused("kill switch", () -> accounts.read(words(1, 6, 2, 0, 3), participants));
+        accounts.read(words(1, 6, 2, 9, 1), participants);
+        assertThat(accounts.tradeGroup(accounts.keyOf(6))).isEqualTo(9);
         assertRefused("or a duplicate account", () -> accounts.read(words(1, 7, 2, 0, 1), participants));
     }
 
@@ -71,6 +73,8 @@ class DamagedWordsTest {
         assertRefused("a trade's account", () -> read(0, 0, ACCOUNTS + 1, 0));
         assertRefused("a trade's account", () -> read(0, 0xFFFF_FFFFL, 0, 0));
         assertRefused("the count of fees", () -> read(0, 0, 0, 4_097));
+        assertRefused("the count of fees", () -> read(0, 0, 0, 3));
+        assertRefused("a trade's id", () -> new RecentTrades().read(words(1, -1, 0, 1, 1, 0, 0, 0, 0, 0), 1, 1, 0));
     }
 
     private static RecentTrades read(final long instrument, final long buyer, final long seller, final int fees) {

@@ -4,6 +4,7 @@ import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -74,5 +75,15 @@ class FeeRatesTest {
         assertThat(FeeRates.isValid(1_000_001, 0)).isFalse();
         assertThat(FeeRates.isValid(0, 1_000_001)).isFalse();
         assertThat(FeeRates.isValid(-1, 0)).isFalse();
+    }
+
+    @Test
+    void shouldListAnAccountsInstrumentsFromAPlaceUntilTheVisitorStops() {
+        IntStream.of(7, 9, 8).forEach(instrument -> rates.set(5, instrument, 1, 2));
+        final List<Integer> seen = new ArrayList<>();
+
+        assertThat(rates.forEachInstrument(5, 1, seen::add)).isTrue();
+        assertThat(rates.forEachInstrument(5, 0, instrument -> !seen.add(instrument))).isFalse();
+        assertThat(seen).containsExactly(9, 8, 7);
     }
 }

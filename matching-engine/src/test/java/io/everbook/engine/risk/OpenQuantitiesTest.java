@@ -2,6 +2,8 @@ package io.everbook.engine.risk;
 
 import io.everbook.protocol.Side;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -28,6 +30,18 @@ class OpenQuantitiesTest {
     void shouldTakeAFirstOrderOfAnySlot() {
         count(5_000, 7);
         assertThat(open.of(5_000)).isEqualTo(7);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldSubtractAPartAlsoForAnAccountWithoutOrders(final boolean caps) {
+        open.cap(caps);
+        count(8, 10);
+        assertThat(open.isCapped()).isEqualTo(caps);
+        assertThat(open.sumLess(1, 0, side(8), 3)).isEqualTo(7);
+
+        open.removeAccount(1);
+        assertThat(open.sumLess(1, 0, side(8), 3)).isEqualTo(-3);
     }
 
     /** Two orders each share all three. */

@@ -1,5 +1,7 @@
 package io.everbook.engine.risk;
 
+import io.everbook.engine.book.OrderId;
+import io.everbook.engine.book.OrderSlab;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
@@ -35,5 +37,41 @@ class PositionsTest {
         IntStream.of(2, 4, 3, 1, 2).forEach(account -> positions.changed(positions.of(account, 1)));
         assertThat(Stream.generate(positions::takeChanged).limit(9).takeWhile(Objects::nonNull).map(Position::account))
             .containsExactly(1, 2, 3);
+    }
+
+    @Test
+    void shouldGiveAnAccountsPositionsInReverseOrderOfTheirFirstChange() {
+        IntStream.range(1, 4).forEach(instrument -> positions.enter(positions.of(1, instrument), instrument, true));
+        IntStream.of(2, 3, 1, 2).forEach(instrument -> positions.changed(positions.of(1, instrument)));
+
+        assertThat(Stream.generate(positions::takeChanged).limit(3).map(Position::instrument)).containsExactly(1, 3, 2);
+    }
+
+    @Test
+    void shouldForgetTheChangesOfAClosedAccount() {
+        positions.enter(positions.of(1, 1), 0, true);
+        positions.changed(positions.of(1, 1));
+        positions.removeAccount(1);
+
+        assertThat(positions.takeChanged()).isNull();
+    }
+
+    @Test
+    void shouldBeFullAtTenThousandOrders() {
+        IntStream.range(1, 10_000).forEach(order -> positions.enter(positions.of(1, 1), order, false));
+        assertThat(positions.isFull(1, 1)).isFalse();
+
+        positions.enter(positions.of(1, 1), 0, false);
+        assertThat(positions.isFull(1, 1)).isTrue();
+    }
+
+    @Test
+    void shouldLeaveTheLedgerWithTheirAccount() {
+        final Ledger ledger = new Ledger(new OrderSlab(1, OrderId.MAX_GENERATION), SpotRisk::new);
+        ledger.allPositions().of(1, 1);
+
+        ledger.removeAccount(1);
+
+        assertThat(ledger.allPositions().find(1, 1)).isNull();
     }
 }

@@ -29,4 +29,12 @@ class QuoteWindowTest {
         assertThat(quote.quantity(3)).isZero();
         assertThat(quote.traded(4, 9)).isFalse();
     }
+
+    @Test
+    void shouldCoverNoOrdersWithoutALimit() {
+        quote.protect(16, 0, true);
+
+        assertThat(quote.windowNs()).isEqualTo(16);
+        assertThat(quote.coversOrders()).isFalse();
+    }
 }

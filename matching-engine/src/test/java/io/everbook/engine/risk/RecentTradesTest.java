@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -82,6 +83,54 @@ class RecentTradesTest {
                 assertThat(window.fee(window.find((int) trade[0], trade[1]), 0)).isEqualTo(trade[2]);
             }
         }
+    }
+
+    @Test
+    void shouldWriteTheLayoutsThatReleasedBuildsHash() {
+        IntStream.rangeClosed(1, 65_539).forEach(id -> trades.add(0, id, 100, 1));
+        assertThat(words()).hasSize(2 + 8 * 65_536).startsWith(65_539, 65_537);
+
+        trades.window(1);
+        assertThat(words()).containsExactly(-1, 65_538, 65_539, 65_539, 0, 100, 1, 0, 0, 0, 0, 0);
+        trades.charge(trades.find(0, 65_539), 1, 5, 7);
+        assertThat(words()).hasSize(16).endsWith(4, 0, 5, 0, 7);
+    }
+
+    @Test
+    void shouldExtendTheFeesOfTheDefaultLayoutOnlyForATradeBeyondThem() {
+        trades.charge(trades.add(0, 1, 100, 1), 0, 5, 7);
+        IntStream.rangeClosed(2, 1_025).forEach(id -> trades.add(0, id, 100, 1));
+
+        trades.charge(1_023, 0, 5, 7);
+        assertThat(words()).hasSize(2 + 8 * 1_025 + 4 * 1_024);
+        trades.charge(1_024, 0, 5, 7);
+        assertThat(words()).hasSize(2 + 8 * 1_025 + 4 * 2_048);
+    }
+
+    @Test
+    void shouldKeepNewerFeesWhenAnOlderTradeIsChargedForTheFirstTime() {
+        trades.window(1_025);
+        IntStream.rangeClosed(1, 1_025).forEach(id -> trades.add(0, id, 100, 1));
+        trades.charge(1_024, 0, 5, 7);
+
+        trades.charge(0, 0, 6, 7);
+
+        assertThat(List.of(trades.fee(0, 0), trades.fee(1_024, 0))).containsExactly(6L, 5L);
+    }
+
+    @Test
+    void shouldLinkEachTradeToThePreviousOneAndBackByAPowerOfTwo() {
+        final TradeLinks links = new TradeLinks();
+        final long[] added = LongStream.range(0, 12).map(number -> links.add(0, number)).toArray();
+
+        assertThat(LongStream.of(added).skip(1).mapToInt(TradeLinks::toPrevious)).containsOnly(1);
+        assertThat(LongStream.of(added).skip(8).mapToInt(TradeLinks::toEarlier)).containsExactly(1, 2, 1, 4);
+    }
+
+    private long[] words() {
+        final LongStream.Builder words = LongStream.builder();
+        trades.write(words);
+        return words.build().toArray();
     }
 
     private static RecentTrades copyOf(final RecentTrades original, final int instruments) {

@@ -1,6 +1,7 @@
 package io.everbook.engine.rules;
 
 import io.everbook.api.AmendOrder;
+import io.everbook.api.ChangeInstrumentRules;
 import io.everbook.api.ChangeInstrumentTerms;
 import io.everbook.api.DefineAccount;
 import io.everbook.api.DefineAsset;
@@ -16,6 +17,7 @@ import io.everbook.protocol.InstrumentState;
 import io.everbook.protocol.SelfTradePrevention;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.List;
@@ -54,6 +56,9 @@ public abstract class AssetRules extends AmountVenue {
         assertThat(list(9, 6)).isEqualTo(DIFFERS);
         assertThat(operator(assets())).as("without a scale").isEqualTo(DIFFERS);
         assertThat(list(10, 8)).isEqualTo(LISTED);
+        assertThat(List.of(operator(new DefineAsset().asset(COIN).decimals(8)),
+            operator(new DefineAsset().asset(CASH).decimals(4))))
+            .containsOnly(removedAtVersion == 7 ? "ALREADY_DEFINED" : DONE);
     }
 
     @Test
@@ -76,6 +81,8 @@ public abstract class AssetRules extends AmountVenue {
         exchange.upgradeTo(7);
 
         assertThat(operator(coin.decimals(31))).isEqualTo("INVALID_FIELD");
+        assertThat(operator(new DefineAsset().asset(0))).isEqualTo("INVALID_FIELD");
+        assertThat(operator(new DefineAsset().asset(3).decimals(30))).isEqualTo(DONE);
         assertThat(operator(coin.decimals(8))).isEqualTo(DONE);
         assertThat(operator(coin)).isEqualTo("ALREADY_DEFINED");
         assertThat(operator(coin.decimals(6))).isEqualTo(DIFFERS);
@@ -265,5 +272,42 @@ public abstract class AssetRules extends AmountVenue {
         buy(1, 104);
         assertThat(bust(1)).isEqualTo("UNKNOWN_TRADE");
         assertThat(bust(2)).endsWith("at 102 is no more");
+    }
+
+    @Test
+    @Rule("SCL-2")
+    void shouldCountAnInstrumentOnceAfterAcceptedAndRejectedChanges() {
+        list(8, 8);
+        list(9, 8);
+        send(Exchange.OPERATOR, assets().instrument(8));
+        scale(8, 8);
+        assertThat(List.of(scale(8, 6), scale(9, 6))).containsOnly(DIFFERS);
+
+        send(Exchange.OPERATOR, new RemoveInstrument().instrument(8));
+        assertThat(scale(9, 6)).isEqualTo("InstrumentTermsChanged");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"6, InstrumentRulesChanged", "7, ASSET_UNITS_DIFFER"})
+    @Rule("AST-1")
+    void shouldNotCountAnUnscaledQuoteAssetInQuantities(final int version, final String afterRemoval) {
+        final ChangeInstrumentRules cashAsBase = new ChangeInstrumentRules().instrument(8).assets(CASH, 3);
+        openVenue(Limits.ORDINARY.withBalances());
+        exchange.upgradeTo(version);
+        operator(assets());
+        send(Exchange.OPERATOR, new DefineInstrument().instrument(8));
+        assertThat(shortly(send(Exchange.OPERATOR, cashAsBase))).isEqualTo(DIFFERS);
+
+        operator(new RemoveInstrument());
+        assertThat(shortly(send(Exchange.OPERATOR, cashAsBase))).isEqualTo(afterRemoval);
+    }
+
+    @Test
+    @Rule("AST-1")
+    void shouldNotGiveAnAssetTwoUnitsInOneInstrument() {
+        exchange.upgradeTo(7);
+        scale(Exchange.INSTRUMENT, 8);
+
+        assertThat(operator(new ChangeInstrumentRules().assets(COIN, COIN))).isEqualTo(DIFFERS);
     }
 }

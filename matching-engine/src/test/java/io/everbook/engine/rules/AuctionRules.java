@@ -223,7 +223,7 @@ public abstract class AuctionRules extends Scenario {
     }
 
     @ParameterizedTest
-    @CsvSource({"breaker, true", "cascade, true", "operator, false"})
+    @CsvSource({"breaker, true", "cascade, true", "operator, false", "halt, false"})
     @Rule("AUC-6")
     void shouldEndOnlyTheEnginesOwnAuctionsWhenLogicVersion8Begins(final String cause, final boolean ends) {
         exchange.upgradeTo(7);
@@ -235,6 +235,9 @@ public abstract class AuctionRules extends Scenario {
             send(21, buy(1, 20).stop(OrderType.STOP_LIMIT, 105).at(60));
             send(21, buy(2, 20).stop(OrderType.STOP_LIMIT, 105).at(65));
             assertThat(cross(110)).anyMatch(event -> event.startsWith("1 OPENING_AUCTION"));
+        }
+        if ("halt".equals(cause)) {
+            state(InstrumentState.HALTED);
         }
         assertThat(time(100 * SECOND)).isEmpty();
 
@@ -263,13 +266,47 @@ public abstract class AuctionRules extends Scenario {
         exchange.upgradeTo(version);
         rules(new Market().breaker(500, 1, 3_600 * SECOND).callNs(30 * SECOND));
         trade(100);
-        final Runnable schedule = () -> send(OPERATOR,
-            new ScheduleInstrumentState().instrument(INSTRUMENT).state(CLOSING_AUCTION).atNs(seconds * SECOND));
+        final Runnable schedule = () -> schedule(CLOSING_AUCTION, seconds);
         final Runnable trip = () -> assertThat(cross(200)).endsWith("1 OPENING_AUCTION by CIRCUIT_BREAKER");
         (isEarlier ? List.of(schedule, trip) : List.of(trip, schedule)).forEach(Runnable::run);
 
         assertThat(time(seconds * SECOND - 1).contains("1 CONTINUOUS by SCHEDULED")).isEqualTo(seconds > 30);
         assertThat(time(seconds * SECOND).contains("1 CLOSING_AUCTION by SCHEDULED")).isEqualTo(version == 8);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"CONTINUOUS, 1 CLOSING_AUCTION by SCHEDULED", "HALTED, ''"})
+    @Rule("AUC-6")
+    void shouldKeepAScheduledCloseOnlyIfTheOperatorJustMovesTheEnd(final InstrumentState next, final String later) {
+        exchange.upgradeTo(8);
+        rules(new Market().breaker(500, 1, 3_600 * SECOND));
+        trade(100);
+        schedule(CLOSING_AUCTION, 100);
+        cross(200);
+        schedule(next, 20);
+        state(CONTINUOUS);
+
+        assertThat(String.join("; ", time(100 * SECOND))).isEqualTo(later);
+    }
+
+    @Test
+    @Rule("AUC-5")
+    void shouldExtendAgainAfterAnOperatorsScheduleAndThenKeepAnOrderAtTheEdge() {
+        exchange.upgradeTo(8);
+        state(OPENING_AUCTION);
+        cross(200);
+        buys(21, 1, 20, 105);
+        rules(new Market().staticPrice(100).entryBand(500).callNs(2 * SECOND));
+        state(CONTINUOUS);
+        schedule(CONTINUOUS, 100);
+
+        assertThat(time(100 * SECOND)).containsExactly("1 OPENING_AUCTION by BAND");
+        assertThat(time(106 * SECOND)).filteredOn(event -> event.contains("OUTSIDE_BAND"))
+            .singleElement().asString().contains("BUY 20 at 200");
+    }
+
+    private void schedule(final InstrumentState next, final long seconds) {
+        send(OPERATOR, new ScheduleInstrumentState().instrument(INSTRUMENT).state(next).atNs(seconds * SECOND));
     }
 
     private List<String> cross(final long price) {

@@ -1,11 +1,14 @@
 package io.everbook.engine.rules.extension;
 
 import io.everbook.api.AmendOrder;
+import io.everbook.api.ChangeLogicVersion;
 import io.everbook.api.SetOrderLimits;
 import io.everbook.api.StopTrigger;
 import io.everbook.api.extension.OrderView;
 import io.everbook.api.extension.TradeView;
 import io.everbook.api.extension.Verdict;
+import io.everbook.engine.Genesis;
+import io.everbook.engine.VersionedEngine;
 import io.everbook.engine.rules.Rule;
 import io.everbook.engine.state.Budget;
 import io.everbook.protocol.InstrumentState;
@@ -18,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 
 import static io.everbook.protocol.InstrumentState.CONTINUOUS;
 import static io.everbook.protocol.InstrumentState.OPENING_AUCTION;
@@ -144,6 +148,48 @@ class ExtensionAuctionTest extends ExtensionFixture {
 
         assertThat(only("OrderTriggered")).hasSizeGreaterThanOrEqualTo(1_000);
         assertThat(stateOf(FUTURE)).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"MARK, 90, 100", "INDEX, 100, 90"})
+    @Rule("AUC-6")
+    void shouldEndTheAuctionOfACascadeWhenLogicVersion8Begins(
+        final StopTrigger trigger, final long mark, final long index) {
+        open(config().logicVersion(7).conclude(), Budget.EVENTS_PER_RECORD);
+        call(() -> host.setPrices(FUTURE, 100, 100));
+        accept(rules(FUTURE).maxElections(1));
+        accept(ALICE, special(SELL, 10).stop(95).triggerOn(trigger));
+        accept(ALICE, special(SELL, 10).stop(95).triggerOn(trigger));
+        call(() -> host.setPrices(FUTURE, mark, index));
+        assertThat(stateOf(FUTURE)).isEqualTo(OPENING_AUCTION);
+
+        driver.open(99, Genesis.SITES);
+        IntStream.range(0, 3).forEach(member -> driver.report(99, member, 0));
+        accept(new ChangeLogicVersion().logicVersion(8));
+        advanceTo(engine().timeNs() + 30_000_000_000L);
+        assertThat(stateOf(FUTURE)).isEqualTo(CONTINUOUS);
+    }
+
+    @Test
+    @Rule({"AUC-7", "WRK-1"})
+    void shouldCancelEightRefusedOrdersOneByOneAndThenAllTheOthers() {
+        open(config().conclude(), 2);
+        check(trade -> trade.account(SELL) == ALICE ? Verdict.MAKER_UNFUNDED : Verdict.TRADE);
+        accept(state(OPENING_AUCTION));
+        IntStream.rangeClosed(1, 12).forEach(step -> accept(ALICE, limit(SELL, 5 * step, 10)));
+        accept(BOB, limit(SELL, 300, 10));
+        accept(CAROL, limit(BUY, 300, 10));
+        accept(state(CONTINUOUS));
+        final List<Integer> cancelled = new ArrayList<>();
+        long cost = 0;
+        while (engine().nextDueNs() <= engine().timeNs()) {
+            advanceTo(engine().timeNs());
+            cancelled.add(only("OrderCancelled").size());
+            cost += 2 * Budget.EVENT - VersionedEngine.budgetLeft(engine());
+        }
+
+        assertThat(cancelled).filteredOn(count -> count > 0).containsExactly(1, 1, 1, 1, 1, 1, 1, 1, 4);
+        assertThat(cost).isEqualTo(725);
     }
 
     /** The extension counts what each account has bought. */

@@ -2,6 +2,7 @@ package io.everbook.engine.rules.extension;
 
 import io.everbook.api.AmendOrder;
 import io.everbook.api.BustTrade;
+import io.everbook.api.CancelReplace;
 import io.everbook.api.Command;
 import io.everbook.api.MassCancel;
 import io.everbook.api.RemoveInstrument;
@@ -67,12 +68,13 @@ class ExtensionTradeTest extends ExtensionFixture {
                 return order.quantity() == 20 ? Reason.POSITION_LIMIT : Reason.NONE;
             }
         };
-        accept(ALICE, limit(BUY, 100, 10));
+        accept(ALICE, limit(BUY, 100, 10).clientOrderId(1, 1));
         assertThat(send(ALICE, limit(BUY, 100, 20))).isEqualTo(Reason.POSITION_LIMIT);
         assertThat(send(BOB, limit(SELL, 100, 30).postOnly(true))).isEqualTo(Reason.POST_ONLY_WOULD_TRADE);
         accept(ALICE, special(BUY, 40).stopLimit(200, 200));
+        accept(ALICE, new CancelReplace().instrument(FUTURE).origClientOrderId(1, 1).with(special(BUY, 50).limit(100)));
 
-        assertThat(LongStream.of(10, 20, 30, 40).map(this::stored)).containsExactly(1L, 0L, 0L, 0L);
+        assertThat(LongStream.of(10, 20, 30, 40, 50).map(this::stored)).containsExactly(1L, 0L, 0L, 0L, 1L);
     }
 
     @ParameterizedTest
