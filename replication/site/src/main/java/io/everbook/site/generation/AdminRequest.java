@@ -23,4 +23,9 @@ public record AdminRequest(
     public AdminRequest by(final String person) {
         return new AdminRequest(action, sites, isForced, keepsTrading, new Attribution(person, mandate.reason()));
     }
+
+    /** {@return whether the requests differ at most in their person and reason} */
+    public boolean asksTheSameAs(final AdminRequest other) {
+        return other.equals(new AdminRequest(action, sites, isForced, keepsTrading, other.mandate));
+    }
 }

@@ -114,7 +114,7 @@ final class AdminRequests {
 
     /**
      * Members no longer wait for a removed standby, so the log records a removal as an override. The approval of a move
-     * covers the removal of the members that it has replaced.
+     * covers the removal of the members that it has replaced, but not force against the holder of the promotion right.
      */
     private Procedure changeList(final AdminRequest request) {
         requireLog();
@@ -131,7 +131,8 @@ final class AdminRequests {
         final Procedure steps = new Procedure(view);
         check.run();
         if (!removed.isEmpty()) {
-            if (!votedOut.containsAll(removed) || view.nowNs - votedOutNs > SECOND_PERSON_NS) {
+            if (!votedOut.containsAll(removed) || view.nowNs - votedOutNs > SECOND_PERSON_NS
+                || request.isForced() && !isRightSettled(removed)) {
                 requireApproval(request);
             }
             final ControlCommand audit =
@@ -172,7 +173,7 @@ final class AdminRequests {
             final AdminRequest.Taken first = proposed;
             proposed = taken;
             require(first != null && taken.sinceNs() - first.sinceNs() < SECOND_PERSON_NS
-                && first.order().action() == request.action() && first.order().sites() == request.sites()
+                && first.order().asksTheSameAs(request)
                 && !first.order().mandate().person().equalsIgnoreCase(request.mandate().person()),
                 "dual control: a second person must run the same command within an hour");
             proposed = null;

@@ -70,16 +70,32 @@ class ListingTest {
         assertThat(site.refusal(ask(StandbyAction.PASS_RIGHT, 0b10000, "alice"))).startsWith(SECOND_PERSON);
     }
 
+    @Test
+    void shouldNotLetTheSecondPersonAddForce() {
+        site.serve(0).refusal(change(WITHOUT_STANDBY, "alice", false));
+
+        assertThat(site.refusal(change(WITHOUT_STANDBY, "bob", true))).startsWith(SECOND_PERSON);
+        assertThat(site.refusal(change(WITHOUT_STANDBY, "alice", true))).doesNotStartWith(SECOND_PERSON);
+    }
+
     @ParameterizedTest
     @CsvSource({"3599900, 11, false", "3600000, 11, true", "0, 9, false"})
     void shouldLetTheApprovalOfAMigrationCoverTheRemovalOfTheOldMembersForAnHour(
         final long laterMs, final int sites, final boolean needsApproval) {
-        site.serve(0).synced = 30;
-        site.responding.values().forEach(peer -> peer.synced = 30);
-        final CompletableFuture<AdminRequest.Response> move = site.ask(StandbyAction.MOVE, 0b1001, false);
-        site.step().appendDecree(site.proposed).step().silence(1, 2, STANDBY).appendStart().report(move);
+        moveAwayFromSites1And2();
 
         assertThat(site.jump(laterMs).refusal(change(list(1, sites), "alice", false)).startsWith(SECOND_PERSON))
+            .isEqualTo(needsApproval);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, true, true", "2, false, false", "1, true, false"})
+    void shouldNotLetTheApprovalOfAMigrationCoverForceAgainstTheHolder(
+        final int holder, final boolean isForced, final boolean needsApproval) {
+        moveAwayFromSites1And2();
+        site.appendHolder(holder).appendMark(10);
+
+        assertThat(site.refusal(change(list(1, 0b1011), "alice", isForced)).startsWith(SECOND_PERSON))
             .isEqualTo(needsApproval);
     }
 
@@ -198,6 +214,13 @@ class ListingTest {
     @Test
     void shouldNotCallAListBetterThanItself() {
         assertThat(WITHOUT_STANDBY.isBetterThan(WITHOUT_STANDBY, List.of(0))).isFalse();
+    }
+
+    private void moveAwayFromSites1And2() {
+        site.serve(0).synced = 30;
+        site.responding.values().forEach(peer -> peer.synced = 30);
+        final CompletableFuture<AdminRequest.Response> move = site.ask(StandbyAction.MOVE, 0b1001, false);
+        site.step().appendDecree(site.proposed).step().silence(1, 2, STANDBY).appendStart().report(move);
     }
 
     private boolean contacts(final int id) {
