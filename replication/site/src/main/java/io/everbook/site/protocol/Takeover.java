@@ -81,17 +81,19 @@ final class Takeover {
      */
     Procedure move() {
         final long drained = view.highestSequence();
+        final BooleanSupplier areReady = () -> view.end.sequence() >= drained && site.trust.trust() == Trust.INTACT
+            && allNewMembers(peer -> peer.sequence() >= drained && peer.recovery().trust() == Trust.INTACT);
+        final String notReady =
+            "not all of " + view.names(members) + " have caught up with the members: see 'everbook status'";
         steps.then(() -> check(true))
             .then(() -> steps.called = SiteIds.bits(members) | SiteIds.bits(view.members))
-            .until(() -> view.end.sequence() >= drained && site.trust.trust() == Trust.INTACT
-                && allNewMembers(peer -> peer.sequence() >= drained && peer.recovery().trust() == Trust.INTACT),
-                DRAIN_S, () -> "not all of " + view.names(members) + " have caught up with the members: see 'everbook"
-                    + " status'")
+            .until(areReady, DRAIN_S, () -> notReady)
             .until(() -> view.ports.journal().synced() >= drained && site.syncs.isReportedByMajority(drained)
                 && allNewMembers(peer -> peer.position().synced() >= drained), DISK_S,
                 () -> "the old or new members did not sync their journals in " + DISK_S + " s: run 'everbook doctor'")
             .await(() -> view.end.sequence() >= view.highestSequence(), DRAIN_S, () -> { })
             .then(() -> check(true))
+            .then(() -> require(areReady.getAsBoolean(), notReady))
             .then(() -> view.decree(DecreeKind.HAND_OVER, view.self, SiteIds.bits(members), request.mandate(), false))
             .until(() -> view.history().number() != before, LEADER_S,
                 () -> "the planned migration was not confirmed, but may have taken place: see 'everbook status'")

@@ -354,6 +354,14 @@ class TakeoverTest {
         assertThat(site.refusal(response)).contains("configuration differs");
     }
 
+    @Test
+    void shouldNotHandOverToASiteThatLostDataDuringTheSync() {
+        beginMove();
+        site.peer(0).with(Trust.POWER_CUT);
+
+        assertThat(site.refusal(response)).startsWith("not all of site0,site1,site3");
+    }
+
     @ParameterizedTest
     @CsvSource({"1, 11", "3, 9"})
     void shouldNotReportAnotherMigrationAsItsOwn(final int founder, final int members) {
