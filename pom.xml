@@ -455,7 +455,7 @@
               <value>-XX:+UseSerialGC</value>
               <value>-XX:TieredStopAtLevel=1</value>
               <value>-Deverbook.root=${maven.multiModuleProjectDirectory}</value>
-              <!-- PIT starts JUnit for each test, and each start would leave a thread of SystemTagGuard behind. -->
+              <!-- Only this extension loads: PIT starts JUnit for each test, and SystemTagGuard would leak a thread each time. -->
               <value>-Djunit.jupiter.extensions.autodetection.include=io.everbook.testing.QuickMutationStart</value>
               <value>-Djunit.jupiter.extensions.autodetection.enabled=true</value>
               <!-- Each start would also warn that several modules have a junit-platform.properties. -->
