@@ -83,8 +83,8 @@ final class Takeover {
         final long drained = view.highestSequence();
         final BooleanSupplier areReady = () -> view.end.sequence() >= drained && site.trust.trust() == Trust.INTACT
             && allNewMembers(peer -> peer.sequence() >= drained && peer.recovery().trust() == Trust.INTACT);
-        final String notReady =
-            "not all of " + view.names(members) + " have caught up with the members: see 'everbook status'";
+        final String notReady = "not all of " + view.names(members)
+            + " have caught up with the members and recovered any data that they lost: see 'everbook status'";
         steps.then(() -> check(true))
             .then(() -> steps.called = SiteIds.bits(members) | SiteIds.bits(view.members))
             .until(areReady, DRAIN_S, () -> notReady)
