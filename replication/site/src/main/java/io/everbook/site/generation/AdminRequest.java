@@ -3,6 +3,7 @@ package io.everbook.site.generation;
 import io.everbook.protocol.StandbyAction;
 
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 
 /**
  * An operator's request to one site.
@@ -15,8 +16,15 @@ public record AdminRequest(
     public record Response(boolean isDone, String text) {
     }
 
-    /** A request that awaits its result, with its arrival time by {@link System#nanoTime()}. */
-    public record Taken(AdminRequest order, long sinceNs, boolean needsTwoPersons, CompletableFuture<Response> answer) {
+    /**
+     * A request that awaits its result.
+     *
+     * @param sinceNs its arrival time by {@link System#nanoTime()}.
+     * @param isKeyInForce whether it came with a person's key that has not been revoked and has not expired since.
+     */
+    public record Taken(
+        AdminRequest order, long sinceNs, boolean needsTwoPersons, BooleanSupplier isKeyInForce,
+        CompletableFuture<Response> answer) {
     }
 
     /** {@return a copy attributed to an authenticated person} */

@@ -3,6 +3,7 @@ package io.everbook.site.inquiry;
 import io.aeron.Aeron;
 import io.aeron.ExclusivePublication;
 import io.everbook.api.EverbookException;
+import io.everbook.api.ParticipantKey;
 import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.protocol.MessageHeaderEncoder;
 import io.everbook.protocol.MoveLeaderDecoder;
@@ -113,15 +114,16 @@ final class AdminRequestAdapter {
 
     private void admit(
         final StandbyOrderDecoder message,
-        final CompletableFuture<String> person,
+        final CompletableFuture<ParticipantKey> person,
         final CompletableFuture<AdminRequest.Response> answer) {
         final long sinceNs = System.nanoTime();
         final AdminRequest order = new AdminRequest(message.action(), message.sites(), message.force() == 1,
             message.keepTrading() == 1, new Attribution("", new String(bytes(message::wrapReason), UTF_8)));
-        person.whenComplete((name, failure) -> {
+        person.whenComplete((key, failure) -> {
             if (failure == null) {
-                state.standing().requests().add(new AdminRequest.Taken(order.by(name), sinceNs,
-                    state.keyring().view().approvals().contains(MoveLeaderDecoder.TEMPLATE_ID), answer));
+                state.standing().requests().add(new AdminRequest.Taken(order.by(key == null ? "" : key.name()), sinceNs,
+                    state.keyring().view().approvals().contains(MoveLeaderDecoder.TEMPLATE_ID),
+                    () -> key != null && state.keyring().holds(key, clock.readNs()), answer));
             } else {
                 answer.complete(new AdminRequest.Response(false, failure.getCause().getMessage()));
             }

@@ -82,20 +82,20 @@ final class InquiryAuthenticator {
                 new ReturnAddressDecoder().wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder()));
     }
 
-    /** Returns the name of the operator's key in an admin request; empty if it carries no personal key. */
-    CompletableFuture<String> person(final String source, final String channel, final byte[] credentials) {
-        return credentials.length == 0 ? CompletableFuture.completedFuture("")
+    /** Returns the operator's key in an admin request, or null if it carries no personal key. */
+    CompletableFuture<ParticipantKey> person(final String source, final String channel, final byte[] credentials) {
+        return credentials.length == 0 ? CompletableFuture.completedFuture(null)
             : verifier.request(Claim.of(credentials), source, channel, clock.readNs())
-                .thenApply(InquiryAuthenticator::nameOf);
+                .thenApply(InquiryAuthenticator::personalKey);
     }
 
-    private static String nameOf(final CredentialVerifier.Verdict verdict) {
+    private static ParticipantKey personalKey(final CredentialVerifier.Verdict verdict) {
         final ParticipantKey key = verdict.key();
         if (key == null || key.participant() != Genesis.OPERATOR_PARTICIPANT || !key.has(KeyRight.SYSTEM)) {
             throw new EverbookException(key == null ? verdict.refusal() : "the request requires a SYSTEM key of the"
                 + " operator");
         }
-        return key.id() == 0 ? "" : key.name();
+        return key.id() == 0 ? null : key;
     }
 
     /** Sends the status, at once or after a key check. Before logic version 3 it needs no key. */

@@ -112,10 +112,7 @@ final class AdminRequests {
                 + ": run the command again");
     }
 
-    /**
-     * Members no longer wait for a removed standby, so the log records a removal as an override. The approval of a move
-     * covers the removal of the members that it has replaced, but not force against the holder of the promotion right.
-     */
+    /** Members no longer wait for a removed standby, so the log records a removal as an override. */
     private Procedure changeList(final AdminRequest request) {
         requireLog();
         final SiteIds before = view.ports.lists().current();
@@ -131,19 +128,29 @@ final class AdminRequests {
         final Procedure steps = new Procedure(view);
         check.run();
         if (!removed.isEmpty()) {
-            if (!votedOut.containsAll(removed) || view.nowNs - votedOutNs > SECOND_PERSON_NS
-                || request.isForced() && !isRightSettled(removed)) {
-                requireApproval(request);
-            }
+            final boolean isForced = approveRemoval(request, removed);
             final ControlCommand audit =
                 view.decree(DecreeKind.OVERRIDE, 0, SiteIds.bits(removed), request.mandate(), false);
             steps.until(() -> !view.shared.decrees().contains(audit), LOG_S,
                 () -> "the log has not recorded the removal of " + view.names(removed) + ": run the command again")
                 .then(() -> steps.dismissed = SiteIds.bits(removed))
-                .await(() -> isRightSettled(removed), request.isForced() ? 0 : RENOUNCE_S,
-                    () -> require(request.isForced(), stillHolds()));
+                .await(() -> isRightSettled(removed), isForced ? 0 : RENOUNCE_S, () -> require(isForced, stillHolds()));
         }
         return steps.then(check).then(() -> view.ports.lists().adopt(next));
+    }
+
+    /**
+     * Requires approval, and returns whether force is approved too. The approval of a move covers the removal of the
+     * members that it has replaced, but not force against the holder of the promotion right.
+     */
+    private boolean approveRemoval(final AdminRequest request, final List<Integer> removed) {
+        final boolean followsMove = votedOut.containsAll(removed) && view.nowNs - votedOutNs <= SECOND_PERSON_NS;
+        final boolean usesForce = request.isForced() && !isRightSettled(removed);
+        if (taken.needsTwoPersons() && followsMove && !usesForce) {
+            return false;
+        }
+        requireApproval(request);
+        return request.isForced();
     }
 
     /** The mark stops waiting for a removed holder, which must therefore know that it cannot be promoted. */
@@ -173,7 +180,7 @@ final class AdminRequests {
             final AdminRequest.Taken first = proposed;
             proposed = taken;
             require(first != null && taken.sinceNs() - first.sinceNs() < SECOND_PERSON_NS
-                && first.order().asksTheSameAs(request)
+                && first.isKeyInForce().getAsBoolean() && first.order().asksTheSameAs(request)
                 && !first.order().mandate().person().equalsIgnoreCase(request.mandate().person()),
                 "dual control: a second person must run the same command within an hour");
             proposed = null;

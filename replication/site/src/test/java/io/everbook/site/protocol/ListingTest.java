@@ -70,12 +70,24 @@ class ListingTest {
         assertThat(site.refusal(ask(StandbyAction.PASS_RIGHT, 0b10000, "alice"))).startsWith(SECOND_PERSON);
     }
 
-    @Test
-    void shouldNotLetTheSecondPersonAddForce() {
-        site.serve(0).refusal(change(WITHOUT_STANDBY, "alice", false));
+    @ParameterizedTest
+    @CsvSource({"PASS_RIGHT, 16", "CHANGE_LIST, 7"})
+    void shouldNotLetTheSecondPersonAddForce(final StandbyAction action, final int sites) {
+        final AdminRequest forced = new AdminRequest(action, sites, true, false, new Attribution("", ""));
+        site.serve(0).offered.add(WITHOUT_STANDBY);
+        site.refusal(ask(action, sites, "alice"));
 
-        assertThat(site.refusal(change(WITHOUT_STANDBY, "bob", true))).startsWith(SECOND_PERSON);
-        assertThat(site.refusal(change(WITHOUT_STANDBY, "alice", true))).doesNotStartWith(SECOND_PERSON);
+        assertThat(site.refusal(site.ask(forced.by("bob"), true))).startsWith(SECOND_PERSON);
+        assertThat(site.refusal(site.ask(forced.by("alice"), true))).doesNotStartWith(SECOND_PERSON);
+    }
+
+    @Test
+    void shouldNotCountTheRequestOfAKeyThatHasBeenRevokedSince() {
+        site.serve(0).refusal(change(WITHOUT_STANDBY, "alice", false));
+        site.revoked.add("alice");
+
+        assertThat(site.refusal(change(WITHOUT_STANDBY, "bob", false))).startsWith(SECOND_PERSON);
+        assertThat(site.refusal(change(WITHOUT_STANDBY, "carol", false))).doesNotStartWith(SECOND_PERSON);
     }
 
     @ParameterizedTest
@@ -97,6 +109,28 @@ class ListingTest {
 
         assertThat(site.refusal(change(list(1, 0b1011), "alice", isForced)).startsWith(SECOND_PERSON))
             .isEqualTo(needsApproval);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"alice, false", "'', true"})
+    void shouldNotLetOnePersonForceOutASiteThatBecomesTheHolderMeanwhile(final String person, final boolean isRemoved) {
+        moveAwayFromSites1And2();
+        site.appendHolder(1).appendMark(10);
+        final CompletableFuture<AdminRequest.Response> response = change(list(1, 0b1011), person, true);
+        site.step().appendHolder(2).appendDecree(site.proposed).msUntil(response::isDone);
+
+        assertThat(response.join().text().startsWith("site2 holds the promotion right")).isNotEqualTo(isRemoved);
+        assertThat(site.list.ids().contains(2)).isNotEqualTo(isRemoved);
+    }
+
+    @Test
+    void shouldRemoveTheHolderIfTwoPersonsForceIt() {
+        moveAwayFromSites1And2();
+        site.appendHolder(2).appendMark(10).refusal(change(list(1, 0b1011), "alice", true));
+        final CompletableFuture<AdminRequest.Response> response = change(list(1, 0b1011), "bob", true);
+        site.step().appendDecree(site.proposed).report(response);
+
+        assertThat(site.list.ids()).containsExactly(0, 1, STANDBY);
     }
 
     @Test

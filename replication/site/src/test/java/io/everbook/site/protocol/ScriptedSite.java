@@ -73,6 +73,7 @@ final class ScriptedSite implements Ports.Observer {
     // What the ports return.
     final Map<String, String> files = new TreeMap<>();
     final List<SiteIds> offered = new ArrayList<>();
+    final List<String> revoked = new ArrayList<>();
     SiteIds list = new SiteIds(new SiteIds.Version(0, 0), List.of(0, 1, 2, STANDBY), true);
     Set<Integer> unknownSites = Set.of();
     long wallOffsetNs = 5_000_000 * MS;
@@ -276,7 +277,8 @@ final class ScriptedSite implements Ports.Observer {
 
     CompletableFuture<AdminRequest.Response> ask(final AdminRequest request, final boolean needsTwoPersons) {
         final CompletableFuture<AdminRequest.Response> response = new CompletableFuture<>();
-        shared.requests().add(new AdminRequest.Taken(request, nowNs, needsTwoPersons, response));
+        shared.requests().add(new AdminRequest.Taken(request, nowNs, needsTwoPersons,
+            () -> !revoked.contains(request.mandate().person()), response));
         return response;
     }
 

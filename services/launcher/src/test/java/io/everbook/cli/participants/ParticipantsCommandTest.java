@@ -87,6 +87,7 @@ class ParticipantsCommandTest {
         quotasBoundIt(desk);
         aRevokedKeyStaysOutOverAFailover(desk);
         twoPersonsMoveTheLeadership();
+        aRevokedKeysRequestToASiteNoLongerCounts();
 
         assertThat(run("audit " + sites.directory(sites.awaitLeader()).resolve("journal"))).containsSubsequence(
             "auth (session 1): DefineKey name=alice", ": DONE; reason: ticket\\u001b#1",
@@ -98,7 +99,7 @@ class ParticipantsCommandTest {
     }
 
     private void operatorsGetKeysOfTheirOwn() throws IOException {
-        for (final String name : List.of("alice", "bob")) {
+        for (final String name : List.of("alice", "bob", "carol")) {
             done("auth", "participants key 1 " + name + " " + key(1, name) + " --rights risk,market_ops,system");
         }
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(directory.resolve("bob"))))
@@ -194,6 +195,17 @@ class ParticipantsCommandTest {
         assertThat(leadersLog()).contains("requires dual control");
         assertThat(as("alice", "switchover --to " + target)).contains("AWAITS_APPROVAL", "exit 1");
         assertThat(as("bob", "switchover --to " + target)).contains("; connections were held");
+    }
+
+    /** A site checks the approval first, and then finds that the target is a member. */
+    private void aRevokedKeysRequestToASiteNoLongerCounts() {
+        final String pass = "standby pass --force --to " + TestCluster.NAMES.get(sites.awaitLeader())
+            + " --reason why --config " + config + " --credentials-file ";
+        assertThat(run(pass + directory.resolve("carol"))).contains("a second person");
+        done("alice", "participants revoke 1 carol");
+
+        assertThat(run(pass + directory.resolve("bob"))).contains("a second person");
+        assertThat(run(pass + directory.resolve("alice"))).contains("is not a standby");
     }
 
     private void aQuarantineNamesItsPerson() {

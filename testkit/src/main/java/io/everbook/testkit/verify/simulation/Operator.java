@@ -84,7 +84,8 @@ final class Operator {
             world.trace(() -> site + " responds to " + action + ": " + (result.isDone() ? "done" : result.text()));
         });
         return site.shared.requests().add(new AdminRequest.Taken(
-            new AdminRequest(action, sites, isForced, world.tick % 4 != 0, MANDATE), world.nowNs(), false, answer));
+            new AdminRequest(action, sites, isForced, world.tick % 4 != 0, MANDATE), world.nowNs(), false,
+            () -> true, answer));
     }
 
     /** The operator heeds the warning, and begins a new exchange only if no member has the log of an earlier one. */

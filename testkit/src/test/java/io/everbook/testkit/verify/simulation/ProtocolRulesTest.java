@@ -121,7 +121,7 @@ class ProtocolRulesTest {
         final CompletableFuture<AdminRequest.Response> answer = new CompletableFuture<>();
         site(0).shared.requests().add(new AdminRequest.Taken(
             new AdminRequest(action, sites, false, false, new Attribution(person, "test")), world.nowNs(), true,
-            answer));
+            () -> true, answer));
         world.run(40);
         return answer.getNow(null);
     }

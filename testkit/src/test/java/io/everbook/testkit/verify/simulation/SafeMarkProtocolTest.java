@@ -253,7 +253,7 @@ class SafeMarkProtocolTest {
     private AdminRequest.Response ask(final int id, final StandbyAction action, final int sites, final boolean force) {
         final CompletableFuture<AdminRequest.Response> answer = new CompletableFuture<>();
         world.machines.get(id).process.shared.requests().add(new AdminRequest.Taken(
-            new AdminRequest(action, sites, force, true, Operator.MANDATE), world.nowNs(), false, answer));
+            new AdminRequest(action, sites, force, true, Operator.MANDATE), world.nowNs(), false, () -> true, answer));
         world.run(60);
         return answer.getNow(null);
     }
