@@ -311,6 +311,21 @@ class KeysTest {
     }
 
     @Test
+    void shouldDropAProposalWhenItsKeyExpires() {
+        person(4, "carol", 5_000);
+        requireTwoForDeposits();
+        send(4, deposit(100));
+        send(4, deposit(20));
+
+        rig.time(4_999);
+        send(ALICE, deposit(100));
+        rig.time(5_000);
+
+        assertThat(outcome(ALICE, deposit(20))).isEqualTo("AWAITS_APPROVAL");
+        assertThat(rig.engine().balance(5, 1)).isEqualTo(100);
+    }
+
+    @Test
     void shouldAnswerChangedBytesAndGoOnAsItsSnapshotDoes() {
         final long seed = Long.getLong("everbook.seed", 20);
         final SplittableRandom random = new SplittableRandom(seed);
