@@ -165,6 +165,9 @@ random_faults() {
     while IFS= read -r line; do
         skips+=("random faults: $line")
     done < <(jq -r '.figures // {} | to_entries[] | select(.key | test("^NOT? ")) | "\(.key): \(.value)"' "$work/report")
-    report_shows '.correctness == "VALID" and .longestOutageMs <= 5000 and .faultsInFlight > 0' ||
-        { print_elections; return 1; }
+    report_shows '.correctness == "VALID" and .longestOutageMs <= 5000 and .faultsInFlight > 0' && return
+    print_elections
+    # The cause comes last, because a runner may keep only the end of the output.
+    jq '{correctness, longestOutageMs, faultsInFlight, failures}' "$work/report"
+    return 1
 }
