@@ -1,5 +1,7 @@
 package io.everbook.testkit.process;
 
+import io.everbook.site.aeron.AeronTexts;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -32,11 +34,8 @@ public final class SiteLogs {
         "(NOTE: )?Picked up (JDK_JAVA_OPTIONS|JAVA_TOOL_OPTIONS).*",
         // A follower restarted its catch-up while the archive still held the previous session.
         "ERROR .*existing publication has clashing sessionId.*alias=catchup-.*",
-        // A site replicated missing log entries but received no confirmation in time, so its election restarts.
-        "ERROR \\S+ consensus module: .* ERROR - log replication failed to stop",
-        // A site became unreachable before its log replay had started.
-        "ERROR \\S+ archive: .* ERROR - no connection established for replayChannel=.*",
-        "ERROR \\S+ archive: .*ArchiveEvent: ERROR - response publication is closed: .*")
+        // Released sites log these warnings as errors.
+        "ERROR \\S+ (archive|consensus module): .* ERROR - (" + String.join("|", AeronTexts.ABANDONED_COPY) + ").*")
         .map(Pattern::compile).toList();
 
     private SiteLogs() {

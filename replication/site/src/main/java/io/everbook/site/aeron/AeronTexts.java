@@ -29,6 +29,9 @@ public final class AeronTexts {
     public static final String MODULE_CLOSED = "publication is not connected";
     /** The timeout of a cluster client that is paused while it turns to a new leader. It then closes itself. */
     public static final String LEADER_CHANGE_TIMEOUT = "failed to add new leader ingress publication";
+    /** Errors of a copy of the log that the other site has abandoned. The site that needs the log asks again. */
+    public static final Set<String> ABANDONED_COPY = Set.of("no connection established for replayChannel",
+        "response publication is closed", "log replication failed to stop");
     /** The alias of a leader's log channel. */
     public static final String LOG_ALIAS = "log";
     /** The segment in the error of a replay. Groups: recording id, base position. */

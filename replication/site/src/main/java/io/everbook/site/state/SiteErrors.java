@@ -139,7 +139,12 @@ public final class SiteErrors implements ErrorHandler {
     private boolean isWarning(final Throwable error) {
         return error instanceof AeronException aeronError && aeronError.category() == AeronException.Category.WARN
             || passed(error, AeronTexts.LOG_REPLAY) && deleted.covers(error.getMessage()) || isLostAddress(error)
-            || mentions(error, AeronTexts.LEADER_CHANGE_TIMEOUT);
+            || mentions(error, AeronTexts.LEADER_CHANGE_TIMEOUT) || isAbandonedCopy(error);
+    }
+
+    private static boolean isAbandonedCopy(final Throwable error) {
+        return error instanceof AeronException && whyFatal(error) == null
+            && AeronTexts.ABANDONED_COPY.stream().anyMatch(text -> mentions(error, text));
     }
 
     /** A connection to another site cannot be opened while this host's interface is down. Its owner retries. */

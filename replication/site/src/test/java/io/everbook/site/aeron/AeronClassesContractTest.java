@@ -69,6 +69,8 @@ class AeronClassesContractTest {
         assertThat(classFile("io.aeron.archive.ArchiveConductor")).contains(AeronTexts.LOW_STORAGE);
         assertThat(classFile("io.aeron.cluster.service.ConsensusModuleProxy")).contains(AeronTexts.MODULE_CLOSED);
         assertThat(classFile("io.aeron.cluster.client.AeronCluster")).contains(AeronTexts.LEADER_CHANGE_TIMEOUT);
+        assertThat(classFile("io.aeron.archive.ReplaySession") + classFile("io.aeron.archive.ControlResponseProxy")
+            + classFile("io.aeron.cluster.RecordingReplication")).contains(AeronTexts.ABANDONED_COPY);
     }
 
     private static String classFile(final String name) {

@@ -1,5 +1,6 @@
 package io.everbook.site.state;
 
+import io.aeron.archive.client.ArchiveEvent;
 import io.aeron.archive.client.ArchiveException;
 import io.aeron.cluster.client.ClusterException;
 import io.aeron.exceptions.AeronException;
@@ -63,6 +64,17 @@ class SiteErrorsTest {
         errors.onError(new TimeoutException("failed to add new leader ingress publication (leaderMemberId=1)"));
 
         assertThat(printed.toString().lines()).singleElement().asString().startsWith("WARN");
+    }
+
+    @Test
+    void shouldOnlyWarnWhenAnotherSiteAbandonsACopyOfTheLog() {
+        errors.onError(at("io.aeron.archive.ReplaySession", "no connection established for replayChannel=aeron:udp"));
+        errors.onError(new ArchiveEvent("response publication is closed: x", AeronException.Category.ERROR));
+        errors.onError(new ClusterException("log replication failed to stop"));
+        assertThat(printed.toString().lines()).hasSize(3).allMatch(line -> line.startsWith("WARN"));
+
+        errors.onError(at("io.aeron.cluster.LogAdapter", "response publication is closed"));
+        assertThat(halts).containsExactly(1);
     }
 
     @Test
