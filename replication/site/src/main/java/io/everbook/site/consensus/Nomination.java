@@ -44,6 +44,7 @@ public final class Nomination {
     private volatile Preference preference;
     private volatile boolean isHeld;
     private volatile boolean isLast;
+    private volatile boolean isBehind;
     private long canvassNs;
     private boolean canvassed;
     private volatile boolean isFounding;
@@ -118,6 +119,15 @@ public final class Nomination {
         isLast = defers;
     }
 
+    /**
+     * Gives the other members one turn each before this site, which would have to apply a backlog before it could lead.
+     * It may also not have reached the record that names the target of a switchover. This has no effect on the site's
+     * first election, in which all members may be starting. Thread safe.
+     */
+    public void behind(final boolean hasBacklog) {
+        isBehind = hasBacklog;
+    }
+
     /** The consensus module's random source, which determines the nomination delay. */
     public Random random() {
         return new Delay();
@@ -146,8 +156,8 @@ public final class Nomination {
         if (isFounding && nowNs - canvassNs < timers.canvassTimeoutNs()) {
             return members.get(0).id();
         }
-        final long waitNs =
-            (rank(elected < 0 ? lastLeader.getAsInt() : elected) + (isLast ? LAST * members.size() : 0)) * ballotNs;
+        final int rounds = (isLast ? LAST : 0) + (isBehind && elected >= 0 ? 1 : 0);
+        final long waitNs = (rank(elected < 0 ? lastLeader.getAsInt() : elected) + rounds * members.size()) * ballotNs;
         return nowNs - canvassNs < waitNs ? NO_CANDIDATE : Aeron.NULL_VALUE;
     }
 

@@ -62,6 +62,7 @@ public final class SiteWatch implements Agent {
     private final SiteReports reports;
     private final PeerViews views;
     private final MemberLag lag = new MemberLag();
+    private final Nomination nomination;
     private final LeaderPlacement placement;
     private final AdaptiveTimeouts timeouts;
     private final LogRecording recording;
@@ -98,6 +99,7 @@ public final class SiteWatch implements Agent {
         final Halt halt) {
         this.config = config;
         this.state = state;
+        this.nomination = nomination;
         final Roster roster = Roster.of(config, state.standing().generation());
         others = roster.peers();
         views = new PeerViews(monitored.beacons()::roundTripNs);
@@ -229,6 +231,7 @@ public final class SiteWatch implements Agent {
         } else {
             lag.onElection(nowNs);
         }
+        nomination.behind(!state.caughtUp() || lag.isLagging());
     }
 
     private void watchClients(final long nowNs, final boolean leads) {

@@ -64,6 +64,19 @@ class NominationTest {
     }
 
     @Test
+    void shouldLetEveryOtherMemberGoBeforeOneWithABacklogExceptAtTheStart() {
+        final Nomination successor = nomination(1, 0);
+        successor.behind(true);
+        assertThat(waitedMs(successor, 1)).isZero();
+
+        successor.elected(0);
+        assertThat(waitedMs(successor, 1)).isEqualTo(60);
+
+        successor.behind(false);
+        assertThat(waitedMs(successor, 1)).isZero();
+    }
+
+    @Test
     void shouldWaitLongerForADistantTarget() {
         final Nomination other = nomination(1, 0);
         other.prefer(2, startNs, TIMERS.atDistance(100));
