@@ -44,7 +44,8 @@ public final class ClientTimeouts {
     }
 
     /**
-     * Sets how long a connection waits for a new leader before the client reconnects. The default is 2 s.
+     * Sets how long a connection waits for a new leader before the client reconnects. The default is 2 s. The wait
+     * restarts when a site reports that an elected leader is still starting its term.
      *
      * @param newLeaderTimeoutNs the duration in nanoseconds.
      * @return this.

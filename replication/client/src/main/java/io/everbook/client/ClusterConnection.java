@@ -117,6 +117,12 @@ final class ClusterConnection implements EgressListener, AutoCloseable {
             end = "closed by the cluster: " + detail;
         } else if (EventCode.REDIRECT == code) {
             ingress.onInvited(sites.ingressOf(leaderMemberId, detail), sender);
+        } else if (EventCode.ERROR == code) {
+            // An open connection gets this code only from a member that is joining a new leader's term.
+            if (!ingress.isOpen()) {
+                await(cluster.context().newLeaderTimeoutNs());
+            }
+            listener.onLeaderPending();
         }
     }
 

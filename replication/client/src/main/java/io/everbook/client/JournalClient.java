@@ -177,6 +177,11 @@ public final class JournalClient implements AutoCloseable {
         }
 
         @Override
+        public void onLeaderPending() {
+            receivedNs = nowNs;
+        }
+
+        @Override
         public void onNewLeader(final int leader, final long term) {
             receivedNs = nowNs;
             holdNs = nowNs;

@@ -312,6 +312,11 @@ final class SessionAgent implements ClusterLink.Listener, EgressAdapter.Handler 
     }
 
     @Override
+    public void onLeaderPending() {
+        liveness.received(nowNs);
+    }
+
+    @Override
     public void onNewLeader(final int member, final long term) {
         counters.increment(ClientCounter.LEADER_CHANGES);
         leader = member;

@@ -28,6 +28,11 @@ record LossyLink(ClusterLink link, Predicate<DirectBuffer> loses) implements Clu
             }
 
             @Override
+            public void onLeaderPending() {
+                listener.onLeaderPending();
+            }
+
+            @Override
             public void onNewLeader(final int leader, final long term) {
                 listener.onNewLeader(leader, term);
             }

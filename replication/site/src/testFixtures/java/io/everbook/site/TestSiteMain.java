@@ -1,5 +1,6 @@
 package io.everbook.site;
 
+import io.aeron.cluster.ElectionState;
 import io.everbook.embedded.EngineFactory;
 import io.everbook.embedded.StopPoint;
 import io.everbook.embedded.StopPoints;
@@ -23,6 +24,7 @@ import java.util.function.Function;
  * {@code CONFIG plant NAME} has a {@link InjectedBugEngine}, {@code CONFIG clock MS} a clock that is off;
  * {@code CONFIG halt POINT [SEQUENCE]} is gone when it comes to a stop point; {@code CONFIG seed PEER} is seeded first;
  * {@code CONFIG slow SECONDS} takes that long to open its journal;
+ * {@code CONFIG holdWinner FILE} does not start a term as its leader while the file exists;
  * {@code CONFIG risk NAME...} has those policies for later, see {@link MarketHours};
  * {@code CONFIG smallBlocks} has a journal with the smallest blocks.
  */
@@ -63,6 +65,7 @@ public final class TestSiteMain {
                 JournalConfig.builder().directory(config.directory()).blockSize(1 << 20).conclude()));
             case "halt" -> SiteParts.real(halting(args), Halt.PROCESS, System.out);
             case "stall" -> SiteParts.real(stalling(Path.of(args[2])), Halt.PROCESS, System.out);
+            case "holdWinner" -> SiteParts.real(holdingWinner(Path.of(args[2])), Halt.PROCESS, System.out);
             case "clock" -> real.with(off(TimeUnit.MILLISECONDS.toNanos(Long.parseLong(args[2]))));
             default -> SiteParts.real(failing(args), Halt.PROCESS, System.out);
         };
@@ -83,6 +86,14 @@ public final class TestSiteMain {
         return (point, sequence) -> {
             while (point == StopPoint.AFTER_APPEND && Files.exists(file) && Thread.getAllStackTraces().keySet().stream()
                 .anyMatch(thread -> thread.getName().equals("journal-to-disk"))) {
+                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(50));
+            }
+        };
+    }
+
+    private static StopPoints holdingWinner(final Path file) {
+        return (point, step) -> {
+            while (point == StopPoint.ELECTION_STEP && step == ElectionState.LEADER_INIT.code() && Files.exists(file)) {
                 LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(50));
             }
         };

@@ -40,6 +40,9 @@ public interface ClusterLink extends AutoCloseable {
         /** An attempt to connect has failed. */
         void onConnectFailed(String reason);
 
+        /** Another leader has been elected, and has not yet taken the connection over. */
+        void onLeaderPending();
+
         /** Another leader has taken the connection over. */
         void onNewLeader(int leader, long term);
 

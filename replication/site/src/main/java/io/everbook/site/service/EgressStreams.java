@@ -34,8 +34,8 @@ public final class EgressStreams implements EgressPublisher.Egress {
     /** Creates the egress to the cluster's client sessions. */
     public EgressStreams(final Cluster cluster, final String ingressChannel, final String ingressEndpoint) {
         this.cluster = cluster;
-        preconnector = new Preconnector(
-            cluster, new RoleProbe(cluster.aeron().countersReader())::isSettled, ingressChannel, ingressEndpoint);
+        final RoleProbe probe = new RoleProbe(cluster.aeron().countersReader());
+        preconnector = new Preconnector(cluster, probe::isSettled, probe::isJoining, ingressChannel, ingressEndpoint);
     }
 
     @Override

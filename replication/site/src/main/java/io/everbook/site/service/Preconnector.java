@@ -25,7 +25,10 @@ import java.util.function.LongPredicate;
  * <p>The follower opens a stream to each client and sends a redirect, on which the client opens its own stream and
  * keeps it for as long as the follower's. The consensus module closes its ingress during an election, so this class
  * holds a second subscription that keeps the clients' streams alive. It does not read that subscription during the
- * election, and the module therefore finds what arrived meanwhile. Used by the service's thread.
+ * election, and the module therefore finds what arrived meanwhile.
+ *
+ * <p>If an election has a winner but is slow to end, the site asks the clients to wait. Otherwise they would all time
+ * out and reconnect when the new leader is busiest. Used by the service's thread.
  */
 final class Preconnector {
     /** Each stream costs a follower heartbeats and a little time in every duty cycle. Gateways do not count. */
@@ -33,6 +36,8 @@ final class Preconnector {
     static final long CHECK_NS = TimeUnit.MILLISECONDS.toNanos(50);
     /** The age at which a connection gets its streams. Its client has finished connecting by then. */
     static final long DELAY_NS = TimeUnit.MILLISECONDS.toNanos(500);
+    /** After this time in an election the site asks the clients to wait. An ordinary election has ended by then. */
+    static final long SLOW_NS = TimeUnit.MILLISECONDS.toNanos(500);
     /** After this time in an election the site stops listening, because clients wait for a site that listens. */
     static final long KEPT_NS = TimeUnit.SECONDS.toNanos(3);
     /** The time after which a stream that has never connected is replaced. */
@@ -43,9 +48,10 @@ final class Preconnector {
     private static final long NONE = Aeron.NULL_VALUE;
 
     private final List<Stream> streams = new ArrayList<>();
-    private final ExpandableArrayBuffer invitation = new ExpandableArrayBuffer();
+    private final ExpandableArrayBuffer event = new ExpandableArrayBuffer();
     private final Cluster cluster;
     private final BooleanSupplier isSettled;
+    private final BooleanSupplier isJoining;
     private final String ingressChannel;
     private final String ingressEndpoint;
     private long listening = NONE;
@@ -73,7 +79,7 @@ final class Preconnector {
                 return mayOpen && !isRefused && nowNs - sinceNs >= DELAY_NS && open(nowNs);
             }
             if (find() != null && publication.isConnected()) {
-                isInvited = isInvited || invite();
+                isInvited = isInvited || send(EventCode.REDIRECT, cluster.memberId() + "=" + ingressEndpoint);
             } else if (isInvited || nowNs - sinceNs >= CONNECT_NS) {
                 close();
             }
@@ -86,11 +92,17 @@ final class Preconnector {
             return true;
         }
 
-        private boolean invite() {
-            final int length = new SessionEventEncoder().wrapAndApplyHeader(invitation, 0, new MessageHeaderEncoder())
-                .clusterSessionId(session.id()).code(EventCode.REDIRECT).leaderMemberId(cluster.memberId())
-                .detail(cluster.memberId() + "=" + ingressEndpoint).limit();
-            return publication.offer(invitation, 0, length) > 0;
+        /** Released clients ignore this event code. */
+        void askToWait() {
+            if (find() != null) {
+                send(EventCode.ERROR, "the new leader is not ready yet");
+            }
+        }
+
+        private boolean send(final EventCode code, final String detail) {
+            final int length = new SessionEventEncoder().wrapAndApplyHeader(event, 0, new MessageHeaderEncoder())
+                .clusterSessionId(session.id()).code(code).leaderMemberId(cluster.memberId()).detail(detail).limit();
+            return publication.offer(event, 0, length) > 0;
         }
 
         /** A client whose channel the driver refuses is treated as not preconnected. */
@@ -116,12 +128,13 @@ final class Preconnector {
         }
     }
 
-    /** {@code isSettled} tests that no election is in progress. */
+    /** {@code isSettled} tests that no election is in progress, and {@code isJoining} that one has a winner. */
     Preconnector(
-        final Cluster cluster, final BooleanSupplier isSettled, final String ingressChannel,
-        final String ingressEndpoint) {
+        final Cluster cluster, final BooleanSupplier isSettled, final BooleanSupplier isJoining,
+        final String ingressChannel, final String ingressEndpoint) {
         this.cluster = cluster;
         this.isSettled = isSettled;
+        this.isJoining = isJoining;
         this.ingressChannel = ingressChannel;
         this.ingressEndpoint = ingressEndpoint;
     }
@@ -155,6 +168,8 @@ final class Preconnector {
         } else if (nowNs - settledNs >= KEPT_NS) {
             stopListening();
             closeStreams();
+        } else if (nowNs - settledNs >= SLOW_NS && isJoining.getAsBoolean()) {
+            streams.forEach(Stream::askToWait);
         }
     }
 

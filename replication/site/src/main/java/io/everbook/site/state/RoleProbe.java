@@ -65,6 +65,12 @@ public final class RoleProbe {
         return find() && isElectionClosed();
     }
 
+    /** Whether an election has a winner, whose term this site is starting or joining. */
+    public boolean isJoining() {
+        return find() && counters.getCounterValue(electionCounter) > ElectionState.FOLLOWER_BALLOT.code()
+            && !isElectionClosed();
+    }
+
     /** As {@link #role()}, of a site that may have no vote. */
     public int role(final GenerationState generationState) {
         return switch (generationState.state()) {

@@ -16,11 +16,14 @@ import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.lang.reflect.Proxy;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -38,8 +41,9 @@ class PreconnectorTest {
     private final Map<String, Object> cluster =
         new HashMap<>(Map.of("aeron", aeron, "memberId", 1, "role", Cluster.Role.FOLLOWER));
     private boolean isSettled = true;
-    private final Preconnector preconnector =
-        new Preconnector(stub(Cluster.class, cluster), () -> isSettled, "aeron:udp?term-length=64k", INGRESS);
+    private boolean isJoining;
+    private final Preconnector preconnector = new Preconnector(
+        stub(Cluster.class, cluster), () -> isSettled, () -> isJoining, "aeron:udp?term-length=64k", INGRESS);
     private long nowNs;
 
     @AfterEach
@@ -83,6 +87,24 @@ class PreconnectorTest {
         isSettled = false;
 
         await(0, 0);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 400, false", "true, 600, true", "false, 600, false"})
+    void shouldAskClientsToWaitOnlyInASlowElectionWithAWinner(
+        final boolean hasWinner, final long electionMs, final boolean asks) {
+        cluster.put("clientSessions", List.of(session(1, CLIENTS)));
+        final Subscription client = aeron.addSubscription(CLIENTS, 1);
+        Deadline.await(20, () -> "an invitation", () -> {
+            poll();
+            return client.poll((buffer, offset, length, header) -> { }, 1) == 1;
+        });
+        isSettled = false;
+        isJoining = hasWinner;
+        nowNs += TimeUnit.MILLISECONDS.toNanos(electionMs);
+        poll();
+
+        assertThat(preconnector.take(1).position() > client.imageAtIndex(0).position()).isEqualTo(asks);
     }
 
     @Test
