@@ -28,8 +28,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Tag(Suite.SLOW)
 class ClientInSlowElectionTest {
     private static final int GATEWAY = 3;
-    /** By its own timeouts, each of the clients would give up after about 3 s at most. */
-    private static final long LEAST_WAIT_MS = 4_000;
+    /** By its own timeouts, each of the clients would give up within about 4 s. */
+    private static final long LEAST_WAIT_MS = 4_500;
 
     @Test
     void shouldKeepConnectionsWhileAnElectedLeaderIsStarting(@TempDir final Path directory) throws IOException {
