@@ -129,6 +129,9 @@ public final class ElectionClock implements ClusterClock {
         final long nowNs = System.nanoTime();
         final boolean quorum = preVote.isQuorum(nowNs, now == ElectionState.CANVASS.code());
         context.appointedLeaderId(nomination.appointed(nowNs, quorum, context.electionTimeoutNs()));
+        if (quorum && preVote.cannotWin(context.appointedLeaderId())) {
+            nomination.onTargetCannotWin(nowNs, context.electionTimeoutNs());
+        }
         final boolean isSettled = now == ElectionState.CLOSED.code();
         heartbeats.listen(isSettled, leads());
         if (now != state) {

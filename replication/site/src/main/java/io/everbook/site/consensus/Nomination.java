@@ -22,7 +22,7 @@ import java.util.function.IntSupplier;
  * nominated, it would miss that and force a healthy leader into an election. After repeated rounds the delay is random.
  *
  * <p>In a switchover, the target requests votes as soon as Aeron allows, which is when all members have canvassed once.
- * The other members wait for twice the heartbeat timeout in force.
+ * The other members wait for twice the heartbeat timeout in force, or for one ballot if the target cannot win.
  *
  * <p>Used by the consensus module's thread, except for the methods that say otherwise.
  */
@@ -159,6 +159,13 @@ public final class Nomination {
         final int rounds = (isLast ? LAST : 0) + (isBehind && elected >= 0 ? 1 : 0);
         final long waitNs = (rank(elected < 0 ? lastLeader.getAsInt() : elected) + rounds * members.size()) * ballotNs;
         return nowNs - canvassNs < waitNs ? NO_CANDIDATE : Aeron.NULL_VALUE;
+    }
+
+    /** Stops waiting for the target of a switchover, once members that might vote for it have had time to canvass. */
+    void onTargetCannotWin(final long nowNs, final long ballotNs) {
+        if (nowNs - canvassNs >= ballotNs) {
+            preference = null;
+        }
     }
 
     /**

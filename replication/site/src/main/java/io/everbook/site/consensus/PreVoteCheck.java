@@ -48,6 +48,17 @@ final class PreVoteCheck {
         return all.length > 0 && canvassing >= ClusterMember.quorumThreshold(all.length);
     }
 
+    /** Whether another member canvasses with a log that is too short for the votes of a quorum. */
+    boolean cannotWin(final int id) {
+        final ClusterMember[] all = members.all();
+        for (int i = 0; i < reports.length; i++) {
+            if (all[i].id() == id) {
+                return reports[i] >= REPORTS && !ClusterMember.isQuorumCandidate(all, all[i]);
+            }
+        }
+        return false;
+    }
+
     private void onMessage(final int member, final long lastNs, final long nowNs, final boolean isCanvassing) {
         final SiteTimers timers = timeouts.inForce();
         if (!isCanvassing || nowNs - receivedNs[member] > timers.heartbeatTimeoutNs() / 2) {

@@ -1,6 +1,7 @@
 package io.everbook.site.consensus;
 
 import io.aeron.cluster.ElectionState;
+import io.everbook.site.SiteTimers;
 import io.everbook.testing.Suite;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
@@ -12,6 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -204,6 +206,17 @@ class CommitContractTest {
         });
 
         assertThat(cluster.committed()).as("the member has acknowledged nothing").isZero();
+    }
+
+    @Test
+    void shouldRequestVotesWhenTheTargetOfASwitchoverLacksTheLastRecord() {
+        startWithUncommittedRecord(true);
+        cluster.nomination.prefer(1, System.nanoTime() + TimeUnit.HOURS.toNanos(1), SiteTimers.of(Map.of()));
+
+        cluster.await("a ballot", () -> {
+            cluster.canvass(1, firstTerm, 0);
+            return cluster.state() == ElectionState.CANDIDATE_BALLOT;
+        });
     }
 
     private void startWithUncommittedRecord(final boolean isGuarded) {

@@ -96,6 +96,18 @@ class NominationTest {
     }
 
     @Test
+    void shouldWaitOnlyOneBallotForATargetThatCannotWin() {
+        final Nomination other = nomination(1, 0);
+        other.prefer(2, startNs, TIMERS);
+        other.appointed(startNs, true, BALLOT);
+
+        other.onTargetCannotWin(startNs + BALLOT - 1, BALLOT);
+        assertThat(other.appointed(startNs + BALLOT, true, BALLOT)).isEqualTo(2);
+        other.onTargetCannotWin(startNs + BALLOT, BALLOT);
+        assertThat(other.appointed(startNs + BALLOT, true, BALLOT)).isEqualTo(Aeron.NULL_VALUE);
+    }
+
+    @Test
     void shouldWaitAnewInTheNextRound() {
         final Nomination nomination = nomination(2, 0);
 

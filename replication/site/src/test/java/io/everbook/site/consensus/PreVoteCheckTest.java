@@ -57,6 +57,21 @@ class PreVoteCheckTest {
         assertThat(preVote.isQuorum(nowNs, true)).isFalse();
     }
 
+    @Test
+    void shouldRuleOutOnlyACanvassingMemberWhoseLogNoQuorumAccepts() {
+        members[0].leadershipTermId(1).logPosition(128);
+        members[1].leadershipTermId(1).logPosition(64);
+        heard(1);
+        assertThat(preVote.cannotWin(1)).as("it may still be receiving the log").isFalse();
+
+        heard(1);
+        heard(1);
+        assertThat(preVote.cannotWin(1)).isTrue();
+
+        members[2].leadershipTermId(1).logPosition(64);
+        assertThat(preVote.cannotWin(1)).isFalse();
+    }
+
     private boolean heard(final int member) {
         nowNs += 10 * MS;
         hears(member);

@@ -74,6 +74,8 @@ final class ScriptedCluster implements AutoCloseable {
     boolean isCatchupStopped;
     final ConsensusModule.Context context = new ConsensusModule.Context();
     final Aeron aeron;
+    /** Null without a site's guards. */
+    Nomination nomination;
 
     private final int basePort = FreePorts.reserve(3 * PORTS);
     private final Deque<AutoCloseable> parts = new ArrayDeque<>();
@@ -121,9 +123,9 @@ final class ScriptedCluster implements AutoCloseable {
         final SiteTimers timers = config.timers().widened(5);
         final ConsensusMembers members = new ConsensusMembers(0);
         final ConsensusSessions sessions = new ConsensusSessions(new ConnectionOwners(), () -> 0);
-        return members.launch(context.clusterClock(new ElectionClock(new SiteClock(),
-            new Nomination(Roster.of(config), timers, () -> -1), members, sessions,
-                new AdaptiveTimeouts(timers, Log.to(System.err)),
+        nomination = new Nomination(Roster.of(config), timers, () -> -1);
+        return members.launch(context.clusterClock(new ElectionClock(new SiteClock(), nomination, members, sessions,
+            new AdaptiveTimeouts(timers, Log.to(System.err)),
             new Pauses(), new LogSnapshots(new SnapshotRule(0, 2), context.clusterDir().toPath(), directory),
             context)), sessions);
     }
