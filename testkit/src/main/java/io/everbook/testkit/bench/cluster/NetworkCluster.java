@@ -47,6 +47,7 @@ final class NetworkCluster {
     private static final long RETRY_MS = 200;
 
     private final Queue<TimeSpan> gaps = new ConcurrentLinkedQueue<>();
+    private final long createdNs = System.nanoTime();
     private final Workspace workspace;
     private final boolean isMap;
     private final LinkFaults links;
@@ -208,8 +209,19 @@ final class NetworkCluster {
         return SiteState.fields(latencies);
     }
 
-    void await(final BooleanSupplier condition, final String what) {
-        Waiting.until(() -> requireClients() && condition.getAsBoolean(), TIMEOUT_MS,
+    /** Starts a site, and waits until it has caught up. It replays the whole log, so the timeout grows with the run. */
+    void restart(final SiteProcess site) {
+        site.start();
+        await(() -> site.state().caughtUp(), site.name() + " to catch up",
+            TIMEOUT_MS + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - createdNs));
+    }
+
+    private void await(final BooleanSupplier condition, final String what) {
+        await(condition, what, TIMEOUT_MS);
+    }
+
+    private void await(final BooleanSupplier condition, final String what, final long timeoutMs) {
+        Waiting.until(() -> requireClients() && condition.getAsBoolean(), timeoutMs,
             () -> what + "; see " + workspace.logs());
     }
 

@@ -116,8 +116,7 @@ final class OutageComparison {
     private static void recover(final NetworkCluster cluster) {
         for (final SiteProcess site : cluster.sites().sites()) {
             if (!site.isAlive()) {
-                site.start();
-                cluster.await(() -> site.state().caughtUp(), site.name() + " to catch up");
+                cluster.restart(site);
             }
         }
         cluster.leadFromFirst();
