@@ -30,11 +30,12 @@ final class Faults {
 
     /**
      * A restart can make a site forget the last positions that it has seen. The manual then tells the operator to
-     * declare a restored volume.
+     * declare a restored volume. A site that has caught up as a standby needs no declaration, which would be a new
+     * fault.
      */
     void onStart(final SimulatedMachine machine) {
         if (restored != null && restored != machine) {
-            if (restored.hasForgotten && restored.disk.read("incomplete").isEmpty()) {
+            if (restored.isDamaged && restored.hasForgotten && restored.disk.read("incomplete").isEmpty()) {
                 world.coverage.onOutcome("volume-declared-by-operator");
                 restored.disk.isCopy(true);
                 restored.kill(0);
