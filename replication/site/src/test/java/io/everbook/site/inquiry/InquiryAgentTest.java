@@ -109,6 +109,7 @@ class InquiryAgentTest {
         for (int i = 0; i < 10; i++) {
             assertThat(stranger.offer(message, 0, question(UNREACHABLE, ANSWERS + 1))).isPositive();
         }
+        Deadline.await(30, () -> "a publication", () -> agent.doWork() >= 0 && !opened(ANSWERS + 1).isEmpty());
         awaitStatus();
 
         assertThat(opened(ANSWERS + 1)).hasSize(1);
