@@ -148,12 +148,15 @@ class SweepOnSitesTest {
             assertThat(json.receive().substring(0, 600)).contains("\"id\":\"big\"", "\"FILLED\"");
             json.send(JsonClient.order("late", 1, "1"), true);
             assertThat(json.receive()).contains("\"status\":200");
-            assertThat(fix.send("H", "11=rests|55=BTC/USDT|54=1").receive()).as("not cancelled on disconnect")
+            assertThat(afterTheSweep(fix.send("H", "11=rests|55=BTC/USDT|54=1"))).as("not cancelled on disconnect")
                 .contains("|150=I|39=0|");
         }
     }
 
-    /** The sweep can take longer than the socket's timeout, and than the interval of heartbeats. */
+    /**
+     * Returns the next application message. The sweep can outlast the socket's timeout and the heartbeat interval.
+     * Heartbeats and TestRequests go through the log, so one that was due during the sweep can follow its reports.
+     */
     private String afterTheSweep(final FixClient fix) {
         final AtomicReference<String> report = new AtomicReference<>("");
         await("a report after the sweep", () -> {
@@ -163,7 +166,7 @@ class SweepOnSitesTest {
                 assertThat(ex).hasCauseInstanceOf(SocketTimeoutException.class);
                 fix.send("0", "112=waiting");
             }
-            return !report.get().isEmpty() && !report.get().contains("|35=0|");
+            return !report.get().isEmpty() && !List.of("0", "1").contains(FixClient.field(report.get(), 35));
         });
         return report.get();
     }
