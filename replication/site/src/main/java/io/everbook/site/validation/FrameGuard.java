@@ -78,6 +78,25 @@ final class FrameGuard {
         return BitUtil.align(FrameDescriptor.frameLength(packet, offset), FrameDescriptor.FRAME_ALIGNMENT);
     }
 
+    /** Returns the length of the frames at the start of a whole packet that its image already has. */
+    static int knownLength(
+        final ImageFrames frames, final DataHeaderFlyweight first, final UnsafeBuffer packet, final int length) {
+        final long position = frames.position(first.termId(), first.termOffset());
+        if (isIgnored(frames, position, packet, length)) {
+            return 0;
+        }
+        int offset = 0;
+        while (offset < length && frames.hasFrameAt(position + offset)) {
+            offset += lengthInPacket(packet, offset);
+        }
+        return offset;
+    }
+
+    private static boolean isIgnored(
+        final ImageFrames frames, final long position, final UnsafeBuffer packet, final int length) {
+        return DataHeaderFlyweight.isHeartbeat(packet, length) || !frames.accepts(position, length);
+    }
+
     /** Whether a whole packet may be copied into its image, or will be ignored there. */
     boolean fits(
         final GuardedImage image,
@@ -90,7 +109,7 @@ final class FrameGuard {
             return false;
         }
         final long position = image.frames.position(first.termId(), first.termOffset());
-        if (DataHeaderFlyweight.isHeartbeat(packet, length) || !image.frames.accepts(position, length)) {
+        if (isIgnored(image.frames, position, packet, length)) {
             return true;
         }
         final boolean isGuarded = SessionMessages.areOn(first.streamId());

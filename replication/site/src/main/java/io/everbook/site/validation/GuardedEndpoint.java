@@ -43,6 +43,7 @@ public class GuardedEndpoint extends ReceiveChannelEndpoint {
 
     private final DataHeaderFlyweight heartbeat =
         new DataHeaderFlyweight(ByteBuffer.allocateDirect(DataHeaderFlyweight.HEADER_LENGTH));
+    private final DataHeaderFlyweight newFrames = new DataHeaderFlyweight();
     private final RttMeasurementFlyweight measurement = new RttMeasurementFlyweight();
     private final FrameGuard frames;
     private final MalformedSenderFilter malformedSenders = new MalformedSenderFilter();
@@ -157,6 +158,7 @@ public class GuardedEndpoint extends ReceiveChannelEndpoint {
         }
         final long padded = frames.padded();
         final long foreign = frames.foreign();
+        final int known = FrameGuard.knownLength(image.frames, header, buffer, length);
         if (!frames.fits(image, header, buffer, length, source, nowNs)) {
             return refuse("the packet's frames overlap other frames or extend beyond the term", source);
         }
@@ -168,6 +170,11 @@ public class GuardedEndpoint extends ReceiveChannelEndpoint {
             count("the packet contains a message for another client's connection", source);
         }
         final int inserted = super.onDataPacket(header, buffer, length, source, transport);
+        if (known > 0 && known < length) {
+            // Aeron ignores a packet if it has the first frame, but replays and retransmissions have other boundaries.
+            newFrames.wrap(buffer, known, length - known);
+            super.onDataPacket(newFrames, newFrames, length - known, source, transport);
+        }
         if (inserted > 0 && image.link != null && revealsLoss(transport)) {
             track(image, header, DataHeaderFlyweight.isHeartbeat(buffer, length) ? 0 : length, nowNs);
         }

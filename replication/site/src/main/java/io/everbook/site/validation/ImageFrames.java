@@ -74,6 +74,11 @@ final class ImageFrames {
         return position >= first << CELL_SHIFT && position + length <= first + cells << CELL_SHIFT;
     }
 
+    /** Whether a frame has been reserved at a position inside of what is accepted. */
+    boolean hasFrameAt(final long position) {
+        return isSet(starts, position >> CELL_SHIFT);
+    }
+
     /**
      * Reserves the range of a frame.
      *

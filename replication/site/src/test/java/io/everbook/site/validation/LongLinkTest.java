@@ -115,6 +115,28 @@ class LongLinkTest {
         assertThat(naks).isBetween(20 * lostCopies, 23 * lostCopies);
     }
 
+    /** Four frames are sent singly, and each bit of the argument loses one. Then all four arrive in one packet. */
+    @ParameterizedTest
+    @ValueSource(ints = {0b0000, 0b0001, 0b0010, 0b1000, 0b1010, 0b1110})
+    void shouldFillGapsFromAPacketWithOtherBoundaries(final int lostFrames) throws IOException {
+        connect(70, true, 1 << 20, 1 << 21);
+        final byte[] joined = new byte[4 * FRAME];
+        isLost = packet -> {
+            final int frame = (int) frame(packet);
+            if (frame >= 0) {
+                packet.getBytes(0, joined, frame * FRAME, FRAME);
+            }
+            return frame >= 0 && (lostFrames >> frame & 1) != 0;
+        };
+        sendUntil(4);
+        run(roundTripMs, 0);
+
+        relay.send(ByteBuffer.wrap(joined), receiver);
+        run(roundTripMs, 0);
+
+        assertThat(received).isEqualTo(4);
+    }
+
     @ParameterizedTest
     @CsvSource({"2, 16384, 2048, 128", "12, 16384, 2048, 750", "35, 16384, 2048, 2048", "35, 16384, 512, 512",
         "35, 1024, 2048, 256"})
