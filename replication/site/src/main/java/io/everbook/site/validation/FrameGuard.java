@@ -78,7 +78,7 @@ final class FrameGuard {
         return BitUtil.align(FrameDescriptor.frameLength(packet, offset), FrameDescriptor.FRAME_ALIGNMENT);
     }
 
-    /** Returns the length of the frames at the start of a whole packet that its image already has. */
+    /** Returns the length of the leading frames that the image has. Call it before {@link #fits} reserves more. */
     static int knownLength(
         final ImageFrames frames, final DataHeaderFlyweight first, final UnsafeBuffer packet, final int length) {
         final long position = frames.position(first.termId(), first.termOffset());

@@ -171,7 +171,7 @@ public class GuardedEndpoint extends ReceiveChannelEndpoint {
         }
         final int inserted = super.onDataPacket(header, buffer, length, source, transport);
         if (known > 0 && known < length) {
-            // Aeron ignores a packet if it has the first frame, but replays and retransmissions have other boundaries.
+            // Aeron ignores a packet if it has the first frame, but a replay or retransmission can add new ones.
             newFrames.wrap(buffer, known, length - known);
             super.onDataPacket(newFrames, newFrames, length - known, source, transport);
         }

@@ -48,13 +48,20 @@ final class GuardedTerm {
         packet.putBytes(0, bytes);
         header.wrap(packet);
         if (header.streamId() != STREAM || header.sessionId() != SESSION
-            || !FrameGuard.isWhole(header, packet, bytes.length)
-            || !guard.fits(image, header, packet, bytes.length, source, 0)) {
+            || !FrameGuard.isWhole(header, packet, bytes.length)) {
+            return false;
+        }
+        final int known = FrameGuard.knownLength(frames, header, packet, bytes.length);
+        if (!guard.fits(image, header, packet, bytes.length, source, 0)) {
             return false;
         }
         final long position = frames.position(header.termId(), header.termOffset());
         if (!DataHeaderFlyweight.isHeartbeat(packet, bytes.length) && frames.accepts(position, bytes.length)) {
             TermRebuilder.insert(term, (int) position, packet, bytes.length);
+        }
+        if (known > 0 && known < bytes.length) {
+            final UnsafeBuffer newFrames = new UnsafeBuffer(packet, known, bytes.length - known);
+            TermRebuilder.insert(term, (int) position + known, newFrames, newFrames.capacity());
         }
         return true;
     }
