@@ -52,7 +52,7 @@ final class HostileExtensionRun {
         final HostileExtensionRun run = new HostileExtensionRun(seed, (step, events) -> events.forEach(observer));
         final HostileFlow flow = new HostileFlow(seed, run.driver.engine());
         final List<HostileFlow.Step> played = new ArrayList<>();
-        final Throwable failure = run.play(Stream.generate(flow::next).limit(records).peek(played::add));
+        final Throwable failure = run.play(flow.steps().limit(records).peek(played::add));
         if (failure == null) {
             return;
         }

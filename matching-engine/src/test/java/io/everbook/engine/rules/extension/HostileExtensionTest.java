@@ -14,6 +14,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class HostileExtensionTest {
     private static final int SEEDS = Integer.getInteger("everbook.seeds", Suite.size(6, 300));
     private static final int RECORDS = 1_500;
+    private static final long SEED_WITH_AN_EARLY_ORDER = 17_332_420_534_505L;
 
     @Test
     @Rule({"EXT-3", "EXT-4", "EXT-9"})
@@ -31,5 +32,13 @@ class HostileExtensionTest {
                 "TradeBusted", "InstrumentRemoved", "InstrumentStateChanged OUTAGE", "InstrumentStateChanged POLICY",
                 "CommandAccepted " + CloseAccountDecoder.TEMPLATE_ID);
         }
+    }
+
+    @Test
+    @Rule("EXT-7")
+    void shouldReportAnOrderThatAnExtensionEntersOnActivation() {
+        final Set<String> reached = new TreeSet<>();
+        HostileExtensionRun.check(SEED_WITH_AN_EARLY_ORDER, 7, event -> reached.add(event.name()));
+        assertThat(reached).contains("OrderAccepted");
     }
 }

@@ -61,6 +61,8 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import static io.everbook.protocol.Side.BUY;
 import static io.everbook.protocol.Side.SELL;
@@ -122,15 +124,22 @@ final class HostileFlow {
         }
         operator.accept(new ChangePolicy().extension("HONEST"));
         operator.accept(ExtensionCommand.administrative(HonestExtension.ID, 0));
-        for (int id = OWNED; id <= OWNED + 2; id++) {
-            driver.at(1_000L * id);
-            operator.accept(new ChangePolicy().extension("HOSTILE"));
-            operator.accept(ExtensionCommand.administrative(HostileExtension.ID, HostileExtension.OWN)
-                .instrument(id).values(id == OWNED ? 0 : 1));
-        }
     }
 
-    Step next() {
+    /** The hostile extension acts as soon as it is activated, so its activation is checked like any other record. */
+    Stream<Step> steps() {
+        return Stream.concat(IntStream.rangeClosed(OWNED, OWNED + 2).boxed().flatMap(HostileFlow::activation),
+            Stream.generate(this::next));
+    }
+
+    private static Stream<Step> activation(final int instrument) {
+        final Command<?> own = ExtensionCommand.administrative(HostileExtension.ID, HostileExtension.OWN)
+            .instrument(instrument).values(instrument == OWNED ? 0 : 1);
+        return Stream.of(new ChangePolicy().extension("HOSTILE"), own)
+            .map(command -> new Step(1_000L * instrument, Driver.OPERATOR, command, false));
+    }
+
+    private Step next() {
         timeNs += 1 + random.nextLong(oneIn(40) ? 2 * SECOND : SECOND / 1_000);
         if (engine.nextDueNs() <= timeNs && !oneIn(3)) {
             return step(0, null);
