@@ -14,6 +14,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 class HostileExtensionTest {
     private static final int SEEDS = Integer.getInteger("everbook.seeds", Suite.size(6, 300));
     private static final int RECORDS = 1_500;
+    private static final int RECORDS_UNTIL_AFTER_ACTIVATION = 7;
+    /** A change to the random choices of {@link HostileExtension} needs another seed. */
     private static final long SEED_WITH_AN_EARLY_ORDER = 17_332_420_534_505L;
 
     @Test
@@ -38,7 +40,8 @@ class HostileExtensionTest {
     @Rule("EXT-7")
     void shouldReportAnOrderThatAnExtensionEntersOnActivation() {
         final Set<String> reached = new TreeSet<>();
-        HostileExtensionRun.check(SEED_WITH_AN_EARLY_ORDER, 7, event -> reached.add(event.name()));
+        HostileExtensionRun.check(
+            SEED_WITH_AN_EARLY_ORDER, RECORDS_UNTIL_AFTER_ACTIVATION, event -> reached.add(event.name()));
         assertThat(reached).contains("OrderAccepted");
     }
 }
