@@ -78,7 +78,7 @@ final class FrameGuard {
         return BitUtil.align(FrameDescriptor.frameLength(packet, offset), FrameDescriptor.FRAME_ALIGNMENT);
     }
 
-    /** Returns the length of the leading frames that the image has. Call it before {@link #fits} reserves more. */
+    /** Returns how many leading bytes of a whole packet the image has. Call it before {@link #fits} reserves more. */
     static int knownLength(
         final ImageFrames frames, final DataHeaderFlyweight first, final UnsafeBuffer packet, final int length) {
         final long position = frames.position(first.termId(), first.termOffset());
