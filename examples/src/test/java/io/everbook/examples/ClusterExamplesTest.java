@@ -92,7 +92,8 @@ class ClusterExamplesTest {
         final List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(JvmFlags.required());
-        command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Dchronicle.analytics.disable=true",
+        command.addAll(Suite.SITE_GC_FLAGS);
+        command.addAll(List.of("-XX:TieredStopAtLevel=1", "-Dchronicle.analytics.disable=true",
             "-cp", System.getProperty("java.class.path"), Everbook.class.getName(),
             "site", "--config", config.toString()));
         sites.add(new ProcessBuilder(command).redirectOutput(ProcessBuilder.Redirect.DISCARD)

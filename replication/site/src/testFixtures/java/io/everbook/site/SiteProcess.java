@@ -1,5 +1,7 @@
 package io.everbook.site;
 
+import io.everbook.testing.Suite;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
@@ -58,8 +60,8 @@ public final class SiteProcess {
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         // Most of these processes end before the optimising compiler pays off, and up to five share a small machine.
         // Unlike the launcher, they keep Agrona's bounds checks, which find missing validation.
-        command.addAll(
-            List.of("-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:CompileThresholdScaling=3"));
+        command.addAll(List.of("-Xmx256m", "-XX:TieredStopAtLevel=1", "-XX:CompileThresholdScaling=3"));
+        command.addAll(Suite.SITE_GC_FLAGS);
         ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
             .filter(arg -> arg.startsWith("--") || arg.startsWith("-Dchronicle") || arg.startsWith("-Dagrona"))
             .forEach(command::add);

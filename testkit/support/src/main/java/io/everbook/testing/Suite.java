@@ -1,5 +1,6 @@
 package io.everbook.testing;
 
+import java.util.List;
 import java.util.concurrent.Executor;
 
 /**
@@ -18,6 +19,12 @@ public final class Suite {
     public static final String SMOKE = "smoke";
     /** Runs each task on its own thread, so that a task that blocks cannot hold up another. */
     public static final Executor NEW_THREAD = task -> new Thread(task).start();
+
+    /**
+     * The GC flags that the launcher gives a site, for tests that start the members of a cluster. With the JVM's
+     * default young generation, a member's first GC pause can exceed the heartbeat timeout.
+     */
+    public static final List<String> SITE_GC_FLAGS = List.of("-XX:+UseSerialGC", "-XX:MetaspaceSize=128m", "-Xmn8m");
 
     private Suite() {
     }

@@ -202,8 +202,9 @@ class CloudAddressesTest {
 
     private Run start(final String namespace, final Class<?> main, final String... args) throws IOException {
         final List<String> command = new ArrayList<>(List.of("nsenter", "--net=/run/netns/" + namespace,
-            Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx256m", "-XX:+UseSerialGC",
+            Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx256m",
             "-XX:TieredStopAtLevel=1", "-Djdk.net.hosts.file=" + directory.resolve("hosts")));
+        command.addAll(Suite.SITE_GC_FLAGS);
         ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
             .filter(arg -> arg.startsWith("--") || arg.startsWith("-Dchronicle")).forEach(command::add);
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), main.getName()));
