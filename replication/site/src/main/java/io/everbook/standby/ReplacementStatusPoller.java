@@ -9,6 +9,7 @@ import io.everbook.site.SiteSurvey;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -16,13 +17,15 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
 /**
- * Polls the status of the sites during a {@link Replacement}, on the thread that runs it.
+ * Polls the status of the sites during a {@link Replacement}, on the thread that runs it. The statuses change only when
+ * it polls, so a condition that a step has waited for still holds when the step acts, even after a pause.
  */
 final class ReplacementStatusPoller implements AutoCloseable {
     private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(10);
 
     private final SiteConfig config;
     private final SiteSurvey survey;
+    private Map<Integer, PeerStatus> statuses = Map.of();
 
     ReplacementStatusPoller(final SiteConfig config, final String host) {
         this.config = config;
@@ -46,6 +49,7 @@ final class ReplacementStatusPoller implements AutoCloseable {
         while (survey.poll() > 0) {
             Thread.onSpinWait();
         }
+        statuses = survey.statuses();
         return condition.getAsBoolean();
     }
 
@@ -67,12 +71,12 @@ final class ReplacementStatusPoller implements AutoCloseable {
     }
 
     Optional<PeerStatus> of(final SiteMember site) {
-        return Optional.ofNullable(survey.statuses().get(site.id()));
+        return Optional.ofNullable(statuses.get(site.id()));
     }
 
     /** The leader of the newest generation. */
     Optional<PeerStatus> leader() {
-        final Collection<PeerStatus> all = survey.statuses().values();
+        final Collection<PeerStatus> all = statuses.values();
         final int generation = all.stream().mapToInt(PeerStatus::generation).max().orElse(0);
         return all.stream().filter(each -> each.leads() && each.generation() == generation)
             .max(Comparator.comparingLong(PeerStatus::epoch));

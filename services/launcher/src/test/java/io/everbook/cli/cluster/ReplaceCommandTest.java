@@ -11,6 +11,8 @@ import io.everbook.site.Journals;
 import io.everbook.site.SiteConfig;
 import io.everbook.site.SiteMember;
 import io.everbook.site.TestCluster;
+import io.everbook.standby.Replacement;
+import io.everbook.standby.SiteChange;
 import io.everbook.testing.Suite;
 import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
@@ -23,13 +25,16 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /**
  * An operator's way through change.md, on real sites, with a client that knows the first three alone.
@@ -37,6 +42,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Tag(Suite.SYSTEM)
 class ReplaceCommandTest {
     private static final int DELTA = 3;
+    /** Longer than a survey keeps a site's status. */
+    private static final Duration PAUSE = Duration.ofMillis(2_500);
 
     @TempDir
     private Path directory;
@@ -60,6 +67,7 @@ class ReplaceCommandTest {
         aSiteIsMadeSafeToStop();
         aFileIsCheckedBeforeItsRestart();
         nothingChangesUntilTheNewSiteRuns();
+        aPausedCommandStillKnowsTheMembers();
         theNewSiteVotes();
         theOldSiteStaysOut();
         aMemberReturnsWithItsOldFileAndNoDisk();
@@ -109,6 +117,22 @@ class ReplaceCommandTest {
             "everbook init --site delta", "--standbys \"" + deltaAsStandby + '"',
             "delta does not respond", "exit 1");
         assertThat(sites.directory(1).resolve("sites")).doesNotExist();
+    }
+
+    private void aPausedCommandStillKnowsTheMembers() {
+        final SiteConfig config = SiteConfig.load(sites.writeConfig(1));
+        final SiteChange change = new SiteChange("test").without("alpha").with("delta@" + sites.ingressEndpoint(DELTA));
+        final List<String> lines = new ArrayList<>();
+        final Replacement replacement = new Replacement(config).waitFor(Duration.ZERO).progress(line -> {
+            if (lines.isEmpty()) {
+                final long startNs = System.nanoTime();
+                sites.await(() -> "the statuses to expire", () -> System.nanoTime() - startNs > PAUSE.toNanos());
+            }
+            lines.add(line);
+        });
+
+        assertThatThrownBy(() -> replacement.run(change)).hasMessageContaining("delta does not respond");
+        assertThat(lines).last().asString().contains("--members \"" + SiteMember.renderAll(config.members()) + '"');
     }
 
     private void theNewSiteVotes() {
