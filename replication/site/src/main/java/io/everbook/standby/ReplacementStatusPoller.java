@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 
 /**
  * Polls the status of the sites during a {@link Replacement}, on the thread that runs it. The statuses change only when
- * it polls, so a condition that a step has waited for still holds when the step acts, even after a pause.
+ * it polls, so a step acts on the statuses that it has checked, even after a pause.
  */
 final class ReplacementStatusPoller implements AutoCloseable {
     private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(10);
