@@ -1,6 +1,5 @@
 package io.everbook.testkit.bench.cluster;
 
-import io.everbook.api.EverbookException;
 import io.everbook.cli.support.Report;
 import io.everbook.testkit.bench.cluster.NetworkCluster.Setup;
 import io.everbook.testkit.fault.network.RealisticMap;
@@ -64,9 +63,6 @@ final class MapLatency {
     private Map<String, Object> row(
         final String words, final Map<String, String> latencies, final String name, final int limitMs) {
         final long count = Long.parseLong(latencies.get(name));
-        if (count == 0) {
-            throw new EverbookException(words + ": no response arrived in " + seconds + " s");
-        }
         final Map<String, Object> row = new LinkedHashMap<>();
         row.put("timed", count);
         row.put("p50Ms", Long.parseLong(latencies.get(name + "50")) / 1e3);

@@ -201,11 +201,11 @@ final class NetworkCluster {
         clients.writeLine(TimedClients.SAFE);
     }
 
-    /** Returns the clients' counts and percentiles since the last call. */
+    /** Waits for the responses to all requests since the last call, and returns their counts and percentiles. */
     Map<String, String> takeLatencies() {
         latencies = null;
         clients.writeLine(TimedClients.LATENCIES);
-        await(() -> latencies != null, "the clients' latencies");
+        await(() -> latencies != null, "the responses to the clients' orders and to their wait for the safe mark");
         return SiteState.fields(latencies);
     }
 

@@ -28,9 +28,12 @@ import java.util.concurrent.TimeUnit;
  * <pre>
  * ANSWERED fromNs=n toNs=n   two consecutive responses; printed every 20 ms, and so after every longer gap
  * safe                       one session starts to wait for the safe mark repeatedly
- * latencies                  prints LATENCIES with the times since the last such line, in microseconds
+ * latencies                  ends a period, prints LATENCIES with its times in microseconds, and starts the next
  * (end of input)             the process exits
  * </pre>
+ *
+ * <p>A request belongs to the period in which it is due, and is timed from then. A period ends only when all its
+ * requests have a response, so its slowest ones are counted, and its backlog does not delay the next period.
  */
 final class TimedClients {
     static final String ANSWERED = "ANSWERED";
@@ -50,11 +53,12 @@ final class TimedClients {
     private final NewOrder order = new NewOrder().instrument(FlowInstruments.RECORDED).limit(1).quantity(1);
     private final AwaitSafe awaitSafe = new AwaitSafe();
     private volatile boolean awaitsSafe;
-    private volatile boolean isAsked;
+    /** The end of the current period, or NONE until it is requested. */
+    private volatile long endNs = NONE;
     private long answeredNs = System.nanoTime();
     private long printedNs = answeredNs;
-    private long safeDueNs = answeredNs;
-    private long safeSentNs = NONE;
+    private long safeDueNs;
+    private boolean isSafePending;
 
     private TimedClients() {
     }
@@ -92,25 +96,42 @@ final class TimedClients {
 
     private void trade(final long intervalNs) {
         final IdleStrategy idle = new BackoffIdleStrategy(0, 0, 100_000, 400_000);
-        for (int i = 0; i < sessions.size(); i++) {
-            sessions.get(i).dueNs = System.nanoTime() + i * intervalNs / sessions.size();
-        }
+        startPeriod(intervalNs);
         while (true) {
-            final long nowNs = System.nanoTime();
+            final boolean isEnding = endNs != NONE;
+            final long untilNs = isEnding ? endNs : System.nanoTime();
             int work = 0;
             for (final Session session : sessions) {
-                work += session.duty(nowNs, intervalNs);
+                work += session.duty(untilNs, intervalNs);
             }
-            if (awaitsSafe && safeSentNs == NONE && nowNs - safeDueNs >= 0
-                && sessions.get(0).client.submit(awaitSafe) > 0) {
-                safeSentNs = nowNs;
+            if (!isSafePending && isSafeDue(untilNs)) {
+                isSafePending = sessions.get(0).client.submit(awaitSafe) > 0;
             }
-            if (isAsked) {
-                isAsked = false;
-                System.out.println(LATENCIES + take("orders", ordersUs) + take(SAFE, safeUs));
+            if (isEnding && isAnswered(untilNs)) {
+                endNs = NONE;
+                final String times = take("orders", ordersUs) + take(SAFE, safeUs);
+                startPeriod(intervalNs);
+                System.out.println(LATENCIES + times);
             }
             idle.idle(work);
         }
+    }
+
+    private void startPeriod(final long intervalNs) {
+        final long nowNs = System.nanoTime();
+        safeDueNs = nowNs;
+        for (int i = 0; i < sessions.size(); i++) {
+            sessions.get(i).dueNs = nowNs + i * intervalNs / sessions.size();
+        }
+    }
+
+    private boolean isSafeDue(final long untilNs) {
+        return awaitsSafe && untilNs - safeDueNs >= 0;
+    }
+
+    private boolean isAnswered(final long untilNs) {
+        return !isSafePending && !isSafeDue(untilNs)
+            && sessions.stream().allMatch(session -> session.dueNs - untilNs > 0 && session.dueByNumber.isEmpty());
     }
 
     private static String take(final String name, final Histogram times) {
@@ -125,7 +146,7 @@ final class TimedClients {
             if (input.nextLine().equals(SAFE)) {
                 awaitsSafe = true;
             } else {
-                isAsked = true;
+                endNs = System.nanoTime();
             }
         }
         Runtime.getRuntime().halt(0);
@@ -141,12 +162,12 @@ final class TimedClients {
             client = new ExchangeClient(config.window(WINDOW).resumeFromEvent(ClientConfig.NEW_EVENTS).listener(this));
         }
 
-        int duty(final long nowNs, final long intervalNs) {
+        int duty(final long untilNs, final long intervalNs) {
             int work = client.poll();
             if (client.state().isFinal()) {
                 throw new IllegalStateException("a client is " + client.state());
             }
-            for (; nowNs - dueNs >= 0; dueNs += intervalNs, sent++, work++) {
+            for (; untilNs - dueNs >= 0; dueNs += intervalNs, sent++, work++) {
                 final long number =
                     client.submit(order.clientOrderId(0, sent + 1).side(sent % 2 == 0 ? Side.BUY : Side.SELL));
                 if (number <= 0) {
@@ -178,8 +199,8 @@ final class TimedClients {
         @Override
         public void onSafeReached(final SafeReachedDecoder event) {
             final long nowNs = System.nanoTime();
-            safeUs.recordValue(TimeUnit.NANOSECONDS.toMicros(nowNs - safeSentNs));
-            safeSentNs = NONE;
+            safeUs.recordValue(TimeUnit.NANOSECONDS.toMicros(nowNs - safeDueNs));
+            isSafePending = false;
             safeDueNs = nowNs + SAFE_PAUSE_NS;
         }
     }

@@ -9,6 +9,8 @@ import io.everbook.testing.Suite;
 import io.everbook.testkit.fault.network.VirtualNetwork;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
 import java.io.PrintWriter;
@@ -24,12 +26,14 @@ class ReplicationCommandTest {
     private final StringWriter out = new StringWriter();
     private final StringWriter err = new StringWriter();
 
-    @Test
-    void shouldMeasureNoLessThanThePhysicalLimitsOnTheMap() {
+    /** In the second case, the period is shorter than any wait for the safe mark. */
+    @ParameterizedTest
+    @CsvSource({"2, 3", "0.001, 0.001"})
+    void shouldMeasureNoLessThanThePhysicalLimitsOnTheMap(final String warmUpSeconds, final String seconds) {
         assumeTrue(VirtualNetwork.unavailable() == null, VirtualNetwork::unavailable);
 
         final int exitCode = Everbook.commandLine().setOut(new PrintWriter(out)).setErr(new PrintWriter(err))
-            .execute("bench", "replication", "--json", "--map", "--warm-up", "2", "--map-seconds", "3");
+            .execute("bench", "replication", "--json", "--map", "--warm-up", warmUpSeconds, "--map-seconds", seconds);
 
         assertThat(exitCode).as(err::toString).isEqualTo(ExitCode.DONE);
         final JsonObject map = JsonParser.parseString(out.toString()).getAsJsonObject().getAsJsonObject("map");
