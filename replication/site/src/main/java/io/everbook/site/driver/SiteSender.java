@@ -63,7 +63,11 @@ public final class SiteSender extends WakingSender {
         final int length,
         final InetSocketAddress source,
         final DriverConductorProxy conductor) {
-        receiver.onStatus();
+        // For a second or two after its subscription has closed, a receiver still responds with this flag, but only
+        // to the sites that already had a stream to it.
+        if ((message.flags() & StatusMessageFlyweight.END_OF_STREAM_FLAG) == 0) {
+            receiver.onStatus();
+        }
         super.onStatusMessage(message, buffer, length, source, conductor);
     }
 

@@ -78,10 +78,10 @@ final class ClientWatch implements AutoCloseable {
     /**
      * Chooses the target of a switchover away from an unreachable leader.
      *
-     * @return the best peer that clients have reached since, or -1 if there is none.
+     * @return the best peer that clients have reached since and still reach, or -1 if there is none.
      */
-    int switchoverTarget(final PeerViews peers) {
-        return peers.fittestHearingClients(lastSignNs() + LATER_NS);
+    int switchoverTarget(final PeerViews peers, final long nowNs) {
+        return peers.fittestHearingClients(Math.max(lastSignNs() + LATER_NS, nowNs - SILENT_NS));
     }
 
     void onSwitchover(final long nowNs, final int target) {

@@ -238,7 +238,7 @@ public final class SiteWatch implements Agent {
         clients.poll(state.clients(), nowNs);
         if (leads && clients.isSilent(nowNs)) {
             nextAskNs = Math.min(nextAskNs, lastAskNs + ASK_AT_ONCE_NS / Math.max(1, others.size()));
-            final int target = clients.switchoverTarget(views);
+            final int target = clients.switchoverTarget(views, nowNs);
             if (target >= 0 && mover.begin(target, MoveCause.FAULT)) {
                 clients.onSwitchover(nowNs, target);
             }

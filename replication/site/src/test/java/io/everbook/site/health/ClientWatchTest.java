@@ -6,8 +6,10 @@ import io.aeron.Subscription;
 import io.aeron.driver.DataPacketDispatcher;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
+import io.aeron.driver.media.ImageConnection;
 import io.aeron.driver.media.ReceiveChannelEndpoint;
 import io.aeron.driver.media.UdpChannel;
+import io.aeron.driver.status.SystemCounterDescriptor;
 import io.aeron.protocol.DataHeaderFlyweight;
 import io.aeron.protocol.SetupFlyweight;
 import io.everbook.logging.Log;
@@ -55,6 +57,7 @@ class ClientWatchTest {
     private final Subscription egress =
         customerClient.addSubscription("aeron:udp?rejoin=false|endpoint=" + CLIENT.endpoint(), CLIENT.stream());
     private volatile boolean cut;
+    private volatile boolean isMuteWhileOpen;
 
     @AfterEach
     void close() {
@@ -69,9 +72,10 @@ class ClientWatchTest {
         cut = true;
         Deadline.await(30, () -> "silence", () -> poll() && watch.isSilent(System.nanoTime()));
 
-        assertThat(watch.switchoverTarget(peerThatHeardClients(heardMsAgo()))).isEqualTo(-1);
-        assertThat(watch.switchoverTarget(peerThatHeardClients(-1))).isEqualTo(-1);
-        assertThat(watch.switchoverTarget(peerThatHeardClients(100))).isEqualTo(1);
+        final long nowNs = System.nanoTime();
+        assertThat(watch.switchoverTarget(peerThatHeardClients(heardMsAgo()), nowNs)).isEqualTo(-1);
+        assertThat(watch.switchoverTarget(peerThatHeardClients(-1), nowNs)).isEqualTo(-1);
+        assertThat(watch.switchoverTarget(peerThatHeardClients(100), nowNs)).isEqualTo(1);
         watch.onSwitchover(System.nanoTime(), 1);
         assertThat(said.toString()).contains("hands over to member 1, which clients can reach");
         assertThat(watch.isSilent(System.nanoTime())).isFalse();
@@ -99,7 +103,28 @@ class ClientWatchTest {
 
         watch.poll(List.of(dead), System.nanoTime());
 
-        assertThat(watch.switchoverTarget(peers)).isEqualTo(-1);
+        assertThat(watch.switchoverTarget(peers, System.nanoTime())).isEqualTo(-1);
+    }
+
+    @Test
+    void shouldNotHandOverToAPeerThatNoLongerHearsClientsEither() {
+        final long nowNs = System.nanoTime();
+        watch.poll(List.of(new ClientStream(FreePorts.endpoint(), 102, "")), nowNs - TimeUnit.SECONDS.toNanos(60));
+
+        assertThat(watch.switchoverTarget(peerThatHeardClients(30_000), nowNs)).isEqualTo(-1);
+        assertThat(watch.switchoverTarget(peerThatHeardClients(100), nowNs)).isEqualTo(1);
+    }
+
+    @Test
+    void shouldNotHearAClientThatHasClosedItsSubscription() {
+        isMuteWhileOpen = true;
+        Deadline.await(30, () -> "a stream", () -> poll() && !egress.hasNoImages());
+
+        egress.close();
+        final int received = SystemCounterDescriptor.STATUS_MESSAGES_RECEIVED.id();
+        Deadline.await(30, () -> "a status message", () -> siteClient.countersReader().getCounterValue(received) > 0);
+
+        assertThat(heardMsAgo()).isEqualTo(-1);
     }
 
     @Test
@@ -188,6 +213,20 @@ class ClientWatchTest {
             final int transport) {
             if (!cut) {
                 super.onSetupMessage(header, buffer, length, source, transport);
+            }
+        }
+
+        @Override
+        public void sendStatusMessage(
+            final ImageConnection[] senders,
+            final int session,
+            final int stream,
+            final int term,
+            final int offset,
+            final int window,
+            final short flags) {
+            if (!isMuteWhileOpen || flags != 0) {
+                super.sendStatusMessage(senders, session, stream, term, offset, window, flags);
             }
         }
     }
