@@ -33,7 +33,7 @@ final class ConsoleCost {
             final double[] ratios = side.started((sites, workspace) -> {
                 try (LoadClient client = side.connect(sites, workspace)) {
                     client.together(true);
-                    return rounds(side, client, () -> Consoles.launch(sites, workspace, 0));
+                    return rounds(side, client, () -> client.withoutLoad(() -> Consoles.launch(sites, workspace, 0)));
                 }
             });
             report.field("rounds", ratios).field("scrapes", scrapes.get())

@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -105,8 +106,9 @@ final class ExchangeCluster extends MeasuredCluster {
     @Override
     double withReaders(final LoadClient client, final SiteGroup sites, final Workspace workspace) {
         try (JournalReaderProcesses readers = new JournalReaderProcesses(sites.sites(), workspace)) {
+            client.withoutLoad(Executors.callable(readers::awaitStarted));
             final double throughput = variant(client);
-            readers.awaitCaughtUp();
+            client.withoutLoad(Executors.callable(readers::awaitCaughtUp));
             return throughput;
         }
     }

@@ -1,6 +1,5 @@
 package io.everbook.testkit.bench.cluster;
 
-import io.everbook.api.EverbookException;
 import io.everbook.testkit.bench.support.Timed;
 import io.everbook.testkit.process.HistoryProcess;
 import io.everbook.testkit.process.ReaderKey;
@@ -17,9 +16,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
 
 /**
@@ -112,15 +108,15 @@ public final class HistoryRate {
     }
 
     private double measureWriter() {
-        try (MeasuredWriter writer = withoutLoad(() -> writer(HistoryProcess.NAME))) {
-            final double rate = withoutLoad(() -> store(writer));
+        try (MeasuredWriter writer = client.withoutLoad(() -> writer(HistoryProcess.NAME))) {
+            final double rate = client.withoutLoad(() -> store(writer));
             progress.accept("the writer follows a live load of half its rate");
             final long first = end();
             final CpuMeter cpu = writer.meter();
             put("livePerSecond", Math.round(client.windowed(seconds, SpotCustomers.IN_FLIGHT, rate / 2)));
             final long last = end();
             final long endNs = System.nanoTime();
-            withoutLoad(() -> ReaderRate.await(writer::sequence, last));
+            client.withoutLoad(() -> ReaderRate.await(writer::sequence, last));
             put("liveCatchUpSeconds", Timed.rounded((System.nanoTime() - endNs) / NS_PER_SECOND));
             put("liveCpuUsPerRecord", cpu.perCommand(last - first));
             return rate;
@@ -207,7 +203,7 @@ public final class HistoryRate {
         final long last = end();
         progress.accept("a gateway reads " + last + " records");
         try (MeasuredGateway gateway = new MeasuredGateway(workspace, key)) {
-            final ReaderRate rate = withoutLoad(() -> gateway.read(last));
+            final ReaderRate rate = client.withoutLoad(() -> gateway.read(last));
             final double ratio = rate.perSecond() / sitesRate;
             put("gatewayPerSecond", Math.round(rate.perSecond()));
             put("gatewayCpuUsPerRecord", rate.totalCpuUs());
@@ -218,20 +214,6 @@ public final class HistoryRate {
     private long end() {
         client.drain();
         return customers.sequence();
-    }
-
-    /** Runs a task on another thread, while this one keeps the sessions alive. */
-    private <T> T withoutLoad(final Callable<T> task) {
-        final FutureTask<T> result = new FutureTask<>(task);
-        new Thread(result, "bench-readers").start();
-        while (!result.isDone()) {
-            client.rest(STEP_SECONDS);
-        }
-        try {
-            return result.get();
-        } catch (final ExecutionException | InterruptedException ex) {
-            throw new EverbookException("the benchmark failed: " + ex.getMessage(), ex);
-        }
     }
 
     private void check(final String name, final Object value, final boolean holds) {

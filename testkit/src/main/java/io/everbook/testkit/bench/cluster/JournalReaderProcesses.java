@@ -24,7 +24,7 @@ final class JournalReaderProcesses implements AutoCloseable {
     private final List<SiteProcess> sites;
 
     /**
-     * Starts the readers and waits until they have reached the ends of the journals.
+     * Starts the readers.
      *
      * @param sites the sites whose journals to read.
      * @param workspace the directories of the sites.
@@ -37,6 +37,10 @@ final class JournalReaderProcesses implements AutoCloseable {
                 .of(JournalFollower.class.getName(), workspace.journal(site.name()).toString()), workspace.logs(),
                 line -> read.put(site.name(), Long.parseLong(line.substring(line.indexOf('=') + 1)))));
         }
+    }
+
+    /** Waits until the readers have opened their journals. */
+    void awaitStarted() {
         Waiting.until(() -> read.size() == sites.size(), START_MS, () -> "the readers of the journals to start");
     }
 

@@ -8,6 +8,9 @@ import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.NanoClock;
 
 import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
@@ -123,6 +126,21 @@ final class LoadClient implements AutoCloseable {
         for (long leftNs = nanos(seconds); leftNs > 0; leftNs = endNs - clock.nanoTime()) {
             poll();
             LockSupport.parkNanos(Math.min(leftNs, REST_NS));
+        }
+    }
+
+    /** Runs a task that may outlast the session timeout on another thread, while this one keeps the sessions alive. */
+    <T> T withoutLoad(final Callable<T> task) {
+        final FutureTask<T> result = new FutureTask<>(task);
+        new Thread(result, "bench-task").start();
+        while (!result.isDone()) {
+            poll();
+            LockSupport.parkNanos(REST_NS);
+        }
+        try {
+            return result.get();
+        } catch (final ExecutionException | InterruptedException ex) {
+            throw new EverbookException("the benchmark failed: " + ex.getMessage(), ex);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.everbook.testkit.bench.cluster;
 
+import io.everbook.testkit.process.Waiting;
 import org.HdrHistogram.Histogram;
 import org.agrona.concurrent.NoOpIdleStrategy;
 import org.junit.jupiter.api.Test;
@@ -11,7 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 class LoadClientTest {
-    private long nowNs;
+    private volatile long nowNs;
 
     @Test
     void shouldChargeAStallToEveryCommandThatWasDueDuringIt() {
@@ -38,6 +39,11 @@ class LoadClientTest {
     @Test
     void shouldGiveUpOnSitesThatStaySilent() {
         assertThatThrownBy(() -> stalledFor(11_000).paced(1, 1_000)).hasMessageContaining("2 responses are missing");
+    }
+
+    @Test
+    void shouldPollItsSessionsWhileATaskRuns() {
+        assertThat(stalledFor(0).withoutLoad(() -> Waiting.holds(() -> nowNs >= 100_000, 30_000))).isTrue();
     }
 
     private LoadClient stalledFor(final long stallMs) {
