@@ -71,7 +71,7 @@ final class Follower {
         require(swept <= 256, "F7 funding payments", swept);
         model.tally.add("F7", swept > 200 ? "many payments" : "few payments");
         model.deadlines.check(nowMs, false);
-        model.markets.forEach(market -> market.positions.values().forEach(any -> any.orderMargin.isDue = false));
+        model.markets.forEach(market -> market.positions.values().forEach(any -> any.orderMargin.beginCommand()));
         decision.run();
         while (model.peek() != null) {
             dispatch(model.peek());

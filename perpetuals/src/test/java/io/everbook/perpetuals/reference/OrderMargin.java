@@ -45,6 +45,12 @@ final class OrderMargin {
         }
     }
 
+    /** The record's due work may have emptied the position, which the command can use again. */
+    void beginCommand() {
+        isDue = false;
+        forgetIfUnused();
+    }
+
     void forgetIfUnused() {
         if (position.unit == position.cross || position.isEmpty() && position.unit.wallet <= 0) {
             amount = 0;

@@ -127,6 +127,7 @@ class ReferenceModelTest {
         a move of margin pays funding | 16808380121864 | 117 | 250 | ADL-5: funding of a move
         a rejected move of margin | 16808380121927 | 122 | 400 | ADL-5: funding of a rejected move
         new settings before a late timer | 17544641979940 | 118 | 250 | FND-3: before a change
+        an order in the record of its liquidation | 17317584599096 | 871 | 5 | MGN-9: margin
         """)
     void shouldAgreeWithTheModelInRareEpisodes(
         final String name, final long seed, final int length, final int accounts, final String paths) {

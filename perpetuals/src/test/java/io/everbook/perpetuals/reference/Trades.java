@@ -51,9 +51,6 @@ final class Trades {
         if (!model.respond("POS-4", correctionFault(old))) {
             return;
         }
-        // A liquidation earlier in this record may have emptied a wallet, which the bust is about to use again.
-        old.buyer.position.orderMargin.forgetIfUnused();
-        old.seller.position.orderMargin.forgetIfUnused();
         settle(new Trade(old.id, old.price, old.lots, new Party(old.seller.position, 0, -old.seller.fee),
             new Party(old.buyer.position, 0, -old.buyer.fee)), PositionCause.BUST, PositionCause.BUST);
         all.remove(place);
