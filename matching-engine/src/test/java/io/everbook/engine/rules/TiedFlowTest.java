@@ -23,23 +23,32 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** Compares the engine, which is restored from snapshots, with the reference on a dense flow of tied orders. */
 class TiedFlowTest {
     private static final int COMMANDS = 3_000;
+    /** About one flow in twenty misses a path, so further flows follow until all paths have been reached. */
+    private static final int MAX_FLOWS = 10;
+    private static final List<String> PATHS = List.of("POSITION_CLOSED", "whole\\d+ REPLACED",
+        "whole\\d+ now .*; triggered", "loss\\d+ now \\d+@market$", "by \\d+; (loss|profit)\\d+ CONTINGENCY",
+        "^s.*whole\\d+ now \\d+@market$", "uncross.*whole\\d+ now \\d+@market$");
 
     @Test
     @Rule({"TPS-2", "TPS-4", "TPS-5", "TPS-6"})
     void shouldEqualTheReference() {
-        final long seed = Suite.seed();
+        final long first = Suite.seed();
+        final List<String> missing = new ArrayList<>(PATHS);
+        for (long seed = first; !missing.isEmpty() && seed < first + MAX_FLOWS; seed++) {
+            final List<String> lines = compare(seed);
+            missing.removeIf(path -> lines.stream().anyMatch(line -> line.matches("(?i).*" + path + ".*")));
+        }
+
+        assertThat(missing).as("paths that were not reached from seed %d", first).isEmpty();
+    }
+
+    private static List<String> compare(final long seed) {
         final List<String> expected = new Flow(Exchange::ofReference, seed).play();
         final List<String> actual = new Flow(Exchange::ofRestoredEngine, seed).play();
-
         for (int i = 0; i < COMMANDS; i++) {
             assertThat(actual.get(i)).as("command %d of seed %d", i, seed).isEqualTo(expected.get(i));
         }
-        for (final String reached : List.of("POSITION_CLOSED", "whole\\d+ REPLACED", "whole\\d+ now .*; triggered",
-            "loss\\d+ now \\d+@market$", "by \\d+; (loss|profit)\\d+ CONTINGENCY", "^s.*whole\\d+ now \\d+@market$",
-            "uncross.*whole\\d+ now \\d+@market$")) {
-            assertThat(actual).as("%s with seed %d", reached, seed)
-                .anyMatch(line -> line.matches("(?i).*" + reached + ".*"));
-        }
+        return actual;
     }
 
     private static final class Flow extends Venue {
