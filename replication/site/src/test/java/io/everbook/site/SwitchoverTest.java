@@ -3,6 +3,7 @@ package io.everbook.site;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.everbook.api.EverbookException;
+import io.everbook.api.MoveLeader;
 import io.everbook.testing.Suite;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -97,6 +98,29 @@ class SwitchoverTest {
                 () -> "LEADER".equals(sites.process(0).role()));
             TestFlow.trade(sites, "trader-2", 21, 20);
             Journals.assertEqual(TestFlow.directories(sites, TestFlow.ALL), 40);
+            sites.succeeded();
+        }
+    }
+
+    @Test
+    @Tag(Suite.SLOW)
+    void shouldNotTakeUpARefusedSwitchoverUnderTheNextLeader() {
+        try (TestCluster sites = new TestCluster("refused")) {
+            sites.startAll();
+            TestFlow.define(sites);
+            final int leader = sites.awaitLeader();
+            try (BareClient operator = new BareClient(sites, "mover", "1:" + TestCluster.OPERATOR_SECRET)) {
+                operator.logon(TestFlow.OPERATOR);
+                operator.awaitSignals(1);
+                operator.send(new MoveLeader().target(NAMES.size()), TestFlow.OPERATOR, 4);
+                sites.await(() -> "a refusal", () -> sites.process(leader).err().contains("was refused"));
+            }
+
+            sites.process(leader).kill();
+            final int next = sites.awaitLeader();
+            TestFlow.trade(sites, "trader", 1, 20);
+
+            assertThat(sites.process(next).err()).doesNotContain("switchover");
             sites.succeeded();
         }
     }

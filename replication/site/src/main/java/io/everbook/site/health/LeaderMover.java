@@ -114,8 +114,12 @@ final class LeaderMover {
         if (stopping) {
             return stop(nowNs, leads);
         }
-        if (leads && seen.step() == LeaderMoves.ASKED && granted != seen.id()) {
-            return grant(nowNs, peers);
+        if (seen.step() == LeaderMoves.ASKED && granted != seen.id()) {
+            if (leads) {
+                return grant(nowNs, peers);
+            }
+            // Only the leader that was asked decides. A later one would carry out a request that has been refused.
+            granted = isSettled ? seen.id() : granted;
         }
         return leads && isMoving(nowNs) && electing != seen.id() ? drain(nowNs, peers) : 0;
     }
