@@ -20,6 +20,7 @@ import java.util.function.Consumer;
  */
 final class Operator {
     static final long PATIENCE_MS = 45_000;
+    private static final int SWITCHOVER_ATTEMPTS = 3;
 
     private final RunContext context;
     private final FaultTargets targets;
@@ -44,13 +45,26 @@ final class Operator {
         return require(await(command), "done");
     }
 
-    /** Switches the leadership to a site unless it already leads. */
+    /**
+     * Switches the leadership to a site unless it already leads. A switchover is rightly refused while its target lags,
+     * so a refusal misses a time bound, and the command is repeated.
+     */
     void lead(final SiteProcess site) {
-        if (!leads(site)) {
+        for (int attempt = 1; !leads(site); attempt++) {
             final JsonObject result = await(type(site, "switchover --to " + site.name()));
-            context.require(
-                context.watch(() -> leads(site), RunContext.BOUND_MS), site.name() + " did not take over: " + result);
+            final boolean hasTakenOver = context.watch(() -> leads(site), RunContext.BOUND_MS);
+            final String failure = site.name() + " did not take over: " + result;
+            if (hasTakenOver || attempt == SWITCHOVER_ATTEMPTS || !isRefused(result)) {
+                context.require(hasTakenOver, failure);
+                return;
+            }
+            context.requireTiming(false, failure);
         }
+    }
+
+    private static boolean isRefused(final JsonObject switchover) {
+        return switchover.has("moves") && switchover.getAsJsonArray("moves").asList().stream()
+            .anyMatch(move -> move.getAsJsonObject().has("refused"));
     }
 
     /** Restarts a site cleanly, after a switchover if it leads, and waits until it has caught up. */
