@@ -3,6 +3,7 @@ package io.everbook.testkit.verify.scenario;
 import com.google.gson.JsonObject;
 import io.everbook.api.EverbookException;
 import io.everbook.testkit.measure.TimeSpan;
+import io.everbook.testkit.process.SiteLogs;
 import io.everbook.testkit.process.SiteProcess;
 import io.everbook.testkit.verify.fault.FaultTargets;
 import io.everbook.testkit.verify.run.RunContext;
@@ -13,6 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 
 /**
  * Acts as the operator in a scenario: runs launcher commands on the sites' hosts, edits configuration files and
@@ -21,6 +23,8 @@ import java.util.function.Consumer;
 final class Operator {
     static final long PATIENCE_MS = 45_000;
     private static final int SWITCHOVER_ATTEMPTS = 3;
+    private static final Pattern REFUSAL_FOR_LAG =
+        Pattern.compile("(is not ready|was refused): (lagging behind|catching up|it has not caught up)");
 
     private final RunContext context;
     private final FaultTargets targets;
@@ -47,14 +51,16 @@ final class Operator {
 
     /**
      * Switches the leadership to a site unless it already leads. A switchover is rightly refused while its target lags,
-     * so a refusal misses a time bound, and the command is repeated.
+     * so that refusal misses a time bound, and the command is repeated. Any other failure is incorrect.
      */
     void lead(final SiteProcess site) {
         for (int attempt = 1; !leads(site); attempt++) {
+            final long earlierRefusals = loggedRefusalsForLag();
             final JsonObject result = await(type(site, "switchover --to " + site.name()));
             final boolean hasTakenOver = context.watch(() -> leads(site), RunContext.BOUND_MS);
             final String failure = site.name() + " did not take over: " + result;
-            if (hasTakenOver || attempt == SWITCHOVER_ATTEMPTS || !isRefused(result)) {
+            final boolean hasLagged = isRefusalForLag(result.toString()) || loggedRefusalsForLag() > earlierRefusals;
+            if (hasTakenOver || attempt == SWITCHOVER_ATTEMPTS || !hasLagged) {
                 context.require(hasTakenOver, failure);
                 return;
             }
@@ -62,9 +68,15 @@ final class Operator {
         }
     }
 
-    private static boolean isRefused(final JsonObject switchover) {
-        return switchover.has("moves") && switchover.getAsJsonArray("moves").asList().stream()
-            .anyMatch(move -> move.getAsJsonObject().has("refused"));
+    /** If the target falls behind after the command has checked it, only the leader's log has the reason. */
+    private long loggedRefusalsForLag() {
+        return targets.sites().stream()
+            .flatMap(site -> SiteLogs.lines(site.name(), targets.workspace().logs()).stream())
+            .filter(Operator::isRefusalForLag).count();
+    }
+
+    static boolean isRefusalForLag(final String message) {
+        return REFUSAL_FOR_LAG.matcher(message).find();
     }
 
     /** Restarts a site cleanly, after a switchover if it leads, and waits until it has caught up. */
