@@ -56,7 +56,7 @@ final class LeaderMover {
     private LeaderMoves.Step seen;
     /** A move may have been asked for before the watch began. */
     private long askedNs = System.nanoTime();
-    private long granted;
+    private long decided;
     private long reported;
     private long begunNs;
     private long quietNs;
@@ -114,12 +114,12 @@ final class LeaderMover {
         if (stopping) {
             return stop(nowNs, leads);
         }
-        if (seen.step() == LeaderMoves.ASKED && granted != seen.id()) {
+        if (seen.step() == LeaderMoves.ASKED && decided != seen.id()) {
             if (leads) {
                 return grant(nowNs, peers);
             }
             // Only the leader that was asked decides. A later one would carry out a request that has been refused.
-            granted = isSettled ? seen.id() : granted;
+            decided = isSettled ? seen.id() : decided;
         }
         return leads && isMoving(nowNs) && electing != seen.id() ? drain(nowNs, peers) : 0;
     }
@@ -150,11 +150,11 @@ final class LeaderMover {
         final String why = seen.target() == self ? "this site is already the"
             + " leader" : peers.unfit(seen.target());
         if (why.isEmpty() && session.move(seen.id(), seen.target(), LeaderMoves.BEGUN)) {
-            granted = seen.id();
+            decided = seen.id();
             return 1;
         }
         if (nowNs - askedNs >= REFUSAL_NS) {
-            granted = seen.id();
+            decided = seen.id();
             errors.warn("the switchover to member " + seen.target() + " was refused: " + why);
         }
         return 0;
