@@ -127,7 +127,7 @@ final class Admissions {
         Order valued = order;
         if (order.isMarket && order.counts()) {
             if (market.isMatching()) {
-                valued = Matching.tryOut(order, false);
+                valued = Matching.tryOut(order, false, order.lots);
             } else if (market.bands.entry() == 0) {
                 return Reason.NO_REFERENCE;
             } else {

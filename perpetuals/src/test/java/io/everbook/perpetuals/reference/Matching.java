@@ -16,6 +16,9 @@ import java.util.TreeSet;
 
 /** Runs a taker against the model's book, and compares each verdict and fill (MGN-7, LIQ-4, F4, F5). */
 final class Matching {
+    /** A trial may use a budget of 10,000 events, and no match costs more than 16 (WRK-3). */
+    private static final int MATCHES_WITHIN_BUDGET = 10_000 / 16;
+
     private final Model model;
     private final Trades trades;
     private final MarketChanges changes;
@@ -49,8 +52,11 @@ final class Matching {
         final long needed = isFok ? order.lots : order.minLots;
         order.minLots = 0;
         order.bound = bound(order);
-        if (needed > 0 && tryOut(order, true).lots < needed) {
-            model.end(tryOut(order, false).lots < needed ? "too thin" : "MGN-7", order,
+        if (needed > 0 && new Event.Ended(order.id, EndReason.WORK_LIMIT).equals(model.peek())) {
+            require(tryOut(order, true, needed).matches > MATCHES_WITHIN_BUDGET, "WRK-3", order);
+            model.end("WRK-3", order, EndReason.WORK_LIMIT);
+        } else if (needed > 0 && tryOut(order, true, needed).lots < needed) {
+            model.end(tryOut(order, false, needed).lots < needed ? "too thin" : "MGN-7", order,
                 isFok ? EndReason.FILL_OR_KILL : EndReason.MINIMUM_QUANTITY);
         } else {
             model.tally.add("run", needed > 0 ? "after a trial" : order.timeInForce);
@@ -58,15 +64,16 @@ final class Matching {
         }
     }
 
-    /** Returns a copy of the order with the lots and the value that would fill, with or without MGN-7. */
-    static Order tryOut(final Order order, final boolean isChecked) {
+    /** Returns a copy of the order with what would fill until it has the needed lots, with or without MGN-7. */
+    static Order tryOut(final Order order, final boolean isChecked, final long needed) {
         final Market market = order.position.market;
         final TreeSet<Order> book = new TreeSet<>(Order.PRIORITY);
         market.book(-order.sign).forEach(maker -> book.add(maker.copy()));
         final Deque<Runnable> undo = new ArrayDeque<>();
         final Order taker = order.copy();
         Bands bands = market.bands;
-        while (taker.lots > 0 && reaches(taker, bound(taker), book)) {
+        while (taker.lots > Math.max(0, order.lots - needed) && reaches(taker, bound(taker), book)) {
+            taker.matches++;
             final Order maker = book.first();
             final long lots = Math.min(taker.lots, maker.available());
             final Verdict verdict = isChecked ? MarginRules.judge(taker, maker, lots) : Verdict.TRADE;

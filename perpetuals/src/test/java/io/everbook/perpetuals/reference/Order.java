@@ -32,6 +32,8 @@ final class Order implements Cloneable {
     long metValue;
     /** The worst price of the current run. */
     long bound;
+    /** The number of matches that a trial has checked. */
+    int matches;
     int tag;
     int makerRate;
     int takerRate;

@@ -128,6 +128,7 @@ class ReferenceModelTest {
         a rejected move of margin | 16808380121927 | 122 | 400 | ADL-5: funding of a rejected move
         new settings before a late timer | 17544641979940 | 118 | 250 | FND-3: before a change
         an order in the record of its liquidation | 17317584599096 | 871 | 5 | MGN-9: margin
+        a trial that exceeds the budget | 726467326786 | 175 | 200 | WRK-3: WORK_LIMIT
         """)
     void shouldAgreeWithTheModelInRareEpisodes(
         final String name, final long seed, final int length, final int accounts, final String paths) {
