@@ -52,12 +52,14 @@ class ThreeSitesTest {
 
     @Test
     void shouldReplaceAKilledLeaderWithoutWaitingForATimeout() {
-        try (TestCluster sites = new TestCluster("probe").set("timers.heartbeatTimeout", "600000")
+        // A heartbeat is late after 4 s, whereas even half of this timeout exceeds the wait for a leader.
+        try (TestCluster sites = new TestCluster("probe").set("timers.heartbeatTimeout", "100000")
             .set("timers.canvassTimeout", "1200000").set("timers.imageLiveness", "600000")) {
             sites.startAll();
             TestFlow.define(sites);
             TestFlow.trade(sites, "trader-1", 1, 50);
             final int leader = sites.awaitLeader();
+            awaitProbed(sites, leader);
 
             sites.process(leader).kill();
 
@@ -159,5 +161,16 @@ class ThreeSitesTest {
 
     private static EventHeaderDecoder header(final byte[] event) {
         return new EventHeaderDecoder().wrap(new UnsafeBuffer(event), MessageHeaderDecoder.ENCODED_LENGTH);
+    }
+
+    /** A refused probe counts only after an accepted one, which can take a second after the leader has started. */
+    private static void awaitProbed(final TestCluster sites, final int leader) {
+        try (SiteSurvey survey = new SiteSurvey(SiteConfig.load(sites.writeConfig(0)), "127.0.0.1")) {
+            sites.await(() -> "both followers' probes to reach the leader", () -> {
+                survey.poll();
+                return survey.statuses().values().stream()
+                    .filter(status -> status.figures().getOrDefault("probeReaches" + leader, 0L) == 1).count() == 2;
+            });
+        }
     }
 }
