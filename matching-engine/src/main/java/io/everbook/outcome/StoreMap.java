@@ -7,6 +7,7 @@ import net.openhft.chronicle.map.ChronicleMap;
 import net.openhft.chronicle.map.ChronicleMapBuilder;
 import net.openhft.chronicle.map.ExternalMapQueryContext;
 import net.openhft.chronicle.map.MapEntry;
+import net.openhft.chronicle.map.VanillaChronicleMap;
 
 import java.io.File;
 import java.io.IOException;
@@ -46,10 +47,25 @@ final class StoreMap<K, V> implements AutoCloseable {
     static <K, V> StoreMap<K, V> open(
         final MapKind kind, final Class<K> key, final Class<V> value, final File file, final long entries) {
         try {
-            return new StoreMap<>(kind, builder(kind, key, value, entries).createPersistedTo(file));
+            while (true) {
+                final ChronicleMap<K, V> map = builder(kind, key, value, entries).createPersistedTo(file);
+                if (isFullyMapped(map)) {
+                    return new StoreMap<>(kind, map);
+                }
+                map.close();
+            }
         } catch (final IOException e) {
             throw StoreException.unusable("cannot open " + file + ": " + e.getMessage(), e);
         }
+    }
+
+    /**
+     * If the writer extends the file while Chronicle Map opens it, the library may assume that it has mapped the new
+     * part, and read unrelated memory instead. It handles later growth correctly. A map can grow only until it is full,
+     * which bounds the attempts to open it.
+     */
+    private static boolean isFullyMapped(final ChronicleMap<?, ?> map) {
+        return map.offHeapMemoryUsed() >= ((VanillaChronicleMap<?, ?, ?>) map).dataStoreSize();
     }
 
     /** Opens a map file that no other process has open, and clears its stale locks. */

@@ -1,19 +1,28 @@
 package io.everbook.outcome;
 
+import io.everbook.testing.Suite;
 import net.openhft.chronicle.core.values.LongValue;
 import net.openhft.chronicle.values.Values;
+import org.agrona.CloseHelper;
+import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 class StoreMapTest {
     private static final int ENTRIES = 1_000;
+    private static final int MAX_READERS = 50;
 
     @TempDir
     Path directory;
@@ -44,6 +53,35 @@ class StoreMapTest {
         }
 
         assertThat(found).isEqualTo(expected);
+    }
+
+    @RepeatedTest(50)
+    void shouldFindEveryEntryInAMapThatGrewWhileItWasOpened() {
+        final List<StoreMap<LongValue, LongValue>> readers = new ArrayList<>();
+        try (StoreMap<LongValue, LongValue> writer = open(false)) {
+            final CompletableFuture<Void> filling = CompletableFuture.runAsync(
+                () -> moreKeysThanExpected().forEach(key -> writer.put(key, key)), Suite.NEW_THREAD);
+            do {
+                readers.add(open(false));
+            } while (!filling.isDone() && readers.size() < MAX_READERS);
+            filling.join();
+
+            final LongValue value = Values.newHeapInstance(LongValue.class);
+            for (final StoreMap<LongValue, LongValue> reader : readers) {
+                assertThat(moreKeysThanExpected().filter(key -> !reader.get(key, value) || !value.equals(key))
+                    .count()).as("missing entries").isZero();
+            }
+        } finally {
+            CloseHelper.closeAll(readers);
+        }
+    }
+
+    private static Stream<LongValue> moreKeysThanExpected() {
+        final LongValue key = Values.newHeapInstance(LongValue.class);
+        return LongStream.range(0, ENTRIES * 3 / 2).mapToObj(number -> {
+            key.setValue(number);
+            return key;
+        });
     }
 
     private StoreMap<LongValue, LongValue> open(final boolean recovered) {
