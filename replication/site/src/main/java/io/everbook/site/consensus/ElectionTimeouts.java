@@ -15,6 +15,8 @@ import java.util.concurrent.TimeUnit;
  * <li>Once votes are cast, the heartbeat timeout is tripled, but extended by at most a second or two ballots, because
  * abandoning the join of a leader's log restarts the election. This does not apply to a member whose leader is lost
  * during catch-up.
+ * <li>The heartbeat timeout is extended by as much from a snapshot that an operator requests until the next commit.
+ * Aeron sends no heartbeats while it records its part of that snapshot, which each member does at another time.
  * <li>While a quorum canvasses, the member does not wait for the old leader, which may just have stepped down.
  * <li>All timeouts are longer until the first election ends, because processes are still starting.
  * </ul>
@@ -36,6 +38,7 @@ final class ElectionTimeouts {
     private boolean started;
     private boolean founds;
     private long settledNs = Long.MIN_VALUE;
+    private long snapshotPosition = -1;
     private int lostBallots;
 
     ElectionTimeouts(
@@ -95,8 +98,18 @@ final class ElectionTimeouts {
         if (!started) {
             return JOINING * timeouts.inForce().canvassTimeoutNs();
         }
-        final boolean isJoining = state > ElectionState.FOLLOWER_BALLOT.code() && state != ElectionState.CLOSED.code();
-        return timeouts.inForce().heartbeatTimeoutNs() + (isJoining || nowNs < settledNs ? joiningNs() : 0);
+        final boolean mayBeSilent =
+            state == ElectionState.CLOSED.code() ? trackSnapshot() : state > ElectionState.FOLLOWER_BALLOT.code();
+        return timeouts.inForce().heartbeatTimeoutNs() + (mayBeSilent || nowNs < settledNs ? joiningNs() : 0);
+    }
+
+    /** Notes the position of a requested snapshot, and returns whether nothing after it has been committed. */
+    private boolean trackSnapshot() {
+        final long commitPosition = context.commitPositionCounter().getPlain();
+        if (context.moduleStateCounter().getPlain() == ConsensusModule.State.SNAPSHOT.code()) {
+            snapshotPosition = commitPosition;
+        }
+        return commitPosition == snapshotPosition;
     }
 
     private long ballotNs(final long state, final long silenceNs) {

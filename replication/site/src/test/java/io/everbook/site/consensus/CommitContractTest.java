@@ -1,5 +1,6 @@
 package io.everbook.site.consensus;
 
+import io.aeron.cluster.ClusterControl.ToggleState;
 import io.aeron.cluster.ElectionState;
 import io.everbook.site.SiteTimers;
 import io.everbook.testing.Suite;
@@ -192,6 +193,29 @@ class CommitContractTest {
 
         cluster.await("the first commit", () -> cluster.committed() == secondEnd);
         assertThat(cluster.context.leadershipTermIdCounter().get()).isEqualTo(term);
+    }
+
+    @Test
+    void shouldKeepALongerHeartbeatTimeoutAfterItsOwnPartOfARequestedSnapshot() {
+        cluster = new ScriptedCluster(directory, true);
+        final long term = cluster.elect(-1, 0);
+        final long end = cluster.join(term, 0);
+        cluster.await("the first commit", () -> {
+            cluster.append(term, end);
+            return cluster.committed() == end;
+        });
+        cluster.awaitTwoCommitMessages();
+        final long usualNs = cluster.context.leaderHeartbeatTimeoutNs();
+
+        assertThat(ToggleState.SNAPSHOT.toggle(cluster.context.controlToggleCounter())).isTrue();
+        final long requestEnd = cluster.join(term, end);
+        cluster.await("the snapshot", () -> {
+            cluster.append(term, requestEnd);
+            return cluster.context.snapshotCounter().get() == 1;
+        });
+        cluster.awaitTwoCommitMessages();
+
+        assertThat(cluster.context.leaderHeartbeatTimeoutNs()).isGreaterThan(usualNs);
     }
 
     @Test

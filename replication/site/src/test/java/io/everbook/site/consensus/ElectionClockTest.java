@@ -38,7 +38,9 @@ class ElectionClockTest {
         new UnsafeBuffer(ByteBuffer.allocateDirect(COUNTERS * CountersManager.COUNTER_LENGTH)));
     private final Counter state = new Counter(counters, counters.allocate("state"));
     private final Counter committed = new Counter(counters, counters.allocate("committed"));
+    private final Counter moduleState = new Counter(counters, counters.allocate("module"));
     private final ConsensusModule.Context context = new ConsensusModule.Context()
+        .moduleStateCounter(moduleState)
         .commitPositionCounter(committed)
         .electionStateCounter(state)
         .clusterNodeRoleCounter(new Counter(counters, counters.allocate("role")));
@@ -68,6 +70,24 @@ class ElectionClockTest {
         Deadline.await(20, () -> "the usual limit", () -> clock.time() > 0 && silenceMs() == 200);
 
         enter(ElectionState.CANVASS);
+        settle();
+        assertThat(silenceMs()).isEqualTo(200);
+    }
+
+    @Test
+    void shouldTripleTheHeartbeatTimeoutFromARequestedSnapshotUntilTheNextCommit() {
+        settle();
+        moduleState.set(ConsensusModule.State.SNAPSHOT.code());
+        clock.time();
+        assertThat(silenceMs()).isEqualTo(600);
+        settle();
+        assertThat(silenceMs()).as("when the request is committed").isEqualTo(600);
+
+        moduleState.set(ConsensusModule.State.ACTIVE.code());
+        clock.time();
+        assertThat(silenceMs()).as("while other members may still record theirs").isEqualTo(600);
+        enter(ElectionState.CANVASS);
+        assertThat(silenceMs()).as("once the leader is lost").isEqualTo(200);
         settle();
         assertThat(silenceMs()).isEqualTo(200);
     }
