@@ -76,19 +76,19 @@ class ElectionClockTest {
 
     @Test
     void shouldTripleTheHeartbeatTimeoutFromARequestedSnapshotUntilTheNextCommit() {
-        settle();
-        moduleState.set(ConsensusModule.State.SNAPSHOT.code());
-        clock.time();
-        assertThat(silenceMs()).isEqualTo(600);
-        settle();
-        assertThat(silenceMs()).as("when the request is committed").isEqualTo(600);
-
-        moduleState.set(ConsensusModule.State.ACTIVE.code());
-        clock.time();
+        takeRequestedSnapshot();
         assertThat(silenceMs()).as("while other members may still record theirs").isEqualTo(600);
+
+        committed.increment();
+        clock.time();
+        assertThat(silenceMs()).isEqualTo(200);
+    }
+
+    @Test
+    void shouldUseTheUsualHeartbeatTimeoutOnceTheLeaderIsLostAfterARequestedSnapshot() {
+        takeRequestedSnapshot();
+
         enter(ElectionState.CANVASS);
-        assertThat(silenceMs()).as("once the leader is lost").isEqualTo(200);
-        settle();
         assertThat(silenceMs()).isEqualTo(200);
     }
 
@@ -167,6 +167,17 @@ class ElectionClockTest {
         assertThat(context.leaderHeartbeatTimeoutNs()).isZero();
         settle();
         assertThat(context.leaderHeartbeatTimeoutNs()).isEqualTo(200 * MS);
+    }
+
+    private void takeRequestedSnapshot() {
+        settle();
+        moduleState.set(ConsensusModule.State.SNAPSHOT.code());
+        clock.time();
+        assertThat(silenceMs()).isEqualTo(600);
+        settle();
+        assertThat(silenceMs()).as("when the request is committed").isEqualTo(600);
+        moduleState.set(ConsensusModule.State.ACTIVE.code());
+        clock.time();
     }
 
     /** Ends the election, and commits the first record of its term. */
