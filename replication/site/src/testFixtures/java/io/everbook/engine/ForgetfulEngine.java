@@ -32,6 +32,8 @@ public final class ForgetfulEngine {
 
         @Override
         protected boolean answerRepeat(final IncomingCommand command, final Session session) {
+            // The decision counts the command again. A count that ran ahead would make the client stop as fenced.
+            session.restore(session.lastCommandNumber() - 1, session.lastEventNumber(), session.lastEventSequence());
             return true;
         }
     }

@@ -7,6 +7,7 @@ import io.everbook.cli.support.ExitCode;
 import io.everbook.journal.Platform;
 import io.everbook.testing.Suite;
 import io.everbook.testkit.process.RunComponents;
+import io.everbook.testkit.verify.check.Invariant;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -68,11 +69,13 @@ class DemoTest {
 
     @Test
     void shouldReportTheDuplicateWhereRepeatsAreDecidedAgain() {
-        final JsonObject report = run(BrokenParts.of("dedupe"), "--kills", "1");
+        final JsonObject report = run(BrokenParts.of("dedupe"), "--kills", "2");
 
         assertThat(exitCode).as(() -> report + "\n" + err).isEqualTo(ExitCode.CHECK_FAILED);
         assertThat(report.get("duplicated").getAsLong()).isPositive();
-        assertThat(report.get("lost").getAsLong()).isZero();
+        assertThat(report.get("lost").getAsLong()).as(() -> report + "\n" + err).isZero();
+        assertThat(report.get("failures").toString()).as("the command numbers at the logons after the second kill")
+            .doesNotContain(Invariant.I5 + ":");
     }
 
     @Test
