@@ -32,7 +32,8 @@ public final class ForgetfulEngine {
 
         @Override
         protected boolean answerRepeat(final IncomingCommand command, final Session session) {
-            // The decision counts the command again. A count that ran ahead would make the client stop as fenced.
+            // Deciding the repeat increments the last command number, so decrement it first. Otherwise the client
+            // would conclude that another process has used the session, and would abandon its commands in flight.
             session.restore(session.lastCommandNumber() - 1, session.lastEventNumber(), session.lastEventSequence());
             return true;
         }
