@@ -44,6 +44,21 @@ public final class DecimalStep {
     }
 
     /**
+     * Creates a step from its size in units.
+     *
+     * @param units the number of units in one step, above 0.
+     * @param decimals the decimal places of one unit.
+     * @return the step.
+     * @throws IllegalArgumentException if the number of units is not above 0.
+     */
+    public static DecimalStep of(final long units, final int decimals) {
+        if (units <= 0) {
+            throw new IllegalArgumentException("a step must be above 0, but has " + units + " units");
+        }
+        return new DecimalStep(BigDecimal.valueOf(units, decimals).toPlainString(), decimals, units);
+    }
+
+    /**
      * Returns the size of the step, for {@link DefineInstrument#tickSize} or {@link DefineInstrument#lotSize}.
      *
      * @return the number of units in one step, above 0.
@@ -104,6 +119,16 @@ public final class DecimalStep {
     public String format(final BigDecimal units) {
         final BigDecimal number = units.movePointLeft(decimals).stripTrailingZeros();
         return number.setScale(Math.max(number.scale(), decimals), RoundingMode.UNNECESSARY).toPlainString();
+    }
+
+    @Override
+    public boolean equals(final Object other) {
+        return other instanceof DecimalStep that && units == that.units && decimals == that.decimals;
+    }
+
+    @Override
+    public int hashCode() {
+        return 31 * Long.hashCode(units) + decimals;
     }
 
     /** Returns the step as decimal text. */

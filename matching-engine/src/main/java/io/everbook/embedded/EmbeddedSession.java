@@ -1,6 +1,7 @@
 package io.everbook.embedded;
 
 import io.everbook.api.Command;
+import io.everbook.api.EncodedCommand;
 import io.everbook.api.EventListener;
 import io.everbook.api.TradingSession;
 
@@ -99,7 +100,7 @@ final class EmbeddedSession implements TradingSession {
     }
 
     long submit(final EncodedCommand command) {
-        return operations.submit(this, command);
+        return operations.submit(this, command.numbered(nextCommandNumber()));
     }
 
     @Override

@@ -92,18 +92,6 @@ final class ExchangeCore implements AutoCloseable {
     }
 
     /**
-     * Decides a session's command that another thread encoded.
-     *
-     * @return its number.
-     */
-    long decide(final EmbeddedSession session, final EncodedCommand command) {
-        prepare(command.templateId());
-        final long number = session.nextCommandNumber();
-        final long timeNs = config.clock().getAsLong();
-        return decide(session, number, timeNs, buffer, 0, command.encode(buffer, number, timeNs));
-    }
-
-    /**
      * A logic version or a policy needs the reports of all sites. Here this exchange is the only site.
      */
     void prepare(final int template) {

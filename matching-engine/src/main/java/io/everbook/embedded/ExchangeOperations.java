@@ -83,16 +83,6 @@ final class ExchangeOperations {
         }
     }
 
-    long submit(final EmbeddedSession session, final EncodedCommand command) {
-        enter();
-        try {
-            final long refusal = refusal(session, command.templateId());
-            return refusal < 0 ? refusal : decided(core.decide(session, command));
-        } finally {
-            leave();
-        }
-    }
-
     int submit(final CommandBatch batch) {
         guard.enter();
         final int size = batch.begin();

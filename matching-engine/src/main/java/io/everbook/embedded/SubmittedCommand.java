@@ -1,6 +1,7 @@
 package io.everbook.embedded;
 
 import io.everbook.api.CommandOutcome;
+import io.everbook.api.EncodedCommand;
 import io.everbook.api.NotTakenException;
 import io.everbook.api.TradingSession;
 import io.everbook.engine.Lookahead;
@@ -35,7 +36,7 @@ final class SubmittedCommand implements Request {
 
     @Override
     public void addTo(final Lookahead lookahead) {
-        command.addTo(lookahead);
+        lookahead.add(command.bytes(), 0, command.bytes().capacity());
     }
 
     @Override

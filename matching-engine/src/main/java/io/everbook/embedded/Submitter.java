@@ -2,9 +2,12 @@ package io.everbook.embedded;
 
 import io.everbook.api.Command;
 import io.everbook.api.CommandOutcome;
+import io.everbook.api.EncodedCommand;
 import io.everbook.api.EverbookException;
+import io.everbook.api.InDoubtException;
 import io.everbook.api.NotTakenException;
 import io.everbook.api.TradingSession;
+import io.everbook.orders.OutcomeCollector;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -95,7 +98,7 @@ public final class Submitter implements AutoCloseable {
     }
 
     private static EverbookException failed(final Throwable cause) {
-        return new EverbookException("the exchange failed before it could respond: open it again, and look up the"
+        return new InDoubtException("the exchange failed before it could respond: open it again, and look up the"
             + " command's outcome in the journal: " + cause, cause);
     }
 

@@ -2,6 +2,7 @@ package io.everbook.engine;
 
 import io.everbook.api.EverbookException;
 import io.everbook.api.InstrumentDecimals;
+import io.everbook.api.Queries;
 import io.everbook.api.internal.Internal;
 import io.everbook.engine.partition.EngineState;
 import io.everbook.engine.risk.Accounts;
@@ -20,7 +21,7 @@ import java.util.List;
 @Internal
 public final class OperatorView {
     /** The most levels of one side of a book that are read. */
-    public static final int MAX_DEPTH = 200;
+    public static final int MAX_DEPTH = Queries.MAX_DEPTH;
     static final int MAX_ROWS = 100;
 
     private final MatchingEngine engine;
@@ -86,7 +87,7 @@ public final class OperatorView {
         }
     }
 
-    private static long[] numbers(final String argument) {
+    static long[] numbers(final String argument) {
         final String[] words = argument.split(" ");
         final long[] numbers = new long[words.length];
         for (int i = 0; i < words.length; i++) {

@@ -3,14 +3,15 @@ package io.everbook.engine;
 import io.everbook.api.ClientOrderId;
 import io.everbook.engine.book.OrderSlab;
 import io.everbook.engine.partition.EngineState;
+import io.everbook.engine.risk.Accounts;
 import io.everbook.engine.session.Session;
 import io.everbook.engine.state.IdIndex;
 
 import java.util.UUID;
 
 /**
- * Reads live orders for {@link OperatorView}. Lists scan the slots, because a slot remains a valid cursor when orders
- * end between two pages. An order that is live throughout is therefore listed exactly once.
+ * Reads live orders for {@link OperatorView}. Long lists scan the slots, because a slot remains a valid cursor when
+ * orders end between two pages. An order that is live throughout is therefore listed exactly once.
  */
 final class OrderPages {
     private static final int MAX_SLOTS = 16_384;
@@ -40,6 +41,9 @@ final class OrderPages {
 
     /** The filter is a participant, a session, an account and an instrument, of which 0 matches all. */
     int list(final long[] filter, final int from, final boolean isSessionsOnly) {
+        if (from == 0 && !isSessionsOnly && filter[2] != 0 && listFew(filter)) {
+            return 0;
+        }
         final IdIndex sessions = new IdIndex();
         int rows = 0;
         int slot = from;
@@ -57,6 +61,23 @@ final class OrderPages {
             }
         }
         return slot < slab.used() ? slot : 0;
+    }
+
+    /** Lists an account's orders from its index, without a scan. Returns false if they do not fit into one page. */
+    private boolean listFew(final long[] filter) {
+        final int account = state.accounts().keyOf((int) filter[2]);
+        final int[] slots = new int[OperatorView.MAX_ROWS];
+        int count = 0;
+        int slot = account == Accounts.NONE ? OrderSlab.NONE : state.orders().firstOfAccount(account);
+        for (; slot != OrderSlab.NONE && count < slots.length; slot = state.orders().nextOfAccount(slot)) {
+            slots[count++] = slot;
+        }
+        for (int i = 0; slot == OrderSlab.NONE && i < count; i++) {
+            if (matches(slots[i], filter)) {
+                write(slots[i]);
+            }
+        }
+        return slot == OrderSlab.NONE;
     }
 
     private boolean matches(final int slot, final long[] filter) {

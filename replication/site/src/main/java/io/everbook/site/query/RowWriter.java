@@ -1,5 +1,6 @@
 package io.everbook.site.query;
 
+import io.everbook.client.query.Row;
 import io.everbook.engine.RowSink;
 
 import java.io.DataOutputStream;

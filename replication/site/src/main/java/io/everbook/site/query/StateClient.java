@@ -6,6 +6,7 @@ import io.aeron.driver.ThreadingMode;
 import io.everbook.api.EverbookException;
 import io.everbook.client.Credentials;
 import io.everbook.client.connection.ReturnPath;
+import io.everbook.client.query.Row;
 import io.everbook.logging.Log;
 import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.protocol.MessageHeaderEncoder;

@@ -1,7 +1,7 @@
 package io.everbook.cli.daily;
 
 import io.everbook.api.EverbookException;
-import io.everbook.site.query.Row;
+import io.everbook.client.query.Row;
 
 import java.math.BigDecimal;
 

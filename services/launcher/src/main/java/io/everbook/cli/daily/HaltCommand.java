@@ -2,8 +2,8 @@ package io.everbook.cli.daily;
 
 import io.everbook.api.ChangeInstrumentState;
 import io.everbook.cli.admin.AdminCommandRunner;
+import io.everbook.client.query.Row;
 import io.everbook.protocol.InstrumentState;
-import io.everbook.site.query.Row;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;

@@ -2,9 +2,9 @@ package io.everbook.cli.daily;
 
 import io.everbook.api.Balances;
 import io.everbook.api.EverbookException;
+import io.everbook.client.query.Row;
 import io.everbook.gateway.state.InternalAccounts;
 import io.everbook.perpetuals.Perpetuals;
-import io.everbook.site.query.Row;
 import io.everbook.site.query.StateClient;
 
 import java.util.HashMap;

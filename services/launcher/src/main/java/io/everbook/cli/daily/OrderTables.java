@@ -2,9 +2,9 @@ package io.everbook.cli.daily;
 
 import io.everbook.api.ClientOrderId;
 import io.everbook.api.EverbookException;
+import io.everbook.client.query.Row;
 import io.everbook.protocol.OrderAnswerDecoder;
 import io.everbook.protocol.QueryResult;
-import io.everbook.site.query.Row;
 
 import java.util.List;
 import java.util.Map;

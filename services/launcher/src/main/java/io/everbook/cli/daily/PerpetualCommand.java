@@ -2,11 +2,11 @@ package io.everbook.cli.daily;
 
 import io.everbook.api.EverbookException;
 import io.everbook.cli.admin.AdminCommandRunner;
+import io.everbook.client.query.Row;
 import io.everbook.perpetuals.PerpetualCommands;
 import io.everbook.perpetuals.Perpetuals;
 import io.everbook.perpetuals.PriceEntry;
 import io.everbook.protocol.Reason;
-import io.everbook.site.query.Row;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;

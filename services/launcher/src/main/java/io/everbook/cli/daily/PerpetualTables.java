@@ -1,9 +1,9 @@
 package io.everbook.cli.daily;
 
+import io.everbook.client.query.Row;
 import io.everbook.perpetuals.MarginMode;
 import io.everbook.perpetuals.PerpetualSettings;
 import io.everbook.perpetuals.Perpetuals;
-import io.everbook.site.query.Row;
 
 import java.util.HashSet;
 import java.util.Set;

@@ -1,8 +1,8 @@
 package io.everbook.cli.daily;
 
 import io.everbook.api.EverbookException;
+import io.everbook.client.query.Row;
 import io.everbook.engine.OperatorView;
-import io.everbook.site.query.Row;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;

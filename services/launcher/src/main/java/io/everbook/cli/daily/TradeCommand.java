@@ -2,7 +2,7 @@ package io.everbook.cli.daily;
 
 import io.everbook.api.BustTrade;
 import io.everbook.cli.admin.AdminCommandRunner;
-import io.everbook.site.query.Row;
+import io.everbook.client.query.Row;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;

@@ -4,7 +4,7 @@ import io.everbook.api.ClientOrderId;
 import io.everbook.api.EverbookException;
 import io.everbook.api.Transfer;
 import io.everbook.cli.admin.AdminCommandRunner;
-import io.everbook.site.query.Row;
+import io.everbook.client.query.Row;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 

@@ -1,8 +1,7 @@
-package io.everbook.embedded;
+package io.everbook.orders;
 
 import io.everbook.api.CommandOutcome;
-import io.everbook.orders.OrderChange;
-import io.everbook.orders.OrderTracker;
+import io.everbook.api.internal.Internal;
 import io.everbook.protocol.ClientOrderIdDecoder;
 import io.everbook.protocol.CommandRefusedDecoder;
 import io.everbook.protocol.CommandRejectedDecoder;
@@ -14,9 +13,12 @@ import java.util.UUID;
 
 /**
  * Builds a command's outcome from its session's events. It receives the events of one record between two calls of
- * {@link #take}, on the exchange's thread.
+ * {@link #take}, on one thread.
+ *
+ * @hidden
  */
-final class OutcomeCollector extends OrderTracker {
+@Internal
+public final class OutcomeCollector extends OrderTracker {
     private static final UUID NO_ID = new UUID(0, 0);
 
     private long commandNumber;
@@ -29,8 +31,12 @@ final class OutcomeCollector extends OrderTracker {
     private long ended;
     private long leaves;
 
-    /** Takes the outcome out, and begins again. */
-    CommandOutcome take() {
+    /** Creates a collector. */
+    public OutcomeCollector() {
+    }
+
+    /** {@return the outcome so far, after which the collector begins again} */
+    public CommandOutcome take() {
         final CommandOutcome outcome = new CommandOutcome(
             commandNumber, sequence, reason, orderId, clientOrderId, executed, notional, ended, leaves);
         reason = Reason.NULL_VAL;

@@ -1,4 +1,4 @@
-package io.everbook.site.query;
+package io.everbook.client.query;
 
 import io.everbook.api.EverbookException;
 
