@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -35,6 +36,9 @@ public final class EngineFile {
     /** Later policies have a file of their own, because their list grows while the settings never change. */
     private static final String LATER_NAME = "engine.policies";
     private static final Pattern LOGIC_VERSION = Pattern.compile("(?m)^logicVersion=(\\d{1,9})$");
+    private static final Pattern MODE = Pattern.compile("(?m)^amongSites=(\\d)$");
+    /** A site writes one of these before it can take a record. Releases differ in which comes first. */
+    private static final List<String> SITE_FILES = List.of("history", "original.anchor", "cluster/recording.log");
 
     private EngineFile() {
     }
@@ -49,9 +53,15 @@ public final class EngineFile {
     static EngineConfig keep(final EmbeddedConfig config, final long lastSequence) {
         config.engine().requirePolicies();
         final Path file = config.directory().resolve(NAME);
+        if (isOfSite(config.directory())) {
+            throw new EverbookException(config.directory() + " is the directory of a site, and an embedded exchange"
+                + " would add records that the other sites lack. Start it as a site: set cluster.members and the"
+                + " site's other keys, and use Site.launch or 'everbook site'");
+        }
         try {
             if (!Files.exists(file)) {
-                final EngineConfig engine = lastSequence == 0 && !config.engine().isAmongSites()
+                final boolean isChosen = config.engine().isAmongSites() && config.engine().logicVersion() > 1;
+                final EngineConfig engine = lastSequence == 0 && !isChosen
                     ? config.engine().beginningWith(MatchingEngine.LOGIC_VERSION) : config.engine();
                 Files.writeString(file, text(engine), StandardOpenOption.CREATE, StandardOpenOption.DSYNC);
                 return engine;
@@ -63,6 +73,20 @@ public final class EngineFile {
     }
 
     /**
+     * Tells whether a directory belongs to a site. A release that was started as a site on an embedded exchange has
+     * left some of a site's files there, but not its settings.
+     *
+     * @param directory a data directory, which need not exist.
+     * @return false for an embedded exchange, and for a directory that no site has used yet.
+     */
+    public static boolean isOfSite(final Path directory) {
+        final Path file = directory.resolve(NAME);
+        return Files.exists(directory.resolve("generation"))
+            || SITE_FILES.stream().map(directory::resolve).anyMatch(Files::exists)
+            && (Files.notExists(file) || MODE.matcher(text(file)).find());
+    }
+
+    /**
      * Returns the settings with which a journal can be replayed.
      *
      * @param given the caller's settings.
@@ -70,16 +94,21 @@ public final class EngineFile {
      */
     static EngineConfig begun(final EngineConfig given, final Path snapshots) {
         final Path file = snapshots.toAbsolutePath().resolveSibling(NAME);
+        return Files.exists(file) ? begunBy(given, text(file)) : given;
+    }
+
+    private static String text(final Path file) {
         try {
-            return Files.exists(file) ? begunBy(given, Files.readString(file)) : given;
+            return Files.readString(file);
         } catch (final IOException e) {
             throw new EverbookException("cannot read " + file + ": " + e, e);
         }
     }
 
-    /** An exchange that uses the rules of sites starts as they do, so that they can continue its journal. */
+    /** Released gateways accept any mode above 0, but no further key. */
     private static String text(final EngineConfig engine) {
-        return engine.canonical() + (engine.isAmongSites() ? "amongSites=1\n" : "");
+        return engine.canonical() + (!engine.isAmongSites() ? ""
+            : engine.beginsStandalone() ? "amongSites=2\n" : "amongSites=1\n");
     }
 
     /**
@@ -147,11 +176,18 @@ public final class EngineFile {
 
     private static EngineConfig begunBy(final EngineConfig given, final String kept) {
         final Matcher version = LOGIC_VERSION.matcher(kept);
-        return given.beginningWith(version.find() ? Integer.parseInt(version.group(1)) : 1);
+        final EngineConfig engine = given.beginningWith(version.find() ? Integer.parseInt(version.group(1)) : 1);
+        final Matcher mode = MODE.matcher(kept);
+        if (!mode.find()) {
+            return engine.standalone();
+        }
+        return mode.group(1).equals("2") ? engine.amongSitesAfterStandalone() : engine.standalone().amongSites();
     }
 
     private static EngineConfig compare(final EmbeddedConfig config, final Path file, final String kept) {
-        final EngineConfig engine = begunBy(config.engine(), kept);
+        final EngineConfig begun = begunBy(config.engine(), kept);
+        // A caller that asks for the rules of sites needs keys, which a standalone exchange cannot store.
+        final EngineConfig engine = config.engine().isAmongSites() ? begun.amongSites() : begun;
         if (!kept.equals(text(engine))) {
             throw new EverbookException("the engine's settings differ from those with which the exchange in "
                 + config.directory() + " was created; configured:\n" + text(engine) + file + " holds:\n" + kept

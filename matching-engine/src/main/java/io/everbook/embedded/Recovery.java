@@ -1,6 +1,7 @@
 package io.everbook.embedded;
 
 import io.everbook.api.EverbookException;
+import io.everbook.api.internal.Internal;
 import io.everbook.engine.MatchingEngine;
 import io.everbook.journal.JournalReader;
 import io.everbook.journal.JournalWriter;
@@ -13,8 +14,11 @@ import java.nio.file.Path;
  * Restores the engine when an exchange is opened. It uses the newest snapshot that is intact, is not ahead of the
  * journal, and matches the journal's checksum at its sequence; without one it starts from genesis. Each skipped
  * snapshot is reported. The later records are then replayed from the journal.
+ *
+ * @hidden
  */
-final class Recovery {
+@Internal
+public final class Recovery {
     private final EmbeddedConfig config;
     private final JournalWriter journal;
     private MatchingEngine engine;
@@ -23,6 +27,26 @@ final class Recovery {
     Recovery(final EmbeddedConfig config, final JournalWriter journal) {
         this.config = config;
         this.journal = journal;
+    }
+
+    /**
+     * Recovers a closed exchange for a site that will continue it, and writes the snapshot from which the site starts.
+     * A site expects its newest snapshot to belong to its journal, which an embedded exchange does not.
+     *
+     * @param config the exchange's directory, with the settings and policies of the site.
+     * @param journal the exchange's journal.
+     * @param snapshots the site's snapshot directory.
+     * @throws EverbookException if the configuration does not reproduce the records.
+     */
+    public static void handOver(final EmbeddedConfig config, final JournalWriter journal, final Path snapshots) {
+        final Recovery recovery = new Recovery(config, journal);
+        try (CommandPipeline pipeline = recovery.recover()) {
+            pipeline.replay();
+        }
+        journal.force();
+        if (!PolicyMemory.isLost(recovery.engine.riskPolicy())) {
+            SnapshotFile.write(recovery.engine, journal.chain(), snapshots, StopPoints.NONE);
+        }
     }
 
     CommandPipeline recover() {

@@ -47,6 +47,7 @@ public final class EngineConfig {
             builder.logicVersion == 0 ? FIRST_LOGIC
                 : within("logicVersion", builder.logicVersion, MatchingEngine.LOGIC_VERSION),
             builder.amongSites,
+            builder.beganStandalone,
             new PolicyRegister(builder.risk, builder.fees, builder.allocation, builder.extensions));
     }
 
@@ -113,6 +114,8 @@ public final class EngineConfig {
     /**
      * Returns a copy for an engine in a cluster. During a rolling restart, sites may have different later policies, so
      * such an engine decides a policy change from the sites' reports in the log and not from its own configuration.
+     * A site selects this mode itself, also when it converts an embedded exchange. An embedded exchange needs it only
+     * to store keys.
      *
      * @return the configuration.
      */
@@ -126,7 +129,30 @@ public final class EngineConfig {
     public EngineConfig standalone() {
         final Builder builder = copy();
         builder.amongSites = false;
+        builder.beganStandalone = false;
         return builder.conclude();
+    }
+
+    /**
+     * {@return a copy for sites that continue the journal of a standalone engine}
+     *
+     * @hidden
+     */
+    @Internal
+    public EngineConfig amongSitesAfterStandalone() {
+        final Builder builder = amongSites().copy();
+        builder.beganStandalone = true;
+        return builder.conclude();
+    }
+
+    /**
+     * {@return whether the first records are decided by a standalone engine, whatever continues them}
+     *
+     * @hidden
+     */
+    @Internal
+    public boolean beginsStandalone() {
+        return !bounds.amongSites() || bounds.beganStandalone();
     }
 
     /** {@return whether this configuration is for an engine in a cluster, where commands define keys} */
@@ -165,6 +191,7 @@ public final class EngineConfig {
         builder.allocation = bounds.policies().allocation();
         builder.extensions = bounds.policies().extensions();
         builder.amongSites = bounds.amongSites();
+        builder.beganStandalone = bounds.beganStandalone();
         return builder;
     }
 
@@ -251,6 +278,7 @@ public final class EngineConfig {
     /** Builds an {@link EngineConfig}. A builder is not thread-safe. */
     public static final class Builder {
         boolean amongSites;
+        boolean beganStandalone;
         private int partition = 1;
         private int maxOrders = 1 << 20;
         private int maxParticipants = 4096;

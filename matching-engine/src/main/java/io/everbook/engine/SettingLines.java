@@ -23,7 +23,10 @@ final class SettingLines {
             case "maxConnections" -> builder.maxConnections(value);
             case "maxInstruments" -> builder.maxInstruments(value);
             case "maxAccounts" -> builder.maxAccounts(value);
-            case "amongSites" -> builder.amongSites = value != 0;
+            case "amongSites" -> {
+                builder.amongSites = value != 0;
+                builder.beganStandalone = value == 2;
+            }
             case EngineConfig.LOGIC_KEY -> builder.logicVersion(value);
             default -> throw new EverbookException("not a setting of the engine: " + line);
         }

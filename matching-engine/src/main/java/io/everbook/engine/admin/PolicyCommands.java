@@ -69,7 +69,7 @@ public final class PolicyCommands {
         change.wrap(command.buffer(), command.bodyOffset(), ChangePolicyDecoder.BLOCK_LENGTH, command.version());
         final PolicyKind kind = change.policy();
         final String name = change.name();
-        Reason reason = state.bounds().amongSites() ? askSites(kind, name) : Reason.NONE;
+        Reason reason = state.isAmongSites() ? askSites(kind, name) : Reason.NONE;
         if (reason == Reason.NONE) {
             reason = kind == PolicyKind.EXTENSION ? extensions.hosts().activate(name)
                 : state.policies().change(kind, name) ? Reason.NONE : Reason.INVALID_FIELD;

@@ -201,13 +201,13 @@ public class CommandGate {
 
     private boolean isKnownByNow(final int template) {
         return Templates.existsAt(template, state.logicVersion())
-            && (!Templates.needsReplication(template) || state.bounds().amongSites())
+            && (!Templates.needsReplication(template) || state.isAmongSites())
             && (template != ChangePolicyDecoder.TEMPLATE_ID || canChangePolicies());
     }
 
     /** The engine knows which policies the sites have only from their reports in the log. */
     private boolean canChangePolicies() {
-        return state.bounds().amongSites() ? !state.sitePolicies().isEmpty() : state.policies().canChange();
+        return state.isAmongSites() ? !state.sitePolicies().isEmpty() : state.policies().canChange();
     }
 
     private Reason lengthFault(final IncomingCommand command, final boolean isShort) {

@@ -18,6 +18,7 @@ import io.everbook.protocol.PolicyKind;
  * @param maxAccounts the limit of accounts.
  * @param logicVersion the logic version with which a new exchange starts.
  * @param amongSites whether there are other sites, whose later policies may differ.
+ * @param beganStandalone whether the records before the first change of generation were decided without sites.
  * @param policies the initial and later policies.
  */
 public record Bounds(
@@ -30,6 +31,7 @@ public record Bounds(
     int maxAccounts,
     int logicVersion,
     boolean amongSites,
+    boolean beganStandalone,
     PolicyRegister policies) {
 
     /**

@@ -310,7 +310,15 @@ public class EngineState extends EngineCounters {
 
     /** Whether keys are part of the state, which applies only on sites. */
     public boolean areKeysState() {
-        return has(Feature.KEYS) && bounds.amongSites();
+        return has(Feature.KEYS) && isAmongSites();
+    }
+
+    /**
+     * Whether the rules of sites apply to the current record. An embedded exchange stays in epoch 0, and sites continue
+     * its journal with a new generation, so every replay changes the rules at the same record.
+     */
+    public boolean isAmongSites() {
+        return bounds.amongSites() && (epoch() != 0 || !bounds.beganStandalone());
     }
 
     /** Returns the logic version as the hash and the snapshot count it: from 1, whatever the initial version is. */

@@ -66,7 +66,7 @@ public final class CalendarSteps {
 
     /** The clock of an embedded exchange may advance in large steps, as in a backtest. */
     private boolean isCluster() {
-        return state.bounds().amongSites() && state.siteVersions().count() > 0;
+        return state.isAmongSites() && state.siteVersions().count() > 0;
     }
 
     private void pursue(final Instrument instrument, final Assignment assignment, final InstrumentState target) {

@@ -58,6 +58,7 @@ public final class Site implements AutoCloseable {
         Platform.loadLibraries(config.directory());
         AeronRelease.require();
         config.engine().requirePolicies();
+        SiteBeginning.checkInPlace(config);
         resources = new SiteResources(config, parts, ended::countDown);
         roleAgent = new SiteRoleAgent(resources);
     }
@@ -291,6 +292,8 @@ public final class Site implements AutoCloseable {
         resources.launchDriver();
         // The outcome queries use the site's driver.
         readers = ReaderLauncher.launchConfigured(resources.config);
+        // This comes as late as possible, so that a start that is refused leaves an embedded exchange as it was.
+        SiteBeginning.convertInPlace(resources.config);
         final boolean isStandby = roleAgent.start();
         if (isStandby && !resources.warmsUp()) {
             // This only loads a member's classes, which a promotion would otherwise wait for.

@@ -23,9 +23,12 @@ import java.util.regex.Pattern;
  * @param isPlanned whether the members before handed over, so that nothing was lost.
  * @param isOutage whether instruments halt when it begins.
  * @param mandate the attribution of a promotion; a planned migration has it in the hand-over record.
+ * @param origin the origin of the exchange, which each generation inherits. It is stored and announced with the
+ *     generation, so that an empty site has it before its first record, and a build that does not know it refuses both.
  */
 public record Generation(
-    int number, int members, long sequence, long chain, boolean isPlanned, boolean isOutage, Attribution mandate) {
+    int number, int members, long sequence, long chain, boolean isPlanned, boolean isOutage, Attribution mandate,
+    Origin origin) {
     /** The first generation, whose members are {@code cluster.members}. */
     public static final Generation FIRST = planned(0, 0, 0, 0);
 
@@ -36,7 +39,14 @@ public record Generation(
 
     private static final Pattern FORM = Pattern.compile("number=(\\d{1,5})\\Rmembers=([01]{1,32})\\R"
         + "sequence=(\\d{1,18})\\Rchain=(\\p{XDigit}{1,16})\\Rplanned=(true|false)\\Routage=(true|false)\\R"
-        + "person=(.*)\\Rreason=(.*)\\s*");
+        + "person=(.*)\\Rreason=(.*)(?:\\Rorigin=(\\d{1,3}) (standalone|amongSites))?\\s*");
+
+    /** Creates a generation that has yet to inherit an origin. */
+    public Generation(
+        final int number, final int members, final long sequence, final long chain, final boolean isPlanned,
+        final boolean isOutage, final Attribution mandate) {
+        this(number, members, sequence, chain, isPlanned, isOutage, mandate, Origin.CONFIGURED);
+    }
 
     /** {@return a generation that starts with a planned migration} */
     public static Generation planned(final int number, final int members, final long sequence, final long chain) {
@@ -58,7 +68,14 @@ public record Generation(
         return new Generation(Integer.parseInt(field.group(1)), Integer.parseUnsignedInt(field.group(2), 2),
             Long.parseLong(field.group(3)), Long.parseUnsignedLong(field.group(4), 16),
             Boolean.parseBoolean(field.group(5)), Boolean.parseBoolean(field.group(6)),
-            new Attribution(field.group(7), field.group(8)));
+            new Attribution(field.group(7), field.group(8)),
+            field.group(9) == null ? Origin.CONFIGURED
+                : new Origin(Integer.parseInt(field.group(9)), field.group(10).equals("standalone")));
+    }
+
+    /** {@return a copy with another origin} */
+    public Generation with(final Origin other) {
+        return new Generation(number, members, sequence, chain, isPlanned, isOutage, mandate, other);
     }
 
     /** {@return what has superseded the records in a site's directory; empty: nothing has} */
@@ -80,7 +97,9 @@ public record Generation(
     public String render() {
         return "number=" + number + "\nmembers=" + Integer.toBinaryString(members) + "\nsequence=" + sequence
             + "\nchain=" + Long.toHexString(chain) + "\nplanned=" + isPlanned + "\noutage=" + isOutage
-            + "\nperson=" + mandate.person() + "\nreason=" + mandate.reason() + "\n";
+            + "\nperson=" + mandate.person() + "\nreason=" + mandate.reason() + "\n"
+            + (origin.isConfigured() ? ""
+            : "origin=" + origin.logicVersion() + (origin.isStandalone() ? " standalone\n" : " amongSites\n"));
     }
 
     /** {@return the site that began it} */

@@ -11,6 +11,8 @@ import io.everbook.journal.RecordsRemovedException;
 import io.everbook.protocol.MessageHeaderEncoder;
 import io.everbook.protocol.SiteCopyPartEncoder;
 import io.everbook.site.SiteConfig;
+import io.everbook.site.generation.Generation;
+import io.everbook.site.generation.Origin;
 import org.agrona.CloseHelper;
 import org.agrona.ExpandableArrayBuffer;
 
@@ -52,7 +54,8 @@ final class CopyJob extends InquiryJob {
     /** For a key that reads the journal: the engine settings, a snapshot, or the records that are still kept. */
     static CopyJob forReader(final Aeron aeron, final CopyRequest request, final long nowNs, final SiteConfig config) {
         if (request.isForSettings()) {
-            return of(aeron, request, nowNs, CopySource.text(EngineFile.allSettings(config.engine())));
+            final Origin origin = Generation.read(config.directory()).origin();
+            return of(aeron, request, nowNs, CopySource.text(EngineFile.allSettings(origin.applyTo(config.engine()))));
         }
         final Path site = config.directory();
         return of(aeron, request, nowNs,

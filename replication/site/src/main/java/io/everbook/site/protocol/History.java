@@ -3,6 +3,7 @@ package io.everbook.site.protocol;
 import io.everbook.api.EverbookException;
 import io.everbook.client.history.Lineage;
 import io.everbook.site.generation.Generation;
+import io.everbook.site.generation.Origin;
 
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -52,12 +53,17 @@ public record History(Generation generation, Lineage lineage) {
             && before.lineage.relationTo(lineage) == Lineage.Relation.OLDER;
     }
 
+    /** A copy for a restore, which takes the origin from the engine settings in the backup. */
+    public History with(final Origin origin) {
+        return new History(generation.with(origin), lineage);
+    }
+
     History withExchangeId(final long id) {
         return new History(generation, lineage.withExchangeId(id));
     }
 
     History extend(final Generation next, final long promotedNs, final List<Lineage.Link> replaced) {
-        return new History(next, lineage.extend(link(next, promotedNs), replaced));
+        return new History(next.with(generation.origin()), lineage.extend(link(next, promotedNs), replaced));
     }
 
     /**

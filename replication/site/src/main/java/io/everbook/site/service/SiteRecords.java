@@ -2,6 +2,7 @@ package io.everbook.site.service;
 
 import io.everbook.api.EverbookException;
 import io.everbook.embedded.CommandPipeline;
+import io.everbook.embedded.EngineFactory;
 import io.everbook.embedded.FollowerSettings;
 import io.everbook.embedded.LogCommands;
 import io.everbook.embedded.PolicyComplaints;
@@ -68,7 +69,7 @@ public final class SiteRecords implements AutoCloseable {
         known = config.known();
         partition = config.engine().partition();
         final FollowerSettings settings = new FollowerSettings(journal.directory(), snapshots,
-            parts.engines().apply(config.engine()), config.quarantine()::contains, KEEP_ALL,
+            engines(config, parts, state), config.quarantine()::contains, KEEP_ALL,
             parts.stopPoints(), LOGGER::warn);
         engineSnapshots = new SiteSnapshots(config, state, start, settings,
             new SnapshotFetcher(config, state, settings, System::nanoTime, (member, sequence, to, isCancelled) ->
@@ -97,7 +98,7 @@ public final class SiteRecords implements AutoCloseable {
             final List<SiteMember> peers = Roster.of(config, state.standing().generation()).others();
             new MissingRecords(config, peers, journal, directory.snapshots()).fill(snapshot);
             final EngineSnapshot start =
-                EngineSnapshot.restore(directory.snapshots(), parts.engines().apply(config.engine()), snapshot);
+                EngineSnapshot.restore(directory.snapshots(), engines(config, parts, state), snapshot);
             final SiteRecords records =
                 new SiteRecords(config, journal, start, parts, state, directory.snapshots());
             records.advanceTo(snapshot, directory.journal());
@@ -106,6 +107,10 @@ public final class SiteRecords implements AutoCloseable {
             CloseHelper.quietClose(journal);
             throw ex;
         }
+    }
+
+    private static EngineFactory engines(final SiteConfig config, final SiteParts parts, final SiteState state) {
+        return parts.engines().apply(state.standing().generation().origin().applyTo(config.engine()));
     }
 
     /** Opens the site's journal for writing. */

@@ -11,6 +11,7 @@ import io.everbook.site.driver.DriverMetrics;
 import io.everbook.site.driver.PathMtuAgent;
 import io.everbook.site.driver.ReceiverLiveness;
 import io.everbook.site.driver.SiteDriver;
+import io.everbook.site.generation.Origin;
 import io.everbook.site.idle.CpuPlan;
 import io.everbook.site.idle.ParkingSleeper;
 import io.everbook.site.idle.SocketSleeper;
@@ -56,6 +57,7 @@ public final class SiteResources implements AutoCloseable {
     public final CpuPlan cpus;
     public final ThreadWaker waker;
     private final Runnable onTermination;
+    private final boolean wasEmpty;
     private final Slot watch = new Slot();
     private final PartThreads driverThreads = new PartThreads(() -> partEnded("driver"));
     private volatile boolean isTerminated;
@@ -65,6 +67,7 @@ public final class SiteResources implements AutoCloseable {
     private MediaDriver driver;
     private AgentRunner inquiry;
     private volatile SiteRecords records;
+    private Origin originOfRecords = Origin.CONFIGURED;
 
     /** Holds a member's watch on the inquiry thread. */
     private static final class Slot implements Agent {
@@ -101,14 +104,24 @@ public final class SiteResources implements AutoCloseable {
         directory = SiteDirectory.open(config.directory());
         state.fresh(directory.isFresh());
         state.firstStart().configure(config);
-        if (!directory.hasJournal()) {
+        wasEmpty = !directory.hasJournal();
+        if (wasEmpty) {
             recordEngine();
         }
     }
 
     /** Not at every start: the settings of a start that is refused must not replace those of the journal. */
     private void recordEngine() {
-        EngineFile.record(config.directory(), config.engine());
+        EngineFile.record(config.directory(), origin().applyTo(config.engine()));
+    }
+
+    private Origin origin() {
+        return state.standing().generation().origin();
+    }
+
+    /** An empty standby creates its engine before it learns the exchange's origin from another site. */
+    private boolean mustOpen() {
+        return records == null || records.isClosed() || records.sequence() == 0 && !origin().equals(originOfRecords);
     }
 
     /** The warm-up is skipped after a crash, because the other members may be waiting for this site's vote. */
@@ -168,7 +181,7 @@ public final class SiteResources implements AutoCloseable {
 
     /** The records at the journal's end. */
     public SiteRecords records() {
-        if (records == null || records.isClosed()) {
+        if (mustOpen()) {
             open(ServiceSnapshot.END);
         }
         return records.level();
@@ -176,7 +189,7 @@ public final class SiteResources implements AutoCloseable {
 
     /** Returns the records at a log snapshot, or at the start if it is null. A standby's records are already open. */
     public SiteRecords records(final ServiceSnapshot at) {
-        if (records == null || records.isClosed() || at == null || records.sequence() != at.sequence()
+        if (mustOpen() || at == null || records.sequence() != at.sequence()
             || records.chain() != at.chain()) {
             open(at);
         }
@@ -186,6 +199,10 @@ public final class SiteResources implements AutoCloseable {
     private void open(final ServiceSnapshot at) {
         CloseHelper.close(records);
         records = SiteRecords.open(config, directory, parts, state, at);
+        originOfRecords = origin();
+        if (!originOfRecords.isConfigured() && (wasEmpty || records.sequence() == 0)) {
+            recordEngine();
+        }
         if (records.sequence() > 0) {
             reporter.log("role=STARTING restored sequence=" + records.sequence());
         }

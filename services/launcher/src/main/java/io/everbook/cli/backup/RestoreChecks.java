@@ -8,6 +8,7 @@ import io.everbook.protocol.SafeReachedDecoder;
 import io.everbook.site.PeerStatus;
 import io.everbook.site.SiteConfig;
 import io.everbook.site.SiteStatuses;
+import io.everbook.site.generation.Origin;
 
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -28,10 +29,11 @@ final class RestoreChecks {
         }
     }
 
-    static void requireSameEngine(final EngineConfig own, final EngineConfig stored) {
+    static void requireSameEngine(final EngineConfig configured, final EngineConfig stored) {
         if (!stored.isAmongSites()) {
             throw new EverbookException("this is the backup of an embedded exchange; restore it with --dir");
         }
+        final EngineConfig own = Origin.of(stored, configured).applyTo(configured);
         if (!stored.canonical().equals(own.canonical())) {
             throw new EverbookException("the site's engine.* settings give " + only(own, stored)
                 + ", but the backup needs " + only(stored, own));

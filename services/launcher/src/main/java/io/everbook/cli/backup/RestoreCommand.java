@@ -11,6 +11,7 @@ import io.everbook.site.SiteConfig;
 import io.everbook.site.SiteList;
 import io.everbook.site.generation.Attribution;
 import io.everbook.site.generation.Generation;
+import io.everbook.site.generation.Origin;
 import io.everbook.site.generation.SyncedFile;
 import io.everbook.site.protocol.History;
 import io.everbook.site.protocol.JournalEnd;
@@ -156,7 +157,7 @@ public final class RestoreCommand implements Callable<Integer> {
                 site.member(), new JournalEnd(end.generation(), end.sequence(), end.checksum(), 0), own, others);
             final History next = restoration.next(
                 afterGeneration == null ? restoration.highestPossible() : afterGeneration, end.engine().outage(),
-                attribution, SystemEpochNanoClock.INSTANCE.nanoTime());
+                attribution, SystemEpochNanoClock.INSTANCE.nanoTime()).with(Origin.of(backup.engine(), site.engine()));
             final String file = Restoration.write(
                 next, end.engine().outage(), (name, text) -> SyncedFile.write(draft.resolve(name), text));
             replaceList(site, draft.resolve(KnownSites.FILE), next);
