@@ -49,7 +49,7 @@ public final class SandboxMarket {
 
     /** Returns the engine configuration, with spot risk checks. */
     public static EngineConfig engine() {
-        return EngineConfig.builder().spotRisk().conclude().amongSites();
+        return EngineConfig.builder().logicVersion(MatchingEngine.LOGIC_VERSION).spotRisk().conclude().amongSites();
     }
 
     /** Returns the commands that define the instruments at the newest logic version. */

@@ -15,6 +15,7 @@ import io.everbook.site.SiteConfig;
 import io.everbook.site.TestCluster;
 import io.everbook.site.generation.Attribution;
 import io.everbook.site.generation.Generation;
+import io.everbook.site.generation.Origin;
 import io.everbook.site.state.SiteDirectory;
 import org.agrona.IoUtil;
 import org.junit.jupiter.api.BeforeEach;
@@ -72,7 +73,8 @@ class RestoreCommandTest {
         assertThat(restore("--force --json --reason fire")).contains(Long.toHexString(hash)).endsWith("exit 0");
         final Generation first = Generation.read(site);
         assertThat(first).isEqualTo(
-            new Generation(288, 1, ends[2], first.chain(), false, true, new Attribution("", "forced restore: fire")));
+            new Generation(288, 1, ends[2], first.chain(), false, true, new Attribution("", "forced restore: fire"))
+                .with(new Origin(MatchingEngine.LOGIC_VERSION, false)));
         assertThat(site.resolve("promotion-288.txt")).content().contains("session.1=participant 1");
         assertThat(restore("--force")).contains("must be empty").endsWith("exit 2");
 

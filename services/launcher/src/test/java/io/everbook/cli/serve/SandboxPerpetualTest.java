@@ -46,7 +46,8 @@ class SandboxPerpetualTest {
             }
         }
         // Sites that begin with a sandbox need no setting for its perpetual, and nor do standbys and gateways.
-        final EngineConfig plain = EngineConfig.ofCanonical("maxOrders=64\nrisk=SPOT").amongSites();
+        final EngineConfig plain = EngineConfig.ofCanonical("maxOrders=64\nrisk=SPOT").amongSites()
+            .beginningWith(MatchingEngine.LOGIC_VERSION);
         try (JournalReader reader = JournalReader.open(directory.resolve("journal"))) {
             final MatchingEngine replica = new MatchingEngine(plain);
             final JournalReplay replay = new JournalReplay(replica, reader, sequence -> false);
