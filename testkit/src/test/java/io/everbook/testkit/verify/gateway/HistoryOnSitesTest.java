@@ -4,6 +4,7 @@ import io.everbook.api.DefineKey;
 import io.everbook.api.KeyRight;
 import io.everbook.client.ClientConfig;
 import io.everbook.embedded.EmbeddedExchange;
+import io.everbook.embedded.SnapshotFile;
 import io.everbook.gateway.sandbox.GatewayFixture;
 import io.everbook.gateway.sandbox.JournalCuts;
 import io.everbook.history.HistoryConfig;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -53,8 +55,12 @@ class HistoryOnSitesTest extends GatewayFixture {
         final Workspace workspace = new Workspace("history", directory.resolve("providers"));
         try (SiteGroup sites = new SiteGroup(Providers.NAMES, workspace, Map.of(1, "operator"),
             RunComponents.real().with(Map.of("engine.risk", "SPOT")), Hosts.LOOPBACK)) {
-            Providers.NAMES.forEach(
-                name -> SiteBeginning.prepare(SiteConfig.load(workspace.configuration(name)), directory));
+            for (final String name : Providers.NAMES) {
+                final SiteConfig site = SiteConfig.load(workspace.configuration(name));
+                SiteBeginning.prepare(site, directory);
+                // The newest snapshot must be the one between the two trades.
+                Files.delete(SnapshotFile.newest(site.directory().resolve("snapshots"), Long.MAX_VALUE));
+            }
             sites.start();
             try (HistoryWriter writer = HistoryWriter.launch(config.messages(GatewayFixture::warn)
                 .sites(new ClientConfig().members(sites.members()).participant(1).secret(key.own())))) {
