@@ -2106,7 +2106,7 @@
   <sbe:message name="SiteFigures" id="307" description="The site's metrics. It follows a SiteStatus in the same message, except from older sites.">
     <data name="figures" id="1" type="varDataEncoding" description="One line 'name=value' per metric, with integer values."/>
   </sbe:message>
-  <sbe:message name="StateRequest" id="340" sinceVersion="2" description="Requests one page of the leader's engine state, for the operator's commands. It is not journaled.">
+  <sbe:message name="StateRequest" id="340" sinceVersion="2" description="Requests one page of the leader's engine state, for the operator's commands or a session's queries. It is not journaled.">
     <field name="correlationId" id="1" type="id64"/>
     <field name="requiredSequence" id="2" type="id64" description="The sequence that the site must have applied; 0 for no requirement."/>
     <field name="cursor" id="3" type="id64" description="0 for the first page, and then the previous page's 'next'."/>

@@ -30,6 +30,7 @@ public final class CredentialVerifier {
     private final LogonThrottle secrets = new LogonThrottle(10, 1);
     private final LogonThrottle signatures = new LogonThrottle(100, 20);
     private final Int2ObjectHashMap<QueryQuota> questions = new Int2ObjectHashMap<>();
+    private final Int2ObjectHashMap<QueryQuota> pages = new Int2ObjectHashMap<>();
     private final ToIntFunction<Claim> configured;
     private final Supplier<Keyring> keyring;
     private final Executor checks;
@@ -95,14 +96,23 @@ public final class CredentialVerifier {
 
     /** Charges one query to the participant's quota, and returns false if the quota is exhausted. */
     public boolean mayAsk(final int participant, final long nowNs) {
+        return charge(questions, participant, nowNs);
+    }
+
+    /** Charges one page of the engine's state. Pages count separately, so that they cannot delay missed events. */
+    public boolean mayRead(final int participant, final long nowNs) {
+        return charge(pages, participant, nowNs);
+    }
+
+    private boolean charge(final Int2ObjectHashMap<QueryQuota> quotas, final int participant, final long nowNs) {
         final int perSecond = keyring().quota(participant).questions();
         if (perSecond == 0) {
             return true;
         }
-        if (!questions.containsKey(participant) || questions.get(participant).perSecond() != perSecond) {
-            questions.put(participant, new QueryQuota(perSecond, new TokenBucket(perSecond, perSecond)));
+        if (!quotas.containsKey(participant) || quotas.get(participant).perSecond() != perSecond) {
+            quotas.put(participant, new QueryQuota(perSecond, new TokenBucket(perSecond, perSecond)));
         }
-        return questions.get(participant).left().take(nowNs);
+        return quotas.get(participant).left().take(nowNs);
     }
 
     /** The throttle is consulted again before each check, since many guesses can queue up before the first fails. */

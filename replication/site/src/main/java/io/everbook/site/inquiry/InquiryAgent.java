@@ -7,7 +7,9 @@ import io.aeron.logbuffer.FragmentHandler;
 import io.aeron.logbuffer.FrameDescriptor;
 import io.aeron.logbuffer.Header;
 import io.everbook.api.EverbookException;
+import io.everbook.api.ParticipantKey;
 import io.everbook.client.connection.HostNames;
+import io.everbook.client.query.SessionTopic;
 import io.everbook.journal.JournalReader;
 import io.everbook.logging.Log;
 import io.everbook.protocol.EventReplayRequestDecoder;
@@ -44,12 +46,11 @@ import java.util.stream.Collectors;
  * Serves the inquiry port, which handles requests outside the log: status, replay of a session's events, and copies for
  * recovering sites. It also logs changes of the site's state.
  *
- * <p>It has its own thread, Aeron client and journal reader, so only the operator's queries of the state reach the
- * engine's thread.
+ * <p>It has its own thread, Aeron client and journal reader, so only queries of the state reach the engine's thread.
  *
  * <p>Requests are untrusted: each must fit into one packet and is validated before it is decoded. Responses in flight
- * are limited in number and duration, with separate slots for other sites. Excess requests are dropped and counted, and
- * the requester retries.
+ * are limited in number and duration, with separate slots for other sites and for the queries of sessions. Excess
+ * requests are dropped and counted, and the requester retries.
  */
 public final class InquiryAgent implements Agent {
     private static final MessageShape STATUS = MessageShape.of(SiteStatusRequestDecoder.class);
@@ -67,6 +68,8 @@ public final class InquiryAgent implements Agent {
     private final Refusals refusals;
     private final InquirySlots ofSites;
     private final InquirySlots ofOthers;
+    private final InquirySlots ofSessions;
+    private final PageReads pages;
     private final SiteConfig config;
     private final SiteState state;
     private final Path journalDirectory;
@@ -99,6 +102,8 @@ public final class InquiryAgent implements Agent {
         adminRequests = new AdminRequestAdapter(config, state, clock, authenticator);
         ofSites = new InquirySlots(refusals);
         ofOthers = new InquirySlots(refusals);
+        ofSessions = new InquirySlots(refusals);
+        pages = new PageReads(state.reads(), authenticator::mayRead);
         aeron = InquiryClient.connect(config.aeronDirectory(), "inquiry", halt);
         subscription = aeron.addSubscription("aeron:udp?endpoint=" + config.self().inquiry(), StreamIds.INQUIRY);
         probe = new RoleProbe(aeron.countersReader());
@@ -109,6 +114,7 @@ public final class InquiryAgent implements Agent {
         int workCount = aeron.conductorAgentInvoker().invoke();
         workCount += subscription.poll(onFragment, FRAGMENT_LIMIT) + authenticator.poll();
         workCount += ofSites.doWork(System.nanoTime()) + ofOthers.doWork(System.nanoTime());
+        workCount += ofSessions.doWork(System.nanoTime()) + pages.poll();
         workCount += report();
         return workCount;
     }
@@ -120,7 +126,7 @@ public final class InquiryAgent implements Agent {
 
     @Override
     public void onClose() {
-        CloseHelper.quietCloseAll(ofSites, ofOthers, journal, subscription, aeron);
+        CloseHelper.quietCloseAll(ofSites, ofOthers, ofSessions, journal, subscription, aeron);
     }
 
     private int report() {
@@ -221,18 +227,26 @@ public final class InquiryAgent implements Agent {
     private void query(final String source, final StateRequest request) {
         if (probe.role(state.standing()) == Beacon.LEADER && state.leader() == config.member()
             && !state.firstStart().isWaiting()) {
-            final InquirySlots places = places(source);
-            authenticator.state(source, request, () -> sendPage(places, request), refusal -> places.begin(
-                () -> new StateJob(aeron, request, CompletableFuture.failedFuture(new EverbookException(refusal)),
-                    System.nanoTime())));
+            authenticator.state(source, request, key -> sendPage(source, request, key),
+                refusal -> sendRefusal(source, request, refusal));
         }
     }
 
-    private void sendPage(final InquirySlots places, final StateRequest request) {
+    private void sendPage(final String source, final StateRequest request, final ParticipantKey key) {
         final long nowNs = System.nanoTime();
-        if (!places.continues(job -> job instanceof StateJob open && open.takes(request, state.reads(), nowNs))) {
-            places.begin(() -> new StateJob(aeron, request, state.reads().submit(request::read), nowNs));
+        final boolean isOfSession = SessionTopic.parse(request.topic()) != null;
+        final InquirySlots places = isOfSession ? ofSessions : places(source);
+        final StateJob.Read read = new StateJob.Read(request, key.participant(),
+            () -> isOfSession ? pages.ofSession(request, key) : pages.ofOperator(request, key));
+        if (!places.continues(job -> job instanceof StateJob open && open.takes(read, nowNs))) {
+            places.begin(() -> new StateJob(aeron, read, nowNs));
         }
+    }
+
+    private void sendRefusal(final String source, final StateRequest request, final String refusal) {
+        final StateJob.Read read =
+            new StateJob.Read(request, 0, () -> CompletableFuture.failedFuture(new EverbookException(refusal)));
+        places(source).begin(() -> new StateJob(aeron, read, System.nanoTime()));
     }
 
     private JournalReader journal() {

@@ -19,10 +19,14 @@ import io.everbook.site.validation.MessageShape;
 import io.everbook.site.validation.Refusals;
 import org.agrona.DirectBuffer;
 
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -32,12 +36,20 @@ import java.util.function.Supplier;
  */
 final class InquiryAuthenticator {
     private static final MessageShape ADDRESS = MessageShape.of(ReturnAddressDecoder.class);
+    private static final int VERIFIED_MAX = 1_024;
 
     private final Queue<Runnable> checked = new ConcurrentLinkedQueue<>();
+    private final Map<Requester, Verified> verified = new LinkedHashMap<>();
     private final SiteConfig config;
     private final SiteClock clock;
     private final Refusals refusals;
     private final CredentialVerifier verifier;
+
+    private record Requester(String source, String channel, ByteBuffer credentials) {
+    }
+
+    private record Verified(ParticipantKey key, Keyring keyring) {
+    }
 
     InquiryAuthenticator(
         final SiteConfig config, final SiteState state, final SiteClock clock, final Refusals refusals) {
@@ -131,21 +143,58 @@ final class InquiryAuthenticator {
                     + " the journal", source)));
     }
 
-    /** Serves or refuses a query of the engine's state once its key is checked. A throttled one gets no response. */
-    void state(final String source, final StateRequest request, final Runnable serve, final Consumer<String> refuse) {
+    /**
+     * Serves or refuses a query of the engine's state once its key is checked. A throttled one gets no response.
+     *
+     * <p>Checking a signature takes far longer than reading a page, and would delay all other checks. A requester's key
+     * is therefore remembered until it expires or the keyring changes.
+     */
+    void state(
+        final String source,
+        final StateRequest request,
+        final Consumer<ParticipantKey> serve,
+        final Consumer<String> refuse) {
+        final Requester requester =
+            new Requester(source, request.responseChannel(), ByteBuffer.wrap(request.credentials()));
+        final Keyring keyring = verifier.keyring();
+        final Verified known = verified.get(requester);
+        if (known != null && known.keyring == keyring && keyring.holds(known.key, clock.readNs())
+            && Topics.allows(known.key, request.topic())) {
+            serve.accept(known.key);
+            return;
+        }
+        final Thread inquiries = Thread.currentThread();
         verifier.request(Claim.of(request.credentials()), source, request.responseChannel(), clock.readNs())
             .thenAccept(verdict -> checked.add(() -> {
                 if (verdict.key() != null && Topics.allows(verdict.key(), request.topic())) {
-                    serve.run();
-                    return;
+                    remember(requester, new Verified(verdict.key(), keyring));
+                    serve.accept(verdict.key());
+                } else {
+                    refuseState(source, verdict, refuse);
                 }
-                final String refusal = verdict.key() == null ? verdict.refusal() : "it requires a key of the operator"
-                    + " (participant 1) with the right SYSTEM or, except for the venue's definitions, MARKET_OPS";
-                refusals.add(refusal, source);
-                if (verdict != CredentialVerifier.Verdict.LATER) {
-                    refuse.accept(verdict.key() == null ? "the credentials are wrong or no longer valid" : refusal);
-                }
-            }));
+            })).thenRun(() -> LockSupport.unpark(inquiries));
+    }
+
+    private void remember(final Requester requester, final Verified key) {
+        verified.put(requester, key);
+        if (verified.size() > VERIFIED_MAX) {
+            verified.remove(verified.keySet().iterator().next());
+        }
+    }
+
+    private void refuseState(
+        final String source, final CredentialVerifier.Verdict verdict, final Consumer<String> refuse) {
+        final String refusal = verdict.key() == null ? verdict.refusal() : "it requires a key of the operator"
+            + " (participant 1) with the right SYSTEM or, except for the venue's definitions, MARKET_OPS";
+        refusals.add(refusal, source);
+        if (verdict != CredentialVerifier.Verdict.LATER) {
+            refuse.accept(verdict.key() == null ? "the credentials are wrong or no longer valid" : refusal);
+        }
+    }
+
+    /** Charges one page to a participant's quota, and returns false if the quota is exhausted. */
+    boolean mayRead(final int participant) {
+        return verifier.mayRead(participant, System.nanoTime());
     }
 
     /** Whether a replay request may be checked now. Otherwise it is counted as refused. */

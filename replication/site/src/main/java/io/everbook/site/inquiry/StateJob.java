@@ -6,42 +6,50 @@ import io.everbook.client.connection.Mtu;
 import io.everbook.protocol.MessageHeaderEncoder;
 import io.everbook.protocol.StatePageEncoder;
 import io.everbook.site.query.StateClient;
-import io.everbook.site.state.EngineReads;
 import io.everbook.site.validation.ResponseChannels;
 import org.agrona.ExpandableArrayBuffer;
 
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /**
- * Sends a page of the engine's state, or a refusal. The job stays open for the requester's next page. Used by the
- * inquiry thread.
+ * Sends pages of the engine's state, or refusals, to one requester. It reads one page at a time, in the order of the
+ * requests, and stays open for further requests. Used by the inquiry thread.
  */
 final class StateJob extends InquiryJob {
+    /** Twice as many as a client keeps in flight. The requester repeats a request that was dropped. */
+    private static final int WAITING_MAX = 16;
+
     private final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
-    private StateRequest request;
+    private final Queue<Read> reads = new ArrayDeque<>();
+    private final Read first;
+    /** The page of the oldest read, or null if there is no read. */
     private CompletableFuture<StateClient.Page> page;
 
-    StateJob(
-        final Aeron aeron,
-        final StateRequest request,
-        final CompletableFuture<StateClient.Page> page,
-        final long nowNs) {
-        super(aeron, ResponseChannels.reduce(request.responseChannel(), request.responseStream()) + Mtu.SMALL_PARAMETER,
-            request.responseStream(), nowNs);
-        this.request = request;
-        this.page = page;
+    /** A request, its participant or 0 if it is refused, and what starts to read its page. */
+    record Read(StateRequest request, int participant, Supplier<CompletableFuture<StateClient.Page>> start) {
     }
 
-    /** Accepts another authorised request from the same requester, which has no use for an earlier response. */
-    boolean takes(final StateRequest next, final EngineReads reads, final long nowNs) {
-        if (next.responseStream() != request.responseStream()
-            || !next.responseChannel().equals(request.responseChannel())) {
+    StateJob(final Aeron aeron, final Read first, final long nowNs) {
+        super(aeron, ResponseChannels.reduce(first.request.responseChannel(), first.request.responseStream())
+            + Mtu.SMALL_PARAMETER, first.request.responseStream(), nowNs);
+        this.first = first;
+        takes(first, nowNs);
+    }
+
+    /** Accepts another authorised request from the same requester. */
+    boolean takes(final Read next, final long nowNs) {
+        if (next.participant != first.participant || next.request.responseStream() != first.request.responseStream()
+            || !next.request.responseChannel().equals(first.request.responseChannel())) {
             return false;
         }
-        if (page == null || next.correlationId() != request.correlationId()) {
-            request = next;
-            page = reads.submit(next::read);
+        if (reads.size() < WAITING_MAX
+            && reads.stream().noneMatch(read -> read.request.correlationId() == next.request.correlationId())) {
+            reads.add(next);
+            page = page == null ? next.start.get() : page;
         }
         renew(nowNs);
         return true;
@@ -55,9 +63,18 @@ final class StateJob extends InquiryJob {
     @Override
     boolean answer(final ExclusivePublication to) {
         if (page != null && page.isDone() && send(to)) {
-            page = null;
+            reads.remove();
+            page = reads.isEmpty() ? null : reads.element().start.get();
         }
         return false;
+    }
+
+    @Override
+    public void close() {
+        if (page != null) {
+            page.cancel(false);
+        }
+        super.close();
     }
 
     private boolean send(final ExclusivePublication to) {
@@ -67,7 +84,7 @@ final class StateJob extends InquiryJob {
             return true;
         }
         final int length = new StatePageEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder())
-            .correlationId(request.correlationId()).sequence(sent.sequence()).next(sent.next())
+            .correlationId(reads.element().request.correlationId()).sequence(sent.sequence()).next(sent.next())
             .result(page.isCompletedExceptionally() ? 1 : 0).pad1(0)
             .putBytes(sent.bytes(), 0, sent.bytes().length).limit();
         return to.offer(buffer, 0, length) > 0;

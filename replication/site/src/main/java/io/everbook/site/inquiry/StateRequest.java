@@ -1,5 +1,6 @@
 package io.everbook.site.inquiry;
 
+import io.everbook.api.ParticipantKey;
 import io.everbook.engine.MatchingEngine;
 import io.everbook.protocol.StateRequestDecoder;
 import io.everbook.site.query.StateClient;
@@ -33,7 +34,7 @@ record StateRequest(
     }
 
     /** Returns null if the engine is behind the required sequence. */
-    StateClient.Page read(final MatchingEngine engine) {
-        return engine.sequence() < requiredSequence ? null : Topics.read(engine, topic, argument, cursor);
+    StateClient.Page read(final MatchingEngine engine, final ParticipantKey key) {
+        return engine.sequence() < requiredSequence ? null : Topics.read(engine, key, topic, argument, cursor);
     }
 }
