@@ -30,6 +30,7 @@ public final class OutcomeCollector extends OrderTracker {
     private BigInteger notional = BigInteger.ZERO;
     private long ended;
     private long leaves;
+    private boolean isClosed;
 
     /** Creates a collector. */
     public OutcomeCollector() {
@@ -46,7 +47,13 @@ public final class OutcomeCollector extends OrderTracker {
         notional = BigInteger.ZERO;
         ended = 0;
         leaves = 0;
+        isClosed = false;
         return outcome;
+    }
+
+    /** {@return whether the command's order has filled, expired or been cancelled, so that the outcome is final} */
+    public boolean isClosed() {
+        return isClosed;
     }
 
     @Override
@@ -84,6 +91,8 @@ public final class OutcomeCollector extends OrderTracker {
             ended += change.lastQuantity();
         }
         leaves = change.leavesOr(leaves);
+        isClosed = change.kind() == ExecType.CANCELLED || change.kind() == ExecType.EXPIRED
+            || change.kind() == ExecType.TRADE && leaves == 0;
     }
 
     private void order(final long id, final ClientOrderIdDecoder clientId) {

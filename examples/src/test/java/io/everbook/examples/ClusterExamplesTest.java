@@ -66,6 +66,9 @@ class ClusterExamplesTest {
                 .map(line -> line.replaceFirst(" at sequence \\d+", "")).isEqualTo(
                     IntStream.rangeClosed(1, ORDERS).mapToObj(n -> "session 2, command " + n + ": NONE").toList());
             assertConsoleServesMetrics(leader(output));
+
+            output.start(RemoteOrder::main, members, "127.0.0.1", key).get();
+            assertThat(output.lines()).contains("NONE, bids: [Level[price=10005, quantity=30]]");
         }
     }
 

@@ -34,12 +34,17 @@ final class AeronHolder implements AutoCloseable {
     private long nextAttemptNs;
 
     AeronHolder(final ClientConfig config) {
+        this(config, config.aeronDirectory());
+    }
+
+    AeronHolder(final ClientConfig config, final String directory) {
+        ClientConfig.check(null != config.aeron() || null != directory, "either aeron or aeronDirectory is required");
+        this.directory = directory;
         sites = new KnownAddresses(config.members());
         HostNames.SYSTEM.await(sites.all().stream().flatMap(site -> Stream.of(site.ingress(), site.inquiry())));
         path = new ReturnPath(config.localAddress());
         aeron = config.aeron();
         owned = null == aeron;
-        directory = config.aeronDirectory();
         clock = config.nanoClock();
         nextAttemptNs = clock.nanoTime();
     }

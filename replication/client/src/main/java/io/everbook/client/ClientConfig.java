@@ -15,8 +15,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The configuration of an {@link ExchangeClient}. The members, session, participant, secret and listener are required,
- * as is either an Aeron client or a media driver's directory.
+ * The configuration of an {@link AsyncClient} or {@link ExchangeClient}. The members, session, participant and secret
+ * are required. An {@code ExchangeClient} also requires a listener, and an Aeron client or a media driver's directory.
  *
  * <p>After {@link #conclude()}, every setter throws an {@link EverbookException}. This class is not thread safe.
  */
@@ -32,6 +32,7 @@ public final class ClientConfig {
     private final List<SiteAddress> members = new ArrayList<>();
     private boolean concluded;
     private boolean isForJournal;
+    private boolean isForFutures;
     private int session;
     private int participant;
     private String secret;
@@ -442,6 +443,16 @@ public final class ClientConfig {
         return conclude();
     }
 
+    /** Concludes the configuration for an {@link AsyncClient}. Without a listener, earlier events are of no use. */
+    ClientConfig concludeForFutures() {
+        isForFutures = true;
+        if (null == listener) {
+            listener = new EventListener() { };
+            resumeFromEvent = ALL_EVENTS == resumeFromEvent ? NEW_EVENTS : resumeFromEvent;
+        }
+        return conclude();
+    }
+
     List<SiteAddress> members() {
         return members;
     }
@@ -461,7 +472,7 @@ public final class ClientConfig {
         check(null != secret && StandardCharsets.US_ASCII.newEncoder().canEncode(secret), "secret is required and must"
             + " be ASCII");
         check(isForJournal || null != listener, "listener is required");
-        check(null != aeron || null != aeronDirectory, "either aeron or aeronDirectory is required");
+        check(isForFutures || null != aeron || null != aeronDirectory, "either aeron or aeronDirectory is required");
         check(IpSyntax.ADDRESS.matcher(localAddress).matches() || IpSyntax.isName(localAddress),
             "localAddress must be an IP address or a host name, but is " + localAddress);
     }

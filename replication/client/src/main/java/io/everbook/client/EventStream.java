@@ -175,7 +175,7 @@ final class EventStream {
         }
     }
 
-    private static long commandNumber(final DirectBuffer buffer, final int offset) {
+    static long commandNumber(final DirectBuffer buffer, final int offset) {
         return buffer.getLong(offset + COMMAND_NUMBER_OFFSET, CommandRejectedDecoder.BYTE_ORDER);
     }
 }

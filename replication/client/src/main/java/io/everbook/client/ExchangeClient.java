@@ -107,6 +107,10 @@ public final class ExchangeClient implements TradingSession {
         agent = new SessionAgent(config, policy, link, inquiries, pending, publisher, listener, counters);
     }
 
+    SessionAgent agent() {
+        return agent;
+    }
+
     @Override
     public int session() {
         return config.session();

@@ -13,10 +13,22 @@ import org.agrona.LangUtil;
 final class GuardedListener {
     private final EventDispatcher dispatcher = new EventDispatcher();
     private final EventListener listener;
+    private Tap tap;
     private Throwable error;
+
+    /** Receives each message after the listener, and takes over what the listener throws. */
+    interface Tap {
+        void onMessage(DirectBuffer buffer, int offset);
+
+        void onError(Throwable thrown);
+    }
 
     GuardedListener(final EventListener listener) {
         this.listener = listener;
+    }
+
+    void tap(final Tap next) {
+        tap = next;
     }
 
     void onMessage(final DirectBuffer buffer, final int offset) {
@@ -24,6 +36,9 @@ final class GuardedListener {
             dispatcher.dispatch(buffer, offset, listener);
         } catch (final Throwable thrown) {
             keep(thrown);
+        }
+        if (null != tap) {
+            tap.onMessage(buffer, offset);
         }
     }
 
@@ -48,7 +63,9 @@ final class GuardedListener {
     }
 
     private void keep(final Throwable thrown) {
-        if (null == error) {
+        if (null != tap) {
+            tap.onError(thrown);
+        } else if (null == error) {
             error = thrown;
         } else if (error != thrown) {
             error.addSuppressed(thrown);

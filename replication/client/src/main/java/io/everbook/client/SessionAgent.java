@@ -41,6 +41,7 @@ final class SessionAgent implements ClusterLink.Listener, EgressAdapter.Handler 
     private final Backoff backoff;
     private volatile ClientState state = ClientState.CONNECTING;
     private String dropReason;
+    private String stateReason = "no site has responded";
     private long nowNs;
     private long connection;
     private int leader = -1;
@@ -83,6 +84,15 @@ final class SessionAgent implements ClusterLink.Listener, EgressAdapter.Handler 
 
     ClientState state() {
         return state;
+    }
+
+    /** Returns why the client is in its state, for error messages. */
+    String stateReason() {
+        return stateReason;
+    }
+
+    void tap(final GuardedListener.Tap tap) {
+        listener.tap(tap);
     }
 
     int leader() {
@@ -235,6 +245,11 @@ final class SessionAgent implements ClusterLink.Listener, EgressAdapter.Handler 
         }
     }
 
+    /** Sends a test request before it is due, and returns whether it was sent. */
+    boolean askNow() {
+        return ClientState.LOGGED_ON == state && ask() > 0;
+    }
+
     private int ask() {
         liveness.asked(nowNs);
         if (!publisher.testRequest()) {
@@ -285,6 +300,7 @@ final class SessionAgent implements ClusterLink.Listener, EgressAdapter.Handler 
     private void state(final ClientState next, final long now, final String reason) {
         final ClientState old = state;
         state = next;
+        stateReason = reason;
         nowNs = now;
         observer.onState(old, next, reason);
     }
@@ -441,6 +457,9 @@ final class SessionAgent implements ClusterLink.Listener, EgressAdapter.Handler 
         } else if (Reason.NOT_LOGGED_ON == reason) {
             onNotLoggedOn(event);
         } else if (isListening()) {
+            if (ClientState.LOGGING_ON == state) {
+                stateReason = "the logon was refused with " + reason;
+            }
             logonTimer.postpone(nowNs + timeouts.maxBackoffNs());
             listener.onBlock(event.buffer(), event.offset());
         }

@@ -16,6 +16,7 @@ import io.everbook.protocol.OrderAcceptedEncoder;
 import io.everbook.protocol.OrderExecutedEncoder;
 import io.everbook.protocol.Reason;
 import io.everbook.protocol.SessionRestatedEncoder;
+import io.everbook.protocol.Side;
 import io.everbook.protocol.TestRequestDecoder;
 import io.everbook.protocol.TestResponseEncoder;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -96,7 +97,7 @@ final class ScriptedExchange {
         sequence++;
         final OrderExecutedEncoder event = new OrderExecutedEncoder().wrapAndApplyHeader(out, 0, headerEncoder);
         number(event.header(), false);
-        event.tradeId(1).quantity(1);
+        event.tradeId(1).side(Side.BUY).quantity(1);
         publish(HEADER_LENGTH + OrderExecutedEncoder.BLOCK_LENGTH);
     }
 
@@ -151,7 +152,7 @@ final class ScriptedExchange {
     private void accept(final long number) {
         final OrderAcceptedEncoder event = new OrderAcceptedEncoder().wrapAndApplyHeader(out, 0, headerEncoder);
         number(event.header(), true);
-        event.commandNumber(number).orderId(number).quantity(1);
+        event.commandNumber(number).orderId(number).side(Side.BUY).quantity(1);
         publish(HEADER_LENGTH + OrderAcceptedEncoder.BLOCK_LENGTH);
     }
 
