@@ -1,8 +1,12 @@
 package io.everbook.api;
 
+import io.everbook.api.internal.CallGuard;
 import io.everbook.protocol.CommandHeaderEncoder;
 import io.everbook.protocol.MessageHeaderEncoder;
 import org.agrona.MutableDirectBuffer;
+
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
 
 /**
  * The base class of all commands that a session can submit. A command is a mutable, reusable object that encodes itself
@@ -16,7 +20,9 @@ import org.agrona.MutableDirectBuffer;
  * <p>Setters check only that a value can be encoded. The engine validates the command, and reports a violation as a
  * reject reason.
  *
- * <p>Commands are not thread safe. Encoding does not allocate memory.
+ * <p>Commands are not thread safe, so give each thread its own. Submitting a command while another thread submits the
+ * same object throws an {@link EverbookException}, and has no effect. If another thread changes a command during its
+ * submission, the exchange decides one mixture of the old and the new values. Encoding does not allocate memory.
  *
  * @param <C> the command's own type, for fluent setters.
  */
@@ -25,13 +31,24 @@ public abstract class Command<C extends Command<C>> {
     public static final int MAX_ENCODED_LENGTH = 512;
 
     private static final int HEADER_LENGTH = MessageHeaderEncoder.ENCODED_LENGTH;
+    private static final VarHandle ENCODING = encodingHandle();
 
+    /** The thread that uses the command's encoders, which point into that thread's buffer. */
+    private volatile Thread encoding;
     private int instrument;
     private long validUntilNs;
     private byte[] memo;
 
     /** Only this package defines commands. The build generates the simple ones from the schema. */
     Command() {
+    }
+
+    private static VarHandle encodingHandle() {
+        try {
+            return MethodHandles.lookup().findVarHandle(Command.class, "encoding", Thread.class);
+        } catch (final ReflectiveOperationException e) {
+            throw new AssertionError(e);
+        }
     }
 
     /**
@@ -94,19 +111,28 @@ public abstract class Command<C extends Command<C>> {
         final int session,
         final long commandNumber,
         final long sendTimeNs) {
-        final int length = HEADER_LENGTH + blockLength();
-        // Every block consists of whole words. Agrona's setMemory would clear a short one byte by byte.
-        for (int at = length - Long.BYTES; at >= 0; at -= Long.BYTES) {
-            buffer.putLong(offset + at, 0);
+        final Thread other = (Thread) ENCODING.compareAndExchange(this, (Thread) null, Thread.currentThread());
+        if (other != null) {
+            throw CallGuard.inUse("this " + getClass().getSimpleName(), other);
         }
-        encodeBody(buffer, offset)
-            .sendTimeNs(sendTimeNs)
-            .commandNumber(commandNumber)
-            .session(session)
-            .partition(partition)
-            .instrument(instrument)
-            .validUntilNs(validUntilNs);
-        return memo == null ? length : length + Memos.put(buffer, offset + length, memo);
+        try {
+            final int length = HEADER_LENGTH + blockLength();
+            // Every block consists of whole words. Agrona's setMemory would clear a short one byte by byte.
+            for (int at = length - Long.BYTES; at >= 0; at -= Long.BYTES) {
+                buffer.putLong(offset + at, 0);
+            }
+            encodeBody(buffer, offset)
+                .sendTimeNs(sendTimeNs)
+                .commandNumber(commandNumber)
+                .session(session)
+                .partition(partition)
+                .instrument(instrument)
+                .validUntilNs(validUntilNs);
+            final byte[] attached = memo;
+            return attached == null ? length : length + Memos.put(buffer, offset + length, attached);
+        } finally {
+            ENCODING.setRelease(this, (Thread) null);
+        }
     }
 
     /** {@return the SBE template id of the encoded message} */

@@ -4,9 +4,10 @@ package io.everbook.api;
  * A logged-on trading session. The session numbers its commands, and each command is decided exactly once. Every event
  * for the session is delivered to its listener once and in order, even across failures.
  *
- * <p>A session must be used by a single thread. The application calls {@link #poll()} in its duty cycle, and the
- * listener is called from that method or from {@link #submit(Command)}. No method waits for the network. In an embedded
- * exchange with the durability {@code DISK}, {@code submit} can wait for an fsync.
+ * <p>One thread at a time may use a session; a concurrent call throws an {@link EverbookException} and has no effect.
+ * The application calls {@link #poll()} in its duty cycle, and the listener is called from that method or from {@link
+ * #submit(Command)}. No method waits for the network. In an embedded exchange with the durability {@code DISK}, {@code
+ * submit} can wait for an fsync.
  */
 public interface TradingSession extends AutoCloseable {
     /** Returned by {@link #submit(Command)} when the window of commands in flight is full. Poll and try again. */

@@ -28,6 +28,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -224,6 +225,22 @@ class CommandTest {
             decode(new ChangePolicy().fees("TWO"), new ChangePolicyDecoder()::wrapAndApplyHeader);
         assertThat(fees.name()).isEqualTo("TWO");
         assertThat(fees.policy()).isEqualTo(PolicyKind.FEES);
+    }
+
+    @Test
+    void shouldRefuseToEncodeIntoTwoBuffersAtOnce() {
+        final NewOrder order = new NewOrder();
+        final Runnable second = () -> order.encode(buffer, 0, 1, 2, 3, 4);
+        order.encode(new UnsafeBuffer(new byte[Command.MAX_ENCODED_LENGTH]) {
+            @Override
+            public void putLong(final int index, final long value) {
+                assertThatThrownBy(CompletableFuture.runAsync(second, work -> new Thread(work).start())::join)
+                    .hasMessageContaining("this NewOrder is in use by thread");
+            }
+        }, 0, 1, 2, 3, 4);
+
+        assertThat(buffer.byteArray()).containsOnly(0);
+        second.run();
     }
 
     static <D> D decode(final Command<?> command, final Wrap<D> decoder) {
