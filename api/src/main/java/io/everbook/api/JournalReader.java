@@ -6,9 +6,10 @@ import java.nio.file.Path;
  * Reads a journal from any position, and tails it as it grows. A reader can run in any process on the site's host. It
  * takes no lock and does not write to the journal, so a slow, paused or killed reader does not affect the exchange.
  *
- * <p>Only one thread may use a reader at a time. No method blocks, and reading within one file does not allocate
- * memory. A record that fails verification is never returned: the reader throws an {@link EverbookException} that names
- * the file, offset and sequence.
+ * <p>Only one thread may use a reader at a time, but any thread may close it. A concurrent call, or one after
+ * {@link #close}, throws an {@link EverbookException} and has no effect. Reading does not block, and within one file it
+ * does not allocate memory in steady state. A record that fails verification is never returned: the reader throws an
+ * {@code EverbookException} that names the file, offset and sequence.
  */
 public interface JournalReader extends AutoCloseable {
     /**
@@ -63,7 +64,7 @@ public interface JournalReader extends AutoCloseable {
     JournalRecord next();
 
     /**
-     * Closes the files. The bytes of the last record are no longer valid.
+     * Closes the files, once a call of another thread has returned. The last record remains readable.
      */
     @Override
     void close();

@@ -201,7 +201,7 @@ public final class CommandPipeline implements AutoCloseable {
             .reserved(0);
         stopPoints.reached(StopPoint.BEFORE_APPEND, sequence);
         journal.onLogicVersion(engine.logicVersion());
-        journal.append(events.buffer(), start, RecordLayout.length(commandLength, events.eventsLength()));
+        journal.appendAsOwner(events.buffer(), start, RecordLayout.length(commandLength, events.eventsLength()));
         chain = journal.chain();
         stopPoints.reached(StopPoint.AFTER_APPEND, sequence);
     }

@@ -3,6 +3,7 @@ package io.everbook.journal;
 import io.everbook.api.EverbookException;
 import io.everbook.api.JournalRecord;
 import io.everbook.api.JvmFlags;
+import io.everbook.api.internal.CallGuard;
 import io.everbook.api.internal.Internal;
 import io.everbook.journal.JournalException.Finding;
 import net.openhft.chronicle.bytes.Bytes;
@@ -11,7 +12,9 @@ import net.openhft.chronicle.queue.impl.single.SingleChronicleQueue;
 import net.openhft.chronicle.wire.DocumentContext;
 import org.agrona.BitUtil;
 import org.agrona.CloseHelper;
+import org.agrona.concurrent.UnsafeBuffer;
 
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -20,9 +23,14 @@ import java.nio.file.Path;
  * is never returned; a {@link JournalException} reports its file, offset and sequence instead.
  *
  * <p>The reader opens the files read-only and takes no lock, so it can run while the journal is written, in any
- * process. Each call sees all records appended so far. It is not thread-safe and does not allocate within a file.
+ * process. Each call sees all records appended so far. It allocates only for a new file, or for a record that is longer
+ * than 32 KiB and than all before it.
+ *
+ * <p>One thread at a time may use the reader, and any thread may close it. A concurrent call, or one after
+ * {@link #close}, throws and has no effect.
  */
 public final class JournalReader implements io.everbook.api.JournalReader {
+    private final CallGuard guard = CallGuard.ofFiles("the journal reader", this::closeNow);
     private final Path directory;
     private final SingleChronicleQueue queue;
     private final ExcerptTailer tailer;
@@ -31,6 +39,7 @@ public final class JournalReader implements io.everbook.api.JournalReader {
     private final FileEnd fileEnd = new FileEnd();
     private final RecordView view = new RecordView();
     private final CompactCodec codec = new CompactCodec();
+    private UnsafeBuffer copy = codec.result();
     private DocumentContext document;
     private JournalEnd end;
     private EverbookException fault;
@@ -73,12 +82,16 @@ public final class JournalReader implements io.everbook.api.JournalReader {
         if (!Files.isDirectory(directory)) {
             throw new EverbookException("there is no journal in " + directory + ": no such directory");
         }
-        final SingleChronicleQueue queue = QueueFiles.readOnly(directory, cycleOfNew);
+        final boolean isInterrupted = Thread.interrupted();
+        SingleChronicleQueue queue = null;
         try {
+            queue = QueueFiles.readOnly(directory, cycleOfNew);
             return new JournalReader(directory, queue).toStart(damaged);
         } catch (final Throwable t) {
             CloseHelper.quietClose(queue);
             throw t;
+        } finally {
+            CallGuard.restoreInterrupt(isInterrupted);
         }
     }
 
@@ -126,7 +139,12 @@ public final class JournalReader implements io.everbook.api.JournalReader {
      * @throws JournalException if a file is missing at the start.
      */
     public void requireBeginning() {
-        JournalBegin.read(directory).requireNothingLost(directory, index.firstSequence());
+        guard.enter();
+        try {
+            JournalBegin.read(directory).requireNothingLost(directory, index.firstSequence());
+        } finally {
+            guard.leave();
+        }
     }
 
     /**
@@ -159,12 +177,22 @@ public final class JournalReader implements io.everbook.api.JournalReader {
 
     @Override
     public long firstSequence() {
-        return index.firstSequence();
+        guard.enter();
+        try {
+            return index.firstSequence();
+        } finally {
+            guard.leave();
+        }
     }
 
     @Override
     public long lastSequence() {
-        return index.lastSequence();
+        guard.enter();
+        try {
+            return index.lastSequence();
+        } finally {
+            guard.leave();
+        }
     }
 
     @Override
@@ -187,6 +215,15 @@ public final class JournalReader implements io.everbook.api.JournalReader {
      */
     @Override
     public void seek(final long sequence) {
+        guard.enter();
+        try {
+            moveTo(sequence);
+        } finally {
+            guard.leave();
+        }
+    }
+
+    private void moveTo(final long sequence) {
         release();
         final long first = index.firstSequence();
         lastKnown = sequence > lastKnown ? index.lastSequence() : lastKnown;
@@ -211,18 +248,28 @@ public final class JournalReader implements io.everbook.api.JournalReader {
 
     @Override
     public long seekTime(final long timeNs) {
-        release();
-        final long found = search.byTime(timeNs, firstSequence(), lastSequence());
-        seek(found);
-        return found;
+        guard.enter();
+        try {
+            release();
+            final long found = search.byTime(timeNs, firstSequence(), lastSequence());
+            seek(found);
+            return found;
+        } finally {
+            guard.leave();
+        }
     }
 
     @Override
     public long seekExecution(final long executionId) {
-        release();
-        final long found = search.byExecution(executionId, firstSequence(), lastSequence());
-        seek(found);
-        return found;
+        guard.enter();
+        try {
+            release();
+            final long found = search.byExecution(executionId, firstSequence(), lastSequence());
+            seek(found);
+            return found;
+        } finally {
+            guard.leave();
+        }
     }
 
     private void toFirst(final long first) {
@@ -259,6 +306,15 @@ public final class JournalReader implements io.everbook.api.JournalReader {
      * @throws RecordsRemovedException if the record was deleted before it was read.
      */
     public boolean next(final RecordView view) {
+        guard.enter();
+        try {
+            return readNext(view);
+        } finally {
+            guard.leave();
+        }
+    }
+
+    private boolean readNext(final RecordView view) {
         release();
         if (fault != null) {
             throw fault;
@@ -281,12 +337,14 @@ public final class JournalReader implements io.everbook.api.JournalReader {
      */
     @Internal
     public boolean nextWithoutChecksum(final RecordView view) {
+        guard.enter();
         final boolean wasTrusting = trusting;
         trusting = true;
         try {
-            return next(view);
+            return readNext(view);
         } finally {
             trusting = wasTrusting;
+            guard.leave();
         }
     }
 
@@ -313,6 +371,14 @@ public final class JournalReader implements io.everbook.api.JournalReader {
         final int length = (int) bytes.readRemaining();
         require(fileEnd.holds(index.currentFile(tailer), behind + length) ? null : RecordCheck.cut(length));
         require(view.wrapStored(bytes.addressForRead(behind), length, codec));
+        if (view.isMapped()) {
+            // The application may still read the record after the file is unmapped, which would crash the JVM.
+            if (copy.capacity() < length) {
+                copy = new UnsafeBuffer(ByteBuffer.allocateDirect(2 * length));
+            }
+            copy.putBytes(0, view.buffer(), 0, length);
+            view.wrap(copy, 0, length);
+        }
     }
 
     private void verify(final RecordView view) {
@@ -380,6 +446,10 @@ public final class JournalReader implements io.everbook.api.JournalReader {
 
     @Override
     public void close() {
+        guard.close();
+    }
+
+    private void closeNow() {
         release();
         CloseHelper.closeAll(index, tailer, queue);
     }

@@ -4,6 +4,7 @@ import io.everbook.api.EverbookException;
 import io.everbook.api.EverbookException.Category;
 import io.everbook.api.JvmFlags;
 import io.everbook.api.Xxh64;
+import io.everbook.api.internal.CallGuard;
 import io.everbook.api.internal.Feature;
 import io.everbook.api.internal.Internal;
 import io.everbook.protocol.RecordHeaderDecoder;
@@ -26,13 +27,17 @@ import java.nio.file.Path;
  * when it is opened.
  *
  * <p>After a write or a sync has failed, every later call of {@link #append} or {@link #force} throws, so that no
- * command can be acknowledged after a sequence gap. The writer is not thread-safe, except where a method says so, and
- * allocates only when it starts a new file.
+ * command can be acknowledged after a sequence gap. The same applies once a second writer has opened the journal
+ * despite the lock. The writer allocates only when it starts a new file.
+ *
+ * <p>One thread at a time may use the writer, except where a method says otherwise. A concurrent call, or one after
+ * {@link #close}, throws and has no effect. An interrupt does not affect the writer.
  */
 public final class JournalWriter implements AutoCloseable {
     private static final long SPACE_CHECK_INTERVAL = 4L << 20;
     private static final System.Logger LOGGER = System.getLogger(JournalWriter.class.getName());
 
+    private final CallGuard guard = CallGuard.ofFiles("the journal's writer", this::closeNow);
     private final JournalConfig config;
     private final JournalLock lock;
     private final WriterRun run;
@@ -41,10 +46,11 @@ public final class JournalWriter implements AutoCloseable {
     private final FileSyncer forcer;
     private final RecordHeaderDecoder header = new RecordHeaderDecoder();
     private final CompactCodec codec = new CompactCodec();
+    /** Keeps the queue open while another thread deletes files. */
+    private final Object deletions = new Object();
     private boolean isCompact;
     private UnsafeBuffer copy;
     private Throwable death;
-    private boolean closed;
     private long lastSequence;
     private long lastTimeNs;
     private long chain;
@@ -71,6 +77,15 @@ public final class JournalWriter implements AutoCloseable {
      * @throws EverbookException if the journal already has a writer, or disk space is below the floor.
      */
     public static JournalWriter open(final JournalConfig config) {
+        final boolean isInterrupted = Thread.interrupted();
+        try {
+            return lockAndOpen(config);
+        } finally {
+            CallGuard.restoreInterrupt(isInterrupted);
+        }
+    }
+
+    private static JournalWriter lockAndOpen(final JournalConfig config) {
         JvmFlags.require();
         Platform.loadLibraries(config.directory());
         QueueFiles.createDirectory(config.directory());
@@ -135,6 +150,15 @@ public final class JournalWriter implements AutoCloseable {
      * @throws EverbookException if the journal is not empty, or the disk failed.
      */
     public void beginAt(final long sequence, final long before) {
+        guard.enter();
+        try {
+            writeBegin(sequence, before);
+        } finally {
+            guard.leave();
+        }
+    }
+
+    private void writeBegin(final long sequence, final long before) {
         requireAlive();
         if (lastSequence > 0 || sequence < 1) {
             throw new EverbookException("the journal in " + directory() + " cannot begin with sequence " + sequence
@@ -202,6 +226,25 @@ public final class JournalWriter implements AutoCloseable {
      * @throws EverbookException if the record could not be appended. After a failed write, the writer is unusable.
      */
     public void append(final MutableDirectBuffer buffer, final int offset, final int length) {
+        guard.enter();
+        try {
+            appendAsOwner(buffer, offset, length);
+        } finally {
+            guard.leave();
+        }
+    }
+
+    /**
+     * Appends a record for a caller that excludes other threads itself, which saves an atomic instruction.
+     *
+     * @param buffer holds the record, as for {@link #append}.
+     * @param offset the offset of the record header.
+     * @param length the length in bytes, without the checksum.
+     * @hidden
+     */
+    @Internal
+    public void appendAsOwner(final MutableDirectBuffer buffer, final int offset, final int length) {
+        guard.requireOpen();
         requireAlive();
         header.wrap(buffer, offset);
         requireNext(length);
@@ -238,8 +281,11 @@ public final class JournalWriter implements AutoCloseable {
             final boolean isPlain = compactLength == CompactCodec.NONE;
             final int storedLength = isPlain ? length : compactLength;
             checkSpace(storedLength);
+            run.requireOnlyWriter();
             final int newCycle =
                 appender.append(header.timeNs(), isPlain ? address : codec.result().addressOffset(), storedLength);
+            // A writer that was paused during the append must not acknowledge the record.
+            run.requireOnlyWriter();
             if (newCycle != cycle) {
                 cycle = newCycle;
                 forcer.file(appender.currentFile());
@@ -274,8 +320,18 @@ public final class JournalWriter implements AutoCloseable {
      * @throws EverbookException if the disk failed; the writer is then unusable, and it is unknown what was synced.
      */
     public void force() {
+        guard.enter();
+        try {
+            sync();
+        } finally {
+            guard.leave();
+        }
+    }
+
+    private void sync() {
         requireAlive();
         try {
+            run.requireOnlyWriter();
             final boolean isFirstOfFile = forcer.force();
             run.forced(lastSequence, chain);
             if (isFirstOfFile) {
@@ -351,13 +407,20 @@ public final class JournalWriter implements AutoCloseable {
      * reader has not processed. The caller must ensure that a synced snapshot covers the deleted records. Reading a
      * deleted record throws {@link RecordsRemovedException}.
      *
-     * <p>Deletion can be slow, so any thread may call this method while the writer is open, but only one at a time.
+     * <p>Deletion can be slow, so any thread may call this method while the writer is open.
      *
      * @param sequence the sequence of the oldest record to keep.
      * @return the number of files deleted.
      */
     public int deleteBelow(final long sequence) {
-        requireAlive();
+        synchronized (deletions) {
+            guard.requireOpen();
+            requireAlive();
+            return deleteFiles(sequence);
+        }
+    }
+
+    private int deleteFiles(final long sequence) {
         try (JournalReader reader = JournalReader.open(config.directory(), config.cycle())) {
             return CoveredFiles.delete(config.directory(), reader, sequence);
         } catch (final IOException e) {
@@ -368,19 +431,25 @@ public final class JournalWriter implements AutoCloseable {
     }
 
     /**
-     * Syncs the journal, unless the writer has failed, then closes the files and releases the lock.
+     * Syncs the journal, unless the writer has failed, then closes the files and releases the lock. Any thread may
+     * call this method, which waits for a call in progress.
      *
      * @throws EverbookException if the disk failed, in which case everything is still closed.
      */
     @Override
     public void close() {
-        CloseHelper.closeAll(this::end, appender, forcer, run, lock);
+        guard.close();
+    }
+
+    private void closeNow() {
+        synchronized (deletions) {
+            CloseHelper.closeAll(this::end, appender, forcer, run, lock);
+        }
     }
 
     private void end() throws IOException {
-        if (death == null && !closed) {
-            closed = true;
-            force();
+        if (death == null) {
+            sync();
             run.end();
         }
     }

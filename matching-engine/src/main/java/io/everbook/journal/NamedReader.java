@@ -3,14 +3,16 @@ package io.everbook.journal;
 import io.everbook.api.EverbookException;
 import io.everbook.api.JournalRecord;
 import io.everbook.api.RegisteredReader;
+import io.everbook.api.internal.CallGuard;
 import org.agrona.CloseHelper;
 
 import java.nio.file.Path;
 
 /**
- * A registered reader: a journal reader with a persistent position. It is not thread-safe.
+ * A registered reader: a journal reader with a persistent position. One thread at a time may use it.
  */
 final class NamedReader implements RegisteredReader {
+    private final CallGuard guard = CallGuard.of("the registered reader", this::closeNow);
     private final String name;
     private final JournalReader reader;
     private final PositionFile position;
@@ -71,10 +73,15 @@ final class NamedReader implements RegisteredReader {
 
     @Override
     public JournalRecord next() {
-        final long chain = reader.chain();
-        last = reader.next();
-        chainBefore = chain;
-        return last;
+        guard.enter();
+        try {
+            final long chain = reader.chain();
+            last = reader.next();
+            chainBefore = chain;
+            return last;
+        } finally {
+            guard.leave();
+        }
     }
 
     @Override
@@ -84,11 +91,25 @@ final class NamedReader implements RegisteredReader {
 
     @Override
     public void commit() {
-        position.write(reader.nextSequence(), 0, reader.chain());
+        guard.enter();
+        try {
+            position.write(reader.nextSequence(), 0, reader.chain());
+        } finally {
+            guard.leave();
+        }
     }
 
     @Override
     public void commit(final int events) {
+        guard.enter();
+        try {
+            commitEvents(events);
+        } finally {
+            guard.leave();
+        }
+    }
+
+    private void commitEvents(final int events) {
         if (last == null || events < 0 || events > last.eventCount()) {
             throw new IllegalArgumentException("reader \"" + name + "\" cannot have processed " + events + " events "
                 + (last == null ? "before it has read a record" : "of the " + last.eventCount() + " of record "
@@ -108,12 +129,22 @@ final class NamedReader implements RegisteredReader {
 
     @Override
     public long firstSequence() {
-        return reader.firstSequence();
+        guard.enter();
+        try {
+            return reader.firstSequence();
+        } finally {
+            guard.leave();
+        }
     }
 
     @Override
     public long lastSequence() {
-        return reader.lastSequence();
+        guard.enter();
+        try {
+            return reader.lastSequence();
+        } finally {
+            guard.leave();
+        }
     }
 
     @Override
@@ -123,20 +154,35 @@ final class NamedReader implements RegisteredReader {
 
     @Override
     public void seek(final long sequence) {
-        moved();
-        reader.seek(sequence);
+        guard.enter();
+        try {
+            moved();
+            reader.seek(sequence);
+        } finally {
+            guard.leave();
+        }
     }
 
     @Override
     public long seekTime(final long timeNs) {
-        moved();
-        return reader.seekTime(timeNs);
+        guard.enter();
+        try {
+            moved();
+            return reader.seekTime(timeNs);
+        } finally {
+            guard.leave();
+        }
     }
 
     @Override
     public long seekExecution(final long executionId) {
-        moved();
-        return reader.seekExecution(executionId);
+        guard.enter();
+        try {
+            moved();
+            return reader.seekExecution(executionId);
+        } finally {
+            guard.leave();
+        }
     }
 
     private void moved() {
@@ -146,6 +192,10 @@ final class NamedReader implements RegisteredReader {
 
     @Override
     public void close() {
+        guard.close();
+    }
+
+    private void closeNow() {
         CloseHelper.closeAll(position, reader);
     }
 }

@@ -1,14 +1,19 @@
 package io.everbook.journal;
 
+import io.everbook.api.Xxh64;
 import io.everbook.api.internal.Internal;
+import jnr.ffi.LibraryLoader;
 import net.openhft.affinity.Affinity;
 import net.openhft.posix.MSyncFlag;
 import net.openhft.posix.OpenFlag;
 import net.openhft.posix.PosixAPI;
 import org.agrona.IoUtil;
 import org.agrona.SystemUtil;
+import org.agrona.concurrent.UnsafeBuffer;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,14 +45,41 @@ public final class Platform {
     private static final int KEEP_SIZE = 1;
     private static final int SEEK_DATA = 3;
     private static final int ENXIO = 6;
+    private static final int EAGAIN = 11;
+    private static final int EACCES = 13;
     private static final int ENOSPC = 28;
     private static final int EDQUOT = 122;
+    private static final int F_OFD_GETLK = 36;
+    private static final int F_OFD_SETLK = 37;
+    private static final short F_RDLCK = 0;
+    private static final short F_WRLCK = 1;
+    private static final short F_UNLCK = 2;
+    /** The length of {@code struct flock} on a 64-bit system. */
+    private static final int FLOCK_LENGTH = 32;
 
     private static volatile boolean isLoaded;
     private static PosixAPI libc;
+    private static FileControl control;
     private static String bootId;
 
     private Platform() {
+    }
+
+    /**
+     * The function that Chronicle does not bind. JNR can implement only a public interface.
+     *
+     * @hidden
+     */
+    @Internal
+    public interface FileControl {
+        /**
+         * {@return 0, or -1 after a failure}
+         *
+         * @param descriptor the open file.
+         * @param command the operation.
+         * @param lock a {@code struct flock}.
+         */
+        int fcntl(int descriptor, int command, byte[] lock);
     }
 
     /**
@@ -182,6 +214,8 @@ public final class Platform {
             posix.close(NONE);
             posix.madvise(0, 0, 0);
             posix.msync(0, 0, MSyncFlag.MS_ASYNC);
+            control = LibraryLoader.create(FileControl.class).load("c");
+            control.fcntl(NONE, F_OFD_GETLK, flock(F_RDLCK, 0, 0));
             return posix;
         } catch (final Exception | LinkageError e) {
             System.getLogger(Platform.class.getName()).log(System.Logger.Level.WARNING, "native calls are not"
@@ -274,6 +308,61 @@ public final class Platform {
             return found;
         }
         return libc.lastError() == ENXIO ? NONE : from;
+    }
+
+    /**
+     * Locks a file through its open file description. Such a lock conflicts with POSIX locks, but is not released when
+     * the process closes another handle of the file.
+     *
+     * @return the lock, or null if it is held.
+     * @throws UnsupportedOperationException if the system or the file system has no such locks.
+     */
+    static AutoCloseable tryLock(final Path file) {
+        loadLibraries(file.getParent());
+        final int descriptor = "64".equals(System.getProperty("sun.arch.data.model")) ? open(file, true) : NONE;
+        if (descriptor == NONE) {
+            throw new UnsupportedOperationException();
+        }
+        if (control.fcntl(descriptor, F_OFD_SETLK, flock(F_WRLCK, 0, 0)) != 0) {
+            final int error = libc.lastError();
+            close(descriptor);
+            if (error == EAGAIN || error == EACCES) {
+                return null;
+            }
+            throw new UnsupportedOperationException();
+        }
+        final int directory = open(file.getParent(), false);
+        if (directory != NONE && !tryLockName(directory, file.getFileName().toString())) {
+            unlock(directory, descriptor);
+            return null;
+        }
+        return () -> unlock(directory, descriptor);
+    }
+
+    /**
+     * Locks the byte of a directory that stands for a name, so that deleting the lock file admits no second holder. A
+     * directory takes only shared locks, so this method takes one and then looks for another.
+     */
+    private static boolean tryLockName(final int directory, final String name) {
+        final byte[] bytes = name.getBytes(StandardCharsets.UTF_8);
+        final long position = Xxh64.hash(new UnsafeBuffer(bytes), 0, bytes.length, 0) >>> 2;
+        final byte[] other = flock(F_WRLCK, position, 1);
+        return control.fcntl(directory, F_OFD_SETLK, flock(F_RDLCK, position, 1)) != 0
+            || control.fcntl(directory, F_OFD_GETLK, other) != 0 || new UnsafeBuffer(other).getShort(0) == F_UNLCK;
+    }
+
+    /** Closing is not enough, because a child process shares the descriptions while it starts. */
+    private static void unlock(final int... descriptors) {
+        for (final int descriptor : descriptors) {
+            control.fcntl(descriptor, F_OFD_SETLK, flock(F_UNLCK, 0, 0));
+            close(descriptor);
+        }
+    }
+
+    /** A length of 0 stands for the whole file. */
+    private static byte[] flock(final short type, final long start, final long length) {
+        return ByteBuffer.allocate(FLOCK_LENGTH).order(ByteOrder.nativeOrder())
+            .putShort(0, type).putLong(Long.BYTES, start).putLong(2 * Long.BYTES, length).array();
     }
 
     static void close(final int descriptor) {

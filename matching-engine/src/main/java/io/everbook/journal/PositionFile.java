@@ -24,12 +24,12 @@ import static java.nio.file.StandardOpenOption.WRITE;
  * <pre>
  *   0         8          16        24       32         40        64
  *   +---------+----------+---------+--------+----------+---------+--------------------+
- *   | version | sequence | events  | chain  | checksum | unused  | the other slot     |
+ *   | version | sequence | events  | chain  | checksum | spare   | the other slot     |
  *   +---------+----------+---------+--------+----------+---------+--------------------+
  * </pre>
  * The current slot is the one with the higher version among those with a valid checksum, which is the {@link Xxh64} of
  * the preceding fields. The chain is that of the record before {@code sequence}. A writer holds a lock on a file of the
- * same name with the suffix {@value #LOCK_SUFFIX}.
+ * same name with the suffix {@value #LOCK_SUFFIX}. The first spare word counts {@link #takeOver takeovers}.
  */
 final class PositionFile implements AutoCloseable {
     static final String LOCK_SUFFIX = ".lock";
@@ -40,10 +40,12 @@ final class PositionFile implements AutoCloseable {
     private static final int EVENTS = 16;
     private static final int CHAIN = 24;
     private static final int CHECKSUM = 32;
+    private static final int TAKEOVERS = 40;
 
     private final OsLock lock;
     private final MappedByteBuffer mapped;
     private final UnsafeBuffer buffer;
+    private long takeovers;
     private int slot;
 
     private PositionFile(final OsLock lock, final MappedByteBuffer mapped, final UnsafeBuffer buffer) {
@@ -51,6 +53,7 @@ final class PositionFile implements AutoCloseable {
         this.mapped = mapped;
         this.buffer = buffer;
         slot = newest(buffer);
+        takeovers = buffer.getLong(TAKEOVERS);
     }
 
     /**
@@ -140,6 +143,15 @@ final class PositionFile implements AutoCloseable {
         buffer.putLong(next + CHAIN, chain, ByteOrder.LITTLE_ENDIAN);
         buffer.putLong(next + CHECKSUM, Xxh64.hash(buffer, next, CHECKSUM, 0), ByteOrder.LITTLE_ENDIAN);
         slot = next;
+    }
+
+    /** Notifies an earlier writer that still has the file open, which is possible only if it has lost its lock. */
+    void takeOver() {
+        takeovers = buffer.getAndAddLong(TAKEOVERS, 1) + 1;
+    }
+
+    boolean isTakenOver() {
+        return buffer.getLongVolatile(TAKEOVERS) != takeovers;
     }
 
     private long get(final int field) {

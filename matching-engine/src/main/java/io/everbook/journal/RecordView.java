@@ -11,7 +11,7 @@ import java.nio.ByteOrder;
 
 /**
  * A flyweight over a journal record, which {@link JournalReader#next} moves from record to record. Its bytes are valid
- * until the reader moves or closes. It is not thread-safe.
+ * until the reader moves. It is not thread-safe.
  */
 public final class RecordView implements JournalRecord {
     private final UnsafeBuffer buffer = new UnsafeBuffer(0, 0);
@@ -46,6 +46,11 @@ public final class RecordView implements JournalRecord {
         wrap(codec.result(), 0, expanded);
         storedLength = length;
         return null;
+    }
+
+    /** Whether the view refers to memory that can be unmapped. */
+    boolean isMapped() {
+        return buffer.byteBuffer() == null && buffer.byteArray() == null;
     }
 
     /**

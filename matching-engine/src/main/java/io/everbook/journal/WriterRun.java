@@ -32,6 +32,9 @@ final class WriterRun implements AutoCloseable {
         bootId = config.bootId();
         forced = PositionFile.open(directory.resolve(FORCED));
         synced = PositionFile.open(directory.resolve(SYNCED));
+        if (!isEnded()) {
+            forced.takeOver();
+        }
     }
 
     /** To be called by whoever holds the {@link JournalLock} only. */
@@ -48,6 +51,14 @@ final class WriterRun implements AutoCloseable {
             return Files.exists(file) && (bootId == 0 || !Files.readString(file).equals(Long.toHexString(bootId)));
         } catch (final IOException e) {
             throw new EverbookException("cannot read " + file + ": " + e, e);
+        }
+    }
+
+    /** Stops a writer that has lost its lock, before it overwrites the records of the next one. */
+    void requireOnlyWriter() {
+        if (forced.isTakenOver()) {
+            throw new EverbookException(Category.FATAL, "a second writer has opened the journal, so this writer has"
+                + " lost its lock: do not delete lock files, and use a file system that supports locks");
         }
     }
 
@@ -101,14 +112,14 @@ final class WriterRun implements AutoCloseable {
 
     /** Any thread. */
     synchronized void forced(final long sequence, final long chain) {
-        if (!closed && sequence > forcedSequence()) {
+        if (!closed && !forced.isTakenOver() && sequence > forcedSequence()) {
             forced.write(sequence, 0, chain);
         }
     }
 
     /** Any thread. */
     synchronized void synced(final long sequence) {
-        if (!closed && sequence > syncedSequence()) {
+        if (!closed && !forced.isTakenOver() && sequence > syncedSequence()) {
             synced.write(sequence, 0, 0);
         }
     }

@@ -1,6 +1,7 @@
 package io.everbook.journal;
 
 import io.everbook.api.EverbookException;
+import io.everbook.testing.Suite;
 import net.openhft.chronicle.core.Jvm;
 import net.openhft.chronicle.core.onoes.ExceptionKey;
 import net.openhft.chronicle.core.onoes.LogLevel;
@@ -12,6 +13,7 @@ import net.openhft.chronicle.queue.impl.table.Metadata;
 import net.openhft.chronicle.queue.impl.table.SingleTableBuilder;
 import net.openhft.chronicle.threads.BusyTimedPauser;
 import net.openhft.chronicle.wire.DocumentContext;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -20,6 +22,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -97,6 +100,27 @@ class JournalFailureTest {
         }
 
         assertThat(warnings.keySet()).as("but how long the disk took").allMatch(key -> key.level == LogLevel.PERF);
+    }
+
+    @Test
+    void shouldRefuseAConcurrentCallAndOneAfterClosing() {
+        final SampleRecords records = new SampleRecords();
+        final JournalWriter writer = JournalWriter.open(SampleRecords.config(directory));
+        final int length = records.encode(1);
+        writer.append(new UnsafeBuffer(records.buffer()) {
+            @Override
+            public long addressOffset() {
+                assertThatThrownBy(CompletableFuture.runAsync(writer::force, Suite.NEW_THREAD)::join)
+                    .hasMessageContaining("is in use by thread");
+                return super.addressOffset();
+            }
+        }, 0, length);
+        records.append(writer, 2, 2);
+
+        writer.close();
+
+        assertThatThrownBy(() -> records.append(writer, 3, 3)).hasMessage("the journal's writer is closed");
+        assertThatThrownBy(() -> writer.deleteBelow(2)).hasMessage("the journal's writer is closed");
     }
 
     private void holdQueueLockForEver() {

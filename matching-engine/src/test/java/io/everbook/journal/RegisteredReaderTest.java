@@ -2,8 +2,10 @@ package io.everbook.journal;
 
 import com.sun.management.ThreadMXBean;
 import io.everbook.api.EverbookException;
+import io.everbook.api.JournalRecord;
 import io.everbook.api.RegisteredReader;
 import io.everbook.protocol.RecordHeaderEncoder;
+import io.everbook.testing.Suite;
 import org.agrona.IoUtil;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -13,6 +15,8 @@ import java.io.RandomAccessFile;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 
 import static io.everbook.journal.RegisteredReaders.Position;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -190,6 +194,41 @@ class RegisteredReaderTest {
             }
         }
         assertThat(least).isZero();
+    }
+
+    @Test
+    void shouldKeepTheLastRecordReadableAndRefuseCallsAfterItIsClosed(@TempDir final Path journal) {
+        new SampleRecords().write(journal, 10);
+        final RegisteredReader reader = RegisteredReaders.open(journal, "one", 3);
+        final JournalRecord record = reader.next();
+
+        reader.close();
+
+        assertThatThrownBy(reader::next).hasMessageContaining("is closed");
+        assertThatThrownBy(reader::commit).hasMessageContaining("is closed");
+        assertThat(record.buffer().byteBuffer()).as("memory that is never unmapped").isNotNull();
+        assertThat(record.sequence()).isEqualTo(3);
+    }
+
+    @Test
+    void shouldEndAReadingThreadWithAnExceptionWhenAnotherClosesItsReader(@TempDir final Path journal) {
+        new SampleRecords().write(journal, 1_000);
+        for (int round = 0; round < 20; round++) {
+            final JournalReader reader = JournalReader.open(journal);
+            final CompletableFuture<Void> started = new CompletableFuture<>();
+            final CompletableFuture<Void> reading = CompletableFuture.runAsync(() -> {
+                while (new SampleRecords().read(reader, 1) == 1_000) {
+                    reader.seek(1);
+                    started.complete(null);
+                }
+            }, Suite.NEW_THREAD);
+            assertThat(started).succeedsWithin(Duration.ofSeconds(30));
+
+            reader.close();
+
+            assertThat(reading).failsWithin(Duration.ofSeconds(30)).withThrowableThat()
+                .withMessageContaining("the journal reader is closed");
+        }
     }
 
     private RegisteredReader open(final long start) {

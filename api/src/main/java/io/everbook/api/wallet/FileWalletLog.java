@@ -3,6 +3,8 @@ package io.everbook.api.wallet;
 import io.everbook.api.Bytes32;
 import io.everbook.api.EverbookException;
 import io.everbook.api.Xxh64;
+import io.everbook.api.internal.CallGuard;
+import io.everbook.api.internal.LockFile;
 import org.agrona.CloseHelper;
 import org.agrona.collections.Long2LongHashMap;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -16,8 +18,9 @@ import java.util.Arrays;
 import java.util.zip.CRC32C;
 
 /**
- * A {@link WalletLog} in one file, which is synced after every write. It is not thread safe. Its methods throw
- * {@link EverbookException} if the file is damaged or the disk fails, and a failed write also closes it.
+ * A {@link WalletLog} in one file, which is synced after every write. One thread at a time may use it, and any thread
+ * may close it. Its methods throw {@link EverbookException} if another thread is using it, if it is closed, if the file
+ * is damaged or if the disk fails. A failed write also closes it.
  *
  * <p>The file consists of checksummed blocks of 256 bytes: two copies of the header, and then one block for each entry.
  * A torn last block is ignored. Opening the log for writing reads the whole file, and builds an index that takes up to
@@ -31,11 +34,12 @@ public final class FileWalletLog implements WalletLog, AutoCloseable {
     /** "EVBKWAL1". It begins a header, as the entry number begins the other blocks. */
     private static final long MAGIC = 0x4556_424B_5741_4C31L;
 
+    private final CallGuard guard;
     private final Path path;
     /** Maps the hash of a receipt's identity, or the next free key above it, to the receipt's entry number. */
     private final Long2LongHashMap receipts = new Long2LongHashMap(0);
     private FileChannel file;
-    private WriterLock lock;
+    private LockFile lock;
     private int channel;
     private int generation;
     private int newestHeader = 1;
@@ -44,6 +48,7 @@ public final class FileWalletLog implements WalletLog, AutoCloseable {
 
     private FileWalletLog(final Path path) {
         this.path = path;
+        guard = CallGuard.ofFiles("the wallet log " + path, this::closeNow);
     }
 
     /**
@@ -88,8 +93,8 @@ public final class FileWalletLog implements WalletLog, AutoCloseable {
 
     private void openForWriting(final int expectedChannel) throws IOException {
         file = FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
-        lock = new WriterLock(path);
-        if (!lock.acquire()) {
+        lock = LockFile.tryAcquire(Path.of(path.toRealPath() + ".lock"));
+        if (lock == null) {
             throw failure("is in use: stop the other wallet service first");
         }
         if (file.size() <= BLOCK_LENGTH && readBlock(0).equals(ByteBuffer.allocate(BLOCK_LENGTH))) {
@@ -138,6 +143,15 @@ public final class FileWalletLog implements WalletLog, AutoCloseable {
 
     @Override
     public WalletEntry read(final long number) {
+        guard.enter();
+        try {
+            return readEntry(number);
+        } finally {
+            guard.leave();
+        }
+    }
+
+    private WalletEntry readEntry(final long number) {
         if (number < 1 || number > lastEntry) {
             throw failure("has no entry " + number + ": expected 1 to " + lastEntry);
         }
@@ -151,8 +165,13 @@ public final class FileWalletLog implements WalletLog, AutoCloseable {
 
     @Override
     public long find(final Bytes32 reference, final boolean isReversal) {
-        updateIndex();
-        return receipts.get(key(reference, isReversal));
+        guard.enter();
+        try {
+            updateIndex();
+            return receipts.get(key(reference, isReversal));
+        } finally {
+            guard.leave();
+        }
     }
 
     private void updateIndex() {
@@ -177,12 +196,21 @@ public final class FileWalletLog implements WalletLog, AutoCloseable {
 
     @Override
     public boolean append(final long number, final int knownGeneration, final WalletEntry entry) {
-        if (number != lastEntry + 1 || knownGeneration != generation) {
-            return false;
+        guard.enter();
+        try {
+            if (number != lastEntry + 1 || knownGeneration != generation) {
+                return false;
+            }
+            if (lock != null && isIntact(readBlock(blockOf(number)), number)) {
+                throw closeAfter("write", failure("has a second writer, which has appended entry " + number
+                    + ": stop one wallet service, and do not delete the lock file"));
+            }
+            writeBlock(blockOf(number), ByteBuffer.allocate(BLOCK_LENGTH).putLong(number).put(entry.encode()));
+            lastEntry = number;
+            return true;
+        } finally {
+            guard.leave();
         }
-        writeBlock(blockOf(number), ByteBuffer.allocate(BLOCK_LENGTH).putLong(number).put(entry.encode()));
-        lastEntry = number;
-        return true;
     }
 
     @Override
@@ -192,9 +220,14 @@ public final class FileWalletLog implements WalletLog, AutoCloseable {
 
     @Override
     public void raiseGeneration(final int next) {
-        if (next > generation) {
-            writeHeaders(next);
-            generation = next;
+        guard.enter();
+        try {
+            if (next > generation) {
+                writeHeaders(next);
+                generation = next;
+            }
+        } finally {
+            guard.leave();
         }
     }
 
@@ -261,6 +294,10 @@ public final class FileWalletLog implements WalletLog, AutoCloseable {
     /** Closes the file and releases the lock. */
     @Override
     public void close() {
+        guard.close();
+    }
+
+    private void closeNow() {
         CloseHelper.quietCloseAll(file, lock);
     }
 }

@@ -8,6 +8,7 @@ import io.everbook.api.EverbookException.Category;
 import io.everbook.api.QueryChannel;
 import io.everbook.api.ResumeChannel;
 import io.everbook.api.TradingSession;
+import io.everbook.api.internal.CallGuard;
 import io.everbook.protocol.ChannelState;
 import io.everbook.protocol.ChannelStatusDecoder;
 import io.everbook.protocol.CommandRefusedDecoder;
@@ -15,9 +16,9 @@ import io.everbook.protocol.LogonAcceptedDecoder;
 import io.everbook.protocol.Reason;
 import io.everbook.protocol.WithdrawalUpdatedDecoder;
 
-import java.util.ArrayDeque;
 import java.util.Objects;
 import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 
 /**
@@ -32,18 +33,19 @@ import java.util.function.Consumer;
  * held before it resumes the channel (rule RES-3).
  *
  * <p>It runs on the session's thread, reads no clock, and blocks only where the wallet or the log does. Its memory is
- * proportional to the channel's open withdrawals.
+ * proportional to the channel's open withdrawals. A poll that overlaps another thread's throws and has no effect.
  */
 public final class WalletDriver implements EventListener {
     private static final int ROUND = 32;
     private static final long DEFAULT_INTERVAL_NS = 100_000_000L;
     private static final long MAX_INTERVAL_NS = 3_600_000_000_000L;
 
+    private final CallGuard guard = CallGuard.of("the wallet driver");
     private final WalletLog log;
     private final int channel;
     private final Consumer<EverbookException> errors;
     /** Events are deferred, because an embedded exchange delivers them before submit returns the command number. */
-    private final Queue<Runnable> inbox = new ArrayDeque<>();
+    private final Queue<Runnable> inbox = new ConcurrentLinkedQueue<>();
     private final Outbox outbox = new Outbox();
     private final Retry retry = new Retry();
     private final LogWriter writer;
@@ -55,7 +57,7 @@ public final class WalletDriver implements EventListener {
     private long verifiedUpTo;
     private boolean isLogVerified;
     private long listedUpTo;
-    private boolean isStale = true;
+    private volatile boolean isStale = true;
     private boolean isTurnOfWithdrawals;
     private long intervalNs = DEFAULT_INTERVAL_NS;
     private boolean hasStarted;
@@ -120,6 +122,15 @@ public final class WalletDriver implements EventListener {
      *     exchange, the session is closed, or the log, the session or the error handler has thrown an exception.
      */
     public int poll(final TradingSession session, final long nowNs) {
+        guard.enter();
+        try {
+            return doWork(session, nowNs);
+        } finally {
+            guard.leave();
+        }
+    }
+
+    private int doWork(final TradingSession session, final long nowNs) {
         if (failure != null) {
             throw failure;
         }
@@ -130,7 +141,7 @@ public final class WalletDriver implements EventListener {
         elapsedNs = nowNs - startNs;
         try {
             return receive() + (outbox.isIdle() ? beginRound() : 0) + outbox.send(session);
-        } catch (final RuntimeException e) {
+        } catch (final RuntimeException | Error e) {
             isStale = true;
             failure = new EverbookException(Category.FATAL, "the wallet driver of channel " + channel + " has stopped: "
                 + (e instanceof EverbookException ? e.getMessage() : e), e);

@@ -173,6 +173,8 @@ class FileWalletLogTest {
     @Test
     void shouldRefuseAWriterInAnotherProcess() throws IOException, InterruptedException {
         try (FileWalletLog writer = FileWalletLog.open(file, 7)) {
+            // A backup reads every file, which releases a POSIX lock.
+            Files.readAllBytes(file.resolveSibling("wallet.log.lock"));
             final Path output = file.resolveSibling("output");
             final Process second = new ProcessBuilder(ProcessHandle.current().info().command().orElseThrow(),
                 "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED", "-cp", System.getProperty("java.class.path"),
@@ -181,6 +183,28 @@ class FileWalletLogTest {
 
             assertThat(second.waitFor(1, TimeUnit.MINUTES)).isTrue();
             assertThat(output).content().contains("is in use");
+        }
+    }
+
+    @Test
+    void shouldNotOverwriteTheEntryOfASecondWriter() throws IOException {
+        Files.write(file, Arrays.copyOf(bytes, bytes.length - BLOCK));
+        try (FileWalletLog log = FileWalletLog.open(file, 7)) {
+            Files.write(file, bytes);
+
+            assertThatThrownBy(() -> log.append(4, 33, DEPOSIT)).hasMessageContaining("has a second writer");
+            assertThatThrownBy(() -> log.read(1)).hasMessageContaining("is closed");
+        }
+        assertThat(file).hasBinaryContent(bytes);
+    }
+
+    @Test
+    void shouldAppendOnAnInterruptedThread() {
+        try (FileWalletLog log = FileWalletLog.open(file, 7)) {
+            Thread.currentThread().interrupt();
+            assertThat(log.append(5, 33, ENTRIES.get(1))).isTrue();
+        } finally {
+            assertThat(Thread.interrupted()).isTrue();
         }
     }
 

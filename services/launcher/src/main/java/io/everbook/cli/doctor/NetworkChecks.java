@@ -140,7 +140,7 @@ final class NetworkChecks {
         try {
             final Path lock = config.directory().resolve("site.lock");
             final Instant locked = Files.getLastModifiedTime(lock).toInstant().plusSeconds(1);
-            return ProcessHandle.of(Long.parseLong(Files.readString(lock)))
+            return ProcessHandle.of(Long.parseLong(Files.readString(lock).lines().findFirst().orElse("")))
                 .filter(process -> process.info().startInstant().filter(locked::isAfter).isPresent());
         } catch (final IOException | NumberFormatException none) {
             return Optional.empty();
