@@ -3,6 +3,7 @@ package io.everbook.embedded;
 import io.everbook.api.Command;
 import io.everbook.api.EverbookException;
 import io.everbook.api.TradingSession;
+import io.everbook.api.internal.CallGuard;
 import io.everbook.engine.Lookahead;
 import io.everbook.protocol.CommandHeaderEncoder;
 import io.everbook.protocol.MessageHeaderDecoder;
@@ -20,12 +21,16 @@ import java.util.Objects;
  * of several commands at once, and reads the clock once for up to 64 commands.
  *
  * <p>A batch is not a transaction: each command is accepted or rejected by itself. It is reusable and does not
- * allocate. Only a thread that may use the exchange may use it. {@link EmbeddedExchange#newBatch} creates it.
+ * allocate. {@link EmbeddedExchange#newBatch} creates it. One thread at a time may use it, and only a thread that may
+ * use the exchange may submit it. A concurrent call of {@link #add} or {@link #submit} throws and has no effect.
  */
 public final class CommandBatch {
     /** The largest capacity of a batch. */
     public static final int MAX_CAPACITY = 1 << 16;
+    /** The {@link #result} of a command for which {@link TradingSession#submit} would have thrown. It had no effect. */
+    public static final long FAILED = -6;
 
+    private final CallGuard guard = CallGuard.of("the batch");
     private final ExchangeOperations operations;
     private final int partition;
     private final UnsafeBuffer buffer;
@@ -64,6 +69,15 @@ public final class CommandBatch {
         if (!(session instanceof EmbeddedSession sender) || !sender.belongsTo(operations)) {
             throw new EverbookException("a batch takes only sessions that are logged on to its own exchange");
         }
+        guard.enter();
+        try {
+            return append(sender, command);
+        } finally {
+            guard.leave();
+        }
+    }
+
+    private int append(final EmbeddedSession sender, final Command<?> command) {
         if (isFull()) {
             throw new EverbookException("the batch is full with " + size + " commands: submit it first");
         }
@@ -85,22 +99,27 @@ public final class CommandBatch {
 
     /**
      * Decides the commands in order, and empties the batch. A command that is refused, for example for lack of disk
-     * space, does not affect the following ones. If a listener throws, all commands are still decided, and the
-     * exception is thrown afterwards. If the exchange fails or is closed, the commands that are left count as
-     * {@link TradingSession#CLOSED}.
+     * space, does not affect the following ones. If a listener throws, or a command names a policy that is not
+     * installed, the other commands are still decided, and the exception is thrown afterwards. If the exchange fails or
+     * is closed, the commands that are left count as {@link TradingSession#CLOSED}.
      *
      * @return the number of commands that were refused, which is usually 0. {@link #result} identifies them.
      * @throws EverbookException in the same cases as {@link TradingSession#submit}.
      */
     public int submit() {
-        return operations.submit(this);
+        guard.enter();
+        try {
+            return operations.submit(this);
+        } finally {
+            guard.leave();
+        }
     }
 
     /**
      * Returns what {@link TradingSession#submit} would have returned for a command of the last submission.
      *
      * @param place the command's place, as {@link #add} returned it.
-     * @return the command number, {@link TradingSession#CLOSED} or {@link TradingSession#NO_SPACE}.
+     * @return the command number, {@link TradingSession#CLOSED}, {@link TradingSession#NO_SPACE} or {@link #FAILED}.
      * @throws IndexOutOfBoundsException if the last submission had no such command.
      */
     public long result(final int place) {

@@ -121,7 +121,7 @@ public final class EmbeddedConfig {
 
     FollowerSettings follower() {
         return new FollowerSettings(journal.directory(), snapshots(), EngineFactory.of(settings.engine),
-            sequence -> false, 0, settings.stopPoints, settings.messages);
+            sequence -> false, 0, settings.stopPoints, messages());
     }
 
     LongSupplier clock() {
@@ -137,7 +137,14 @@ public final class EmbeddedConfig {
     }
 
     Consumer<String> messages() {
-        return settings.messages;
+        return message -> {
+            try {
+                settings.messages.accept(message);
+            } catch (final Throwable t) {
+                // A warning can be due between a command's record and its events, which must still be delivered.
+                Log.of(EmbeddedExchange.class).warn(message + " (the handler of messages threw " + t + ")");
+            }
+        };
     }
 
     StopPoints stopPoints() {

@@ -68,7 +68,8 @@ public final class EmbeddedExchange implements AutoCloseable {
         this.journal = journal;
         this.core = core;
         operations = new ExchangeOperations(config, journal, guard, core);
-        thread = new ExchangeThread(new ExchangeAgent(this, guard, config.maxWaiting()), guard, config);
+        thread = new ExchangeThread(new ExchangeAgent(this, guard, config.maxWaiting()), guard, config,
+            operations::fail);
     }
 
     /**

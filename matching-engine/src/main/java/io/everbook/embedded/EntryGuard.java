@@ -98,6 +98,11 @@ final class EntryGuard {
         return isOther(owner);
     }
 
+    /** Whether the exchange belongs to the caller's thread. */
+    boolean isOwnedHere() {
+        return owner == Thread.currentThread();
+    }
+
     private static boolean isOther(final Thread thread) {
         return thread != null && thread != Thread.currentThread();
     }

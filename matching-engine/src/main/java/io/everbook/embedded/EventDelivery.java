@@ -90,11 +90,15 @@ final class EventDelivery {
         try {
             dispatcher.dispatch(buffer, offset, listener);
         } catch (final Throwable t) {
-            if (thrown == null) {
-                thrown = t;
-            } else if (thrown != t) {
-                thrown.addSuppressed(t);
-            }
+            throwLater(t);
+        }
+    }
+
+    void throwLater(final Throwable t) {
+        if (thrown == null) {
+            thrown = t;
+        } else if (thrown != t) {
+            thrown.addSuppressed(t);
         }
     }
 

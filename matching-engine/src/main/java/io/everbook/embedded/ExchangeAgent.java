@@ -1,7 +1,9 @@
 package io.everbook.embedded;
 
+import io.everbook.api.EverbookException;
 import io.everbook.api.NotTakenException;
 import io.everbook.api.TradingSession;
+import io.everbook.api.internal.GuardedFuture;
 import io.everbook.engine.Lookahead;
 import org.agrona.LangUtil;
 import org.agrona.concurrent.Agent;
@@ -14,6 +16,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /**
@@ -25,6 +28,7 @@ final class ExchangeAgent implements Agent {
 
     private final EmbeddedExchange exchange;
     private final EntryGuard guard;
+    private final BooleanSupplier isOwnThread;
     private final RequestQueue requests;
     private final Queue<Request> answered = new ArrayDeque<>();
     private final Set<Submitter> submitters = new LinkedHashSet<>();
@@ -34,6 +38,7 @@ final class ExchangeAgent implements Agent {
     ExchangeAgent(final EmbeddedExchange exchange, final EntryGuard guard, final int capacity) {
         this.exchange = exchange;
         this.guard = guard;
+        isOwnThread = guard::isOwnedHere;
         requests = new RequestQueue(capacity);
     }
 
@@ -56,6 +61,11 @@ final class ExchangeAgent implements Agent {
         final ExchangeCall<T> asked = new ExchangeCall<>(exchange, this, question);
         take(asked);
         return asked.future();
+    }
+
+    /** Returns a future for which the exchange's thread cannot wait. May be called from any thread. */
+    <T> CompletableFuture<T> newFuture() {
+        return new GuardedFuture<>(isOwnThread);
     }
 
     boolean isEnded() {
@@ -91,13 +101,19 @@ final class ExchangeAgent implements Agent {
             return runWaiting() + exchange.poll();
         } catch (final Throwable t) {
             if (exchange.isAlive()) {
-                throw t;
+                throw survivable(t);
             }
             end(t);
             throw new AgentTerminationException(t);
         } finally {
             answer();
         }
+    }
+
+    /** A runner ends its thread after an Error, an InterruptedException or an AgentTerminationException. */
+    private static RuntimeException survivable(final Throwable thrown) {
+        return thrown instanceof RuntimeException plain && !(thrown instanceof AgentTerminationException) ? plain
+            : new EverbookException(thrown.toString(), thrown);
     }
 
     private int runWaiting() {

@@ -7,7 +7,7 @@ import java.util.function.Function;
  * A request from another thread to run a function on the exchange's thread.
  */
 final class ExchangeCall<T> implements Request {
-    private final CompletableFuture<T> answer = new CompletableFuture<>();
+    private final CompletableFuture<T> answer;
     private final EmbeddedExchange exchange;
     private final ExchangeAgent agent;
     private final Function<? super EmbeddedExchange, T> question;
@@ -21,6 +21,7 @@ final class ExchangeCall<T> implements Request {
         this.exchange = exchange;
         this.agent = agent;
         this.question = question;
+        answer = agent.newFuture();
     }
 
     CompletableFuture<T> future() {

@@ -3,7 +3,9 @@ package io.everbook.embedded;
 import io.everbook.api.Command;
 import io.everbook.api.EventListener;
 import io.everbook.api.EverbookException;
+import io.everbook.api.EverbookException.Category;
 import io.everbook.api.TradingSession;
+import io.everbook.api.internal.CallGuard;
 import io.everbook.engine.Lookahead;
 import io.everbook.journal.JournalWriter;
 import io.everbook.logging.FatalErrors;
@@ -28,7 +30,7 @@ final class ExchangeOperations {
     private final EventDelivery delivery;
     private final LogonHandler logons;
     private EverbookException stop;
-    private boolean isFailureReported;
+    private volatile boolean isFailureReported;
     private volatile boolean closed;
 
     ExchangeOperations(
@@ -104,10 +106,22 @@ final class ExchangeOperations {
         int refused = 0;
         for (int place = from; place < to; place++) {
             final long refusal = refusal(batch.sender(place), batch.templateId(place));
-            batch.result(place, refusal < 0 ? refusal : batch.decide(place, core, timeNs));
+            batch.result(place, refusal < 0 ? refusal : decideOne(batch, place, timeNs));
             refused += refusal < 0 ? 1 : 0;
         }
         return refused;
+    }
+
+    private long decideOne(final CommandBatch batch, final int place, final long timeNs) {
+        try {
+            return batch.decide(place, core, timeNs);
+        } catch (final RuntimeException e) {
+            if (!isAlive()) {
+                throw e;
+            }
+            delivery.throwLater(e);
+            return CommandBatch.FAILED;
+        }
     }
 
     void requireOutside() {
@@ -208,6 +222,20 @@ final class ExchangeOperations {
         }
     }
 
+    /** Closes the exchange and reports a fatal error, because its thread ends. It is called on that thread. */
+    void fail(final Throwable cause) {
+        if (!closed) {
+            enter();
+            try {
+                stop = new EverbookException(Category.FATAL, "the thread of the exchange in " + config.directory()
+                    + " has ended: open the exchange again", cause);
+                closeNow();
+            } finally {
+                leave();
+            }
+        }
+    }
+
     private void enter() {
         guard.enter();
         requireOpen();
@@ -241,7 +269,7 @@ final class ExchangeOperations {
     }
 
     boolean isAlive() {
-        return !closed && core.failure() == null;
+        return !closed && !isFailureReported && core.failure() == null;
     }
 
     /** Stops the exchange's thread first, which completes its queued requests. */
@@ -262,6 +290,11 @@ final class ExchangeOperations {
 
     private void closeNow() {
         closed = true;
-        CloseHelper.closeAll(space, core, journal);
+        final boolean isInterrupted = Thread.interrupted();
+        try {
+            CloseHelper.closeAll(space, core, journal);
+        } finally {
+            CallGuard.restoreInterrupt(isInterrupted);
+        }
     }
 }

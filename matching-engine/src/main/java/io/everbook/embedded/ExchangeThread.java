@@ -1,17 +1,22 @@
 package io.everbook.embedded;
 
 import io.everbook.api.EverbookException;
+import io.everbook.api.internal.CallGuard;
 import org.agrona.concurrent.Agent;
-import org.agrona.concurrent.AgentRunner;
 import org.agrona.concurrent.AgentTerminationException;
 import org.agrona.concurrent.BackoffIdleStrategy;
+import org.agrona.concurrent.IdleStrategy;
 
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
 /**
  * Manages the exchange's own thread, which starts on first use unless the application runs the agent itself. Any thread
  * may call this class.
+ *
+ * <p>The thread runs the application's code, so it ignores interrupts and survives anything that this code throws. An
+ * {@link org.agrona.concurrent.AgentRunner} does neither.
  */
 final class ExchangeThread implements AutoCloseable {
     private static final int CLOSE_TIMEOUT_MS = (int) TimeUnit.MINUTES.toMillis(1);
@@ -20,10 +25,17 @@ final class ExchangeThread implements AutoCloseable {
     private final EntryGuard guard;
     private final Consumer<String> messages;
     private final ThreadCpus cpus;
-    private AgentRunner runner;
+    private final Consumer<Throwable> onFailure;
+    private Thread runner;
+    private volatile boolean isStopping;
     private boolean isCallers;
 
-    ExchangeThread(final ExchangeAgent agent, final EntryGuard guard, final EmbeddedConfig config) {
+    ExchangeThread(
+        final ExchangeAgent agent,
+        final EntryGuard guard,
+        final EmbeddedConfig config,
+        final Consumer<Throwable> onFailure) {
+        this.onFailure = onFailure;
         this.agent = agent;
         this.guard = guard;
         messages = config.messages();
@@ -44,13 +56,42 @@ final class ExchangeThread implements AutoCloseable {
     }
 
     private void start() {
-        final AgentRunner started = new AgentRunner(new BackoffIdleStrategy(), this::onError, null, agent);
-        AgentRunner.startOnThread(started, work -> {
-            final Thread thread = cpus.newExchangeThread(work, agent.roleName());
-            guard.own(thread);
-            return thread;
-        });
-        runner = started;
+        final Thread thread = cpus.newExchangeThread(this::run, agent.roleName());
+        guard.own(thread);
+        thread.start();
+        runner = thread;
+    }
+
+    private void run() {
+        try {
+            final IdleStrategy idle = new BackoffIdleStrategy();
+            while (!isStopping && !agent.isEnded()) {
+                // A pending interrupt would fail the application's next blocking call, and prevent parking.
+                Thread.interrupted();
+                idle.idle(doWork());
+            }
+        } catch (final Throwable t) {
+            onFailure.accept(t);
+        } finally {
+            closeAgent();
+        }
+    }
+
+    private int doWork() {
+        try {
+            return agent.doWork();
+        } catch (final RuntimeException e) {
+            onError(e);
+            return 0;
+        }
+    }
+
+    private void closeAgent() {
+        try {
+            agent.onClose();
+        } catch (final Throwable t) {
+            onError(t);
+        }
     }
 
     private void onError(final Throwable error) {
@@ -78,15 +119,34 @@ final class ExchangeThread implements AutoCloseable {
     @Override
     public void close() {
         if (guard.isOwnedElsewhere()) {
-            final AgentRunner running = runner();
+            final Thread running = runner();
             if (running == null) {
                 throw new EverbookException("the application runs the exchange's agent: close its runner first");
             }
-            running.close(CLOSE_TIMEOUT_MS, thread -> messages.accept("the exchange's thread has not ended yet"));
+            isStopping = true;
+            LockSupport.unpark(running);
+            join(running);
         }
     }
 
-    private synchronized AgentRunner runner() {
+    /** Waits despite interrupts, because the journal must stay open while the thread writes to it. */
+    private void join(final Thread running) {
+        boolean isInterrupted = false;
+        while (running.isAlive()) {
+            try {
+                running.join(CLOSE_TIMEOUT_MS);
+                if (running.isAlive()) {
+                    messages.accept("the exchange's thread has not ended yet");
+                    running.interrupt();
+                }
+            } catch (final InterruptedException e) {
+                isInterrupted = true;
+            }
+        }
+        CallGuard.restoreInterrupt(isInterrupted);
+    }
+
+    private synchronized Thread runner() {
         return runner;
     }
 }

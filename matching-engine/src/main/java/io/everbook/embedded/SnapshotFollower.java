@@ -1,6 +1,7 @@
 package io.everbook.embedded;
 
 import io.everbook.api.EverbookException;
+import io.everbook.api.internal.GuardedFuture;
 import io.everbook.journal.JournalForce;
 
 import java.nio.file.Path;
@@ -95,7 +96,7 @@ public final class SnapshotFollower implements AutoCloseable {
      * @return a future that completes on the snapshot thread.
      */
     public CompletableFuture<Finished> take(final long sequence) {
-        final CompletableFuture<Finished> answer = new CompletableFuture<>();
+        final CompletableFuture<Finished> answer = new GuardedFuture<>(() -> Thread.currentThread() == thread);
         requests.add(new Request(sequence, answer));
         start();
         wake();
@@ -134,6 +135,8 @@ public final class SnapshotFollower implements AutoCloseable {
         try (FollowedEngine followed = new FollowedEngine(settings)) {
             SnapshotRetention.removeUnfinished(settings.snapshots());
             while (!closed) {
+                // A dependent action may have set the interrupt status, which would close the next snapshot's file.
+                Thread.interrupted();
                 LockSupport.parkNanos(follow(followed) ? REST_NS : IDLE_NS);
             }
         } catch (final Throwable t) {

@@ -12,7 +12,7 @@ import java.util.concurrent.CompletableFuture;
  * A command from a {@link Submitter}, with the future of its outcome.
  */
 final class SubmittedCommand implements Request {
-    private final CompletableFuture<CommandOutcome> answer = new CompletableFuture<>();
+    private final CompletableFuture<CommandOutcome> answer;
     private final Submitter submitter;
     private final EncodedCommand command;
     private CommandOutcome outcome;
@@ -20,6 +20,7 @@ final class SubmittedCommand implements Request {
     SubmittedCommand(final Submitter submitter, final EncodedCommand command) {
         this.submitter = submitter;
         this.command = command;
+        answer = submitter.newFuture();
     }
 
     EncodedCommand command() {

@@ -80,6 +80,10 @@ public final class Submitter implements AutoCloseable {
         }
     }
 
+    CompletableFuture<CommandOutcome> newFuture() {
+        return agent.newFuture();
+    }
+
     OutcomeCollector collector() {
         return collector;
     }

@@ -2,6 +2,7 @@ package io.everbook.embedded;
 
 import io.everbook.api.AdjustBalance;
 import io.everbook.api.ChangeInstrumentRules;
+import io.everbook.api.ChangePolicy;
 import io.everbook.api.ChangeSession;
 import io.everbook.api.Command;
 import io.everbook.api.DefineAccount;
@@ -126,6 +127,20 @@ class EmbeddedExchangeTest {
             batch.add(fenced, buy(100, 1));
             assertThat(batch.submit()).isEqualTo(1);
             assertThat(batch.submit()).isZero();
+        }
+    }
+
+    @Test
+    void shouldDecideTheRestOfABatchAfterACommandThatThrows() {
+        try (EmbeddedExchange exchange = EmbeddedExchange.open(config().conclude())) {
+            define(exchange);
+            final CommandBatch batch = exchange.newBatch(2);
+            batch.add(exchange.logon(Genesis.OPERATOR_SESSION, NOBODY), new ChangePolicy().fees("MISSPELT"));
+            batch.add(exchange.logon(11, NOBODY), buy(100, 7));
+
+            assertThatThrownBy(batch::submit).hasMessageContaining("MISSPELT");
+
+            assertThat(IntStream.range(0, 2).mapToLong(batch::result)).containsExactly(CommandBatch.FAILED, 1L);
         }
     }
 

@@ -14,23 +14,28 @@ import io.everbook.api.TradingSession;
 import io.everbook.engine.EngineConfig;
 import io.everbook.journal.JournalReader;
 import io.everbook.journal.RecordView;
+import io.everbook.protocol.OrderAcceptedDecoder;
 import io.everbook.protocol.OrderExecutedDecoder;
 import io.everbook.protocol.Reason;
 import io.everbook.protocol.Side;
 import io.everbook.protocol.TimeInForce;
 import io.everbook.testing.Suite;
+import org.agrona.LangUtil;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentInvoker;
 import org.agrona.concurrent.AgentRunner;
+import org.agrona.concurrent.AgentTerminationException;
 import org.agrona.concurrent.YieldingIdleStrategy;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 import java.math.BigDecimal;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -45,6 +50,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -56,6 +62,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 class SubmitterTest {
     private static final int THREADS = 8;
     private static final int ORDERS = 500;
+    private static final Duration DEADLINE = Duration.ofSeconds(20);
 
     @TempDir
     private Path directory;
@@ -329,6 +336,86 @@ class SubmitterTest {
             assertThat(exchange.logon(12, new EventListener() {
             }).submit(sell(100, 1))).isEqualTo(1);
         }
+    }
+
+    static Stream<Runnable> mistakes() {
+        return Stream.concat(Stream.of(() -> Thread.currentThread().interrupt()),
+            Stream.of(new NoClassDefFoundError(), new InterruptedException(), new AgentTerminationException())
+                .map(thrown -> () -> LangUtil.rethrowUnchecked(thrown)));
+    }
+
+    @ParameterizedTest
+    @MethodSource("mistakes")
+    void shouldContinueWhateverAListenerAndTheHandlerOfMessagesDo(final Runnable mistake) {
+        try (EmbeddedExchange exchange = open(config().messages(message -> mistake.run()))) {
+            final Submitter submitter = exchange.submitter(11, onAccepted(mistake));
+            for (int i = 0; i < 100; i++) {
+                assertThat(submitter.submit(sell(100, 1))).succeedsWithin(DEADLINE);
+            }
+            assertThat(exchange.isAlive()).isTrue();
+        }
+    }
+
+    @Test
+    void shouldRefuseToWaitForAFutureOnTheExchangesThread() {
+        try (EmbeddedExchange exchange = open(config())) {
+            final Submitter other = exchange.submitter(12);
+            final Submitter submitter =
+                exchange.submitter(11, onAccepted(() -> other.submit(sell(100, 1)).thenApply(same -> same).join()));
+
+            assertThat(submitter.submit(sell(100, 1))).succeedsWithin(DEADLINE);
+            assertThat(exchange.call(own -> own.call(EmbeddedExchange::sequence).join())).failsWithin(DEADLINE)
+                .withThrowableThat().withMessageContaining("cannot wait for this future");
+        }
+        assertThat(messages).singleElement().asString().contains("cannot wait for this future");
+    }
+
+    @Test
+    void shouldReportAFatalErrorWhenItsThreadEnds() {
+        final CompletableFuture<Throwable> fatal = new CompletableFuture<>();
+        try (EmbeddedExchange exchange = open(config().onFatalError(fatal::complete))) {
+            final Submitter submitter = exchange.submitter(11, onAccepted(() -> {
+                throw new Unprintable();
+            }));
+            submitter.submit(sell(100, 1));
+
+            assertThat(fatal).succeedsWithin(DEADLINE).asString().contains("has ended");
+            assertThat(exchange.isAlive()).isFalse();
+            assertThat(submitter.submit(sell(100, 1))).failsWithin(DEADLINE).withThrowableThat()
+                .withCauseInstanceOf(NotTakenException.class);
+        }
+    }
+
+    @Test
+    void shouldCompleteAllRequestsWhenAnInterruptedThreadClosesIt() {
+        final List<CompletableFuture<CommandOutcome>> answers;
+        try (EmbeddedExchange exchange = open(config().durability(Durability.DISK))) {
+            final Submitter submitter = exchange.submitter(11);
+            answers = Stream.generate(() -> submitter.submit(sell(100, 1))).limit(ORDERS).toList();
+            Thread.currentThread().interrupt();
+        } finally {
+            assertThat(Thread.interrupted()).isTrue();
+        }
+        assertThat(answers).allMatch(answer -> answer.getNow(null).isAccepted());
+    }
+
+    /** Fails the report of a listener's exception, as a lack of memory would. */
+    private static final class Unprintable extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        @Override
+        public String toString() {
+            throw new OutOfMemoryError("injected");
+        }
+    }
+
+    private static EventListener onAccepted(final Runnable action) {
+        return new EventListener() {
+            @Override
+            public void onOrderAccepted(final OrderAcceptedDecoder event) {
+                action.run();
+            }
+        };
     }
 
     private static long codeOf(final CompletableFuture<CommandOutcome> refused) {

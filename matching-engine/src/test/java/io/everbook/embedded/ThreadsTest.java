@@ -18,9 +18,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 /**
  * One thread at a time uses the exchange, and whoever comes besides is told so.
@@ -109,6 +111,30 @@ class ThreadsTest {
                     CompletableFuture.supplyAsync(() -> session.submit(order(id)), Suite.NEW_THREAD);
                 assertThat(number.join()).isEqualTo(i);
             }
+        }
+    }
+
+    @Test
+    void shouldDecideEveryCommandThatASharedBatchHasTaken() {
+        final AtomicInteger taken = new AtomicInteger();
+        final AtomicInteger ids = new AtomicInteger();
+        try (EmbeddedExchange exchange = open()) {
+            final TradingSession session = exchange.logon(11, NOBODY);
+            final CommandBatch batch = exchange.newBatch(64);
+            final Runnable requests = () -> IntStream.range(0, ORDERS).forEach(i -> catchThrowable(() -> {
+                if (batch.isFull()) {
+                    batch.submit();
+                }
+                batch.add(session, order(ids.incrementAndGet()));
+                taken.incrementAndGet();
+            }));
+            final CompletableFuture<Void> other = CompletableFuture.runAsync(requests, Suite.NEW_THREAD);
+            requests.run();
+            other.join();
+            batch.submit();
+        }
+        try (EmbeddedExchange again = EmbeddedExchange.open(config().conclude())) {
+            assertThat(again.book(1).quantity(Side.SELL, 0)).isEqualTo(taken.get());
         }
     }
 

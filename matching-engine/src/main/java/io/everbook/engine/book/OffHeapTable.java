@@ -5,6 +5,7 @@ import org.agrona.BufferUtil;
 import org.agrona.DirectBuffer;
 import org.agrona.UnsafeApi;
 
+import java.lang.ref.Reference;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -84,7 +85,8 @@ public class OffHeapTable {
         capacity = 0;
         addBlock(rows);
         UnsafeApi.copyMemory(from, onlyOrigin, length);
-        BufferUtil.free(before);
+        // The garbage collector frees the block, because a view that another thread misuses may still be reading it.
+        Reference.reachabilityFence(before);
     }
 
     private void addBlock(final int rows) {
