@@ -1,5 +1,6 @@
 package io.everbook.feed;
 
+import io.everbook.api.internal.CallGuard;
 import io.everbook.api.internal.NamedFields;
 import io.everbook.protocol.BalanceChangedDecoder;
 import io.everbook.protocol.DropCopyBeginningDecoder;
@@ -24,7 +25,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  * and subscribe from the next id.
  *
  * <p>One thread passes in the received messages and calls {@link #poll} in its duty cycle. The receiver reads no clock,
- * never blocks, and does not allocate in steady state.
+ * never blocks, and does not allocate in steady state. A call that would change it while another thread does so throws,
+ * and has no effect.
  */
 public final class DropCopyReceiver {
     private static final int REQUEST_LENGTH =
@@ -32,6 +34,7 @@ public final class DropCopyReceiver {
 
     private static final int REPORT_LENGTH_1 = ExecutionReportDecoder.feeEncodingOffset();
 
+    private final CallGuard guard = CallGuard.of("the drop copy receiver");
     private final UnsafeBuffer requestBuffer = new UnsafeBuffer(BufferUtil.allocateDirectAligned(REQUEST_LENGTH, 64));
     private final MessageHeaderEncoder requestHeader = new MessageHeaderEncoder();
     private final DropCopyRequestEncoder request = new DropCopyRequestEncoder();
@@ -107,6 +110,15 @@ public final class DropCopyReceiver {
      * @return false if the message was ignored because it is not a drop copy message.
      */
     public boolean onMessage(final DirectBuffer buffer, final int offset, final int length, final long nowNs) {
+        guard.enter();
+        try {
+            return receive(buffer, offset, length, nowNs);
+        } finally {
+            guard.leave();
+        }
+    }
+
+    private boolean receive(final DirectBuffer buffer, final int offset, final int length, final long nowNs) {
         if (!FeedInput.isMessage(header, buffer, offset, length)) {
             return false;
         }
@@ -225,6 +237,15 @@ public final class DropCopyReceiver {
      * @return the number of requests sent.
      */
     public int poll(final long nowNs) {
+        guard.enter();
+        try {
+            return requestIfDue(nowNs);
+        } finally {
+            guard.leave();
+        }
+    }
+
+    private int requestIfDue(final long nowNs) {
         if (!refused && source.isFoundSilent(nowNs)) {
             listener.onReceiverState(state, ReceiverState.STALE, source.inWords(nowNs));
         }

@@ -1,5 +1,6 @@
 package io.everbook.feed;
 
+import io.everbook.api.internal.CallGuard;
 import io.everbook.protocol.FeedChannel;
 import io.everbook.protocol.FeedHeartbeatDecoder;
 import io.everbook.protocol.FeedPacketDecoder;
@@ -16,12 +17,14 @@ import org.agrona.DirectBuffer;
  * The receiver reports when its source stops sending, and can fetch the trades of a long gap.
  *
  * <p>One thread passes in the received packets and calls {@link #poll} in its duty cycle. The receiver reads no clock,
- * never blocks, and does not allocate in steady state. It ignores data that does not belong to its channel.
+ * never blocks, and does not allocate in steady state. It ignores data that does not belong to its channel. A call
+ * that would change it while another thread does so throws, and has no effect.
  */
 public final class MarketDataReceiver {
     private static final int WINDOW = 1024;
     private static final int UNKNOWN = -1;
 
+    private final CallGuard guard = CallGuard.of("the market data receiver");
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final FeedPacketDecoder packet = new FeedPacketDecoder();
     private final FeedHeartbeatDecoder heartbeat = new FeedHeartbeatDecoder();
@@ -81,6 +84,15 @@ public final class MarketDataReceiver {
      * @return false if the message was ignored because it does not belong to this channel.
      */
     public boolean onPacket(final DirectBuffer buffer, final int offset, final int length, final long nowNs) {
+        guard.enter();
+        try {
+            return receive(buffer, offset, length, nowNs);
+        } finally {
+            guard.leave();
+        }
+    }
+
+    private boolean receive(final DirectBuffer buffer, final int offset, final int length, final long nowNs) {
         if (!FeedInput.isMessage(header, buffer, offset, length)) {
             return false;
         }
@@ -268,11 +280,16 @@ public final class MarketDataReceiver {
      * @return the amount of work done, which is 0 if no request was due.
      */
     public int poll(final long nowNs) {
-        if (source.isFoundSilent(nowNs)) {
-            listener.onReceiverState(
-                state, ReceiverState.STALE, source.inWords(nowNs) + ", delivered through sequence " + sequence);
+        guard.enter();
+        try {
+            if (source.isFoundSilent(nowNs)) {
+                listener.onReceiverState(
+                    state, ReceiverState.STALE, source.inWords(nowNs) + ", delivered through sequence " + sequence);
+            }
+            return ask(nowNs) + (trades.ask(nowNs) ? 1 : 0);
+        } finally {
+            guard.leave();
         }
-        return ask(nowNs) + (trades.ask(nowNs) ? 1 : 0);
     }
 
     private int ask(final long nowNs) {
@@ -316,11 +333,16 @@ public final class MarketDataReceiver {
      * @throws IllegalArgumentException if the range is invalid.
      */
     public void fetchTrades(final long fromSequence, final long toSequence) {
-        if (fromSequence < 1 || toSequence < fromSequence || toSequence > sequence) {
-            throw new IllegalArgumentException("trades can be fetched for sequences 1 to " + sequence + ", not for "
-                + fromSequence + " to " + toSequence);
+        guard.enter();
+        try {
+            if (fromSequence < 1 || toSequence < fromSequence || toSequence > sequence) {
+                throw new IllegalArgumentException("trades can be fetched for sequences 1 to " + sequence + ", not for "
+                    + fromSequence + " to " + toSequence);
+            }
+            trades.add(fromSequence, delivered.deliveredOf(fromSequence), toSequence);
+        } finally {
+            guard.leave();
         }
-        trades.add(fromSequence, delivered.deliveredOf(fromSequence), toSequence);
     }
 
     /** {@return the receiver's state} */

@@ -1,6 +1,7 @@
 package io.everbook.outcome;
 
 import io.everbook.api.JvmFlags;
+import io.everbook.api.internal.CallGuard;
 import io.everbook.protocol.OrderAnswerDecoder;
 import io.everbook.protocol.OutcomeAnswerDecoder;
 import io.everbook.protocol.TradeAnswerDecoder;
@@ -20,10 +21,12 @@ import java.nio.file.Path;
  * <p>A command that no record has decided is PENDING. It is NEVER_SEQUENCED only if the query names the logon under
  * which it was sent, and a later logon from another connection fenced that logon before the command was sequenced.
  *
- * <p>The reader needs write access to the store's files, which contain locks. It is not thread-safe and does not
- * allocate per query. A returned decoder is valid until the next query of the same kind.
+ * <p>The reader needs write access to the store's files, which contain locks. It does not allocate per query. A
+ * returned decoder is valid until the next query of the same kind. One thread at a time may use the reader, and any
+ * thread may close it. A concurrent call, or one after {@link #close}, throws and has no effect.
  */
 public final class OutcomeReader implements AutoCloseable {
+    private final CallGuard guard;
     private final StoreView view;
     private final OutcomeLookup outcomes;
     private final OrderLookup orders;
@@ -32,6 +35,7 @@ public final class OutcomeReader implements AutoCloseable {
 
     private OutcomeReader(final StoreView view) {
         this.view = view;
+        guard = CallGuard.ofFiles("the outcome reader", view);
         outcomes = new OutcomeLookup(view);
         orders = new OrderLookup(view);
         trades = new TradeLookup(view);
@@ -56,12 +60,22 @@ public final class OutcomeReader implements AutoCloseable {
      * @return whether queries that require this sequence can be served.
      */
     public boolean isReached(final long sequence) {
-        return view.isReached(sequence);
+        guard.enter();
+        try {
+            return view.isReached(sequence);
+        } finally {
+            guard.leave();
+        }
     }
 
     /** {@return the last applied sequence, or 0 while the store does not exist or is being rebuilt} */
     public long sequence() {
-        return view.isReached(0) ? view.sequence() : 0;
+        guard.enter();
+        try {
+            return view.isReached(0) ? view.sequence() : 0;
+        } finally {
+            guard.leave();
+        }
     }
 
     /**
@@ -73,7 +87,7 @@ public final class OutcomeReader implements AutoCloseable {
      */
     public boolean await(final long sequence, final long timeoutNs) {
         final long deadlineNs = System.nanoTime() + timeoutNs;
-        while (!view.isReached(sequence)) {
+        while (!isReached(sequence)) {
             if (System.nanoTime() - deadlineNs >= 0 || Thread.currentThread().isInterrupted()) {
                 return false;
             }
@@ -104,8 +118,13 @@ public final class OutcomeReader implements AutoCloseable {
         final long commandNumber,
         final long logonSequence,
         final long requiredSequence) {
-        return outcomes.answer(
-            participant, correlationId, session, commandNumber, logonSequence, requiredSequence);
+        guard.enter();
+        try {
+            return outcomes.answer(
+                participant, correlationId, session, commandNumber, logonSequence, requiredSequence);
+        } finally {
+            guard.leave();
+        }
     }
 
     /**
@@ -141,8 +160,13 @@ public final class OutcomeReader implements AutoCloseable {
         final long clientOrderIdHigh,
         final long clientOrderIdLow,
         final long requiredSequence) {
-        return orders.answer(
-            participant, correlationId, orderId, session, clientOrderIdHigh, clientOrderIdLow, requiredSequence);
+        guard.enter();
+        try {
+            return orders.answer(
+                participant, correlationId, orderId, session, clientOrderIdHigh, clientOrderIdLow, requiredSequence);
+        } finally {
+            guard.leave();
+        }
     }
 
     /**
@@ -163,12 +187,17 @@ public final class OutcomeReader implements AutoCloseable {
         final int instrument,
         final long tradeId,
         final long requiredSequence) {
-        return trades.answer(participant, correlationId, instrument, tradeId, requiredSequence);
+        guard.enter();
+        try {
+            return trades.answer(participant, correlationId, instrument, tradeId, requiredSequence);
+        } finally {
+            guard.leave();
+        }
     }
 
     /** Closes the store's files. Decoders that were returned earlier remain readable. */
     @Override
     public void close() {
-        view.close();
+        guard.close();
     }
 }

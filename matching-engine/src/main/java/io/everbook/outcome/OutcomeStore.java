@@ -2,6 +2,7 @@ package io.everbook.outcome;
 
 import io.everbook.api.EverbookException;
 import io.everbook.api.JvmFlags;
+import io.everbook.api.internal.CallGuard;
 import io.everbook.journal.Platform;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.Agent;
@@ -33,13 +34,14 @@ import java.util.concurrent.TimeUnit;
  * and NEVER_SEQUENCED are returned only for sessions whose command numbers are known.
  *
  * <p>Run this {@link Agent} on one thread with an idle strategy. It does not allocate in steady state. Chronicle Map
- * requires a Java runtime that includes the compiler module, such as a JDK.
+ * requires a Java runtime that includes the compiler module, such as a JDK. A concurrent call throws and has no effect.
  */
 public final class OutcomeStore implements Agent, AutoCloseable {
     private static final int RECORDS_A_TURN = 256;
     private static final long CHECK_NS = TimeUnit.MILLISECONDS.toNanos(200);
     private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(1);
 
+    private final CallGuard guard = CallGuard.ofFiles("the outcome store", this::closeNow);
     private final OutcomeConfig config;
     private final NanoClock clock;
     private OpenStore store;
@@ -47,7 +49,7 @@ public final class OutcomeStore implements Agent, AutoCloseable {
     private long nextTryNs;
     private long nextCheckNs;
     private String lastMessage = "";
-    private boolean closed;
+    private volatile long sequence = -1;
 
     /**
      * Creates a store, whose files are opened by the first calls of {@link #doWork()}.
@@ -73,16 +75,22 @@ public final class OutcomeStore implements Agent, AutoCloseable {
      */
     @Override
     public int doWork() {
+        if (!guard.enterIfOpen()) {
+            return 0;
+        }
         try {
             return store == null ? open() : follow();
         } catch (final RuntimeException | InternalError e) {
             abandon(e);
             return 0;
+        } finally {
+            sequence = store == null ? -1 : store.applied();
+            guard.leave();
         }
     }
 
     private int open() {
-        if (closed || clock.nanoTime() - nextTryNs < 0) {
+        if (clock.nanoTime() - nextTryNs < 0) {
             return 0;
         }
         ValueClasses.load();
@@ -135,12 +143,12 @@ public final class OutcomeStore implements Agent, AutoCloseable {
     }
 
     /**
-     * Returns the store's progress. Call it on the store's thread.
+     * Returns the store's progress. Any thread may call this method.
      *
      * @return the last completely applied sequence, or -1 while the store is not open.
      */
     public long sequence() {
-        return store == null ? -1 : store.applied();
+        return sequence;
     }
 
     @Override
@@ -154,14 +162,18 @@ public final class OutcomeStore implements Agent, AutoCloseable {
     }
 
     /**
-     * Closes the store's files, from which the next run resumes. Call it on the store's thread, or after that thread
-     * has stopped.
+     * Closes the store's files, from which the next run resumes. Any thread may call this method, which waits for a
+     * duty cycle in progress.
      *
      * @throws EverbookException if a file cannot be closed.
      */
     @Override
     public void close() {
-        closed = true;
+        guard.close();
+    }
+
+    private void closeNow() {
+        sequence = -1;
         CloseHelper.close(store);
         store = null;
     }

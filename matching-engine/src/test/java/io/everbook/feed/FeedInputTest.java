@@ -11,12 +11,15 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import java.nio.ByteOrder;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /**
  * Bytes from a network, right ones and wrong ones.
@@ -82,6 +85,29 @@ class FeedInputTest {
         assertThat(receiver.state()).isEqualTo(ReceiverState.FOLLOWING);
         assertThat(receiver.packetNumber()).isEqualTo(1);
         assertThat(receiver.sequence()).isEqualTo(9);
+    }
+
+    @Test
+    void shouldRefuseACallWhileAnotherThreadPassesAPacket() {
+        final DropCopyReceiver reports =
+            new DropCopyReceiver(1, 2, 0, 0, 1, 1, report -> { }, (request, offset, length) -> { });
+        final CompletableFuture<Void> overlap = new CompletableFuture<>();
+        final UnsafeBuffer observed = new UnsafeBuffer(new byte[64]) {
+            @Override
+            public short getShort(final int index, final ByteOrder order) {
+                assertThatThrownBy(CompletableFuture.runAsync(() -> {
+                    receiver.poll(0);
+                    reports.poll(0);
+                }, Suite.NEW_THREAD)::join).hasMessageContaining("receiver is in use by thread");
+                overlap.complete(null);
+                return 0;
+            }
+        };
+
+        receiver.onPacket(observed, 0, 64, 0);
+        reports.onMessage(observed, 0, 64, 0);
+
+        assertThat(overlap).isDone();
     }
 
     private MarketDataReceiver receiver() {

@@ -14,6 +14,7 @@ import io.everbook.protocol.OutcomeStatus;
 import io.everbook.protocol.QueryResult;
 import io.everbook.protocol.TradeAnswerDecoder;
 import io.everbook.protocol.TradeQueryEncoder;
+import io.everbook.testing.Suite;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
@@ -23,8 +24,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -217,6 +220,29 @@ class OutcomeReaderTest {
         assertThat(following).as("following").isZero();
         assertThat(asking).as("asking").isZero();
         assertThat(found).isPositive();
+    }
+
+    @Test
+    void shouldEndTheWorkOfOtherThreadsWhenTheReaderAndTheStoreAreClosed() {
+        final long number = session.submit(order(1));
+        follow();
+        final CompletableFuture<Void> queried = new CompletableFuture<>();
+        final CompletableFuture<Void> querying = CompletableFuture.runAsync(() -> {
+            while (!Thread.interrupted()) {
+                store.doWork();
+                if (result(number) == QueryResult.ANSWERED) {
+                    queried.complete(null);
+                }
+            }
+        }, Suite.NEW_THREAD);
+        assertThat(queried).succeedsWithin(Duration.ofSeconds(30));
+
+        store.close();
+        reader.close();
+
+        assertThat(querying).failsWithin(Duration.ofSeconds(30)).withThrowableThat()
+            .withMessageContaining("the outcome reader is closed");
+        assertThat(store.sequence()).isEqualTo(-1);
     }
 
     private void askForAll() {

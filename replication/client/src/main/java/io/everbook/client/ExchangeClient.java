@@ -3,6 +3,7 @@ package io.everbook.client;
 import io.aeron.Publication;
 import io.everbook.api.Command;
 import io.everbook.api.TradingSession;
+import io.everbook.api.internal.CallGuard;
 import io.everbook.api.internal.Internal;
 import io.everbook.client.link.ClusterLink;
 import io.everbook.client.link.InquiryLink;
@@ -34,10 +35,13 @@ import java.util.function.Supplier;
  * {@link ClientState#DIVERGED}. If a listener throws an exception, {@code poll} finishes its work and then rethrows it.
  * The event counts as delivered.
  *
- * <p><b>Threads.</b> A client must be used by a single thread. Only {@link #state()} and
- * {@link #counter(ClientCounter)} may be called from other threads.
+ * <p><b>Threads.</b> One thread at a time may use a client, which may be handed to another thread between calls. A
+ * submission, poll or query that overlaps another thread's throws an {@link io.everbook.api.EverbookException} and has
+ * no effect. Any thread may call {@link #state()}, {@link #counter(ClientCounter)} and {@link #close()}, which waits
+ * for a call in progress. A closed client returns {@link #CLOSED} for each command and query.
  */
 public final class ExchangeClient implements TradingSession {
+    private final CallGuard guard = CallGuard.of("the client", this::closeNow);
     private final ClientConfig config;
     private final NanoClock clock;
     private final AutoCloseable transport;
@@ -52,7 +56,6 @@ public final class ExchangeClient implements TradingSession {
     private final LoadDetector load;
     private final OutcomeInquiries outcomes;
     private boolean polling;
-    private boolean closeAsked;
 
     /**
      * Creates a client, which starts to connect on the first poll.
@@ -191,9 +194,16 @@ public final class ExchangeClient implements TradingSession {
      * @return the query's correlation id, or {@link #WINDOW_FULL} if 64 queries are already in flight.
      */
     public long askOutcome(final long commandNumber) {
-        final long logonSequence = agent.state().isFinal() ? agent.logon().answer().sequence() : 0;
-        return outcomes.isFull() ? WINDOW_FULL
-            : outcomes.askOutcome(commandNumber, logonSequence, agent.seenSequence(), clock.nanoTime());
+        if (!guard.enterIfOpen()) {
+            return CLOSED;
+        }
+        try {
+            final long logonSequence = agent.state().isFinal() ? agent.logon().answer().sequence() : 0;
+            return outcomes.isFull() ? WINDOW_FULL
+                : outcomes.askOutcome(commandNumber, logonSequence, agent.seenSequence(), clock.nanoTime());
+        } finally {
+            guard.leave();
+        }
     }
 
     /**
@@ -204,8 +214,15 @@ public final class ExchangeClient implements TradingSession {
      * @return the query's correlation id, or {@link #WINDOW_FULL} if 64 queries are already in flight.
      */
     public long askOrder(final long orderId) {
-        return outcomes.isFull() ? WINDOW_FULL
-            : outcomes.askOrder(orderId, 0, 0, agent.seenSequence(), clock.nanoTime());
+        if (!guard.enterIfOpen()) {
+            return CLOSED;
+        }
+        try {
+            return outcomes.isFull() ? WINDOW_FULL
+                : outcomes.askOrder(orderId, 0, 0, agent.seenSequence(), clock.nanoTime());
+        } finally {
+            guard.leave();
+        }
     }
 
     /**
@@ -217,8 +234,15 @@ public final class ExchangeClient implements TradingSession {
      * @return the query's correlation id, or {@link #WINDOW_FULL} if 64 queries are already in flight.
      */
     public long askOrder(final long clientOrderIdHigh, final long clientOrderIdLow) {
-        return outcomes.isFull() ? WINDOW_FULL
-            : outcomes.askOrder(0, clientOrderIdHigh, clientOrderIdLow, agent.seenSequence(), clock.nanoTime());
+        if (!guard.enterIfOpen()) {
+            return CLOSED;
+        }
+        try {
+            return outcomes.isFull() ? WINDOW_FULL
+                : outcomes.askOrder(0, clientOrderIdHigh, clientOrderIdLow, agent.seenSequence(), clock.nanoTime());
+        } finally {
+            guard.leave();
+        }
     }
 
     /**
@@ -230,8 +254,15 @@ public final class ExchangeClient implements TradingSession {
      * @return the query's correlation id, or {@link #WINDOW_FULL} if 64 queries are already in flight.
      */
     public long askTrade(final int instrument, final long tradeId) {
-        return outcomes.isFull() ? WINDOW_FULL
-            : outcomes.askTrade(instrument, tradeId, agent.seenSequence(), clock.nanoTime());
+        if (!guard.enterIfOpen()) {
+            return CLOSED;
+        }
+        try {
+            return outcomes.isFull() ? WINDOW_FULL
+                : outcomes.askTrade(instrument, tradeId, agent.seenSequence(), clock.nanoTime());
+        } finally {
+            guard.leave();
+        }
     }
 
     @Override
@@ -241,6 +272,17 @@ public final class ExchangeClient implements TradingSession {
 
     @Override
     public long submit(final Command<?> command) {
+        if (!guard.enterIfOpen()) {
+            return notTaken(CLOSED);
+        }
+        try {
+            return take(command);
+        } finally {
+            guard.leave();
+        }
+    }
+
+    private long take(final Command<?> command) {
         final ClientState state = agent.state();
         if (ClientState.LOGGED_ON != state) {
             return notTaken(state.isFinal() ? CLOSED : NOT_CONNECTED);
@@ -278,9 +320,17 @@ public final class ExchangeClient implements TradingSession {
 
     @Override
     public int poll() {
-        if (polling || ClientState.CLOSED == agent.state()) {
+        if (!guard.enterIfOpen()) {
             return 0;
         }
+        try {
+            return polling ? 0 : doWork();
+        } finally {
+            guard.leave();
+        }
+    }
+
+    private int doWork() {
         polling = true;
         int work = 0;
         try {
@@ -290,9 +340,6 @@ public final class ExchangeClient implements TradingSession {
             work += outcomes.poll(nowNs, agent.logon().generation());
         } finally {
             polling = false;
-            if (closeAsked) {
-                close();
-            }
         }
         listener.rethrow();
         return work;
@@ -300,10 +347,11 @@ public final class ExchangeClient implements TradingSession {
 
     @Override
     public void close() {
-        closeAsked = true;
-        if (!polling && ClientState.CLOSED != agent.state()) {
-            agent.close(clock.nanoTime());
-            CloseHelper.closeAll(outcomes, inquiries, link, transport);
-        }
+        guard.close();
+    }
+
+    private void closeNow() {
+        agent.close(clock.nanoTime());
+        CloseHelper.closeAll(outcomes, inquiries, link, transport);
     }
 }

@@ -1,6 +1,7 @@
 package io.everbook.client;
 
 import io.everbook.api.EverbookException;
+import io.everbook.api.internal.CallGuard;
 import io.everbook.api.internal.Internal;
 import io.everbook.client.link.ClusterLink;
 import io.everbook.protocol.ExchangeMovedDecoder;
@@ -18,13 +19,17 @@ import java.nio.file.Path;
  * journal record once and in order. Live records come from the leader, and missed records from any site.
  *
  * <p>The client requires an Ed25519 key with the right JOURNAL. It keeps no session state: the caller logs sessions on
- * and reads the outcomes of commands from the records. It must be used by a single thread, and no method blocks.
+ * and reads the outcomes of commands from the records. Neither {@link #poll} nor {@link #offer} blocks.
+ *
+ * <p>One thread at a time may use the client, and any thread may close it. A concurrent call of those two methods, or
+ * one after {@link #close}, throws and has no effect.
  */
 public final class JournalClient implements AutoCloseable {
     private static final int LIVE_HEADER = MessageHeaderDecoder.ENCODED_LENGTH + LiveRecordsDecoder.BLOCK_LENGTH;
     private static final long HOLD_NS = 1_000_000_000L;
     private static final long NEVER = Long.MAX_VALUE;
 
+    private final CallGuard guard = CallGuard.of("the journal client", this::closeNow);
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final LiveRecordsDecoder live = new LiveRecordsDecoder();
     private final ClusterLink.Listener fromLink = new FromLink();
@@ -36,7 +41,7 @@ public final class JournalClient implements AutoCloseable {
     private final RecordStream records;
     private final RecordCopier copier;
     private final Backoff backoff;
-    private RuntimeException thrown;
+    private Throwable thrown;
     private long nowNs;
     private long retryNs = NEVER;
     private long receivedNs;
@@ -78,18 +83,23 @@ public final class JournalClient implements AutoCloseable {
      *     lost records that were delivered.
      */
     public int poll() {
-        nowNs = config.nanoClock().nanoTime();
-        final int work = link.poll(fromLink);
-        if (thrown != null) {
-            LangUtil.rethrowUnchecked(thrown);
+        guard.enter();
+        try {
+            nowNs = config.nanoClock().nanoTime();
+            final int work = link.poll(fromLink);
+            if (thrown != null) {
+                LangUtil.rethrowUnchecked(thrown);
+            }
+            if (retryNs != NEVER && nowNs - retryNs >= 0) {
+                retryNs = NEVER;
+                link.connect();
+            } else if (link.hasLeader()) {
+                watch();
+            }
+            return work + copier.poll(nowNs);
+        } finally {
+            guard.leave();
         }
-        if (retryNs != NEVER && nowNs - retryNs >= 0) {
-            retryNs = NEVER;
-            link.connect();
-        } else if (link.hasLeader()) {
-            watch();
-        }
-        return work + copier.poll(nowNs);
     }
 
     /**
@@ -159,11 +169,20 @@ public final class JournalClient implements AutoCloseable {
      * @return true if the message was sent, or false if the caller should try again later.
      */
     public boolean offer(final DirectBuffer buffer, final int offset, final int length) {
-        return nowNs - holdNs >= 0 && link.offer(buffer, offset, length) > 0;
+        guard.enter();
+        try {
+            return nowNs - holdNs >= 0 && link.offer(buffer, offset, length) > 0;
+        } finally {
+            guard.leave();
+        }
     }
 
     @Override
     public void close() {
+        guard.close();
+    }
+
+    private void closeNow() {
         CloseHelper.closeAll(copier, link, holder);
     }
 
@@ -207,7 +226,7 @@ public final class JournalClient implements AutoCloseable {
                 if (thrown == null && length >= MessageHeaderDecoder.ENCODED_LENGTH) {
                     take(header.wrap(buffer, offset).templateId(), buffer, offset, length);
                 }
-            } catch (final RuntimeException ex) {
+            } catch (final RuntimeException | Error ex) {
                 thrown = ex;
             }
         }

@@ -4,7 +4,9 @@ import static io.everbook.client.ScriptedClient.config;
 import static io.everbook.client.ScriptedClient.loggedOn;
 import static io.everbook.client.ScriptedClient.numbers;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.everbook.api.NewOrder;
 import io.everbook.api.TradingSession;
 import io.everbook.protocol.LogonDecoder;
 import io.everbook.protocol.MessageHeaderDecoder;
@@ -12,6 +14,9 @@ import io.everbook.protocol.OrderAcceptedDecoder;
 import io.everbook.protocol.Reason;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
+import io.everbook.testing.Suite;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
@@ -291,5 +296,26 @@ class SessionAgentTest {
 
         assertThat(new MessageHeaderDecoder().wrap(new UnsafeBuffer(c.link.ingress.peek()), 0).templateId())
             .isEqualTo(LogonDecoder.TEMPLATE_ID);
+    }
+
+    @Test
+    void shouldRefuseAnotherThreadDuringACallAndAcceptItAfterwards() {
+        final AtomicReference<Runnable> duringCall = new AtomicReference<>(() -> { });
+        final ScriptedClient c = new ScriptedClient(new ScriptedExchange(), ScriptedClient.config().epochClock(() -> {
+            duringCall.getAndSet(() -> { }).run();
+            return 1L;
+        }), RecoveryPolicy.FULL, new RecordingListener()).logOn();
+        final List<Runnable> calls =
+            List.of(() -> c.client.submit(new NewOrder()), c.client::poll, () -> c.client.askOrder(1));
+        duringCall.set(() -> calls.forEach(call ->
+            assertThatThrownBy(CompletableFuture.runAsync(call, Suite.NEW_THREAD)::join)
+                .hasMessageContaining("the client is in use by thread")));
+
+        assertThat(c.submit()).isEqualTo(1);
+
+        assertThat(CompletableFuture.supplyAsync(c::submit, Suite.NEW_THREAD).join()).isEqualTo(2);
+        assertThat(c.run(10).listener.answered).isEqualTo(numbers(1, 2));
+        c.close();
+        assertThat(c.client.askOrder(1)).isEqualTo(TradingSession.CLOSED);
     }
 }

@@ -2,6 +2,7 @@ package io.everbook.publish;
 
 import io.aeron.Aeron;
 import io.aeron.FragmentAssembler;
+import io.everbook.api.internal.CallGuard;
 import io.everbook.feed.DropCopyListener;
 import io.everbook.feed.DropCopyReceiver;
 import org.agrona.CloseHelper;
@@ -16,11 +17,14 @@ import java.util.concurrent.TimeUnit;
  * <p>One thread owns the subscriber and calls {@link #poll()} in its duty cycle. Polling does not block and does not
  * allocate in steady state. If the media driver is gone, {@link #poll()} throws; create a new subscriber that starts
  * after the last execution id received.
+ *
+ * <p>Any thread may close the subscriber. A concurrent poll, or one after {@link #close}, throws and has no effect.
  */
 public final class DropCopySubscriber implements AutoCloseable {
     private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(200);
     private static final long SILENCE_NS = TimeUnit.SECONDS.toNanos(1);
 
+    private final CallGuard guard = CallGuard.of("the drop copy subscriber", this::closeNow);
     private final FragmentAssembler onAnswer;
     private final Aeron aeron;
     private final RequestLink link;
@@ -63,8 +67,13 @@ public final class DropCopySubscriber implements AutoCloseable {
      * @return the amount of work done; 0 if there was none.
      */
     public int poll() {
-        nowNs = System.nanoTime();
-        return aeron.conductorAgentInvoker().invoke() + link.poll(onAnswer) + receiver.poll(nowNs);
+        guard.enter();
+        try {
+            nowNs = System.nanoTime();
+            return aeron.conductorAgentInvoker().invoke() + link.poll(onAnswer) + receiver.poll(nowNs);
+        } finally {
+            guard.leave();
+        }
     }
 
     /**
@@ -78,6 +87,10 @@ public final class DropCopySubscriber implements AutoCloseable {
 
     @Override
     public void close() {
+        guard.close();
+    }
+
+    private void closeNow() {
         CloseHelper.quietCloseAll(link, aeron);
     }
 }

@@ -4,6 +4,7 @@ import io.aeron.Aeron;
 import io.aeron.FragmentAssembler;
 import io.aeron.Subscription;
 import io.aeron.logbuffer.FragmentHandler;
+import io.everbook.api.internal.CallGuard;
 import io.everbook.feed.MarketDataListener;
 import io.everbook.feed.MarketDataReceiver;
 import io.everbook.feed.ReceiverTimes;
@@ -18,10 +19,13 @@ import org.agrona.DirectBuffer;
  *
  * <p>One thread owns the subscriber and calls {@link #poll()} in its duty cycle. Polling does not block and does not
  * allocate in steady state. If the media driver is gone, {@link #poll()} throws; create a new subscriber.
+ *
+ * <p>Any thread may close the subscriber. A concurrent poll, or one after {@link #close}, throws and has no effect.
  */
 public final class MarketDataSubscriber implements AutoCloseable {
     private static final int FRAGMENT_LIMIT = 256;
 
+    private final CallGuard guard = CallGuard.of("the market data subscriber", this::closeNow);
     private final FragmentHandler onMessage = (buffer, offset, length, header) -> receive(buffer, offset, length);
     private final FragmentAssembler onLive = new FragmentAssembler(onMessage);
     private final FragmentAssembler onAnswer = new FragmentAssembler(onMessage);
@@ -64,11 +68,16 @@ public final class MarketDataSubscriber implements AutoCloseable {
      * @return the amount of work done; 0 if there was none.
      */
     public int poll() {
-        nowNs = System.nanoTime();
-        return aeron.conductorAgentInvoker().invoke()
-            + live.poll(onLive, FRAGMENT_LIMIT)
-            + link.poll(onAnswer)
-            + receiver.poll(nowNs);
+        guard.enter();
+        try {
+            nowNs = System.nanoTime();
+            return aeron.conductorAgentInvoker().invoke()
+                + live.poll(onLive, FRAGMENT_LIMIT)
+                + link.poll(onAnswer)
+                + receiver.poll(nowNs);
+        } finally {
+            guard.leave();
+        }
     }
 
     private void receive(final DirectBuffer buffer, final int offset, final int length) {
@@ -86,6 +95,10 @@ public final class MarketDataSubscriber implements AutoCloseable {
 
     @Override
     public void close() {
+        guard.close();
+    }
+
+    private void closeNow() {
         CloseHelper.quietCloseAll(live, link, aeron);
     }
 }

@@ -25,10 +25,12 @@ import org.junit.jupiter.api.io.TempDir;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -129,6 +131,23 @@ class DropCopyOverAeronTest {
         }
         assertThat(from).isGreaterThan(200);
         assertThat(tape.ids).hasSizeGreaterThan(50);
+    }
+
+    @Test
+    void shouldEndAPollingThreadWithAnExceptionWhenAnotherClosesTheSubscriber() {
+        final DropCopySubscriber subscriber = subscribe(rig.ipc(), "1:one", 1, 0, new Tape());
+        final CompletableFuture<Void> polled = new CompletableFuture<>();
+        final CompletableFuture<Void> polling = CompletableFuture.runAsync(() -> {
+            while (subscriber.poll() >= 0) {
+                polled.complete(null);
+            }
+        }, Suite.NEW_THREAD);
+        assertThat(polled).succeedsWithin(Duration.ofSeconds(30));
+
+        subscriber.close();
+
+        assertThat(polling).failsWithin(Duration.ofSeconds(30)).withThrowableThat()
+            .withMessageContaining("the drop copy subscriber is closed");
     }
 
     private long oldestExecutionId() {
