@@ -9,6 +9,7 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
+import io.everbook.api.EverbookException;
 import org.junit.jupiter.api.Test;
 
 import java.nio.charset.StandardCharsets;
@@ -17,6 +18,7 @@ import java.util.Set;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.equivalentTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.type;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
@@ -180,9 +182,11 @@ class EngineArchitectureTest {
             .check(CLASSES);
     }
 
+    /** The shared utilities throw the library's exception, which cannot move, because it is released. */
     @Test
     void packagesShouldHaveNoCycles() {
         slices().matching("io.everbook.(**)").should().beFreeOfCycles()
+            .ignoreDependency(resideInAPackage("io.everbook.api.internal"), type(EverbookException.class))
             .check(CLASSES);
     }
 
