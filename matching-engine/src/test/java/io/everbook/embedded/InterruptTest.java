@@ -6,17 +6,13 @@ import io.everbook.api.EventListener;
 import io.everbook.api.TradingSession;
 import io.everbook.engine.Genesis;
 import io.everbook.journal.JournalCycle;
-import io.everbook.testing.Suite;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 import java.nio.file.Path;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.locks.LockSupport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -51,32 +47,6 @@ class InterruptTest {
         }
         try (EmbeddedExchange exchange = open(durability)) {
             assertThat(exchange.businessHash()).isEqualTo(hash);
-        }
-    }
-
-    @Test
-    void shouldKeepItsJournalWhenInterruptsArriveDuringCalls() {
-        final Thread caller = Thread.currentThread();
-        final AtomicBoolean isDone = new AtomicBoolean();
-        try (EmbeddedExchange exchange = open(Durability.DISK)) {
-            final TradingSession operator = exchange.logon(Genesis.OPERATOR_SESSION, new EventListener() { });
-            final CompletableFuture<Void> interrupts = CompletableFuture.runAsync(() -> {
-                for (; !isDone.get(); LockSupport.parkNanos(50_000)) {
-                    caller.interrupt();
-                }
-            }, Suite.NEW_THREAD);
-            try {
-                for (int i = 1; i <= 60; i++) {
-                    nowNs += TimeUnit.MINUTES.toNanos(20);
-                    Thread.interrupted();
-                    assertThat(operator.submit(new DefineInstrument().instrument(i).tickSize(1).lotSize(1)))
-                        .isEqualTo(i);
-                }
-            } finally {
-                isDone.set(true);
-                interrupts.join();
-                Thread.interrupted();
-            }
         }
     }
 

@@ -15,6 +15,7 @@ import io.everbook.api.wallet.Receipt;
 import io.everbook.api.wallet.Wallet;
 import io.everbook.api.wallet.WalletEntry;
 import io.everbook.protocol.Side;
+import io.everbook.testing.Suite;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -70,6 +72,19 @@ class WalletDriverTest {
             run.entries.size(), run.driver.isSynchronised(), run.driver.openWithdrawals(), run.generation()))
             .as("crash at step %d", step).isEqualTo(List.of("899/0", List.of(7L, 100L), List.of(), 10, true, 0, 32));
         return run.steps;
+    }
+
+    @Test
+    void shouldRefuseAConcurrentPollAndStopAfterAnError() {
+        rig.onListing = () -> {
+            assertThatThrownBy(CompletableFuture.runAsync(() -> rig.driver.poll(rig, 0), Suite.NEW_THREAD)::join)
+                .hasMessageContaining("the wallet driver is in use by thread");
+            throw new NoClassDefFoundError("of the wallet");
+        };
+
+        assertThatThrownBy(rig::run).isInstanceOf(NoClassDefFoundError.class);
+
+        assertThatThrownBy(() -> rig.driver.poll(rig, 0)).hasMessageContaining("has stopped");
     }
 
     @Test

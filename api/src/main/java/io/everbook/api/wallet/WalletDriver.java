@@ -141,12 +141,20 @@ public final class WalletDriver implements EventListener {
         elapsedNs = nowNs - startNs;
         try {
             return receive() + (outbox.isIdle() ? beginRound() : 0) + outbox.send(session);
-        } catch (final RuntimeException | Error e) {
-            isStale = true;
-            failure = new EverbookException(Category.FATAL, "the wallet driver of channel " + channel + " has stopped: "
-                + (e instanceof EverbookException ? e.getMessage() : e), e);
-            throw failure;
+        } catch (final RuntimeException e) {
+            throw stop(e);
+        } catch (final Error e) {
+            // The round is half done, so a caller that catches the error must not continue it.
+            stop(e);
+            throw e;
         }
+    }
+
+    private EverbookException stop(final Throwable cause) {
+        isStale = true;
+        failure = new EverbookException(Category.FATAL, "the wallet driver of channel " + channel + " has stopped: "
+            + (cause instanceof EverbookException ? cause.getMessage() : cause), cause);
+        return failure;
     }
 
     /** Makes the next poll compare the log with the exchange again. Call it from a client's loss listener. */
