@@ -52,6 +52,7 @@ class AsyncClientTest {
     private AsyncClient client;
 
     @AfterEach
+    @Timeout(20)
     void close() {
         client.close();
         assertThat(released.getCount()).isZero();

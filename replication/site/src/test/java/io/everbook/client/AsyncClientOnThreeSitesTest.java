@@ -204,10 +204,10 @@ class AsyncClientOnThreeSitesTest {
         accept(operator, new SetQuota().participant(2).questions(1));
         operator.instruments().join();
         final List<CompletableFuture<Queries.Depth>> limited =
-            Stream.generate(() -> taker.depth(3, 1)).limit(100).toList();
+            Stream.generate(() -> taker.depth(3, 1)).limit(40).toList();
         limited.get(0).join();
-        Stream.generate(() -> operator.depth(3, 1)).limit(100).toList().forEach(CompletableFuture::join);
-        assertThat(limited.get(99)).isNotDone();
+        Stream.generate(() -> operator.depth(3, 1)).limit(200).toList().forEach(CompletableFuture::join);
+        assertThat(limited.get(39)).isNotDone();
 
         accept(operator, new SetQuota().participant(2));
         limited.forEach(CompletableFuture::join);
