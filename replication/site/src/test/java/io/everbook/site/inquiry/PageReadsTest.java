@@ -1,7 +1,7 @@
 package io.everbook.site.inquiry;
 
 import io.everbook.api.ParticipantKey;
-import io.everbook.site.state.EngineReads;
+import io.everbook.site.state.SiteState;
 import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;
@@ -16,7 +16,7 @@ class PageReadsTest {
     void shouldLeaveRoomForTheOperatorHoweverManySessionsWait() {
         final List<Integer> started = new ArrayList<>();
         final PageReads reads =
-            new PageReads(new EngineReads(), participant -> participant != 2 && started.add(participant));
+            new PageReads(new SiteState().reads(), participant -> participant != 2 && started.add(participant));
         reads.ofSession(REQUEST, ParticipantKey.configured(2));
         reads.ofSession(REQUEST, ParticipantKey.configured(3)).cancel(false);
         for (int participant = 4; participant < 260; participant++) {
