@@ -1,9 +1,22 @@
 package io.everbook.examples;
 
+import io.everbook.api.AdjustBalance;
+import io.everbook.api.ChangeInstrumentRules;
+import io.everbook.api.ChangePolicy;
+import io.everbook.api.Command;
+import io.everbook.api.DefineAccount;
+import io.everbook.api.DefineInstrument;
+import io.everbook.api.DefineParticipant;
+import io.everbook.api.DefineSession;
+import io.everbook.api.NewOrder;
+import io.everbook.embedded.EmbeddedConfig;
+import io.everbook.embedded.EmbeddedExchange;
 import io.everbook.engine.EngineConfig;
 import io.everbook.gateway.sandbox.SandboxExchange;
 import io.everbook.gateway.sandbox.SandboxMarket;
 import io.everbook.perpetuals.PriceEntry;
+import io.everbook.protocol.Reason;
+import io.everbook.protocol.Side;
 import io.everbook.publish.Readers;
 import io.everbook.publish.ReadersConfig;
 import io.everbook.site.ReaderKind;
@@ -19,6 +32,7 @@ import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.StandardOpenOption.APPEND;
@@ -32,6 +46,7 @@ class ExamplesTest {
 
     @TempDir
     private Path directory;
+    private final List<String> warnings = new CopyOnWriteArrayList<>();
 
     @Test
     void shouldTradeAndRecoverTheBook() throws Exception {
@@ -50,6 +65,40 @@ class ExamplesTest {
     void shouldRejectTheOrderThatExceedsTheExposureLimit() throws Exception {
         assertQuoted("integrate/policies.md", Output.of(ExposureLimit::main, directory),
             "buy 60: accepted", "buy 50: RISK_REFUSED", "buy 40: accepted");
+    }
+
+    @Test
+    void shouldLimitTheValueOfAnOrderOnceASpotExchangeHasSwitchedToTheCheck() {
+        new PolicyCheck(EngineConfig.builder().namedPolicy("risk", "SPOT_1M").conclude()).commands(500).run();
+        final NewOrder buy = new NewOrder().instrument(7).account(2).side(Side.BUY).limit(1_000);
+        try (EmbeddedExchange exchange = open(EngineConfig.builder().spotRisk())) {
+            List.of(new DefineParticipant().participant(2), new DefineSession().newSession(2).participant(2),
+                new DefineAccount().account(2).participant(2), new DefineInstrument().instrument(7),
+                new ChangeInstrumentRules().instrument(7).assets(2, 1),
+                new AdjustBalance().account(2).asset(1).deposit(9_000_000))
+                .forEach(command -> assertThat(reason(exchange, 1, command)).isEqualTo(Reason.NONE));
+            assertThat(reason(exchange, 2, buy.quantity(1_001))).isEqualTo(Reason.NONE);
+            exchange.call(EmbeddedExchange::snapshot).join().join();
+        }
+        final EngineConfig.Builder later = EngineConfig.builder().spotRisk().namedPolicy("laterRisk", "SPOT_1M");
+        try (EmbeddedExchange exchange = open(later)) {
+            assertThat(reason(exchange, 1, new ChangePolicy().risk("SPOT_1M"))).isEqualTo(Reason.NONE);
+            assertThat(reason(exchange, 2, buy.quantity(1_000))).isEqualTo(Reason.NONE);
+        }
+        try (EmbeddedExchange exchange = open(later)) {
+            assertThat(exchange.reserved(2, 1)).isEqualTo(2_001_000);
+            assertThat(reason(exchange, 2, buy.quantity(1_001))).isEqualTo(Reason.RISK_REFUSED);
+        }
+        assertThat(warnings).isEmpty();
+    }
+
+    private EmbeddedExchange open(final EngineConfig.Builder engine) {
+        return EmbeddedExchange.open(EmbeddedConfig.builder().directory(directory).engine(engine.conclude())
+            .messages(warnings::add).conclude());
+    }
+
+    private static Reason reason(final EmbeddedExchange exchange, final int session, final Command<?> command) {
+        return exchange.submitter(session).submit(command).join().reason();
     }
 
     @Test

@@ -4,6 +4,7 @@ import io.everbook.api.AllocationPolicy;
 import io.everbook.api.Balances;
 import io.everbook.api.EverbookException;
 import io.everbook.api.FeePolicy;
+import io.everbook.api.RiskOrder;
 import io.everbook.api.RiskPolicy;
 import io.everbook.api.extension.ExtensionFactory;
 import io.everbook.api.internal.Internal;
@@ -14,7 +15,9 @@ import io.everbook.engine.policy.RegisteredPolicies;
 import io.everbook.engine.risk.PositionRisk;
 import io.everbook.engine.risk.ProportionalFees;
 import io.everbook.engine.risk.SpotRisk;
+import io.everbook.engine.risk.SpotWithCheck;
 import io.everbook.protocol.PolicyKind;
+import io.everbook.protocol.Reason;
 
 import java.util.List;
 import java.util.function.Function;
@@ -59,6 +62,19 @@ public final class EngineConfig {
     /** {@return the configuration with default settings} */
     public static EngineConfig defaults() {
         return builder().conclude();
+    }
+
+    /**
+     * Creates the built-in spot policy with a further pre-trade check. Register it under a name of its own, like any
+     * custom risk policy. Reserves, settlement and fees are those of {@link Builder#spotRisk}.
+     *
+     * @param balances the engine's balances, which the check may read.
+     * @param check is called as {@link RiskPolicy#judge} is, with each order that the spot policy has accepted, and
+     *     before its funds are checked. It must be deterministic, and must keep no state.
+     * @return the policy of that engine.
+     */
+    public static RiskPolicy spotWith(final Balances balances, final Function<RiskOrder, Reason> check) {
+        return new SpotWithCheck(balances, check);
     }
 
     /** {@return the id of the partition that the engine serves, from 1 to 32,767} */

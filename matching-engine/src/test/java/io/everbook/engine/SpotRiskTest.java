@@ -1,18 +1,24 @@
 package io.everbook.engine;
 
 import io.everbook.api.AdjustBalance;
+import io.everbook.api.AmendOrder;
 import io.everbook.api.AmendSpecialOrder;
+import io.everbook.api.CancelReplace;
 import io.everbook.api.ChangeAccount;
 import io.everbook.api.ChangeInstrument;
 import io.everbook.api.ChangeInstrumentRules;
+import io.everbook.api.Command;
 import io.everbook.api.MassQuote;
 import io.everbook.api.NewOrderList;
 import io.everbook.api.NewSpecialOrder;
 import io.everbook.api.OrderLeg;
 import io.everbook.protocol.InstrumentState;
+import io.everbook.protocol.Reason;
 import io.everbook.protocol.SelfTradePrevention;
 import io.everbook.protocol.Side;
 import org.junit.jupiter.api.Test;
+
+import java.util.List;
 
 import static io.everbook.engine.EngineRig.OPERATOR;
 import static io.everbook.engine.EngineRig.amend;
@@ -37,6 +43,58 @@ class SpotRiskTest {
 
     private static OrderLeg leg(final long clientId, final Side side, final long quantity) {
         return new OrderLeg().clientOrderId(0, clientId).side(side).quantity(quantity);
+    }
+
+    private static LedgerRig funded(final EngineConfig.Builder config) {
+        return new LedgerRig(config.logicVersion(MatchingEngine.LOGIC_VERSION).conclude()).fees(1_000, 2_000)
+            .deposit(5, QUOTE, 100_000).deposit(6, BASE, 1_000);
+    }
+
+    private static LedgerRig limitedTo1000() {
+        return funded(EngineConfig.builder().risk("LIMITED", balances ->
+            EngineConfig.spotWith(balances, order -> order.notional() <= 1_000 ? Reason.NONE : Reason.RISK_REFUSED)));
+    }
+
+    @Test
+    void shouldApplyAFurtherCheckToEveryKindOfOrder() {
+        final LedgerRig limited = limitedTo1000();
+        limited.send(101, limit(1, BUY, 100, 10));
+        limited.send(201, limit(1, SELL, 100, 10));
+        limited.send(101, limit(2, BUY, 50, 20));
+        limited.send(101, limit(3, BUY, 50, 20));
+        limited.copy();
+        final List<Command<?>> tooLarge = List.of(limit(4, BUY, 105, 10),
+            new AmendOrder().instrument(7).clientOrderId(0, 2).quantity(30),
+            new AmendOrder().instrument(7).clientOrderId(0, 2).price(55),
+            new MassQuote().quoteId(1).quote(7, 105, 10, 0, 0), special(4, BUY, 40).limit(50).iceberg(10),
+            special(4, BUY, 10).stopLimit(110, 110),
+            new NewOrderList().instrument(7).oto(leg(4, BUY, 10).limit(50), leg(5, SELL, 10).limit(105)));
+
+        for (final Command<?> command : tooLarge) {
+            assertThat(limited.send(101, command)).singleElement().asString().endsWith("RISK_REFUSED");
+        }
+        assertThat(limited.send(201, special(2, SELL, 30).market()).get(0)).endsWith("RISK_REFUSED");
+        assertThat(limited.send(101, new CancelReplace().instrument(7).origClientOrderId(0, 2)
+            .with(special(4, BUY, 30).limit(50)))).anyMatch(line -> line.contains("RISK_REFUSED"));
+        limited.send(201, special(3, SELL, 40).stop(50));
+        limited.send(101, limit(6, BUY, 50, 20));
+        assertThat(limited.send(201, limit(4, SELL, 50, 10))).anyMatch(line -> line.contains("INSUFFICIENT_BALANCE"));
+    }
+
+    @Test
+    void shouldKeepTheRulesOfSpotWithAFurtherCheck() {
+        final LedgerRig plain = funded(EngineConfig.builder().spotRisk());
+        final LedgerRig limited = limitedTo1000();
+        List.of(plain, limited).forEach(each -> each.rig.instrument(8));
+
+        assertThat(limited.send(101, limit(1, BUY, 50, 20))).isEqualTo(plain.send(101, limit(1, BUY, 50, 20)));
+        assertThat(limited.send(201, limit(1, SELL, 45, 10))).isEqualTo(plain.send(201, limit(1, SELL, 45, 10)));
+        assertThat(List.of(limited.funds(5, QUOTE), limited.funds(5, BASE), limited.funds(6, QUOTE)))
+            .isEqualTo(List.of(plain.funds(5, QUOTE), plain.funds(5, BASE), plain.funds(6, QUOTE)));
+        assertThat(limited.send(201, limit(2, BUY, 100, 10)).get(0)).endsWith("INSUFFICIENT_BALANCE");
+        assertThat(limited.send(101, limit(2, BUY, 50, 10).instrument(8)).get(0)).endsWith("RISK_REFUSED");
+        assertThat(limited.send(OPERATOR, new ChangeInstrumentRules().instrument(8).assets(QUOTE, 3)).get(0))
+            .endsWith("ASSET_UNITS_DIFFER");
     }
 
     @Test

@@ -5,10 +5,8 @@ import io.everbook.engine.book.Instrument;
 import io.everbook.engine.book.InstrumentRules;
 import io.everbook.engine.book.InstrumentTerms;
 import io.everbook.engine.partition.EngineState;
-import io.everbook.engine.policy.RegisteredPolicies;
 import io.everbook.engine.risk.Assets;
 import io.everbook.engine.state.IdIndex;
-import io.everbook.protocol.PolicyKind;
 import io.everbook.protocol.Reason;
 
 import java.util.ArrayList;
@@ -135,7 +133,7 @@ final class AssetUnits {
         final int opposite = unit == AssetUses.QUANTITIES ? AssetUses.NOTIONALS : AssetUses.QUANTITIES;
         return known.hasOtherDecimalsThan(unit) || unit >= AssetUses.QUANTITIES
             && (known.isListedIn(opposite) || state.has(Feature.ASSETS) && known.wasListedIn(opposite))
-            && RegisteredPolicies.SPOT.equals(state.policies().nameOf(PolicyKind.RISK));
+            && state.policies().isSpot();
     }
 
     private void count(final Instrument instrument, final int change) {

@@ -5,6 +5,7 @@ import io.everbook.api.Balances;
 import io.everbook.api.FeePolicy;
 import io.everbook.api.RiskPolicy;
 import io.everbook.engine.risk.BalanceTable;
+import io.everbook.engine.risk.SpotWithCheck;
 import io.everbook.protocol.ChangePolicyDecoder;
 import io.everbook.protocol.PolicyKind;
 
@@ -72,6 +73,12 @@ public final class Policies {
     public String nameOf(final PolicyKind kind) {
         final String name = names[kind.value()];
         return name == null ? registered.of(kind).name() : name;
+    }
+
+    /** Whether the risk policy in force is the spot policy, with or without a further check. */
+    public boolean isSpot() {
+        return RegisteredPolicies.SPOT.equals(nameOf(PolicyKind.RISK))
+            || risk != null && risk.policy() instanceof SpotWithCheck;
     }
 
     /**
