@@ -86,7 +86,7 @@ final class SessionAgent implements ClusterLink.Listener, EgressAdapter.Handler 
         return state;
     }
 
-    /** Returns why the client is in its state, for error messages. */
+    /** Returns why the client is in its state, or why the previous connection failed, for error messages. */
     String stateReason() {
         return stateReason;
     }
@@ -300,7 +300,7 @@ final class SessionAgent implements ClusterLink.Listener, EgressAdapter.Handler 
     private void state(final ClientState next, final long now, final String reason) {
         final ClientState old = state;
         state = next;
-        stateReason = reason;
+        stateReason = ClientState.CONNECTING == next ? stateReason : reason;
         nowNs = now;
         observer.onState(old, next, reason);
     }

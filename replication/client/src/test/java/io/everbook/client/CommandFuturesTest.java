@@ -139,6 +139,17 @@ class CommandFuturesTest {
     }
 
     @Test
+    void shouldNameTheLastConnectionsFailureWhileItConnectsAgain() {
+        script.link.lose("failed authentication");
+        script.poll(1);
+        final CompletableFuture<CommandOutcome> order = order();
+        script.tick(10_000);
+        futures.send(config.nanoClock().nanoTime());
+
+        assertThat(failure(order)).hasMessageContaining("CONNECTING (failed authentication)");
+    }
+
+    @Test
     void shouldFailOnlyTheCommandWhoseResponseHasAnUnknownValue() {
         final CompletableFuture<CommandOutcome> first = order();
         step();
