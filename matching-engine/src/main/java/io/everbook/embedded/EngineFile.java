@@ -81,8 +81,8 @@ public final class EngineFile {
      */
     public static boolean isOfSite(final Path directory) {
         final Path file = directory.resolve(NAME);
-        return Files.exists(directory.resolve("generation"))
-            || SITE_FILES.stream().map(directory::resolve).anyMatch(Files::exists)
+        return Files.isRegularFile(directory.resolve("generation"))
+            || SITE_FILES.stream().map(directory::resolve).anyMatch(Files::isRegularFile)
             && (Files.notExists(file) || MODE.matcher(text(file)).find());
     }
 

@@ -40,6 +40,7 @@ public final class SiteBeginning {
     private static final String JOURNAL = "journal";
     private static final String SNAPSHOTS = "snapshots";
     private static final String RECORDS = ".cq4";
+    private static final String MOVED_HISTORY = "history-embedded";
 
     private SiteBeginning() {
     }
@@ -78,6 +79,8 @@ public final class SiteBeginning {
             try (JournalWriter journal = openJournal(config.directory())) {
                 if (endsEmbedded(journal)) {
                     requireOnlyMember(config);
+                    requireUnused(config.directory().resolve("archive"));
+                    requireUnused(config.directory().resolve("cluster"));
                     config.self().endpoints().forEach(SiteBeginning::requireUsable);
                 }
             }
@@ -87,9 +90,22 @@ public final class SiteBeginning {
     /** Converts the embedded exchange in the site's directory, if there is one. The caller has locked the directory. */
     static void convertInPlace(final SiteConfig config) {
         final Path directory = config.directory();
-        if (!holdsExchange(directory)) {
-            return;
+        final Path history = directory.resolve("history");
+        try {
+            if (holdsExchange(directory)) {
+                convert(config, directory);
+            }
+            // 'everbook serve' keeps its database under the name of a site's file, and needs it there until now.
+            if (Files.isDirectory(history)) {
+                AtomicFiles.rename(history, directory.resolve(MOVED_HISTORY));
+                LOGGER.warn(history + " was renamed to " + MOVED_HISTORY + ", because a site needs that name");
+            }
+        } catch (final IOException ex) {
+            throw new EverbookException("cannot convert the embedded exchange in " + directory + ": " + ex, ex);
         }
+    }
+
+    private static void convert(final SiteConfig config, final Path directory) throws IOException {
         final Origin origin = requireSameEngine(config.engine(), directory);
         try (JournalWriter journal = openJournal(directory)) {
             if (endsEmbedded(journal)) {
@@ -100,8 +116,6 @@ public final class SiteBeginning {
             } else if (journal.lastSequence() == 0) {
                 EngineFile.record(directory, config.engine());
             }
-        } catch (final IOException ex) {
-            throw new EverbookException("cannot convert the embedded exchange in " + directory + ": " + ex, ex);
         }
     }
 
@@ -169,11 +183,23 @@ public final class SiteBeginning {
 
     /** Empty members cannot vote before they have the records, and get them only from a leader. */
     private static void requireOnlyMember(final SiteConfig config) {
+        if (!config.members().contains(config.self())) {
+            throw new EverbookException(config.directory() + " holds an embedded exchange, but this site is a standby."
+                + " Start the member on that exchange, and give the standby an empty site.dir");
+        }
         if (!config.members().equals(List.of(config.self()))) {
             throw new EverbookException(config.directory() + " holds an embedded exchange, which can only become the"
                 + " single member, but cluster.members names " + Roster.names(config.members()) + ". On all sites, list"
                 + " only " + config.name() + " in cluster.members and the others in cluster.standbys. When they have"
                 + " caught up, make them members with 'everbook replace'");
+        }
+    }
+
+    /** A site would take the application's files for an old log, and later delete them. */
+    private static void requireUnused(final Path directory) {
+        final String[] files = directory.toFile().list();
+        if (files != null && files.length > 0) {
+            throw new EverbookException(directory + " is not empty, but a site needs it for its log; move it away");
         }
     }
 

@@ -29,6 +29,7 @@ import io.everbook.journal.JournalReader;
 import io.everbook.journal.RegisteredReaders;
 import io.everbook.protocol.Reason;
 import io.everbook.site.generation.Generation;
+import io.everbook.site.state.SiteDirectory;
 import io.everbook.standby.Drill;
 import io.everbook.standby.Promotion;
 import io.everbook.standby.Replacement;
@@ -51,6 +52,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
@@ -167,6 +169,19 @@ class SiteBeginningTest {
     }
 
     @Test
+    @Tag(Suite.SYSTEM)
+    @Tag(Suite.SLOW)
+    void shouldNotReplayACopiedJournalOnAStandbyBeforeItKnowsTheOrigin() throws IOException {
+        trade(embedded(a(), ENGINE));
+        final Path copy = Files.createDirectories(root.resolve("b/journal"));
+        for (final Path file : SiteDirectory.entries(a().resolve("journal"))) {
+            Files.copy(file, copy.resolve(file.getFileName()));
+        }
+
+        assertThat(replicate(SETTINGS).logicVersion()).isEqualTo(MatchingEngine.LOGIC_VERSION);
+    }
+
+    @Test
     void shouldStayEmbeddedUntilTheLastStepOfAConversion() throws IOException {
         trade(embedded(a(), ENGINE));
         SiteBeginning.convertInPlace(config(Map.of()));
@@ -185,6 +200,17 @@ class SiteBeginningTest {
             .containsExactly(new RegisteredReaders.Position("fills", 5, 0));
         assertThatThrownBy(() -> open(ENGINE))
             .hasMessageContainingAll("is the directory of a site", "set cluster.members");
+    }
+
+    @Test
+    void shouldMoveTheSandboxsDatabaseOutOfTheWayOfTheSitesHistory() throws IOException {
+        Files.writeString(Files.createDirectories(a().resolve("history")).resolve("history.db"), "rows");
+        trade(embedded(a(), ENGINE.amongSites()));
+
+        SiteBeginning.convertInPlace(config(Map.of()));
+
+        assertThat(Generation.read(a()).sequence()).isPositive();
+        assertThat(a().resolve("history-embedded/history.db")).hasContent("rows");
     }
 
     @Test
@@ -207,6 +233,10 @@ class SiteBeginningTest {
         assertRefused(Map.of("engine.laterRisk", "SPOT"), "POSITION", "engine.laterRisk");
         assertRefused(Map.of("cluster.members", "a=0@127.0.0.1:" + port + ";c=2@127.0.0.1:1000;d=3@127.0.0.1:2000"),
             "only a in cluster.members", "everbook replace");
+        assertRefused(Map.of("site.name", "b", "site.role", "STANDBY", "site.member", "1"), "an empty site.dir");
+        final Path own = Files.createDirectories(a().resolve("archive/2026"));
+        assertRefused(Map.of(), "archive is not empty");
+        Files.delete(own);
         try (DatagramSocket taken = new DatagramSocket(port + 4, InetAddress.getLoopbackAddress())) {
             assertRefused(Map.of(), "cannot listen on 127.0.0.1:" + taken.getLocalPort());
         }
@@ -246,15 +276,22 @@ class SiteBeginningTest {
     /** Starts the member on its directory and an empty standby, and replays what the standby has copied. */
     private MatchingEngine replicate(final String settings) {
         final long last = Journals.lastSequence(a());
-        final SiteConfig standby = config("b", settings, STANDBY);
-        try (Site b = Site.launch(standby, FatalErrorHandler.KEEP_RUNNING);
-            Site a = Site.launch(config("a", settings, Map.of()), FatalErrorHandler.KEEP_RUNNING)) {
+        final CompletableFuture<Site> member = launch(config("a", settings, Map.of()));
+        final CompletableFuture<Site> standby = launch(config("b", settings, STANDBY));
+        try (Site b = standby.join(); Site a = member.join()) {
             Deadline.await(30, () -> "a is at " + a.sequence() + ", b at " + b.sequence(),
                 () -> b.sequence() > last + 3 && b.sequence() == a.sequence());
             Journals.assertEqual(List.of(a(), root.resolve("b")), last);
         }
         verify(a());
         return verify(root.resolve("b"));
+    }
+
+    /** A member's start waits for its standby. */
+    private static CompletableFuture<Site> launch(final SiteConfig config) {
+        return CompletableFuture.supplyAsync(
+            () -> Site.launch(config, FatalErrorHandler.KEEP_RUNNING), task -> new Thread(task).start())
+            .orTimeout(60, TimeUnit.SECONDS);
     }
 
     /** Replays a site's journal as {@code journal verify} does. */

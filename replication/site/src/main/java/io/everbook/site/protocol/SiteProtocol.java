@@ -154,6 +154,8 @@ public final class SiteProtocol {
         } else if (awaitsSeededGeneration() && view.heardLeader != Beacon.NONE) {
             ports.observer().onWaiting("generation " + view.settings.seededGeneration() + ", from which this site was"
                 + " seeded. If that generation is lost, start with an empty directory and --seed-from", false);
+        } else if (awaitsOrigin()) {
+            ports.observer().onWaiting("a site of the exchange from which this standby's journal was copied", false);
         }
         if (nowNs - startNs > LISTEN_NS) {
             requests.poll();
@@ -193,7 +195,7 @@ public final class SiteProtocol {
             proposal = Math.max(proposal, peer.recovery().proposal());
         }
         followList();
-        if (state().isFinal() || awaitsSeededGeneration()) {
+        if (state().isFinal() || awaitsSeededGeneration() || awaitsOrigin()) {
             return;
         }
         if (!view.isMember(view.self)) {
@@ -207,6 +209,12 @@ public final class SiteProtocol {
         }
         promise = proposal;
         lastPromise = proposal == 0 ? lastPromise : proposal;
+    }
+
+    /** A copied journal may have begun in an embedded exchange, and replaying it then needs the generation's origin. */
+    private boolean awaitsOrigin() {
+        return state() == State.STARTING && view.history().number() == 0 && !view.isMember(view.self)
+            && view.end.sequence() > 0 && (view.end.generation() > 0 || view.end.logPosition() == 0);
     }
 
     private boolean awaitsSeededGeneration() {

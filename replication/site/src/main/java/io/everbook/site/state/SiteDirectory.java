@@ -39,6 +39,7 @@ import java.util.stream.Stream;
  *   last-backup   the time and sequence of the last backup
  *   log-N/        archive and cluster of generation N, which is over
  *   evidence-N/   all of the above, as it was when --seed-from brought the site to generation N
+ *   history-embedded/  the directory history/ of the embedded exchange that this site continues
  *   journal/      records
  *   snapshots/    engine snapshots
  *   archive/      Aeron's log and snapshot recordings
