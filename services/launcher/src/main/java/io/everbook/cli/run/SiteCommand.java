@@ -36,8 +36,8 @@ public final class SiteCommand implements Callable<Integer> {
     private String peer;
 
     @Option(names = "--begin-with", paramLabel = "DIR",
-        description = "At the cluster's first start, import the state that 'everbook serve' stored in this directory."
-            + " Give every member a copy of the same directory.")
+        description = "At the cluster's first start, import the embedded exchange in this directory, such as that of"
+            + " 'everbook serve'. Give every member a copy of the same directory.")
     private Path beginning;
 
     @Option(names = "--health", paramLabel = "[IP:]PORT", converter = ListenAddress.class,
