@@ -28,6 +28,7 @@ public abstract class Sleeper implements IdleStrategy {
     private int pieces;
     private long piecesSinceNs;
     private boolean isInAHurry;
+    private boolean needsSecondCycle;
 
     /** Creates the idle strategy of one thread, named by a constant of {@link ThreadWaker}. */
     public Sleeper(final ThreadWaker waker, final int part) {
@@ -111,8 +112,12 @@ public abstract class Sleeper implements IdleStrategy {
             hurry.idle();
         } else if (drowsy == null) {
             drowsy = Thread.currentThread();
+        } else if (needsSecondCycle) {
+            needsSecondCycle = false;
         } else {
             sleep(waker.longestNs(part));
+            // Aeron's leader counts its own log toward a commit only in the cycle after the one that sees it grow.
+            needsSecondCycle = part == ThreadWaker.CONSENSUS;
         }
     }
 }

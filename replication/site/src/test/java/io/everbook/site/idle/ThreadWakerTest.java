@@ -97,6 +97,17 @@ class ThreadWakerTest {
     }
 
     @Test
+    void shouldRunTheConsensusModuleTwiceAfterEachSleep() {
+        final Watched consensus = new Watched(ThreadWaker.CONSENSUS);
+
+        for (int cycle = 0; cycle < 7; cycle++) {
+            consensus.idle(0);
+        }
+
+        assertThat(consensus.sleeps).isEqualTo(3);
+    }
+
+    @Test
     void shouldLetThoseSleepLongerThatSendNoHeartbeats() {
         assertThat(alarm.longestNs(ThreadWaker.CONSENSUS)).isEqualTo(LONGEST_NS);
         assertThat(alarm.longestNs(ThreadWaker.ARCHIVE)).isEqualTo(3 * LONGEST_NS);
