@@ -76,6 +76,7 @@ class ModulesTest {
         .layer("outcome").definedBy("io.everbook.outcome..")
         .layer("publish").definedBy("io.everbook.publish..")
         .layer("standby").definedBy("io.everbook.standby..")
+        .layer("exchange").definedBy("io.everbook.exchange..")
         .layer("site").definedBy("io.everbook.site..")
         .layer("client").definedBy("io.everbook.client..")
         .layer("gateway").definedBy("io.everbook.gateway..")
@@ -87,19 +88,23 @@ class ModulesTest {
         .whereLayer("history").mayOnlyBeAccessedByLayers("cli")
         .whereLayer("gateway").mayOnlyBeAccessedByLayers("history", "cli")
         .whereLayer("console").mayOnlyBeAccessedByLayers("cli")
+        .whereLayer("exchange").mayOnlyBeAccessedByLayers("cli")
         .whereLayer("standby").mayOnlyBeAccessedByLayers("cli")
-        .whereLayer("client").mayOnlyBeAccessedByLayers("site", "publish", "standby", "gateway", "history", "cli")
+        .whereLayer("client").mayOnlyBeAccessedByLayers(
+            "exchange", "site", "publish", "standby", "gateway", "history", "cli")
         .whereLayer("publish").mayOnlyBeAccessedByLayers("console", "cli")
-        .whereLayer("site").mayOnlyBeAccessedByLayers("publish", "standby", "gateway", "history", "console", "cli")
+        .whereLayer("site").mayOnlyBeAccessedByLayers(
+            "exchange", "publish", "standby", "gateway", "history", "console", "cli")
         .whereLayer("orders").mayOnlyAccessLayers("api")
-        .whereLayer("feed").mayOnlyBeAccessedByLayers("publish", "gateway", "history", "console", "cli")
+        .whereLayer("feed").mayOnlyBeAccessedByLayers(
+            "exchange", "publish", "gateway", "history", "console", "cli")
         .whereLayer("outcome").mayOnlyBeAccessedByLayers("publish", "cli")
-        .whereLayer("embedded").mayOnlyBeAccessedByLayers("site", "standby", "gateway", "history", "console", "cli")
-        .whereLayer("engine")
-        .mayOnlyBeAccessedByLayers("embedded", "publish", "site", "standby", "gateway", "history", "console", "cli")
-        .whereLayer("journal")
-        .mayOnlyBeAccessedByLayers(
-            "embedded", "outcome", "publish", "site", "standby", "gateway", "history", "console", "cli");
+        .whereLayer("embedded").mayOnlyBeAccessedByLayers(
+            "exchange", "site", "standby", "gateway", "history", "console", "cli")
+        .whereLayer("engine").mayOnlyBeAccessedByLayers(
+            "exchange", "embedded", "publish", "site", "standby", "gateway", "history", "console", "cli")
+        .whereLayer("journal").mayOnlyBeAccessedByLayers(
+            "exchange", "embedded", "outcome", "publish", "site", "standby", "gateway", "history", "console", "cli");
 
     @ArchTest
     static final ArchRule THE_API_SHOWS_NO_THIRD_PARTY_TYPE_BUT_BUFFERS = classes()
@@ -111,7 +116,8 @@ class ModulesTest {
     static final ArchRule ONLY_WHAT_TALKS_KNOWS_AERON = noClasses()
         .that(not(resideInAnyPackage(
             "io.everbook.site..", "io.everbook.publish..", "io.everbook.client..", "io.everbook.cli..", TEST_KIT,
-            "io.everbook.standby..", "io.everbook.gateway.upstream..", "io.everbook.console..")))
+            "io.everbook.standby..", "io.everbook.exchange..", "io.everbook.gateway.upstream..",
+            "io.everbook.console..")))
         .should().dependOnClassesThat().resideInAPackage("io.aeron..");
 
     @ArchTest

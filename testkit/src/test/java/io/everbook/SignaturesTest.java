@@ -42,7 +42,7 @@ class SignaturesTest {
         "services/console, io.everbook.console",
         "services/gateway, io.everbook.gateway",
         "services/history, io.everbook.history",
-        "replication/site, io.everbook.publish io.everbook.site io.everbook.standby"})
+        "replication/site, io.everbook.exchange io.everbook.publish io.everbook.site io.everbook.standby"})
     void shouldKeepEverySignatureAndWriteDownNewOnes(final String module, final String packages) throws IOException {
         final Path file = ROOT.resolve(module).resolve("signatures.txt");
         final List<String> written = Files.readAllLines(file);

@@ -456,6 +456,18 @@ public final class VenueView {
     }
 
     /**
+     * {@return the size of a session's window of client order ids; 0 if it has none or does not exist}
+     *
+     * @param session the session id.
+     * @hidden
+     */
+    @Internal
+    public int clientIdWindow(final int session) {
+        final Session found = state.sessions().find(session);
+        return found == null || found.clientIds() == null ? 0 : found.clientIds().size();
+    }
+
+    /**
      * Identifies the setting of a dead man's switch, for a GatewayRemark (DMS-2).
      *
      * @param session an existing session.

@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Reads sessions, accounts and orders from an engine snapshot, for drop copy on a journal whose start was deleted.
+ * Reads sessions, accounts and orders from an engine snapshot, for readers that start after the first record.
  */
 final class OwnerSnapshot {
     private static final int ACCOUNTS = 2;
@@ -50,16 +50,22 @@ final class OwnerSnapshot {
      */
     static boolean teach(final OwnerDirectory owners, final Path snapshots, final JournalReader journal) {
         for (final Path file : list(snapshots)) {
-            try {
-                if (new OwnerSnapshot(file).teach(owners, journal)) {
-                    return true;
-                }
-            } catch (final EverbookException e) {
-                owners.forgetOrders();
-                Log.of(OwnerSnapshot.class).warn("drop copy skips a snapshot: " + e.getMessage());
+            if (teachFrom(file, owners, journal)) {
+                return true;
             }
         }
         return false;
+    }
+
+    /** Returns false, and leaves no order with the owners, if the snapshot is damaged or of another journal. */
+    static boolean teachFrom(final Path file, final OwnerDirectory owners, final JournalReader journal) {
+        try {
+            return new OwnerSnapshot(file).teach(owners, journal);
+        } catch (final EverbookException e) {
+            owners.forgetOrders();
+            Log.of(OwnerSnapshot.class).warn("a reader of orders skips a snapshot: " + e.getMessage());
+            return false;
+        }
     }
 
     private static List<Path> list(final Path directory) {

@@ -2,6 +2,7 @@ package io.everbook.journal;
 
 import io.everbook.api.EverbookException;
 import io.everbook.api.RegisteredReader;
+import io.everbook.api.internal.Internal;
 import org.agrona.CloseHelper;
 
 import java.io.IOException;
@@ -131,10 +132,21 @@ public final class RegisteredReaders {
     }
 
     private static Path file(final Path journal, final String name) {
+        requireName(name);
+        return journal.resolve(DIRECTORY).resolve(name + SUFFIX);
+    }
+
+    /**
+     * Throws unless a reader can have the name.
+     *
+     * @param name the name.
+     * @hidden
+     */
+    @Internal
+    public static void requireName(final String name) {
         if (!NAME.matcher(name).matches()) {
             throw new EverbookException("invalid reader name \"" + name + "\": use at most 64 letters, digits, dots,"
                 + " dashes and underscores");
         }
-        return journal.resolve(DIRECTORY).resolve(name + SUFFIX);
     }
 }

@@ -43,7 +43,8 @@ public final class ClientIdWindow {
         this.size = size;
     }
 
-    int size() {
+    /** {@return how many ids the window holds at most} */
+    public int size() {
         return size;
     }
 

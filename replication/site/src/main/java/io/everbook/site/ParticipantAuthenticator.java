@@ -124,7 +124,8 @@ public final class ParticipantAuthenticator implements Authenticator {
         this.refusals = refusals;
         this.sources = sources;
         verifier = new CredentialVerifier(
-            claim -> clusterSecret.opens(claim.credentials()) ? Genesis.SITES : participants.authenticate(claim),
+            claim -> clusterSecret.opens(claim.credentials()) ? Genesis.SITES
+                : state.localKey().proves(claim) ? claim.participant() : participants.authenticate(claim),
             state::keyring, checks);
     }
 

@@ -51,6 +51,7 @@ public final class Site implements AutoCloseable {
     private final SiteResources resources;
     private final SiteRoleAgent roleAgent;
     private AutoCloseable readers;
+    private volatile Thread joiner;
 
     private Site(final SiteConfig config, final SiteParts parts) {
         JvmFlags.require();
@@ -134,19 +135,71 @@ public final class Site implements AutoCloseable {
 
     static Site launch(final SiteConfig config, final SiteParts parts, final FatalErrorHandler handler) {
         final Site site = new Site(config, parts);
+        site.startOrClose(() -> {
+            site.startLocally();
+            site.join();
+        });
+        site.resources.halt.failure().thenAccept(cause -> site.closeAfterFailure(handler, cause));
+        return site;
+    }
+
+    /**
+     * Performs the part of a start that involves no other site. Its status lines are logged at INFO.
+     *
+     * @param config the concluded configuration.
+     * @return the site, for {@link #joinInBackground}.
+     * @hidden
+     */
+    @Internal
+    public static Site prepare(final SiteConfig config) {
+        final Site site = new Site(config, SiteParts.real(StopPoints.NONE, status -> { }, LOGGER));
+        site.startOrClose(site::startLocally);
+        return site;
+    }
+
+    /**
+     * Lets a prepared site join its cluster on another thread.
+     *
+     * @param handler is called after the site has failed, also while it joins, and has closed itself.
+     * @hidden
+     */
+    @Internal
+    public void joinInBackground(final FatalErrorHandler handler) {
+        joiner = new Thread(() -> {
+            try {
+                join();
+            } catch (final FatalSiteError ex) {
+                resources.halt.report(1, ex.getCause());
+            } catch (final Throwable ex) {
+                resources.fail("the site cannot start: " + (ex instanceof EverbookException ? ex.getMessage() : ex));
+            }
+        }, "site-join");
+        joiner.start();
+        resources.halt.failure().thenAccept(cause -> closeAfterFailure(handler, cause));
+    }
+
+    /**
+     * {@return the site's parts, for the application in its process}
+     *
+     * @hidden
+     */
+    @Internal
+    public SiteResources resources() {
+        return resources;
+    }
+
+    private void startOrClose(final Runnable start) {
         try {
-            site.start();
+            start.run();
         } catch (final FatalSiteError ex) {
-            try (site) {
+            try (Site site = this) {
                 site.resources.halt.report(1, ex.getCause());
                 throw new EverbookException(EverbookException.Category.FATAL, ex.getMessage(), ex.getCause());
             }
         } catch (final Throwable ex) {
-            site.close();
+            close();
             throw ex;
         }
-        site.resources.halt.failure().thenAccept(cause -> site.closeAfterFailure(handler, cause));
-        return site;
     }
 
     private void closeAfterFailure(final FatalErrorHandler handler, final Throwable cause) {
@@ -264,6 +317,7 @@ public final class Site implements AutoCloseable {
         synchronized (ended) {
             if (!resources.isClosing()) {
                 resources.beginClosing();
+                CloseHelper.quietClose(joiner == null ? null : joiner::join);
                 CloseHelper.closeAll(roleAgent, readers, resources);
             }
         }
@@ -285,7 +339,7 @@ public final class Site implements AutoCloseable {
         }
     }
 
-    private void start() {
+    private void startLocally() {
         new TunnelCheck().run(resources.config, resources.reporter, LOGGER);
         resources.claimDriverDirectory();
         warmUp();
@@ -294,6 +348,9 @@ public final class Site implements AutoCloseable {
         readers = ReaderLauncher.launchConfigured(resources.config);
         // This comes as late as possible, so that a start that is refused leaves an embedded exchange as it was.
         SiteBeginning.convertInPlace(resources.config);
+    }
+
+    private void join() {
         final boolean isStandby = roleAgent.start();
         if (isStandby && !resources.warmsUp()) {
             // This only loads a member's classes, which a promotion would otherwise wait for.

@@ -1,8 +1,13 @@
 package io.everbook.site;
 
+import io.everbook.api.Durability;
 import io.everbook.api.EverbookException;
 import io.everbook.api.internal.Internal;
+import io.everbook.embedded.EmbeddedConfig;
+import io.everbook.embedded.Retention;
 import io.everbook.engine.EngineConfig;
+import io.everbook.engine.MatchingEngine;
+import io.everbook.engine.session.ClientIdWindow;
 import io.everbook.journal.JournalCycle;
 import io.everbook.logging.Log;
 import io.everbook.site.access.SavedText;
@@ -14,6 +19,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -225,12 +231,103 @@ public final class SiteProperties {
         timer("leave",
             "The time for which a stopping site stays reachable, so that the others can elect a leader immediately."));
 
+    private static final KeyTable APPLICATION = new KeyTable("Application", LOCAL);
+    private static final ConfigKey<Integer> TIMEOUT_MS = APPLICATION.add("exchange.timeoutMs", INTEGER,
+        "How long a command or a query on a site waits for a leader or a response, in milliseconds.").byDefault(30_000);
+    private static final ConfigKey<Integer> CLIENT_IDS = APPLICATION.add("exchange.clientIdWindow", INTEGER,
+        "For how many closed orders each session [recognises a retry](rules/commands-and-sessions.md"
+            + "#client-order-ids-and-retries-id-2-id-3), up to 16,384. A larger window is kept.")
+        .byDefault(ClientIdWindow.MOST);
+    private static final ConfigKey<Integer> RAISED_VERSION = APPLICATION.add("exchange.logicVersion", INTEGER,
+        "The [logic version](logic-versions.md) to which the active instance raises an older exchange. This cannot be"
+            + " undone.").whenAbsent("Unchanged");
+
+    /** The keys that also apply without a cluster, besides those of the engine and the application. */
+    private static final List<ConfigKey<?>> EMBEDDED = List.of(
+        DIRECTORY, EXPECTED_ORDERS, DISK_RESERVE_MB, DURABILITY, SNAPSHOT_MS, SNAPSHOT_KEEP, CYCLE, RETENTION_MINUTES);
+
+    /**
+     * The settings of an application that embeds the exchange.
+     *
+     * @param isSite whether the exchange is a site of a cluster.
+     * @param timeoutNs how long a request waits.
+     * @param clientIdWindow the least window of a trading session.
+     * @param logicVersion the least logic version, or 0.
+     */
+    public record Application(boolean isSite, long timeoutNs, int clientIdWindow, int logicVersion) {
+    }
+
     private SiteProperties() {
+    }
+
+    /**
+     * {@return the application's settings} A file with only some of a site's keys is refused, because its exchange
+     * would run without the replication that its author expects.
+     *
+     * @param values the configuration.
+     */
+    public static Application application(final ConfigValues values) {
+        values.refuseUnknownKeys(tables());
+        final List<String> ofSite = tables().stream().filter(table -> table != ENGINE && table != APPLICATION)
+            .flatMap(table -> table.keys().stream()).filter(key -> !EMBEDDED.contains(key))
+            .filter(key -> key == PARTICIPANTS ? !values.byName(PARTICIPANTS).isEmpty() : values.has(key))
+            .map(ConfigKey::name).toList();
+        if (!ofSite.isEmpty() && !values.has(MEMBERS)) {
+            throw new EverbookException("the configuration has " + ofSite + " for a site, but no " + MEMBERS.name()
+                + "; set that key, or remove the others to run without replication");
+        }
+        return new Application(values.has(MEMBERS),
+            TimeUnit.MILLISECONDS.toNanos(within(values, TIMEOUT_MS, 1, Integer.MAX_VALUE)),
+            within(values, CLIENT_IDS, 0, ClientIdWindow.MOST),
+            values.has(RAISED_VERSION) ? within(values, RAISED_VERSION, 1, MatchingEngine.LOGIC_VERSION) : 0);
+    }
+
+    private static int within(final ConfigValues values, final ConfigKey<Integer> key, final int min, final int max) {
+        final int value = values.get(key);
+        if (value < min || value > max) {
+            throw new EverbookException(key.name() + "=" + value + " must be from " + min + " to " + max);
+        }
+        return value;
+    }
+
+    /**
+     * {@return the settings of an exchange without replication, which the same keys give the same meaning}
+     *
+     * @param values the configuration.
+     * @param policies supplies policies in code.
+     */
+    public static EmbeddedConfig.Builder embedded(
+        final ConfigValues values, final Consumer<EngineConfig.Builder> policies) {
+        final SiteConfig site = storage(values, policies);
+        // A site deletes its old snapshots even if it keeps all records.
+        final Retention onlySnapshots = new Retention(Long.MAX_VALUE, site.snapshots().keep());
+        return EmbeddedConfig.builder()
+            .directory(site.directory())
+            .engine(site.engine())
+            .expectedOrders(site.expectedOrders())
+            .cancelReserve((long) site.diskReserveMb() << 20)
+            .durability(site.durability() == SiteDurability.DISK_QUORUM ? Durability.DISK : Durability.PROCESS)
+            .snapshotEvery(0, TimeUnit.MILLISECONDS.toNanos(site.snapshots().intervalMs()))
+            .cycle(site.journalCycle())
+            .retention(Objects.requireNonNullElse(site.retention(), onlySnapshots));
+    }
+
+    /** Reads the keys of {@link #EMBEDDED} and of the engine. */
+    private static SiteConfig storage(final ConfigValues values, final Consumer<EngineConfig.Builder> policies) {
+        return new SiteConfig()
+            .directory(values.get(DIRECTORY))
+            .expectedOrders(values.get(EXPECTED_ORDERS))
+            .diskReserveMb(values.get(DISK_RESERVE_MB))
+            .durability(values.get(DURABILITY))
+            .engine(engine(values, policies))
+            .snapshots(new SnapshotRule(values.get(SNAPSHOT_MS), values.get(SNAPSHOT_KEEP), values.get(SNAPSHOT_SHARE)))
+            .journalCycle(values.get(CYCLE))
+            .retention(values.get(RETENTION_MINUTES));
     }
 
     /** {@return all keys} */
     public static List<KeyTable> tables() {
-        return List.of(SITE, CLUSTER, AUTH, ENGINE, STORAGE, GRAY, READERS, TIMEOUTS);
+        return List.of(SITE, CLUSTER, AUTH, ENGINE, STORAGE, GRAY, READERS, TIMEOUTS, APPLICATION);
     }
 
     /**
@@ -242,29 +339,28 @@ public final class SiteProperties {
         return of(new ConfigValues(properties), engine -> { });
     }
 
-    static SiteConfig of(final ConfigValues values, final Consumer<EngineConfig.Builder> policies) {
+    /**
+     * {@return a configuration that is not yet concluded}
+     *
+     * @param values the configuration.
+     * @param policies supplies policies in code.
+     */
+    public static SiteConfig of(final ConfigValues values, final Consumer<EngineConfig.Builder> policies) {
         values.refuseUnknownKeys(tables());
-        final SiteConfig config = new SiteConfig()
-            .name(values.get(NAME))
+        final String name = values.get(NAME);
+        final SiteConfig config = storage(values, policies)
+            .name(name)
             .member(values.get(MEMBER))
-            .directory(values.get(DIRECTORY))
             .aeronDirectory(values.get(AERON_DIRECTORY))
             .acceptsLostTail(values.get(ACCEPT_LOST_TAIL))
             .logMtu(values.get(LOG_MTU))
             .clientMtu(values.get(CLIENT_MTU))
-            .expectedOrders(values.get(EXPECTED_ORDERS))
             .idleUs(values.get(IDLE_US))
             .warmUpMs(values.get(WARM_UP_MS))
-            .diskReserveMb(values.get(DISK_RESERVE_MB))
             .members(values.get(MEMBERS))
             .standbys(standbys(values))
-            .durability(values.get(DURABILITY))
             .divergenceIntervalMs(values.get(DIVERGENCE_MS))
             .clusterSecret(secret(values, SECRET, SECRET_PATH), secret(values, SECOND_SECRET, SECOND_SECRET_PATH))
-            .engine(engine(values, policies))
-            .snapshots(new SnapshotRule(values.get(SNAPSHOT_MS), values.get(SNAPSHOT_KEEP), values.get(SNAPSHOT_SHARE)))
-            .journalCycle(values.get(CYCLE))
-            .retention(values.get(RETENTION_MINUTES))
             .logTermLength(values.get(TERM_LENGTH))
             .gray(new GrayLimits(values.get(PAUSE_MS), values.get(COMMIT_MS), values.get(SWITCHOVER_MS)))
             .readers(readers(values))

@@ -290,7 +290,7 @@ public final class SiteService implements ClusteredService {
         } catch (final Throwable ex) {
             fail("idle work", ex);
         }
-        return state.reads().poll(records.engine(), nowNs);
+        return state.pollReads(records.engine());
     }
 
     @Override

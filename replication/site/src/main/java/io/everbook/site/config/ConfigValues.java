@@ -43,7 +43,14 @@ public final class ConfigValues {
 
     /** Reads a properties file. */
     public static ConfigValues load(final Path file) {
-        return new ConfigValues(SavedText.properties("the configuration", file), true);
+        return load(file, new Properties());
+    }
+
+    /** Reads a properties file, in which a program replaces some values. */
+    public static ConfigValues load(final Path file, final Properties replacements) {
+        final Properties properties = SavedText.properties("the configuration", file);
+        properties.putAll(replacements);
+        return new ConfigValues(properties, true);
     }
 
     /** Throws if a key is in none of the tables, so that a misspelt setting is not silently ignored. */

@@ -22,8 +22,10 @@ public final class ThreadWaker {
     /** The service's client of the driver, which learns of a new log. */
     public static final int CLIENT = 16;
     public static final int WATCH = 32;
+    /** The thread that sends the commands of an application in this process. */
+    public static final int APPLICATION = 256;
     public static final int OF_MEMBERS = ARCHIVE | CONSENSUS | SERVICE | CLIENT;
-    public static final int ALL = DRIVER | OF_MEMBERS | WATCH;
+    public static final int ALL = DRIVER | OF_MEMBERS | WATCH | APPLICATION;
     /** These two threads are not on the command path, and only their own packets wake them. */
     public static final int REPLICATION = 64;
     public static final int DUTIES = 128;

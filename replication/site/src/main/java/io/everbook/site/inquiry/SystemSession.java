@@ -3,6 +3,7 @@ package io.everbook.site.inquiry;
 import io.aeron.Aeron;
 import io.aeron.cluster.client.AeronCluster;
 import io.aeron.cluster.client.EgressListener;
+import io.aeron.security.CredentialsSupplier;
 import io.everbook.api.internal.NamedFields;
 import io.everbook.client.connection.ConnectionToken;
 import io.everbook.client.connection.ReturnPath;
@@ -18,13 +19,14 @@ import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
  * A site's own client connection to the leader, through which it submits commands to the log (design rule 3). It
- * authenticates with the cluster secret. Sending never blocks, and the loss of a message is harmless. The owner
- * supplies the Aeron client. Not thread safe.
+ * authenticates with the cluster secret, unless it serves an application. Sending never blocks, and the owner must
+ * tolerate the loss of a message. The owner supplies the Aeron client. Not thread safe.
  */
 public final class SystemSession implements AutoCloseable {
     private static final int LENGTH = MessageHeaderEncoder.ENCODED_LENGTH + SiteReportEncoder.BLOCK_LENGTH;
@@ -40,6 +42,7 @@ public final class SystemSession implements AutoCloseable {
     private final Aeron aeron;
     private final ReturnPath path;
     private final EgressListener listener;
+    private final CredentialsSupplier credentials;
     private AeronCluster.AsyncConnect connecting;
     private AeronCluster cluster;
     private boolean leaderWasKnown;
@@ -55,12 +58,41 @@ public final class SystemSession implements AutoCloseable {
     public SystemSession(
         final SiteConfig config, final Roster roster, final Aeron aeron, final String ownHost,
         final EgressListener listener) {
+        this(config, roster, aeron, ownHost, listener, config.clusterSecret().supplier());
+    }
+
+    private SystemSession(
+        final SiteConfig config, final Roster roster, final Aeron aeron, final String ownHost,
+        final EgressListener listener, final CredentialsSupplier credentials) {
+        this.credentials = credentials;
         path = new ReturnPath(ownHost, ingress.token());
         this.listener = listener;
         this.config = config;
         this.roster = roster;
         this.aeron = aeron;
         retryNs = System.nanoTime();
+    }
+
+    /** Creates a participant's connection to this site, which ignores egress messages. */
+    public static SystemSession toOwnSite(
+        final SiteConfig config, final Aeron aeron, final CredentialsSupplier credentials) {
+        return new SystemSession(config, new Roster(List.of(config.self()), List.of(), config.member()), aeron,
+            config.self().inquiryHost(), DEAF, credentials);
+    }
+
+    /** The id of the open connection. */
+    public long connection() {
+        return cluster.clusterSessionId();
+    }
+
+    /** The leadership term for which the open connection sends. */
+    public long term() {
+        return cluster.leadershipTermId();
+    }
+
+    /** The member to which the open connection sends. */
+    public int leader() {
+        return cluster.leaderMemberId();
     }
 
     /**
@@ -111,7 +143,7 @@ public final class SystemSession implements AutoCloseable {
             .header().partition(config.engine().partition());
         NamedFields.policyHash(report, policy);
         NamedFields.initialLogicVersion(report, config.initialLogicVersion());
-        return cluster != null && ingress.offer(cluster, buffer, LENGTH);
+        return send(buffer, 0, LENGTH);
     }
 
     /** Reports the disk space that this site lacks, and returns whether the report was sent. */
@@ -120,7 +152,7 @@ public final class SystemSession implements AutoCloseable {
         final DiskReportEncoder disk = new DiskReportEncoder();
         disk.wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder()).missingBytes(missingBytes)
             .member(config.member()).members(roster.members().size()).header().partition(config.engine().partition());
-        return cluster != null && ingress.offer(cluster, buffer, disk.limit());
+        return send(buffer, 0, disk.limit());
     }
 
     /**
@@ -135,13 +167,17 @@ public final class SystemSession implements AutoCloseable {
         buffer.setMemory(0, LENGTH, (byte) 0);
         move.wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder())
             .moveId(moveId).target(target).step(step).header().partition(config.engine().partition());
-        return cluster != null
-            && ingress.offer(cluster, buffer, MessageHeaderEncoder.ENCODED_LENGTH + LeaderMoveEncoder.BLOCK_LENGTH);
+        return send(buffer, 0, MessageHeaderEncoder.ENCODED_LENGTH + LeaderMoveEncoder.BLOCK_LENGTH);
     }
 
     /** Sends an encoded command, and returns whether it was sent. */
     public boolean send(final DirectBuffer command) {
-        return cluster != null && ingress.offer(cluster, command, command.capacity());
+        return send(command, 0, command.capacity());
+    }
+
+    /** Sends a command or a batch, and returns whether it was sent. */
+    public boolean send(final DirectBuffer message, final int offset, final int length) {
+        return cluster != null && ingress.offer(cluster, message, offset, length);
     }
 
     @Override
@@ -205,7 +241,7 @@ public final class SystemSession implements AutoCloseable {
             .egressStreamId(ConnectionToken.streamOf(path.token().alias()))
             .messageTimeoutNs(TimeUnit.SECONDS.toNanos(2))
             .newLeaderTimeoutNs(TimeUnit.SECONDS.toNanos(5))
-            .credentialsSupplier(config.clusterSecret().supplier())
+            .credentialsSupplier(credentials)
             .egressListener(listener);
     }
 }

@@ -23,20 +23,21 @@ final class TokenIngress {
         return token;
     }
 
-    boolean offer(final AeronCluster cluster, final DirectBuffer body, final int length) {
+    boolean offer(final AeronCluster cluster, final DirectBuffer body, final int offset, final int length) {
         message.wrapAndApplyHeader(head, 0, header)
             .leadershipTermId(cluster.leadershipTermId()).clusterSessionId(cluster.clusterSessionId());
-        return send(cluster, message.limit(), body, length);
+        return send(cluster, message.limit(), body, offset, length);
     }
 
     void keepAlive(final AeronCluster cluster) {
         keepAlive.wrapAndApplyHeader(head, 0, header)
             .leadershipTermId(cluster.leadershipTermId()).clusterSessionId(cluster.clusterSessionId());
-        send(cluster, keepAlive.limit(), head, 0);
+        send(cluster, keepAlive.limit(), head, 0, 0);
     }
 
-    private boolean send(final AeronCluster cluster, final int headLength, final DirectBuffer body, final int length) {
-        final long result = cluster.ingressPublication().offer(head, 0, headLength, body, 0, length, token);
+    private boolean send(
+        final AeronCluster cluster, final int headLength, final DirectBuffer body, final int offset, final int length) {
+        final long result = cluster.ingressPublication().offer(head, 0, headLength, body, offset, length, token);
         cluster.trackIngressPublicationResult(result);
         return result > 0;
     }

@@ -232,7 +232,8 @@ public final class SiteContexts {
     public ClusteredServiceContainer.Context container(final ClusteredService service) {
         final PartThreads threads = threads("service container");
         final IdleStrategy idle = resources.cpus.idle(CpuPlan.Role.SERVICE, waker.add(new ParkingSleeper(
-            waker, ThreadWaker.SERVICE, () -> wakeupRules.ofService(resources.state.isWorkDue()))), threads::isCurrent);
+            waker, ThreadWaker.SERVICE, () -> wakeupRules.ofService(resources.state.isWorkDue())
+            | (resources.state.isAwaited() ? ThreadWaker.APPLICATION : 0))), threads::isCurrent);
         return new ClusteredServiceContainer.Context()
             .aeronDirectoryName(config.aeronDirectory())
             .aeron(serviceClient())

@@ -68,6 +68,9 @@ public final class SiteRoleAgent implements AutoCloseable {
         assemble();
         final boolean wasRemoved = shared.state() == SiteProtocol.State.REMOVED;
         while (!shared.state().votes() && !shared.state().isFinal() && shared.state() != SiteProtocol.State.STANDBY) {
+            if (site.isClosing()) {
+                return false;
+            }
             if (step() == 0) {
                 LockSupport.parkNanos(URGENT_NS);
             }

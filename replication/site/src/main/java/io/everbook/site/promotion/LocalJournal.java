@@ -80,7 +80,7 @@ public final class LocalJournal implements Ports.Journal, AutoCloseable {
             appliedNs = nowNs;
             lagNs = ageNs();
         }
-        return workCount;
+        return workCount + state.pollReads(replica.records().engine());
     }
 
     /** Publishes a standby's readiness and lag for its status. */

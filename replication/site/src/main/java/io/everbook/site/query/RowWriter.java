@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 
 /** Writes the pages that {@link Row} reads. Not thread safe. */
-record RowWriter(DataOutputStream out) implements RowSink {
+public record RowWriter(DataOutputStream out) implements RowSink {
     @Override
     public RowSink row() {
         return write("");

@@ -44,7 +44,7 @@ import org.agrona.concurrent.status.CountersReader;
 public final class SiteResources implements AutoCloseable {
     private static final Log LOGGER = Log.of(SiteResources.class);
 
-    public final SiteState state = new SiteState();
+    public final SiteState state = new SiteState(this::wakeEngine);
     public final ReceiverLiveness receivers = new ReceiverLiveness();
     public final ConnectionOwners owners = new ConnectionOwners();
     public final Peers peers = new Peers();
@@ -108,6 +108,10 @@ public final class SiteResources implements AutoCloseable {
         if (wasEmpty) {
             recordEngine();
         }
+    }
+
+    private void wakeEngine() {
+        waker.ring(null, state.standing().state().votes() ? ThreadWaker.SERVICE : ThreadWaker.DUTIES);
     }
 
     /** Not at every start: the settings of a start that is refused must not replace those of the journal. */

@@ -1,11 +1,14 @@
 package io.everbook.site.state;
 
+import io.everbook.engine.MatchingEngine;
 import io.everbook.site.PeerStatus;
 import io.everbook.site.access.Keyring;
+import io.everbook.site.access.LocalKey;
 import io.everbook.site.access.Usage;
 import io.everbook.site.generation.SafeMarkCommand;
 import io.everbook.site.metrics.StatusMetrics;
 import io.everbook.site.protocol.GenerationState;
+import org.agrona.concurrent.SystemNanoClock;
 
 import java.lang.invoke.VarHandle;
 import java.util.List;
@@ -24,17 +27,22 @@ import java.util.concurrent.atomic.AtomicReference;
  */
 public final class SiteState {
     private static final String STARTING = "starting";
+    private static final int REMOTE_READS = 64;
+    private static final int LOCAL_READS = 4096;
 
     private final GenerationState generationState = new GenerationState();
     private final AtomicLong version = new AtomicLong();
     private final AtomicLong logPosition = new AtomicLong();
     private final AtomicLong lastWork = new AtomicLong();
     private final AtomicBoolean isWorkDue = new AtomicBoolean();
+    private final AtomicBoolean isAwaited = new AtomicBoolean();
     private final FirstStart firstStart = new FirstStart();
     private final StatusMetrics metrics = new StatusMetrics();
     private final DiskState disk = new DiskState(metrics);
     private final CommandTimes times = new CommandTimes();
-    private final EngineReads reads = new EngineReads();
+    private final EngineReads reads;
+    private final EngineReads localReads;
+    private final LocalKey localKey = new LocalKey();
     private final Map<Integer, Usage> usages = new ConcurrentHashMap<>();
     private long sequence;
     private long chain;
@@ -58,6 +66,17 @@ public final class SiteState {
     private volatile String notReady = STARTING;
     private volatile String outage = "";
     private volatile String fork = "";
+
+    /** Creates the state of a site whose engine is never asleep. */
+    public SiteState() {
+        this(() -> { });
+    }
+
+    /** Creates the state. {@code wakeEngine} wakes the thread that applies the records. */
+    public SiteState(final Runnable wakeEngine) {
+        reads = new EngineReads(REMOTE_READS, SystemNanoClock.INSTANCE, wakeEngine);
+        localReads = new EngineReads(LOCAL_READS, SystemNanoClock.INSTANCE, wakeEngine);
+    }
 
     /** Publishes the three values atomically. Only one thread may write at a time. */
     public void update(final long newSequence, final long newChain, final long newEpoch) {
@@ -312,6 +331,31 @@ public final class SiteState {
     /** The queries that wait for the engine's thread. */
     public EngineReads reads() {
         return reads;
+    }
+
+    /** Those of the application in this process, which remote requesters cannot crowd out. */
+    public EngineReads localReads() {
+        return localReads;
+    }
+
+    /** Runs the reads that are due, on the engine's thread, and returns the amount of work. */
+    public int pollReads(final MatchingEngine engine) {
+        return reads.poll(engine) + localReads.poll(engine);
+    }
+
+    /** The key of the application in this process. */
+    public LocalKey localKey() {
+        return localKey;
+    }
+
+    /** Notes whether the application in this process waits for a record. */
+    public void isAwaited(final boolean waits) {
+        isAwaited.setRelease(waits);
+    }
+
+    /** Whether a new record has to wake the application's thread. */
+    public boolean isAwaited() {
+        return isAwaited.getAcquire();
     }
 
     /** Publishes the connection limit in force. */
