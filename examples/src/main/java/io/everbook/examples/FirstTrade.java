@@ -1,16 +1,11 @@
 package io.everbook.examples;
 
-import io.everbook.api.DefineInstrument;
-import io.everbook.api.DefineParticipant;
-import io.everbook.api.DefineSession;
-import io.everbook.api.EventListener;
+import io.everbook.api.CommandOutcome;
 import io.everbook.api.NewOrder;
-import io.everbook.api.TradingSession;
-import io.everbook.embedded.EmbeddedConfig;
-import io.everbook.embedded.EmbeddedExchange;
-import io.everbook.engine.BookView;
-import io.everbook.protocol.OrderExecutedDecoder;
+import io.everbook.api.Queries;
+import io.everbook.exchange.Exchange;
 import io.everbook.protocol.Side;
+import io.everbook.venue.VenueFile;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,28 +16,32 @@ public final class FirstTrade {
     private FirstTrade() {
     }
 
-    /** The optional argument is the directory of the exchange. The default is a new temporary directory. */
+    /** The optional argument is the exchange's properties file. By default it runs in a new temporary directory. */
     public static void main(String[] args) throws IOException {
-        Path directory = args.length > 0 ? Path.of(args[0]) : Files.createTempDirectory("exchange");
-        EmbeddedConfig config = EmbeddedConfig.builder().directory(directory).conclude();
-        try (EmbeddedExchange exchange = EmbeddedExchange.open(config)) {
-            TradingSession operator = exchange.logon(1, new EventListener() { });
-            operator.submit(new DefineParticipant().participant(2));
-            operator.submit(new DefineSession().newSession(2).participant(2));
-            operator.submit(new DefineInstrument().instrument(7).tickSize(5).lotSize(10));
+        Path properties = args.length > 0 ? Path.of(args[0]) : temporaryProperties();
+        try (Exchange exchange = Exchange.open(properties)) {
+            exchange.whenActive().join();
+            exchange.venue().apply(VenueFile.parse("""
+                assets: {BTC: {decimals: 8}, USDT: {decimals: 6}}
+                instruments: {BTC/USDT: {tick: 0.01, lot: 0.001, quantity-decimals: 3}}
+                firms: {7: {accounts: [70], sessions: [70]}}
+                """));
 
-            TradingSession trader = exchange.logon(2, new EventListener() {
-                @Override
-                public void onOrderExecuted(OrderExecutedDecoder e) {
-                    System.out.println(e.side() + " " + e.quantity() + " at " + e.price());
-                }
-            });
-            trader.submit(new NewOrder().instrument(7).clientOrderId(0, 1).side(Side.SELL).limit(10_005).quantity(30));
-            trader.submit(new NewOrder().instrument(7).clientOrderId(0, 2).side(Side.BUY).market().quantity(20));
+            Queries.Instrument pair = exchange.instrument("BTC/USDT").join();
+            NewOrder order = new NewOrder().instrument(pair.id()).limit(pair.priceStep().parse("50000.25"));
+            exchange.submit(70, order.side(Side.SELL).quantity(pair.quantityStep().parse("0.030")));
+            CommandOutcome buy =
+                exchange.submit(70, order.side(Side.BUY).quantity(pair.quantityStep().parse("0.020"))).join();
+            System.out.println("bought " + pair.quantityStep().format(buy.executedQuantity())
+                + " at " + pair.priceStep().format(buy.averagePrice()));
 
-            BookView book = exchange.book(7);
-            long left = book.levels(Side.SELL) > 0 ? book.quantity(Side.SELL, 0) : 0;
-            System.out.println("left at the best offer: " + left);
+            Queries.Level best = exchange.depth(pair.id(), 1).join().asks().get(0);
+            System.out.println("left at the best offer: " + pair.quantityStep().format(best.quantity()));
         }
+    }
+
+    private static Path temporaryProperties() throws IOException {
+        Path directory = Files.createTempDirectory("exchange");
+        return Files.writeString(directory.resolve("exchange.properties"), "site.dir=" + directory.resolve("data"));
     }
 }

@@ -10,7 +10,7 @@ import org.agrona.concurrent.BackoffIdleStrategy;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
-/** Builds an outcome store from a journal, and looks up the sell order of {@link FirstTrade} in it. */
+/** Builds an outcome store from a journal, and looks up the sell order of {@link DirectTrade} in it. */
 public final class OrderLookup {
     private OrderLookup() {
     }

@@ -1,77 +1,149 @@
 package io.everbook.examples;
 
-import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
+import io.everbook.api.AdjustBalance;
+import io.everbook.api.CancelOrder;
+import io.everbook.api.ClientOrderId;
 import io.everbook.api.CommandOutcome;
-import io.everbook.api.DecimalStep;
-import io.everbook.api.DefineInstrument;
-import io.everbook.api.DefineParticipant;
-import io.everbook.api.DefineSession;
-import io.everbook.api.ExchangeListener;
 import io.everbook.api.NewOrder;
-import io.everbook.api.TradingSession;
-import io.everbook.embedded.EmbeddedConfig;
-import io.everbook.embedded.EmbeddedExchange;
-import io.everbook.embedded.Submitter;
+import io.everbook.api.Queries;
+import io.everbook.api.Trade;
+import io.everbook.api.TradeStore;
+import io.everbook.exchange.Exchange;
 import io.everbook.protocol.Side;
+import io.everbook.venue.VenueFile;
 
-import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.nio.file.Path;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.Executors;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.List;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+/**
+ * A small exchange that stores its fills in SQLite. {@link WebServer} is its HTTP layer. Its properties file alone
+ * decides whether it runs by itself, with a standby or on three members. Each customer has an account and a session
+ * with the same id.
+ */
+public final class WebExchange implements TradeStore, AutoCloseable {
+    private final Connection database;
+    private final Exchange exchange;
 
-/** An embedded exchange behind a multi-threaded HTTP server. Try {@code curl -d "0.015 100.05" 127.0.0.1:8080/buy}. */
-public final class WebExchange {
-    private static final DecimalStep PRICE = DecimalStep.of("0.05");
-    private static final DecimalStep QUANTITY = DecimalStep.of("0.001");
-
-    private WebExchange() {
+    /** Opens the database and the exchange. The instance that becomes active applies the venue file. */
+    public WebExchange(Path properties, Path venue, Path sqlite) throws SQLException {
+        database = DriverManager.getConnection("jdbc:sqlite:" + sqlite + "?journal_mode=WAL&busy_timeout=10000");
+        update("CREATE TABLE IF NOT EXISTS position (id INTEGER PRIMARY KEY, value TEXT)");
+        update("INSERT OR IGNORE INTO position VALUES (1, '')");
+        update("CREATE TABLE IF NOT EXISTS fills (sequence, instrument, trade, side, account, client_order_id, price,"
+            + " quantity, fee, fee_asset)");
+        exchange = Exchange.builder().load(properties)
+            .onActive(active -> active.venue().apply(VenueFile.read(venue)))
+            .open();
+        exchange.follow("fills", this);
     }
 
-    /** The argument is the directory of the exchange. The server runs until the process is stopped. */
-    public static void main(String[] args) throws IOException {
-        EmbeddedConfig config = EmbeddedConfig.builder().directory(Path.of(args[0])).conclude();
-        start(EmbeddedExchange.open(config), 8080);
+    /** Returns whether this instance takes orders, which a load balancer asks. */
+    public boolean isActive() {
+        return exchange.whenActive().isDone() && exchange.isActive();
     }
 
-    /** Defines the market if the exchange is new, and starts the server on a loopback port. */
-    public static HttpServer start(EmbeddedExchange exchange, int port) throws IOException {
-        if (exchange.book(7) == null) {
-            TradingSession operator = exchange.logon(1, new ExchangeListener() { });
-            operator.submit(new DefineParticipant().participant(2));
-            operator.submit(new DefineSession().newSession(2).participant(2));
-            operator.submit(new DefineInstrument().instrument(7).tickSize(PRICE.units()).lotSize(QUANTITY.units()));
+    /** Credits an account with play money. Real deposits come through a wallet service. */
+    public String deposit(int account, int asset, long units) {
+        return exchange.submit(1, new AdjustBalance().account(account).asset(asset).deposit(units)).join()
+            .reason().name();
+    }
+
+    /** Places a limit order. A request with an id that was used before does not trade again. */
+    public String place(int account, String id, String symbol, Side side, String quantity, String price) {
+        Queries.Instrument pair = exchange.instrument(symbol).join();
+        CommandOutcome outcome = exchange.submit(account, new NewOrder().instrument(pair.id()).clientOrderId(id)
+            .side(side).quantity(pair.quantityStep().parse(quantity)).limit(pair.priceStep().parse(price))).join();
+        return outcome.isAccepted() ? "ACCEPTED executed " + pair.quantityStep().format(outcome.executedQuantity())
+            : outcome.reason().name();
+    }
+
+    /** Cancels an order. */
+    public String cancel(int account, String id, String symbol) {
+        CancelOrder cancel = new CancelOrder().instrument(exchange.instrument(symbol).join().id()).clientOrderId(id);
+        CommandOutcome outcome = exchange.submit(account, cancel).join();
+        return outcome.isAccepted() ? "CANCELLED" : outcome.reason().name();
+    }
+
+    /** Lists an account's open orders in an instrument. */
+    public List<String> orders(int account, String symbol) {
+        Queries.Instrument pair = exchange.instrument(symbol).join();
+        return exchange.orders(account).join().stream().filter(order -> order.instrument() == pair.id())
+            .map(order -> ClientOrderId.text(order.clientOrderId()) + " " + order.side() + " "
+                + text(pair, order.leavesQuantity(), order.price())).toList();
+    }
+
+    /** Lists an account's available balances. */
+    public List<String> balances(int account) {
+        return exchange.balances(account).join().stream()
+            .map(balance -> balance.name() + " " + balance.step().format(balance.available())).toList();
+    }
+
+    /** Lists the best bids or offers. */
+    public List<String> depth(String symbol, Side side) {
+        Queries.Instrument pair = exchange.instrument(symbol).join();
+        Queries.Depth depth = exchange.depth(pair.id(), 20).join();
+        return (side == Side.BUY ? depth.bids() : depth.asks()).stream()
+            .map(level -> text(pair, level.quantity(), level.price())).toList();
+    }
+
+    private static String text(Queries.Instrument pair, long quantity, long price) {
+        return pair.quantityStep().format(quantity) + " at " + pair.priceStep().format(price);
+    }
+
+    @Override
+    public String position() throws SQLException {
+        try (PreparedStatement query = database.prepareStatement("SELECT value FROM position");
+            ResultSet row = query.executeQuery()) {
+            return row.next() ? row.getString(1) : "";
         }
-        Submitter trader = exchange.submitter(2);
-        HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", port), 0);
-        server.setExecutor(Executors.newFixedThreadPool(8));
-        server.createContext("/buy", http -> respond(http, trader, Side.BUY));
-        server.createContext("/sell", http -> respond(http, trader, Side.SELL));
-        server.start();
-        return server;
     }
 
-    private static void respond(HttpExchange http, Submitter trader, Side side) throws IOException {
-        int status = 200;
-        String text;
+    @Override
+    public boolean store(Batch batch) throws SQLException {
+        database.setAutoCommit(false);
         try {
-            String[] words = (new String(http.getRequestBody().readAllBytes(), UTF_8) + " ?").split(" ");
-            NewOrder order = new NewOrder().side(side).quantity(QUANTITY.parse(words[0])).limit(PRICE.parse(words[1]));
-            CommandOutcome outcome = trader.submit(order.instrument(7)).join();
-            text = (outcome.isAccepted() ? "accepted " : outcome.reason() + " ") + outcome.clientOrderIdText()
-                + " executed " + QUANTITY.format(outcome.executedQuantity())
-                + " at " + PRICE.format(outcome.averagePrice())
-                + " leaves " + QUANTITY.format(outcome.leavesQuantity());
-        } catch (IllegalArgumentException | CompletionException e) {
-            // Either a number is invalid, or the exchange did not take the order.
-            status = e instanceof CompletionException ? 503 : 400;
-            text = e.getMessage();
+            if (update("UPDATE position SET value = ? WHERE value = ?", batch.to(), batch.from()) == 0) {
+                return false;
+            }
+            if (batch.voidsRecords()) {
+                update("DELETE FROM fills WHERE sequence > ?", batch.lastKept());
+            }
+            for (Trade trade : batch.trades()) {
+                insert(trade, Side.BUY, trade.buyer());
+                insert(trade, Side.SELL, trade.seller());
+            }
+            database.commit();
+            return true;
+        } finally {
+            database.rollback();
+            database.setAutoCommit(true);
         }
-        http.sendResponseHeaders(status, text.getBytes(UTF_8).length);
-        http.getResponseBody().write(text.getBytes(UTF_8));
-        http.close();
+    }
+
+    private void insert(Trade trade, Side side, Trade.Fill fill) throws SQLException {
+        update("INSERT INTO fills VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)", trade.sequence(), trade.instrument(),
+            trade.tradeId(), side, fill.account(), ClientOrderId.text(fill.clientOrderId()), trade.price(),
+            trade.quantity(), fill.fee(), fill.feeAsset());
+    }
+
+    private int update(String sql, Object... values) throws SQLException {
+        try (PreparedStatement statement = database.prepareStatement(sql)) {
+            for (int i = 0; i < values.length; i++) {
+                statement.setObject(i + 1, values[i]);
+            }
+            return statement.executeUpdate();
+        }
+    }
+
+    @Override
+    public void close() throws SQLException {
+        try (database) {
+            exchange.close();
+        }
     }
 }

@@ -49,10 +49,19 @@ class ExamplesTest {
     private final List<String> warnings = new CopyOnWriteArrayList<>();
 
     @Test
+    void shouldTradeInDecimalsAndFindTheOrdersAfterARestart() throws Exception {
+        final Path file = Files.writeString(directory.resolve("properties"), "site.dir=" + directory.resolve("data"));
+
+        assertQuoted("start/embed.md", Output.of(FirstTrade::main, file),
+            "bought 0.020 at 50000.25", "left at the best offer: 0.010");
+        assertThat(Output.of(FirstTrade::main, file)).endsWith("left at the best offer: 0.020");
+    }
+
+    @Test
     void shouldTradeAndRecoverTheBook() throws Exception {
-        assertQuoted("start/embed.md", Output.of(FirstTrade::main, directory),
+        assertQuoted("integrate/direct.md", Output.of(DirectTrade::main, directory),
             "BUY 20 at 10005", "SELL 20 at 10005", "left at the best offer: 10");
-        assertQuoted("start/embed.md", Output.of(FirstTrade::main, directory),
+        assertQuoted("integrate/direct.md", Output.of(DirectTrade::main, directory),
             "BUY 10 at 10005", "SELL 10 at 10005", "left at the best offer: 0");
     }
 
@@ -136,7 +145,7 @@ class ExamplesTest {
 
     @Test
     void shouldPrintEachTradeOfTheJournalOnce() throws Exception {
-        Output.of(FirstTrade::main, directory);
+        Output.of(DirectTrade::main, directory);
         final Path journal = directory.resolve("journal");
 
         assertQuoted("integrate/feeds.md", Output.of(JournalTrades::main, journal), "trade 1: 20 at 10005");
@@ -145,14 +154,14 @@ class ExamplesTest {
 
     @Test
     void shouldLookUpAnOrder() throws Exception {
-        Output.of(FirstTrade::main, directory);
+        Output.of(DirectTrade::main, directory);
 
         assertQuoted("integrate/feeds.md", Output.of(OrderLookup::main, directory, 8), "PARTIALLY_FILLED 20 of 30");
     }
 
     @Test
     void shouldPrintBestPricesUntilTheFeedStops() throws Exception {
-        Output.of(FirstTrade::main, directory);
+        Output.of(DirectTrade::main, directory);
         final String driver = directory.resolve("driver").toString();
         final Readers readers = Readers.launch(ReadersConfig.builder().kinds(Set.of(ReaderKind.MARKET_DATA))
             .journal(directory.resolve("journal")).directory(directory.resolve("readers")).aeronDirectory(driver)

@@ -1,76 +1,70 @@
 package io.everbook.examples;
 
-import com.sun.net.httpserver.HttpServer;
-import io.everbook.embedded.EmbeddedConfig;
-import io.everbook.embedded.EmbeddedExchange;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/**
- * Sends valid, invalid and concurrent orders to the web server.
- */
+/** Sends valid and invalid requests to the web exchange, which runs without replication. */
 @Timeout(120)
 class WebExchangeTest {
-    private static final int ORDERS = 200;
+    private static final int MAX_LINES = 120;
 
     @TempDir
     private Path directory;
-    private final HttpClient client = HttpClient.newHttpClient();
 
     @Test
-    void shouldAnswerEveryOrderInDecimalsHoweverManyComeAtOnce() throws Exception {
-        final EmbeddedConfig config = EmbeddedConfig.builder().directory(directory.resolve("exchange")).conclude();
-        try (EmbeddedExchange exchange = EmbeddedExchange.open(config)) {
-            final HttpServer server = WebExchange.start(exchange, 0);
-            try {
-                trade(server.getAddress().getPort());
-            } finally {
-                server.stop(0);
-                ((ExecutorService) server.getExecutor()).shutdownNow();
-            }
+    void shouldPlaceCancelQueryAndStoreFills() throws Exception {
+        final Path properties = Files.writeString(directory.resolve("exchange.properties"),
+            "site.dir=" + directory.resolve("exchange") + "\nengine.risk=SPOT");
+        final Path database = directory.resolve("fills.db");
+        try (WebExchange exchange = new WebExchange(properties, WebInstance.VENUE, database);
+            WebServer server = new WebServer(exchange, 0)) {
+            WebInstance.await("the exchange is active", exchange::isActive);
+            trade(server.port());
         }
+
+        assertThat(WebInstance.rows(database, "SELECT trade, side, account, client_order_id, price, quantity, fee,"
+            + " fee_asset FROM fills")).containsExactly(
+            "1 BUY 71 b1 10005 15 751 102", "1 SELL 70 s1 10005 15 301 102",
+            "2 BUY 71 b1 10010 5 250 102", "2 SELL 70 s2 10010 5 101 102");
     }
 
-    private void trade(final int port) throws IOException, InterruptedException {
-        assertThat(post(port, "sell", "0.015 100.05").body())
-            .isEqualTo("accepted auto-1 executed 0.000 at 0.00 leaves 0.015");
-        assertThat(post(port, "sell", "0.010 100.10").statusCode()).isEqualTo(200);
-        assertThat(post(port, "buy", "0.020 100.10").body())
-            .startsWith("accepted ").endsWith(" executed 0.020 at 100.0625 leaves 0.000");
-        assertThat(post(port, "buy", "0.020 100.03").statusCode()).isEqualTo(400);
-        assertThat(post(port, "buy", "0.020 100.03").body()).contains("100.03", "0.05");
-        assertThat(post(port, "buy", "").statusCode()).isEqualTo(400);
-        assertThat(post(port, "buy", "0 100").body()).startsWith("INVALID_FIELD");
+    private static void trade(final int port) {
+        assertThat(WebInstance.post(port, "deposit", "70 101 100000000")).isEqualTo("200 NONE");
+        assertThat(WebInstance.post(port, "deposit", "71 102 10000000")).isEqualTo("200 NONE");
+        assertThat(WebInstance.post(port, "place", "70 s1 BTC/USDT SELL 0.015 100.05"))
+            .isEqualTo("200 ACCEPTED executed 0.000");
+        WebInstance.post(port, "place", "70 s2 BTC/USDT SELL 0.010 100.10");
+        assertThat(WebInstance.post(port, "place", "71 b1 BTC/USDT BUY 0.020 100.10"))
+            .isEqualTo("200 ACCEPTED executed 0.020");
+        assertThat(WebInstance.post(port, "place", "71 b1 BTC/USDT BUY 0.020 100.10"))
+            .isEqualTo("200 DUPLICATE_CLIENT_ORDER_ID");
+        assertThat(WebInstance.post(port, "orders", "70 BTC/USDT")).isEqualTo("200 [s2 SELL 0.005 at 100.10]");
+        assertThat(WebInstance.post(port, "depth", "BTC/USDT SELL")).isEqualTo("200 [0.005 at 100.10]");
+        assertThat(WebInstance.post(port, "cancel", "70 s2 BTC/USDT")).isEqualTo("200 CANCELLED");
+        assertThat(WebInstance.post(port, "balances", "70")).isEqualTo("200 [BTC 0.98000000, USDT 2.000848]");
 
-        final List<CompletableFuture<HttpResponse<String>>> answers = new ArrayList<>();
-        for (int i = 0; i < ORDERS; i++) {
-            answers.add(client.sendAsync(request(port, "buy", "0.001 50"), HttpResponse.BodyHandlers.ofString()));
-        }
-        assertThat(answers.stream().map(answer -> answer.join().body()).distinct())
-            .hasSize(ORDERS).allMatch(body -> body.startsWith("accepted ") && body.endsWith("leaves 0.001"));
+        assertThat(WebInstance.post(port, "place", "71 b2 BTC/USDT BUY 0.020 100.03"))
+            .isEqualTo("400 100.03 is not a multiple of the step 0.05");
+        assertThat(WebInstance.post(port, "place", "71 b2 ETH/USDT BUY 1 1"))
+            .isEqualTo("400 there is no instrument ETH/USDT");
+        assertThat(WebInstance.post(port, "place", "72 b2 BTC/USDT BUY 1 1")).startsWith("400 ").contains("session 72");
+        assertThat(WebInstance.post(port, "place", "71")).startsWith("400 ");
     }
 
-    private HttpResponse<String> post(final int port, final String side, final String order)
-        throws IOException, InterruptedException {
-        return client.send(request(port, side, order), HttpResponse.BodyHandlers.ofString());
-    }
+    /** It counts every line that is not blank, a comment or an import, even one with only a brace. */
+    @Test
+    void shouldStayShort() throws IOException {
+        final String source = Files.readString(
+            WebInstance.ROOT.resolve("examples/src/main/java/io/everbook/examples/WebExchange.java"));
 
-    private static HttpRequest request(final int port, final String side, final String order) {
-        return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/" + side))
-            .POST(HttpRequest.BodyPublishers.ofString(order)).build();
+        assertThat(source.lines().map(String::strip).filter(line -> !line.matches("|(import|package) .*|/?\\*.*")))
+            .hasSizeBetween(MAX_LINES / 2, MAX_LINES);
     }
 }
