@@ -66,12 +66,24 @@ class CommandTest {
         final List<Class<?>> commands = new ArrayList<>();
         for (final String file : directory.toFile().list((parent, name) -> name.matches("\\w+\\.class"))) {
             final Class<?> type = Class.forName("io.everbook.api." + file.replace(".class", ""));
-            if (type.getSuperclass() == Command.class) {
+            if (type.getSuperclass() == Command.class && type != EncodedCommand.class) {
                 commands.add(type);
             }
         }
         assertThat(everyCommand().<Class<?>>map(Object::getClass).distinct())
             .containsExactlyInAnyOrderElementsOf(commands);
+    }
+
+    @ParameterizedTest
+    @MethodSource("everyCommand")
+    void shouldEncodeACopyLikeItsOriginal(final Command<?> command) {
+        final UnsafeBuffer original = new UnsafeBuffer(new byte[Command.MAX_ENCODED_LENGTH]);
+        final UnsafeBuffer copy = new UnsafeBuffer(new byte[Command.MAX_ENCODED_LENGTH]);
+        command.instrument(7).validUntilNs(9);
+
+        assertThat(new EncodedCommand(command, 0, 0).encode(copy, 0, 1, 2, 3, 4))
+            .isEqualTo(command.encode(original, 0, 1, 2, 3, 4));
+        assertThat(copy.byteArray()).isEqualTo(original.byteArray());
     }
 
     @ParameterizedTest

@@ -68,6 +68,10 @@ final class ExchangeAgent implements Agent {
         return new GuardedFuture<>(isOwnThread);
     }
 
+    boolean isAlive() {
+        return exchange.isAlive();
+    }
+
     boolean isEnded() {
         return ended != null;
     }

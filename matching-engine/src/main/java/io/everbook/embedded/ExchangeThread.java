@@ -2,12 +2,14 @@ package io.everbook.embedded;
 
 import io.everbook.api.EverbookException;
 import io.everbook.api.internal.CallGuard;
+import io.everbook.logging.StallWatch;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentTerminationException;
 import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
@@ -26,6 +28,7 @@ final class ExchangeThread implements AutoCloseable {
     private final Consumer<String> messages;
     private final ThreadCpus cpus;
     private final Consumer<Throwable> onFailure;
+    private final AtomicLong cycles = new AtomicLong();
     private Thread runner;
     private volatile boolean isStopping;
     private boolean isCallers;
@@ -60,6 +63,7 @@ final class ExchangeThread implements AutoCloseable {
         guard.own(thread);
         thread.start();
         runner = thread;
+        StallWatch.start(thread, cycles::getOpaque, messages);
     }
 
     private void run() {
@@ -68,6 +72,7 @@ final class ExchangeThread implements AutoCloseable {
             while (!isStopping && !agent.isEnded()) {
                 // A pending interrupt would fail the application's next blocking call, and prevent parking.
                 Thread.interrupted();
+                cycles.setOpaque(cycles.getPlain() + 1);
                 idle.idle(doWork());
             }
         } catch (final Throwable t) {

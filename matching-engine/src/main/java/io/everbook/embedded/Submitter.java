@@ -74,7 +74,7 @@ public final class Submitter implements AutoCloseable {
         } catch (final Throwable t) {
             if (waiting.peekLast() == submitted) {
                 waiting.removeLast();
-                submitted.refuse(failed(t));
+                submitted.refuse(agent.isAlive() && t instanceof EverbookException refusal ? refusal : failed(t));
             }
             throw t;
         }

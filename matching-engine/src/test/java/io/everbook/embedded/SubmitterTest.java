@@ -2,11 +2,13 @@ package io.everbook.embedded;
 
 import io.everbook.api.AmendOrder;
 import io.everbook.api.CancelOrder;
+import io.everbook.api.ChangePolicy;
 import io.everbook.api.ClientOrderId;
 import io.everbook.api.CommandOutcome;
 import io.everbook.api.Durability;
 import io.everbook.api.EventListener;
 import io.everbook.api.EverbookException;
+import io.everbook.api.InDoubtException;
 import io.everbook.api.MassCancel;
 import io.everbook.api.NewOrder;
 import io.everbook.api.NotTakenException;
@@ -368,6 +370,25 @@ class SubmitterTest {
                 .withThrowableThat().withMessageContaining("cannot wait for this future");
         }
         assertThat(messages).singleElement().asString().contains("cannot wait for this future");
+    }
+
+    @Test
+    void shouldReportAListenerThatBlocksInAnyOtherWay() {
+        final CompletableFuture<String> warning = new CompletableFuture<>();
+        try (EmbeddedExchange exchange = open(config().messages(warning::complete))) {
+            exchange.submitter(11, onAccepted(() -> warning.orTimeout(30, TimeUnit.SECONDS).join()))
+                .submit(sell(100, 1));
+
+            assertThat(warning).succeedsWithin(DEADLINE).asString().contains("has been blocked", "SubmitterTest");
+        }
+    }
+
+    @Test
+    void shouldNotReportDoubtAboutACommandThatItRefused() {
+        try (EmbeddedExchange exchange = open(config())) {
+            assertThatThrownBy(exchange.submitter(1).submit(new ChangePolicy().fees("MISSPELT"))::join).cause()
+                .isNotInstanceOf(InDoubtException.class).hasMessageContaining("MISSPELT");
+        }
     }
 
     @Test

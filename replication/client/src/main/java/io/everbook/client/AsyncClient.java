@@ -16,6 +16,7 @@ import io.everbook.client.link.InquiryLink;
 import io.everbook.client.query.PagedQueries;
 import io.everbook.files.PrivateDirectories;
 import io.everbook.logging.Log;
+import io.everbook.logging.StallWatch;
 import org.agrona.CloseHelper;
 
 import java.nio.file.Path;
@@ -54,7 +55,6 @@ public final class AsyncClient implements Queries, AutoCloseable {
     private static final Log LOGGER = Log.of(AsyncClient.class);
     private static final long BUSY_PARK_NS = TimeUnit.MICROSECONDS.toNanos(50);
     private static final long IDLE_PARK_NS = TimeUnit.MILLISECONDS.toNanos(1);
-    private static final long STALL_CHECK_S = 5;
 
     private final Queries pages = new Pages();
     private final ClientConfig config;
@@ -106,7 +106,7 @@ public final class AsyncClient implements Queries, AutoCloseable {
         thread = new Thread(this::run, "everbook-client-" + config.session());
         thread.setDaemon(true);
         thread.start();
-        watch(-1, false);
+        StallWatch.start(thread, () -> cycles, LOGGER::error);
     }
 
     private static Links connect(final ClientConfig config) {
@@ -268,23 +268,6 @@ public final class AsyncClient implements Queries, AutoCloseable {
             clearInterrupt();
             client.close();
         }
-    }
-
-    /** Reports a thread that the application's code blocks, for example in the future of {@code allOf}. */
-    private void watch(final long earlierCycles, final boolean wasStalled) {
-        final long count = cycles;
-        final boolean isStalled = count == earlierCycles;
-        if (!thread.isAlive()) {
-            return;
-        }
-        if (isStalled && !wasStalled) {
-            final EverbookException where = new EverbookException("the stack of " + thread.getName());
-            where.setStackTrace(thread.getStackTrace());
-            LOGGER.log(System.Logger.Level.ERROR, "the thread of session " + config.session() + " has been blocked for "
-                + STALL_CHECK_S + " s; a listener or a dependent action must not wait", where);
-        }
-        CompletableFuture.delayedExecutor(STALL_CHECK_S, TimeUnit.SECONDS, Runnable::run)
-            .execute(() -> watch(count, isStalled));
     }
 
     /** An interrupt from the application's code would keep the thread from parking, and make Aeron's calls fail. */

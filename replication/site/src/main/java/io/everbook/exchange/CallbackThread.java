@@ -1,11 +1,13 @@
 package io.everbook.exchange;
 
+import io.everbook.logging.StallWatch;
 import org.agrona.CloseHelper;
 
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedTransferQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /**
  * A thread for the application's code. Passing it a task takes no lock, so the application cannot delay the thread that
@@ -28,6 +30,13 @@ final class CallbackThread implements Executor, AutoCloseable {
     @Override
     public void execute(final Runnable task) {
         executor.execute(task);
+    }
+
+    /** Reports each task that blocks. */
+    void watch(final Consumer<String> report) {
+        executor.prestartCoreThread();
+        StallWatch.start(thread,
+            () -> executor.getActiveCount() == 0 ? System.nanoTime() : executor.getCompletedTaskCount(), report);
     }
 
     boolean isCurrent() {

@@ -7,6 +7,7 @@ import io.everbook.api.EverbookException;
 import io.everbook.api.NotTakenException;
 import io.everbook.api.TradingSession;
 import io.everbook.engine.MatchingEngine;
+import io.everbook.logging.Log;
 import io.everbook.site.Site;
 import io.everbook.site.SiteConfig;
 import io.everbook.site.service.SiteResources;
@@ -59,6 +60,7 @@ final class SiteBackend implements Backend {
     public void start() {
         site.joinInBackground(listener::onFailure);
         agent.start();
+        callbacks.watch(Log.of(Exchange.class)::error);
     }
 
     /** A session that was defined just before a failover exists here only once this site leads. */

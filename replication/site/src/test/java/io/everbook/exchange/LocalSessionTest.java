@@ -6,8 +6,11 @@ import io.everbook.api.DefineInstrument;
 import io.everbook.api.DefineParticipant;
 import io.everbook.api.DefineSession;
 import io.everbook.api.EncodedCommand;
+import io.everbook.api.InDoubtException;
 import io.everbook.api.JournalRecord;
 import io.everbook.api.NewOrder;
+import io.everbook.api.NotTakenException;
+import io.everbook.api.TradingSession;
 import io.everbook.client.compact.CommandPacker;
 import io.everbook.client.compact.CommandUnpacker;
 import io.everbook.exchange.LocalSession.Binding;
@@ -25,8 +28,9 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
-import java.util.stream.LongStream;
+import java.util.TreeMap;
 
 /**
  * Runs a session against a real engine, over a link that loses and delays messages, while leaders change and other
@@ -43,7 +47,7 @@ class LocalSessionTest {
     @Test
     void shouldDecideEachCommandOnceAndInOrder() {
         final long first = Suite.seed();
-        for (long seed = first; seed < first + Suite.size(10, 200); seed++) {
+        for (long seed = first; seed < first + Suite.size(30, 300); seed++) {
             if (!passes(seed, STEPS)) {
                 int steps = STEPS;
                 for (int less = STEPS / 2; less > 0; less /= 2) {
@@ -61,16 +65,20 @@ class LocalSessionTest {
             for (int step = 0; step < steps; step++) {
                 run.step(random.nextInt(100));
             }
-            return run.finish();
+            return run.finish(seed % 2 == 0);
         }
     }
 
     private record Message(Binding binding, UnsafeBuffer bytes) {
     }
 
+    /** The quantity identifies the order. */
+    private record Result(long quantity, CommandOutcome outcome, Throwable failure) {
+    }
+
     private static final class Run implements LocalSession.Link {
         private final LocalSession session = new LocalSession(SESSION, 2, 1);
-        private final List<CommandOutcome> outcomes = new ArrayList<>();
+        private final List<Result> results = new ArrayList<>();
         private final Deque<Message> inFlight = new ArrayDeque<>();
         /** What was in flight on an abandoned connection, and can arrive after its successor's messages. */
         private final Deque<Message> delayed = new ArrayDeque<>();
@@ -123,14 +131,16 @@ class LocalSessionTest {
                     binding = new Binding(binding.epoch(), connect(2));
                 }
                 case 4 -> nowNs += 2 * LocalSession.FIRST_WAIT_NS;
+                case 5 -> session.giveUp(command -> command.deadlineNs % 7 == 0, TradingSession.NOT_CONNECTED, "late");
                 default -> deliver(delayed.poll());
             }
         }
 
         private void submit() {
             final NewOrder order = new NewOrder().instrument(1).side(Side.BUY).limit(1).quantity(++submitted);
-            session.add(new PendingCommand(SESSION, 2, new EncodedCommand(order, 1, SESSION), 0,
-                (outcome, failure) -> outcomes.add(outcome)));
+            final long quantity = submitted;
+            session.add(new PendingCommand(SESSION, 2, new EncodedCommand(order, 1, SESSION), quantity,
+                (outcome, failure) -> results.add(new Result(quantity, outcome, failure))));
         }
 
         /** A leader drops what was sent to an earlier one. */
@@ -162,19 +172,31 @@ class LocalSessionTest {
             return record != null;
         }
 
-        /** Lets the faults end, and returns whether the outcomes and the book show each order once. */
-        boolean finish() {
+        /** Lets the faults end, and returns whether the book agrees with every result. A deposed site only reads. */
+        boolean finish(final boolean isDeposed) {
+            if (isDeposed) {
+                fault(2);
+            }
             for (int round = 0; round < 100 && !session.isIdle(); round++) {
                 while (!inFlight.isEmpty() || read()) {
                     deliver(inFlight.poll());
                 }
                 nowNs += (1L << Math.min(round, 20)) * LocalSession.FIRST_WAIT_NS;
-                session.send(this, nowNs);
+                if (isDeposed) {
+                    session.refuse(new NotTakenException(TradingSession.NOT_CONNECTED, "passive"));
+                } else {
+                    session.send(this, nowNs);
+                }
             }
-            final long resting = journal.engine.book(1).levels(Side.BUY) == 0 ? 0
-                : journal.engine.book(1).orders(Side.BUY, 0);
-            return resting == submitted && outcomes.stream().map(CommandOutcome::leavesQuantity).toList()
-                .equals(LongStream.rangeClosed(1, submitted).boxed().toList());
+            final Map<Long, Long> book = new TreeMap<>();
+            journal.engine.venue().forEachOrder(order -> book.put(order.orderId(), order.quantity()));
+            return List.copyOf(book.values()).equals(book.values().stream().sorted().distinct().toList())
+                && results.size() == submitted && results.stream().allMatch(result -> agrees(result, book));
+        }
+
+        private static boolean agrees(final Result result, final Map<Long, Long> book) {
+            return result.outcome() != null ? book.getOrDefault(result.outcome().orderId(), 0L) == result.quantity()
+                : result.failure() instanceof InDoubtException || !book.containsValue(result.quantity());
         }
 
         private long connect(final int participant) {
