@@ -5,6 +5,7 @@ import io.everbook.testkit.bench.cluster.FailoverCommand;
 import io.everbook.testkit.bench.cluster.ReplicationCommand;
 import io.everbook.testkit.bench.engine.EngineBenchCommand;
 import io.everbook.testkit.bench.engine.PipelineBenchCommand;
+import io.everbook.testkit.bench.exchange.ExchangeBenchCommand;
 import io.everbook.testkit.bench.gateway.GatewayBenchCommand;
 import io.everbook.testkit.bench.history.HistoryBenchCommand;
 import io.everbook.testkit.bench.journal.JournalBenchCommand;
@@ -24,7 +25,8 @@ import picocli.CommandLine.Spec;
     name = "bench",
     description = "Run benchmarks against their baselines.",
     subcommands = {
-        ClusterCommand.class, EngineBenchCommand.class, FailoverCommand.class, GatewayBenchCommand.class,
+        ClusterCommand.class, EngineBenchCommand.class,
+        ExchangeBenchCommand.class, FailoverCommand.class, GatewayBenchCommand.class,
         HistoryBenchCommand.class, JournalBenchCommand.class, OpeningBenchCommand.class, PipelineBenchCommand.class,
         ReplicationCommand.class, ReconcileBenchCommand.class, ScaleCommand.class, SnapshotCommand.class})
 public final class BenchCommand implements Runnable {
