@@ -5,5 +5,4 @@ assets:
 instruments:
   BTC/USDT: {id: 100, tick: 0.05, lot: 0.001, quantity-decimals: 3, fees: {maker: 0.02%, taker: 0.05%}}
 firms:
-  70: {accounts: [70], sessions: [70]}
-  71: {accounts: [71], sessions: [71]}
+  70: {accounts: [70, 71], sessions: [70, 71]}

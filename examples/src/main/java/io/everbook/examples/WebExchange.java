@@ -44,7 +44,7 @@ public final class WebExchange implements TradeStore, AutoCloseable {
 
     /** Returns whether this instance takes orders, which a load balancer asks. */
     public boolean isActive() {
-        return exchange.whenActive().isDone() && exchange.isActive();
+        return exchange.isActive();
     }
 
     /** Credits an account with play money. Real deposits come through a wallet service. */

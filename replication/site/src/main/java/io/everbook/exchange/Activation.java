@@ -41,6 +41,11 @@ final class Activation {
         }
     }
 
+    /** Whether the instance is active, and its action for that has ended. */
+    synchronized boolean isReady() {
+        return isActive && ready.isDone();
+    }
+
     /** Returns a future for which neither this thread nor the one that completes the exchange's futures can wait. */
     synchronized CompletableFuture<Void> whenActive(final BooleanSupplier isExchangeThread) {
         final CompletableFuture<Void> future =

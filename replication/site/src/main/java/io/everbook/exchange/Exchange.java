@@ -81,7 +81,7 @@ public interface Exchange extends Queries, AutoCloseable {
      */
     void follow(String name, TradeStore store);
 
-    /** {@return whether this instance takes commands} */
+    /** {@return whether this instance is active and {@link Builder#onActive} has ended, as a health check needs it} */
     boolean isActive();
 
     /**

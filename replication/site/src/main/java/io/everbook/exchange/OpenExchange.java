@@ -102,7 +102,7 @@ final class OpenExchange extends PagedQueries implements Exchange {
 
     @Override
     public boolean isActive() {
-        return backend.isActive();
+        return backend.isActive() && activation.isReady();
     }
 
     @Override

@@ -33,6 +33,7 @@ final class TradeFollower implements AutoCloseable {
     /** The store's position and its text, or null if it has to be read. */
     private StorePosition stored;
     private String text;
+    private boolean wasBehind;
     private long progressNs = System.nanoTime() - PROGRESS_NS;
     private long warnedNs = System.nanoTime() - WARNING_NS;
     private volatile boolean isClosing;
@@ -74,6 +75,7 @@ final class TradeFollower implements AutoCloseable {
             return backend.hasJournal() ? step() : IDLE_NS;
         } catch (final Throwable ex) {
             stored = null;
+            wasBehind = false;
             if (!(ex instanceof StoreException)) {
                 CloseHelper.quietClose(cursor);
                 cursor = null;
@@ -114,14 +116,18 @@ final class TradeFollower implements AutoCloseable {
     }
 
     private boolean findPosition() {
-        text = Objects.requireNonNullElse(call(store::position), "");
+        // A store that the leader's instance keeps up to date is always ahead, so an earlier position has to do.
+        if (!wasBehind || cursor.lastKept(StorePosition.parse(text)) == StorePosition.BEHIND) {
+            text = Objects.requireNonNullElse(call(store::position), "");
+        }
         final StorePosition position = StorePosition.parse(text);
         final long lastKept = cursor.lastKept(position);
-        if (lastKept == StorePosition.BEHIND && backend.isActive()) {
+        wasBehind = lastKept == StorePosition.BEHIND;
+        if (wasBehind && backend.isActive()) {
             throw new StoreException("it has received record " + position.last().sequence() + " of generation "
                 + position.last().generation() + ", which this instance's journal lacks", null);
         }
-        if (lastKept != StorePosition.BEHIND) {
+        if (!wasBehind) {
             cursor.continueAfter(lastKept, text.isEmpty());
             stored = position;
         }

@@ -4,6 +4,7 @@ import io.everbook.api.CommandOutcome;
 import io.everbook.api.DefineParticipant;
 import io.everbook.api.DefineSession;
 import io.everbook.api.NotTakenException;
+import io.everbook.api.Queries;
 import io.everbook.api.SetFees;
 import io.everbook.api.Trade;
 import io.everbook.embedded.EmbeddedConfig;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -63,6 +65,20 @@ class ExchangeAloneTest extends ExchangeContract {
         }
         try (Exchange exchange = builder().set("exchange.logicVersion", 4).open()) {
             assertThat(exchange.submit(2, order(BUY, 1, 5)).join().reason()).isEqualTo(Reason.UNKNOWN_INSTRUMENT);
+        }
+    }
+
+    @Test
+    void shouldReadABoundedNumberOfOrdersAndStillShowEveryLevel() {
+        try (Exchange exchange = openMarket()) {
+            exchange.submit(ALICE, order(BUY, 7, 5));
+            for (int i = 1; i <= 33_000; i++) {
+                final CompletableFuture<CommandOutcome> outcome = exchange.submit(ALICE, order(BUY, 1, 10));
+                assertThat(i % 1_000 != 0 || outcome.join().isAccepted()).isTrue();
+            }
+
+            assertThat(exchange.depth(PAIR, 2).join().bids())
+                .containsExactly(new Queries.Level(10, 32_768), new Queries.Level(5, 7));
         }
     }
 

@@ -180,16 +180,16 @@ abstract class ExchangeContract {
     void shouldReportItsRoleAndRefuseEverythingOnceClosed() {
         final List<String> calls = new CopyOnWriteArrayList<>();
         final Exchange exchange = builder()
-            .onActive(active -> calls.add("active with " + active.instruments().join().size() + " instruments"))
+            .onActive(active -> calls.add(active.isActive() + " with " + active.instruments().join()))
             .onPassive(passive -> calls.add("passive")).open();
         try (exchange) {
             Market.define(exchange);
-            assertThat(calls).containsExactly("active with 0 instruments");
+            assertThat(calls).containsExactly("false with []");
             assertThat(exchange.isActive()).isTrue();
             assertThatThrownBy(builder()::open).isInstanceOf(EverbookException.class);
         }
 
-        assertThat(calls).containsExactly("active with 0 instruments", "passive");
+        assertThat(calls).containsExactly("false with []", "passive");
         assertThat(exchange.isActive()).isFalse();
         assertThatThrownBy(exchange.whenActive()::join).hasMessageContaining("closed");
         assertThatThrownBy(exchange.instruments()::join).hasMessageContaining("closed");
