@@ -118,7 +118,7 @@ class DriverDirectoryTest {
             assertThat(first.err()).contains("FATAL", "was deleted");
             sites.awaitLeader();
             TestFlow.trade(sites, "trader", 1, 1);
-            sites.succeeded("site.aeronDir", "NoSuchFileException");
+            sites.succeeded("site.aeronDir", "NoSuchFileException", "Failed to map log buffer");
         }
     }
 
