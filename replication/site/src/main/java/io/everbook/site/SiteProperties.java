@@ -253,7 +253,9 @@ public final class SiteProperties {
      * @param timeoutNs how long a request waits.
      * @param clientIdWindow the least window of a trading session.
      * @param logicVersion the least logic version, or 0.
+     * @hidden
      */
+    @Internal
     public record Application(boolean isSite, long timeoutNs, int clientIdWindow, int logicVersion) {
     }
 
