@@ -16,7 +16,9 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 
 /**
  * Reads a journal in sequence order and verifies each record's lengths, sequence and chained checksum. A damaged record
@@ -82,6 +84,22 @@ public final class JournalReader implements io.everbook.api.JournalReader {
         if (!Files.isDirectory(directory)) {
             throw new EverbookException("there is no journal in " + directory + ": no such directory");
         }
+        while (true) {
+            final String[] files =
+                directory.toFile().list((parent, name) -> name.endsWith(SingleChronicleQueue.SUFFIX));
+            try {
+                return openOnce(directory, cycleOfNew, damaged);
+            } catch (final RuntimeException e) {
+                // A file that retention has deleted meanwhile looks like a damaged one.
+                if (files == null || Stream.of(files).map(directory::resolve)
+                    .allMatch(file -> Files.exists(file, LinkOption.NOFOLLOW_LINKS))) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    private static JournalReader openOnce(final Path directory, final JournalCycle cycleOfNew, final boolean damaged) {
         final boolean isInterrupted = Thread.interrupted();
         SingleChronicleQueue queue = null;
         try {

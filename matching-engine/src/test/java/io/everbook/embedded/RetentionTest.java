@@ -4,10 +4,15 @@ import io.everbook.api.EventListener;
 import io.everbook.api.RegisteredReader;
 import io.everbook.api.TradingSession;
 import io.everbook.engine.EngineConfig;
+import io.everbook.engine.MatchingEngine;
+import io.everbook.journal.JournalConfig;
 import io.everbook.journal.JournalCycle;
 import io.everbook.journal.JournalReader;
+import io.everbook.journal.JournalWriter;
 import io.everbook.journal.RecordsRemovedException;
 import io.everbook.journal.RegisteredReaders;
+import io.everbook.testing.Suite;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,6 +24,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -38,6 +44,31 @@ class RetentionTest {
     private final List<String> messages = new ArrayList<>();
     private long nowNs = TimeUnit.DAYS.toNanos(20_000);
     private long place;
+
+    @Test
+    void shouldOpenAReaderWhileFilesAreBeingDeleted(@TempDir final Path journal) {
+        final int files = 50;
+        final LogCommands commands = new LogCommands(new UnsafeBuffer(new byte[256]), 1);
+        try (JournalWriter writer =
+            JournalWriter.open(JournalConfig.builder().directory(journal).cycle(JournalCycle.MINUTELY).conclude());
+            CommandPipeline pipeline =
+                new CommandPipeline(new MatchingEngine(EngineConfig.defaults()), 0, writer, StopPoints.NONE)) {
+            for (int minute = 1; minute <= files; minute++) {
+                pipeline.process(TimeUnit.MINUTES.toNanos(minute), 0, 0, commands.buffer(), 0, commands.timeAdvanced());
+            }
+            for (int first = 2; first < files; first++) {
+                final int below = first;
+                final CompletableFuture<Void> deletion =
+                    CompletableFuture.runAsync(() -> writer.deleteBelow(below), Suite.NEW_THREAD);
+                do {
+                    JournalReader.open(journal).close();
+                } while (!deletion.isDone());
+                deletion.join();
+            }
+        }
+
+        assertThat(journal.toFile().list((parent, name) -> name.endsWith(".cq4"))).hasSize(2);
+    }
 
     @Test
     void shouldKeepEverythingUnlessTold() {
