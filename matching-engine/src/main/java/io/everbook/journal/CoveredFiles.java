@@ -28,6 +28,7 @@ final class CoveredFiles {
             for (final Path file : files) {
                 Files.delete(file);
             }
+            QueueFiles.folder(directory).deleteRemnants();
             FileSyncer.forcePath(directory);
         }
         return files.size();

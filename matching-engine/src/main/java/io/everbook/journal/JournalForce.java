@@ -33,9 +33,19 @@ public final class JournalForce {
      */
     public static void all(final Path directory) {
         final List<Path> files = QueueFiles.cycleFiles(directory);
-        files.add(directory.resolve(QueueFiles.METADATA));
-        files.add(directory);
-        files.forEach(JournalForce::force);
+        files.forEach(JournalForce::forceUnlessDeleted);
+        force(directory.resolve(QueueFiles.METADATA));
+        force(directory);
+    }
+
+    private static void forceUnlessDeleted(final Path file) {
+        try {
+            force(file);
+        } catch (final EverbookException e) {
+            if (QueueFiles.cycleFiles(file.getParent()).contains(file)) {
+                throw e;
+            }
+        }
     }
 
     private static void force(final Path file) {

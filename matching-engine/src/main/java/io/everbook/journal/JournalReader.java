@@ -16,9 +16,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.util.stream.Stream;
+import java.util.List;
 
 /**
  * Reads a journal in sequence order and verifies each record's lengths, sequence and chained checksum. A damaged record
@@ -85,14 +84,12 @@ public final class JournalReader implements io.everbook.api.JournalReader {
             throw new EverbookException("there is no journal in " + directory + ": no such directory");
         }
         while (true) {
-            final String[] files =
-                directory.toFile().list((parent, name) -> name.endsWith(SingleChronicleQueue.SUFFIX));
+            final List<Path> files = QueueFiles.cycleFiles(directory);
             try {
                 return openOnce(directory, cycleOfNew, damaged);
             } catch (final RuntimeException e) {
                 // A file that retention has deleted meanwhile looks like a damaged one.
-                if (files == null || Stream.of(files).map(directory::resolve)
-                    .allMatch(file -> Files.exists(file, LinkOption.NOFOLLOW_LINKS))) {
+                if (files.isEmpty() || QueueFiles.cycleFiles(directory).contains(files.get(0))) {
                     throw e;
                 }
             }

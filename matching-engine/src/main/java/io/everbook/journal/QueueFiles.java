@@ -14,6 +14,7 @@ import net.openhft.chronicle.queue.impl.table.Metadata;
 import net.openhft.chronicle.queue.impl.table.SingleTableBuilder;
 import net.openhft.chronicle.threads.BusyTimedPauser;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -79,7 +80,8 @@ final class QueueFiles {
     static JournalCycle cycle(final Path directory, final JournalCycle cycleOfNew) {
         final Path table = directory.resolve(METADATA);
         final JournalCycle stored = Files.exists(table) ? JournalCycle.ofTable(table) : null;
-        return stored == null ? cycleOfNames(queueFiles(directory, name -> true), cycleOfNew) : stored;
+        return stored == null
+            ? cycleOfNames(queueFiles(directory, directory.toFile(), name -> true), cycleOfNew) : stored;
     }
 
     private static JournalCycle cycleOfNames(final List<Path> files, final JournalCycle cycleOfNew) {
@@ -184,19 +186,23 @@ final class QueueFiles {
 
     /** Those of the journal, the oldest first. */
     static List<Path> cycleFiles(final Path directory) {
-        return queueFiles(directory, cycle(directory, JournalCycle.DAILY)::names);
+        return queueFiles(directory, folder(directory), name -> true);
+    }
+
+    static JournalFolder folder(final Path directory) {
+        return new JournalFolder(directory, cycle(directory, JournalCycle.DAILY));
     }
 
     /** Files that are named like a queue's, and are none of the journal's. */
     static List<Path> foreignFiles(final Path directory) {
         final JournalCycle cycle = cycle(directory, JournalCycle.DAILY);
-        return queueFiles(directory, name -> !cycle.names(name));
+        return queueFiles(directory, directory.toFile(), name -> !cycle.names(name));
     }
 
     /** Names are looked at before paths are made of them: a journal may have thousands. */
-    private static List<Path> queueFiles(final Path directory, final Predicate<String> wanted) {
+    private static List<Path> queueFiles(final Path directory, final File view, final Predicate<String> wanted) {
         final String[] names =
-            directory.toFile().list((folder, name) -> name.endsWith(SUFFIX) && wanted.test(name));
+            view.list((folder, name) -> name.endsWith(SUFFIX) && wanted.test(name));
         if (names == null) {
             throw new EverbookException("cannot list the journal's directory " + directory + ": it is not a directory,"
                 + " or is not readable");

@@ -7,6 +7,7 @@ import io.everbook.engine.EngineConfig;
 import io.everbook.engine.MatchingEngine;
 import io.everbook.journal.JournalConfig;
 import io.everbook.journal.JournalCycle;
+import io.everbook.journal.JournalForce;
 import io.everbook.journal.JournalReader;
 import io.everbook.journal.JournalWriter;
 import io.everbook.journal.RecordsRemovedException;
@@ -48,26 +49,64 @@ class RetentionTest {
     @Test
     void shouldOpenAReaderWhileFilesAreBeingDeleted(@TempDir final Path journal) {
         final int files = 50;
-        final LogCommands commands = new LogCommands(new UnsafeBuffer(new byte[256]), 1);
-        try (JournalWriter writer =
-            JournalWriter.open(JournalConfig.builder().directory(journal).cycle(JournalCycle.MINUTELY).conclude());
-            CommandPipeline pipeline =
-                new CommandPipeline(new MatchingEngine(EngineConfig.defaults()), 0, writer, StopPoints.NONE)) {
-            for (int minute = 1; minute <= files; minute++) {
-                pipeline.process(TimeUnit.MINUTES.toNanos(minute), 0, 0, commands.buffer(), 0, commands.timeAdvanced());
-            }
+        writeOneRecordPerFile(journal, files);
+        try (JournalWriter writer = openWriter(journal)) {
             for (int first = 2; first < files; first++) {
                 final int below = first;
                 final CompletableFuture<Void> deletion =
                     CompletableFuture.runAsync(() -> writer.deleteBelow(below), Suite.NEW_THREAD);
                 do {
                     JournalReader.open(journal).close();
+                    JournalForce.all(journal);
                 } while (!deletion.isDone());
                 deletion.join();
             }
         }
 
-        assertThat(journal.toFile().list((parent, name) -> name.endsWith(".cq4"))).hasSize(2);
+        try (JournalReader reader = JournalReader.open(journal)) {
+            assertThat(reader.firstSequence()).isEqualTo(files - 1);
+        }
+    }
+
+    @Test
+    void shouldIgnoreAndRemoveTheEmptyFileThatAReaderLeavesInPlaceOfADeletedOne(@TempDir final Path journal)
+        throws IOException {
+        writeOneRecordPerFile(journal, 4);
+        try (JournalWriter writer = openWriter(journal)) {
+            writer.deleteBelow(3);
+        }
+        final Path remnant = Files.createFile(journal.resolve("19700101-0002.cq4"));
+
+        try (JournalReader reader = JournalReader.open(journal); JournalWriter writer = openWriter(journal)) {
+            assertThat(reader.next().sequence()).isEqualTo(3);
+            assertThat(writer.deleteBelow(4)).isEqualTo(1);
+        }
+        assertThat(remnant).doesNotExist();
+    }
+
+    @Test
+    void shouldReportTheRecordsOfAFirstFileThatHasLostItsContent(@TempDir final Path journal) throws IOException {
+        writeOneRecordPerFile(journal, 4);
+        try (JournalWriter writer = openWriter(journal)) {
+            writer.deleteBelow(3);
+        }
+        Files.write(journal.resolve("19700101-0003.cq4"), new byte[0]);
+
+        assertThatThrownBy(() -> JournalReader.open(journal)).hasMessageContaining("sequence 3: the record is missing");
+    }
+
+    private static JournalWriter openWriter(final Path journal) {
+        return JournalWriter.open(JournalConfig.builder().directory(journal).cycle(JournalCycle.MINUTELY).conclude());
+    }
+
+    private static void writeOneRecordPerFile(final Path journal, final int files) {
+        final LogCommands commands = new LogCommands(new UnsafeBuffer(new byte[256]), 1);
+        try (JournalWriter writer = openWriter(journal); CommandPipeline pipeline =
+            new CommandPipeline(new MatchingEngine(EngineConfig.defaults()), 0, writer, StopPoints.NONE)) {
+            for (int minute = 1; minute <= files; minute++) {
+                pipeline.process(TimeUnit.MINUTES.toNanos(minute), 0, 0, commands.buffer(), 0, commands.timeAdvanced());
+            }
+        }
     }
 
     @Test
