@@ -53,12 +53,13 @@ class ModulesTest {
     private static final List<String> SITE_LAYERS = List.of(
         // The entry points.
         "Site BareSite SiteBeginning SiteRepair SiteRules SiteSeed SiteStatuses SiteSurvey Switchover",
-        "lifecycle", "SiteService", "promotion", "health", "service", "recovery", "inquiry", "query", "consensus",
-        "log", "driver", "ParticipantAuthenticator", "state",
+        "lifecycle", "SiteService", "promotion", "health", "service", "recovery", "inquiry", "query",
+        "aeron.consensus", "aeron.log", "aeron.driver", "ParticipantAuthenticator", "state",
         // The configuration and the status, whose promised signatures name each other.
         "SiteConfig SiteProperties SiteTopology Agreement KnownSites ClusterSecret Participants Quarantine"
             + " ReaderSettings SiteList PeerStatus CommandStage",
-        "metrics", "idle", "replication", "protocol", "generation", "config", "access", "validation", "aeron",
+        "metrics", "aeron.idle", "replication", "protocol", "generation", "config", "access", "aeron.validation",
+        "aeron.loss", "aeron",
         // The values that need nothing else of a site.
         "Difference GrayLimits Halt IpEndpoint IpOnlyResolver MoneyStatus OutcomeLimits ReaderKind SiteClock"
             + " SiteDurability SiteMember SiteTimers SnapshotRule StandbySettings StandbyStatus TimerProfile");
@@ -216,7 +217,9 @@ class ModulesTest {
 
     /** Returns a type's sub-package, or the name of its top-level type if it is in the root package. */
     private static String sitePart(final JavaClass type) {
-        return type.getBaseComponentType().getName().substring(SITE.length() + 1).split("[.$]")[0];
+        final JavaClass base = type.getBaseComponentType();
+        final String name = base.getPackageName().equals(SITE) ? base.getName() : base.getPackageName();
+        return name.substring(SITE.length() + 1).split("[$]")[0];
     }
 
     @ArchTest

@@ -8,8 +8,8 @@ import io.aeron.logbuffer.FrameDescriptor;
 import io.aeron.logbuffer.Header;
 import io.everbook.site.access.CredentialVerifier;
 import io.everbook.site.access.Keyring;
-import io.everbook.site.validation.Refusals;
-import io.everbook.site.validation.TokenBucket;
+import io.everbook.site.aeron.validation.Refusals;
+import io.everbook.site.aeron.validation.TokenBucket;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 

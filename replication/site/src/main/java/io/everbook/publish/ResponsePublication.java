@@ -7,7 +7,7 @@ import io.aeron.ExclusivePublication;
 import io.aeron.Publication;
 import io.everbook.api.EverbookException;
 import io.everbook.client.connection.Mtu;
-import io.everbook.site.validation.ResponseChannels;
+import io.everbook.site.aeron.validation.ResponseChannels;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 

@@ -5,7 +5,7 @@ import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.protocol.MessageHeaderEncoder;
 import io.everbook.protocol.ReturnAddressDecoder;
 import io.everbook.protocol.ReturnAddressEncoder;
-import io.everbook.site.validation.MessageShape;
+import io.everbook.site.aeron.validation.MessageShape;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 

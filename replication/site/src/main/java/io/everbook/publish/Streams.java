@@ -1,7 +1,7 @@
 package io.everbook.publish;
 
 import io.everbook.protocol.FeedChannel;
-import io.everbook.site.driver.DriverSpace;
+import io.everbook.site.aeron.driver.DriverSpace;
 
 import java.util.List;
 

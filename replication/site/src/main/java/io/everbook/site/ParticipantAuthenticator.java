@@ -9,8 +9,8 @@ import io.everbook.engine.Genesis;
 import io.everbook.site.access.Claim;
 import io.everbook.site.access.CredentialVerifier;
 import io.everbook.site.access.Principal;
+import io.everbook.site.aeron.validation.Refusals;
 import io.everbook.site.state.SiteState;
-import io.everbook.site.validation.Refusals;
 
 import java.security.SecureRandom;
 import java.util.LinkedHashMap;

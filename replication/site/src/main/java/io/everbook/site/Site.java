@@ -9,7 +9,7 @@ import io.everbook.journal.Platform;
 import io.everbook.logging.FatalErrors;
 import io.everbook.logging.Log;
 import io.everbook.site.aeron.AeronRelease;
-import io.everbook.site.driver.DriverSpace;
+import io.everbook.site.aeron.driver.DriverSpace;
 import io.everbook.site.lifecycle.JitWarmUp;
 import io.everbook.site.lifecycle.MemberRuntime;
 import io.everbook.site.lifecycle.ReaderLauncher;

@@ -9,8 +9,8 @@ import io.everbook.embedded.Retention;
 import io.everbook.engine.EngineConfig;
 import io.everbook.engine.MatchingEngine;
 import io.everbook.journal.JournalCycle;
+import io.everbook.site.aeron.idle.CpuPlan;
 import io.everbook.site.config.ConfigValues;
-import io.everbook.site.idle.CpuPlan;
 
 import java.nio.file.Path;
 import java.util.HashMap;

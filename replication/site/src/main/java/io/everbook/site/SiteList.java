@@ -7,8 +7,8 @@ import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.protocol.MessageHeaderEncoder;
 import io.everbook.protocol.SiteListDecoder;
 import io.everbook.protocol.SiteListEncoder;
+import io.everbook.site.aeron.validation.MessageShape;
 import io.everbook.site.config.ValueType;
-import io.everbook.site.validation.MessageShape;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 

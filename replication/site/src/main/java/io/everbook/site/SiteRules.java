@@ -1,6 +1,6 @@
 package io.everbook.site;
 
-import io.everbook.site.driver.SiteDriver;
+import io.everbook.site.aeron.driver.SiteDriver;
 import io.everbook.site.generation.Generation;
 import io.everbook.site.lifecycle.TunnelCheck;
 import io.everbook.site.protocol.Clocks;

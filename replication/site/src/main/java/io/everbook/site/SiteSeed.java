@@ -2,7 +2,7 @@ package io.everbook.site;
 
 import io.everbook.api.EverbookException;
 import io.everbook.logging.Log;
-import io.everbook.site.driver.DriverSpace;
+import io.everbook.site.aeron.driver.DriverSpace;
 import io.everbook.site.generation.Generation;
 import io.everbook.site.state.Roster;
 import io.everbook.site.state.Seed;

@@ -4,7 +4,7 @@ import io.aeron.Aeron;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.everbook.api.EverbookException;
-import io.everbook.site.driver.PrivateDrivers;
+import io.everbook.site.aeron.driver.PrivateDrivers;
 import io.everbook.site.inquiry.StatusInquiry;
 import org.agrona.CloseHelper;
 

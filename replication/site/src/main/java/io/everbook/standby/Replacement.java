@@ -10,8 +10,8 @@ import io.everbook.site.SiteConfig;
 import io.everbook.site.SiteList;
 import io.everbook.site.SiteMember;
 import io.everbook.site.SiteRules;
+import io.everbook.site.aeron.validation.PlainText;
 import io.everbook.site.generation.AdminRequest;
-import io.everbook.site.validation.PlainText;
 
 import java.time.Duration;
 import java.util.List;

@@ -9,9 +9,9 @@ import io.everbook.site.Site;
 import io.everbook.site.SiteConfig;
 import io.everbook.site.SiteMember;
 import io.everbook.site.SiteStatuses;
+import io.everbook.site.aeron.validation.PlainText;
 import io.everbook.site.generation.AdminRequest;
 import io.everbook.site.generation.Attribution;
-import io.everbook.site.validation.PlainText;
 
 import java.util.Comparator;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.everbook.site;
 
 import io.everbook.api.EverbookException;
 import io.everbook.api.FatalErrorHandler;
-import io.everbook.site.idle.CpuPlan;
+import io.everbook.site.aeron.idle.CpuPlan;
 import io.everbook.site.state.PartThreads;
 import io.everbook.testing.FreePorts;
 import io.everbook.testing.Suite;

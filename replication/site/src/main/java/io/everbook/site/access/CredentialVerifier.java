@@ -3,7 +3,7 @@ package io.everbook.site.access;
 import io.everbook.api.ParticipantKey;
 import io.everbook.client.Credentials;
 import io.everbook.engine.Genesis;
-import io.everbook.site.validation.TokenBucket;
+import io.everbook.site.aeron.validation.TokenBucket;
 import org.agrona.collections.Int2ObjectHashMap;
 
 import java.util.concurrent.CompletableFuture;

@@ -1,6 +1,6 @@
 package io.everbook.site.access;
 
-import io.everbook.site.validation.TokenBucket;
+import io.everbook.site.aeron.validation.TokenBucket;
 
 import java.util.LinkedHashMap;
 import java.util.Map;

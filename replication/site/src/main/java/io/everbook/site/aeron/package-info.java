@@ -1,7 +1,15 @@
 /**
- * What a site assumes about Aeron beyond its documented API. Only this package names Aeron's private members, parses
- * its texts or uses reflection. The code that acts on these assumptions is in {@code consensus}, {@code driver} and
- * {@code validation}. {@link io.everbook.site.aeron.AeronRelease} refuses any other release at start.
+ * How a site adjusts Aeron, and what it assumes about Aeron beyond its documented API.
+ * {@link io.everbook.site.aeron.AeronRelease} refuses any other release at start. Only this package names Aeron's
+ * private members, parses its texts or uses reflection. Its sub-packages make the adjustments:
+ * <ul>
+ * <li>{@code consensus}: the election and commit rules. {@code ElectionSupervisor} runs them.
+ * <li>{@code log}: the recording, snapshots, purging and repair of the Raft log.
+ * <li>{@code driver}: the media driver's senders, receivers, timeouts and name resolution.
+ * <li>{@code validation}: the checks of untrusted packets.
+ * <li>{@code loss}: the repair of packet loss on long links.
+ * <li>{@code idle}: how Aeron's threads sleep and wake each other.
+ * </ul>
  *
  * <p>To upgrade Aeron, change {@code AeronRelease.SUPPORTED} and the pom, and run the tests named below. They use the
  * real library. If a schedule of {@code CommitContractTest} fails only without guards, Aeron has fixed that fault.
@@ -50,7 +58,7 @@
  * <ul>
  * <li>The waits for a leader's log call the idle strategies ({@code JoinGuard}).
  * <li>A catch-up ends when the follower reports the leader's position ({@code CatchupCompletion}).
- * <li>A slow-tick deadline of 0 makes the next duty cycle poll the Aeron client ({@code ElectionClock}).
+ * <li>A slow-tick deadline of 0 makes the next duty cycle poll the Aeron client ({@code ElectionSupervisor}).
  * </ul>
  */
 package io.everbook.site.aeron;

@@ -2,7 +2,7 @@ package io.everbook.site.generation;
 
 import io.everbook.api.Explain;
 import io.everbook.protocol.ExplainEncoder;
-import io.everbook.site.validation.PlainText;
+import io.everbook.site.aeron.validation.PlainText;
 
 import java.util.Arrays;
 

@@ -1,6 +1,6 @@
 package io.everbook.site.generation;
 
-import io.everbook.site.validation.MessageShape;
+import io.everbook.site.aeron.validation.MessageShape;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 

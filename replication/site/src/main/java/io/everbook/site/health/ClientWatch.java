@@ -3,7 +3,7 @@ package io.everbook.site.health;
 import io.aeron.Aeron;
 import io.everbook.logging.Log;
 import io.everbook.site.TimerProfile;
-import io.everbook.site.driver.ReceiverLiveness;
+import io.everbook.site.aeron.driver.ReceiverLiveness;
 import io.everbook.site.metrics.StatusMetrics;
 import io.everbook.site.state.ClientStream;
 

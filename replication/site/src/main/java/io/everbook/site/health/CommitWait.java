@@ -2,7 +2,7 @@ package io.everbook.site.health;
 
 import io.aeron.AeronCounters;
 import io.aeron.cluster.service.ClusterCounters;
-import io.everbook.site.log.LogRecording;
+import io.everbook.site.aeron.log.LogRecording;
 import org.agrona.concurrent.status.CountersReader;
 
 /**

@@ -1,10 +1,10 @@
 package io.everbook.site.health;
 
 import io.everbook.logging.Log;
-import io.everbook.site.consensus.AdaptiveTimeouts;
-import io.everbook.site.consensus.Nomination;
+import io.everbook.site.aeron.consensus.AdaptiveTimeouts;
+import io.everbook.site.aeron.consensus.Nomination;
+import io.everbook.site.aeron.log.LogRecording;
 import io.everbook.site.inquiry.SystemSession;
-import io.everbook.site.log.LogRecording;
 import io.everbook.site.service.LeaderMoves;
 import io.everbook.site.state.SiteState;
 

@@ -3,7 +3,7 @@ package io.everbook.site.health;
 import io.everbook.site.PeerStatus;
 import io.everbook.site.SiteConfig;
 import io.everbook.site.SiteMember;
-import io.everbook.site.consensus.Nomination;
+import io.everbook.site.aeron.consensus.Nomination;
 import io.everbook.site.metrics.StatusMetrics;
 import io.everbook.site.state.Roster;
 

@@ -13,10 +13,10 @@ import io.everbook.site.SiteConfig;
 import io.everbook.site.access.Claim;
 import io.everbook.site.access.CredentialVerifier;
 import io.everbook.site.access.Keyring;
+import io.everbook.site.aeron.validation.MessageShape;
+import io.everbook.site.aeron.validation.Refusals;
 import io.everbook.site.query.Topics;
 import io.everbook.site.state.SiteState;
-import io.everbook.site.validation.MessageShape;
-import io.everbook.site.validation.Refusals;
 import org.agrona.DirectBuffer;
 
 import java.nio.ByteBuffer;

@@ -3,7 +3,7 @@ package io.everbook.site.inquiry;
 import io.aeron.Aeron;
 import io.aeron.ExclusivePublication;
 import io.everbook.client.connection.Mtu;
-import io.everbook.site.validation.ResponseChannels;
+import io.everbook.site.aeron.validation.ResponseChannels;
 import org.agrona.CloseHelper;
 
 import java.util.concurrent.TimeUnit;

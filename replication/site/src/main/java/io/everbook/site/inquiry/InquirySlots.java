@@ -1,7 +1,7 @@
 package io.everbook.site.inquiry;
 
-import io.everbook.site.validation.Refusals;
-import io.everbook.site.validation.TokenBucket;
+import io.everbook.site.aeron.validation.Refusals;
+import io.everbook.site.aeron.validation.TokenBucket;
 import org.agrona.CloseHelper;
 
 import java.util.ArrayList;

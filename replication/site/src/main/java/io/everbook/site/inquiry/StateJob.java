@@ -5,8 +5,8 @@ import io.aeron.ExclusivePublication;
 import io.everbook.client.connection.Mtu;
 import io.everbook.protocol.MessageHeaderEncoder;
 import io.everbook.protocol.StatePageEncoder;
+import io.everbook.site.aeron.validation.ResponseChannels;
 import io.everbook.site.query.StateClient;
-import io.everbook.site.validation.ResponseChannels;
 import org.agrona.ExpandableArrayBuffer;
 
 import java.nio.charset.StandardCharsets;

@@ -10,9 +10,9 @@ import io.everbook.protocol.SiteStatusEncoder;
 import io.everbook.site.Agreement;
 import io.everbook.site.SiteClock;
 import io.everbook.site.SiteConfig;
+import io.everbook.site.aeron.validation.ResponseChannels;
 import io.everbook.site.state.RoleProbe;
 import io.everbook.site.state.SiteState;
-import io.everbook.site.validation.ResponseChannels;
 import org.agrona.ExpandableArrayBuffer;
 
 import java.nio.charset.StandardCharsets;

@@ -3,7 +3,7 @@ package io.everbook.site.lifecycle;
 import io.aeron.Aeron;
 import io.everbook.site.PeerStatus;
 import io.everbook.site.access.CredentialVerifier;
-import io.everbook.site.consensus.LogPorts;
+import io.everbook.site.aeron.consensus.LogPorts;
 import io.everbook.site.generation.ControlCommand;
 import io.everbook.site.generation.Generation;
 import io.everbook.site.generation.SafeMarkCommand;

@@ -8,7 +8,7 @@ import io.everbook.site.SiteConfig;
 import io.everbook.site.SiteMember;
 import io.everbook.site.SiteTimers;
 import io.everbook.site.TimerProfile;
-import io.everbook.site.driver.SiteDriver;
+import io.everbook.site.aeron.driver.SiteDriver;
 import io.everbook.site.generation.Loopback;
 import org.agrona.IoUtil;
 

@@ -23,25 +23,28 @@ import io.everbook.site.SiteConfig;
 import io.everbook.site.SiteMember;
 import io.everbook.site.SiteTimers;
 import io.everbook.site.access.CredentialVerifier;
-import io.everbook.site.consensus.AdaptiveTimeouts;
-import io.everbook.site.consensus.ConsensusMembers;
-import io.everbook.site.consensus.ConsensusSessions;
-import io.everbook.site.consensus.ElectionClock;
-import io.everbook.site.consensus.JoinGuard;
-import io.everbook.site.consensus.LeaderProbe;
-import io.everbook.site.consensus.Nomination;
-import io.everbook.site.consensus.Pauses;
-import io.everbook.site.driver.AcceleratedClock;
-import io.everbook.site.driver.ReceiverLiveness;
-import io.everbook.site.driver.SiteDriver;
-import io.everbook.site.idle.CpuPlan;
-import io.everbook.site.idle.ParkingSleeper;
-import io.everbook.site.idle.SocketSleeper;
-import io.everbook.site.idle.ThreadWaker;
-import io.everbook.site.idle.WakeupRules;
-import io.everbook.site.idle.WakingIdleStrategy;
-import io.everbook.site.log.LogSnapshots;
-import io.everbook.site.log.LogStateRecorder;
+import io.everbook.site.aeron.consensus.AdaptiveTimeouts;
+import io.everbook.site.aeron.consensus.ConsensusMembers;
+import io.everbook.site.aeron.consensus.ConsensusSessions;
+import io.everbook.site.aeron.consensus.ElectionClock;
+import io.everbook.site.aeron.consensus.ElectionSupervisor;
+import io.everbook.site.aeron.consensus.JoinGuard;
+import io.everbook.site.aeron.consensus.LeaderProbe;
+import io.everbook.site.aeron.consensus.Nomination;
+import io.everbook.site.aeron.consensus.Pauses;
+import io.everbook.site.aeron.driver.AcceleratedClock;
+import io.everbook.site.aeron.driver.ReceiverLiveness;
+import io.everbook.site.aeron.driver.SiteDriver;
+import io.everbook.site.aeron.idle.CpuPlan;
+import io.everbook.site.aeron.idle.ParkingSleeper;
+import io.everbook.site.aeron.idle.SocketSleeper;
+import io.everbook.site.aeron.idle.ThreadWaker;
+import io.everbook.site.aeron.idle.WakeupRules;
+import io.everbook.site.aeron.idle.WakingIdleStrategy;
+import io.everbook.site.aeron.log.LogSnapshots;
+import io.everbook.site.aeron.log.LogStateRecorder;
+import io.everbook.site.aeron.validation.ConsensusStream;
+import io.everbook.site.aeron.validation.Refusals;
 import io.everbook.site.service.SiteResources;
 import io.everbook.site.state.DeletedLog;
 import io.everbook.site.state.DiskReserve;
@@ -49,8 +52,6 @@ import io.everbook.site.state.PartThreads;
 import io.everbook.site.state.SiteDirectory;
 import io.everbook.site.state.SiteErrors;
 import io.everbook.site.state.SiteState;
-import io.everbook.site.validation.ConsensusStream;
-import io.everbook.site.validation.Refusals;
 import org.agrona.ErrorHandler;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.IdleStrategy;
@@ -185,7 +186,7 @@ public final class SiteContexts {
             .logChannel("aeron:udp?term-length=" + config.logTermLength() + "|mtu=" + SiteDriver.MTU_LENGTH)
             .replicationChannel("aeron:udp?endpoint=" + config.self().archiveHost() + ":0")
             .archiveContext(localArchive(ARCHIVE_RESPONSE_STREAM))
-            .clusterClock(electionClock(context, probe))
+            .clusterClock(new ElectionClock(clock, supervisor(context, probe)::supervise))
             .random(nomination.random())
             .acceptStandbySnapshots(false)
             .appVersion(LogStateRecorder.APP_VERSION)
@@ -217,9 +218,9 @@ public final class SiteContexts {
         return "aeron:udp?term-length=1m" + (config.standbys().sites().isEmpty() ? "" : FAR);
     }
 
-    private ElectionClock electionClock(final ConsensusModule.Context context, final LeaderProbe probe) {
-        final ElectionClock elections =
-            new ElectionClock(clock, nomination, members, sessions, timeouts, pauses, snapshots, context);
+    private ElectionSupervisor supervisor(final ConsensusModule.Context context, final LeaderProbe probe) {
+        final ElectionSupervisor elections =
+            new ElectionSupervisor(clock, nomination, members, sessions, timeouts, pauses, snapshots, context);
         elections.stopAt(resources.parts.stopPoints());
         elections.connect(probe, resources.peers::roundTripNs, waker::hastenElection);
         if (isNewGeneration) {

@@ -4,7 +4,7 @@ import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.protocol.MessageHeaderEncoder;
 import io.everbook.protocol.SiteFiguresDecoder;
 import io.everbook.protocol.SiteFiguresEncoder;
-import io.everbook.site.validation.MessageShape;
+import io.everbook.site.aeron.validation.MessageShape;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 

@@ -1,9 +1,9 @@
 package io.everbook.site.promotion;
 
 import io.everbook.site.SiteConfig;
-import io.everbook.site.driver.InquiryClient;
-import io.everbook.site.idle.Sleeper;
-import io.everbook.site.idle.ThreadWaker;
+import io.everbook.site.aeron.driver.InquiryClient;
+import io.everbook.site.aeron.idle.Sleeper;
+import io.everbook.site.aeron.idle.ThreadWaker;
 import io.everbook.site.protocol.Peers;
 import io.everbook.site.protocol.SiteProtocol;
 import io.everbook.site.replication.ReplicationAgent;

@@ -10,7 +10,7 @@ import io.everbook.journal.JournalWriter;
 import io.everbook.journal.RecordView;
 import io.everbook.site.PeerStatus;
 import io.everbook.site.SiteMember;
-import io.everbook.site.driver.AcceleratedClock;
+import io.everbook.site.aeron.driver.AcceleratedClock;
 import io.everbook.site.generation.PromotionBlocker;
 import io.everbook.site.protocol.Beacon;
 import io.everbook.site.protocol.FeedRefusal;

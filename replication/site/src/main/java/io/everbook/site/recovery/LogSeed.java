@@ -12,8 +12,8 @@ import io.everbook.files.AtomicFiles;
 import io.everbook.logging.Log;
 import io.everbook.site.SiteConfig;
 import io.everbook.site.SiteMember;
-import io.everbook.site.log.LogPurge;
-import io.everbook.site.log.ServiceSnapshot;
+import io.everbook.site.aeron.log.LogPurge;
+import io.everbook.site.aeron.log.ServiceSnapshot;
 import org.agrona.IoUtil;
 
 import java.io.IOException;

@@ -7,7 +7,7 @@ import io.everbook.journal.JournalWriter;
 import io.everbook.logging.Log;
 import io.everbook.site.SiteConfig;
 import io.everbook.site.SiteMember;
-import io.everbook.site.log.ServiceSnapshot;
+import io.everbook.site.aeron.log.ServiceSnapshot;
 import org.agrona.IoUtil;
 
 import java.io.IOException;

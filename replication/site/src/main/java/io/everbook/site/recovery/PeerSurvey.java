@@ -6,7 +6,7 @@ import io.everbook.site.PeerStatus;
 import io.everbook.site.SiteConfig;
 import io.everbook.site.SiteList;
 import io.everbook.site.SiteMember;
-import io.everbook.site.driver.InquiryClient;
+import io.everbook.site.aeron.driver.InquiryClient;
 import io.everbook.site.generation.Generation;
 import io.everbook.site.inquiry.StatusInquiry;
 import io.everbook.site.protocol.Beacon;

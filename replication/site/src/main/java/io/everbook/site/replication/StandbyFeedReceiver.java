@@ -4,9 +4,9 @@ import io.aeron.logbuffer.FragmentHandler;
 import io.aeron.logbuffer.Header;
 import io.everbook.protocol.FedRecordsDecoder;
 import io.everbook.protocol.MessageHeaderDecoder;
+import io.everbook.site.aeron.validation.MessageShape;
 import io.everbook.site.protocol.Beacon;
 import io.everbook.site.protocol.FeedRefusal;
-import io.everbook.site.validation.MessageShape;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 

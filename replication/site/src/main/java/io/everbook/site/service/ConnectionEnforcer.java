@@ -9,9 +9,9 @@ import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.protocol.RecoverKeyDecoder;
 import io.everbook.site.access.Principal;
 import io.everbook.site.access.Usage;
+import io.everbook.site.aeron.validation.Refusals;
 import io.everbook.site.state.ParticipantNames;
 import io.everbook.site.state.SiteState;
-import io.everbook.site.validation.Refusals;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
 

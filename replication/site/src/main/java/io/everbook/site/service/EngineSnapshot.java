@@ -6,7 +6,7 @@ import io.everbook.embedded.SnapshotFile;
 import io.everbook.embedded.SnapshotFollower.Finished;
 import io.everbook.engine.MatchingEngine;
 import io.everbook.logging.Log;
-import io.everbook.site.log.ServiceSnapshot;
+import io.everbook.site.aeron.log.ServiceSnapshot;
 
 import java.nio.file.Path;
 

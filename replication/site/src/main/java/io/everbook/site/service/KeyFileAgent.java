@@ -5,9 +5,9 @@ import io.everbook.logging.Log;
 import io.everbook.site.SiteConfig;
 import io.everbook.site.access.KeyFile;
 import io.everbook.site.access.Keyring;
+import io.everbook.site.aeron.validation.Refusals;
 import io.everbook.site.state.Seed;
 import io.everbook.site.state.SiteState;
-import io.everbook.site.validation.Refusals;
 import org.agrona.concurrent.Agent;
 
 import java.io.IOException;

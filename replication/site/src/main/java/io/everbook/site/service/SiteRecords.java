@@ -18,7 +18,7 @@ import io.everbook.logging.Log;
 import io.everbook.site.KnownSites;
 import io.everbook.site.SiteConfig;
 import io.everbook.site.SiteMember;
-import io.everbook.site.log.ServiceSnapshot;
+import io.everbook.site.aeron.log.ServiceSnapshot;
 import io.everbook.site.protocol.SiteIds;
 import io.everbook.site.recovery.MissingRecords;
 import io.everbook.site.recovery.PeerCopy;

@@ -5,8 +5,8 @@ import io.aeron.exceptions.AeronException;
 import io.everbook.logging.Log;
 import io.everbook.site.Halt;
 import io.everbook.site.aeron.AeronTexts;
-import io.everbook.site.validation.PlainText;
-import io.everbook.site.validation.TokenBucket;
+import io.everbook.site.aeron.validation.PlainText;
+import io.everbook.site.aeron.validation.TokenBucket;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.AgentTerminationException;
 

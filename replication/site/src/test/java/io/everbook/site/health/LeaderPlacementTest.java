@@ -4,7 +4,7 @@ import io.aeron.Aeron;
 import io.everbook.site.PeerStatus;
 import io.everbook.site.SiteConfig;
 import io.everbook.site.SiteMember;
-import io.everbook.site.consensus.Nomination;
+import io.everbook.site.aeron.consensus.Nomination;
 import io.everbook.site.metrics.StatusMetrics;
 import io.everbook.site.state.RoleProbe;
 import io.everbook.site.state.Roster;

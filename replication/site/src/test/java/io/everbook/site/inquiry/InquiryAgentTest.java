@@ -17,7 +17,7 @@ import io.everbook.site.PeerStatus;
 import io.everbook.site.SiteClock;
 import io.everbook.site.SiteConfig;
 import io.everbook.site.SiteMember;
-import io.everbook.site.driver.StreamIds;
+import io.everbook.site.aeron.driver.StreamIds;
 import io.everbook.site.state.SiteReporter;
 import io.everbook.site.state.SiteState;
 import io.everbook.testing.FreePorts;

@@ -6,7 +6,7 @@ import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.protocol.SiteCopyRequestDecoder;
 import io.everbook.protocol.SiteStatusDecoder;
 import io.everbook.site.PeerStatus;
-import io.everbook.site.validation.MessageShape;
+import io.everbook.site.aeron.validation.MessageShape;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 

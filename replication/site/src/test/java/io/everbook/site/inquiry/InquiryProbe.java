@@ -11,7 +11,7 @@ import io.everbook.protocol.EventReplayRequestEncoder;
 import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.protocol.MessageHeaderEncoder;
 import io.everbook.site.Deadline;
-import io.everbook.site.driver.StreamIds;
+import io.everbook.site.aeron.driver.StreamIds;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;

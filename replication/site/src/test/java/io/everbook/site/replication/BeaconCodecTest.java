@@ -9,6 +9,7 @@ import io.everbook.protocol.MessageHeaderEncoder;
 import io.everbook.protocol.SiteBeaconDecoder;
 import io.everbook.protocol.SiteBeaconEncoder;
 import io.everbook.site.ClusterSecret;
+import io.everbook.site.aeron.validation.MessageShape;
 import io.everbook.site.generation.Attribution;
 import io.everbook.site.generation.Generation;
 import io.everbook.site.generation.MessageAuthenticator;
@@ -17,7 +18,6 @@ import io.everbook.site.protocol.History;
 import io.everbook.site.protocol.RecordId;
 import io.everbook.site.protocol.SiteIds;
 import io.everbook.site.protocol.Trust;
-import io.everbook.site.validation.MessageShape;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 

@@ -3,7 +3,7 @@ package io.everbook.gateway.admin;
 import io.everbook.gateway.keys.HmacSecrets;
 import io.everbook.gateway.transport.GatewayContext;
 import io.everbook.gateway.transport.ProtocolServer;
-import io.everbook.site.validation.Refusals;
+import io.everbook.site.aeron.validation.Refusals;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;

@@ -3,7 +3,7 @@ package io.everbook.cli.admin;
 import io.everbook.api.EverbookException;
 import io.everbook.api.NameSyntax;
 import io.everbook.protocol.NameKind;
-import io.everbook.site.validation.PlainText;
+import io.everbook.site.aeron.validation.PlainText;
 
 import java.util.List;
 import java.util.Locale;

@@ -1,7 +1,7 @@
 package io.everbook.cli.csv;
 
 import io.everbook.api.EverbookException;
-import io.everbook.site.validation.PlainText;
+import io.everbook.site.aeron.validation.PlainText;
 import org.apache.commons.csv.CSVParser;
 import org.apache.commons.csv.CSVRecord;
 

@@ -11,8 +11,8 @@ import io.everbook.site.SiteMember;
 import io.everbook.site.SiteRules;
 import io.everbook.site.SiteSurvey;
 import io.everbook.site.TimerProfile;
-import io.everbook.site.driver.PathMtu;
-import io.everbook.site.driver.PathProbe;
+import io.everbook.site.aeron.driver.PathMtu;
+import io.everbook.site.aeron.driver.PathProbe;
 import org.agrona.CloseHelper;
 
 import java.io.IOException;

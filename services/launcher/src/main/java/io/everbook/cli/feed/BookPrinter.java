@@ -13,7 +13,7 @@ import io.everbook.protocol.FeedTradeDecoder;
 import io.everbook.protocol.MissedTradeDecoder;
 import io.everbook.protocol.NameKind;
 import io.everbook.protocol.Side;
-import io.everbook.site.validation.PlainText;
+import io.everbook.site.aeron.validation.PlainText;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -11,7 +11,7 @@ import io.everbook.protocol.ExecutionReportDecoder;
 import io.everbook.protocol.FeedChannel;
 import io.everbook.publish.MarketDataSubscriber;
 import io.everbook.publish.SubscriberConfig;
-import io.everbook.site.validation.PlainText;
+import io.everbook.site.aeron.validation.PlainText;
 import org.agrona.concurrent.IdleStrategy;
 
 import java.util.concurrent.TimeUnit;

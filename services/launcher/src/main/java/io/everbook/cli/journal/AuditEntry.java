@@ -1,6 +1,6 @@
 package io.everbook.cli.journal;
 
-import io.everbook.site.validation.PlainText;
+import io.everbook.site.aeron.validation.PlainText;
 
 import java.util.Map;
 import java.util.regex.Matcher;

@@ -1,6 +1,6 @@
 package io.everbook.cli.journal;
 
-import io.everbook.site.validation.PlainText;
+import io.everbook.site.aeron.validation.PlainText;
 
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -9,7 +9,7 @@ import io.everbook.site.Site;
 import io.everbook.site.SiteBeginning;
 import io.everbook.site.SiteConfig;
 import io.everbook.site.SiteSeed;
-import io.everbook.site.driver.DriverSpace;
+import io.everbook.site.aeron.driver.DriverSpace;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;

@@ -5,7 +5,7 @@ import com.google.gson.GsonBuilder;
 import com.google.gson.JsonPrimitive;
 import com.google.gson.JsonSerializer;
 import io.everbook.api.internal.JsonNumbers;
-import io.everbook.site.validation.PlainText;
+import io.everbook.site.aeron.validation.PlainText;
 
 /**
  * Encodes JSON output. Integers that need more than 53 bits become strings, because most parsers read numbers as

@@ -6,7 +6,7 @@ import io.everbook.client.connection.Mtu;
 import io.everbook.site.IpEndpoint;
 import io.everbook.site.SiteConfig;
 import io.everbook.site.SiteMember;
-import io.everbook.site.driver.PathMtu;
+import io.everbook.site.aeron.driver.PathMtu;
 
 import java.net.InetAddress;
 import java.net.UnknownHostException;

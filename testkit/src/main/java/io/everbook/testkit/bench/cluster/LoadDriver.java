@@ -4,7 +4,7 @@ import io.aeron.Aeron;
 import io.aeron.RethrowingErrorHandler;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
-import io.everbook.site.driver.PrivateDrivers;
+import io.everbook.site.aeron.driver.PrivateDrivers;
 import io.everbook.testkit.process.Cleanup;
 import io.everbook.testkit.process.Workspace;
 import org.agrona.CloseHelper;

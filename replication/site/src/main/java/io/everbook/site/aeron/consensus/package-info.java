@@ -1,0 +1,4 @@
+/**
+ * Adjusts the behaviour of Aeron's consensus module.
+ */
+package io.everbook.site.aeron.consensus;

@@ -1,0 +1,4 @@
+/**
+ * Idle strategies of a site's threads, and the wake-ups between them.
+ */
+package io.everbook.site.aeron.idle;

@@ -1,4 +1,0 @@
-/**
- * Adjusts the behaviour of Aeron's consensus module.
- */
-package io.everbook.site.consensus;

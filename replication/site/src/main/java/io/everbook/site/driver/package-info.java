@@ -1,4 +1,0 @@
-/**
- * Configures and extends Aeron's media driver.
- */
-package io.everbook.site.driver;
