@@ -139,6 +139,27 @@ public record PeerStatus(
     @Internal
     public static final String LAGGING = "lagging";
     /**
+     * Metric: one bit for each sampled client host that the member reaches. A bit is the same host on all members.
+     *
+     * @hidden
+     */
+    @Internal
+    public static final String CLIENTS_REACHED = "clientsReached";
+    /**
+     * Metric: the bits of the sampled client hosts that have been connected for long enough to compare the members.
+     *
+     * @hidden
+     */
+    @Internal
+    public static final String CLIENTS_SAMPLED = "clientsSampled";
+    /**
+     * Metric: above 0 while a member stays out of elections because it failed to serve as the leader.
+     *
+     * @hidden
+     */
+    @Internal
+    public static final String ASIDE_MS = "asideMs";
+    /**
      * Metric: whether instruments wait to be reopened.
      *
      * @hidden

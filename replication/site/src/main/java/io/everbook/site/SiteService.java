@@ -37,7 +37,6 @@ import io.everbook.site.service.LeaderMoves;
 import io.everbook.site.service.SiteRecords;
 import io.everbook.site.service.SiteStateUpdater;
 import io.everbook.site.service.Terms;
-import io.everbook.site.state.ClientStream;
 import io.everbook.site.state.CommandTimes;
 import io.everbook.site.state.FailureLog;
 import io.everbook.site.state.SiteState;
@@ -148,7 +147,6 @@ public final class SiteService implements ClusteredService {
             idleWork = new IdleWork(records.engine()::useIdleTime, egress::isCaughtUp);
             enforcer = new ConnectionEnforcer(cluster, records, state, egress::close);
             noteHash(cluster.time());
-            publishClients();
             publishState();
         } catch (final Throwable ex) {
             fail("start", ex);
@@ -160,7 +158,6 @@ public final class SiteService implements ClusteredService {
         try {
             final Principal principal = Principal.decode(session.encodedPrincipal());
             nextConnection = Math.max(nextConnection, session.id() + 1);
-            publishClients();
             process(timestamp, records.commands().opened(session.id(), principal.participant(), principal.key()));
             enforcer.opened(session, timestamp);
             egress.onOpened(session.id());
@@ -172,7 +169,6 @@ public final class SiteService implements ClusteredService {
     @Override
     public void onSessionClose(final ClientSession session, final long timestamp, final CloseReason closeReason) {
         try {
-            publishClients();
             egress.onClosing(session.id());
             process(timestamp, records.commands().closed(session.id(), reason(closeReason)));
             egress.onClosed(session.id());
@@ -420,10 +416,6 @@ public final class SiteService implements ClusteredService {
 
     private void publishState() {
         updater.publish(cluster.logPosition());
-    }
-
-    private void publishClients() {
-        state.clients(ClientStream.some(cluster.clientSessions()));
     }
 
     private void fail(final String where, final Throwable cause) {

@@ -8,9 +8,11 @@ import io.everbook.embedded.StopPoints;
 import io.everbook.logging.Log;
 import io.everbook.site.aeron.log.LogSnapshots;
 import io.everbook.site.health.DivergenceWatch;
+import io.everbook.site.metrics.StatusMetrics;
 import io.everbook.site.service.ClusterSide;
 import io.everbook.site.service.EgressStreams;
 import io.everbook.site.service.LeaderMoves;
+import io.everbook.site.state.ClientReach;
 import io.everbook.site.state.FailureLog;
 import io.everbook.site.state.Roster;
 import io.everbook.site.state.Seed;
@@ -47,6 +49,7 @@ class SiteServiceTest {
 
     @BeforeEach
     void startWithRecordsThatDontOpen() {
+        final ClientReach clients = new ClientReach(new StatusMetrics());
         service = new SiteService(
             snapshot -> {
                 throw new EverbookException("the disk is gone");
@@ -55,7 +58,7 @@ class SiteServiceTest {
             new DivergenceWatch(0, Roster.of(new SiteConfig()), what -> { }, Seed.NONE),
             new LogSnapshots(SnapshotRule.DEFAULT, failures, failures),
             new LeaderMoves(new SiteClock(), () -> { }),
-            new ClusterSide(cluster -> () -> 0, cluster -> new EgressStreams(cluster, "", "")),
+            new ClusterSide(cluster -> () -> 0, cluster -> new EgressStreams(cluster, "", "", clients)),
             halts::add);
         service.onStart(cluster, null);
     }

@@ -30,8 +30,6 @@ final class LeaderPlacement {
     /** Metric, followed by a member's id: its rank in the election after the loss of this site as the leader. */
     static final String RANK = "successorRank";
 
-    private static final long CLIENT_CONTACT_MS = 1_000;
-
     private final int self;
     private final List<Integer> members;
     private final long fingerprint;
@@ -98,14 +96,10 @@ final class LeaderPlacement {
 
     private List<LeaderReturn.Member> candidates(final List<PeerStatus> peers) {
         final List<LeaderReturn.Member> all = new ArrayList<>();
-        all.add(new LeaderReturn.Member(self, true, isRecent(metrics.value(ClientWatch.STATUS_AGE))));
+        all.add(new LeaderReturn.Member(self, true, metrics.value(PeerStatus.CLIENTS_REACHED) != 0));
         peers.forEach(peer -> all.add(new LeaderReturn.Member(peer.member(),
             peer.notReady().isEmpty() && peer.figures().getOrDefault(GrayWatch.PAUSING, 0L) == 0,
-            isRecent(peer.figures().getOrDefault(ClientWatch.STATUS_AGE, -1L)))));
+            peer.figures().getOrDefault(PeerStatus.CLIENTS_REACHED, 1L) != 0)));
         return all;
-    }
-
-    private static boolean isRecent(final long ageMs) {
-        return ageMs >= 0 && ageMs < CLIENT_CONTACT_MS;
     }
 }

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntToLongFunction;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -24,12 +23,7 @@ final class PeerViews {
     private final Map<Integer, View> views = new HashMap<>();
     private final IntToLongFunction roundTripNs;
 
-    private record View(PeerStatus status, long askedNs, long atNs) {
-        /** The estimate is conservative, because the peer measured the age some time after the request was sent. */
-        boolean hasClientContactSince(final long sinceNs) {
-            final long agoMs = status.figures().getOrDefault(ClientWatch.STATUS_AGE, -1L);
-            return agoMs >= 0 && askedNs - TimeUnit.MILLISECONDS.toNanos(agoMs) - sinceNs > 0;
-        }
+    private record View(PeerStatus status, long atNs) {
     }
 
     /** Takes the source of the round trip to a site, which returns 0 while that is unknown. */
@@ -37,8 +31,8 @@ final class PeerViews {
         this.roundTripNs = roundTripNs;
     }
 
-    void onAnswer(final PeerStatus status, final long nowNs, final long tookNs) {
-        views.put(status.member(), new View(status, nowNs - tookNs, nowNs));
+    void onAnswer(final PeerStatus status, final long nowNs) {
+        views.put(status.member(), new View(status, nowNs));
     }
 
     /** Whether the latest status of a peer lacks a record. False if the peer has never responded. */
@@ -106,25 +100,10 @@ final class PeerViews {
      * @return its id, -1 if there is none.
      */
     int fittest() {
-        return fittest(view -> true);
-    }
-
-    /**
-     * Returns the best peer among those that a client has reached since the given time.
-     *
-     * @param sinceNs by {@link System#nanoTime()}.
-     * @return its id, -1 if there is none.
-     */
-    int fittestHearingClients(final long sinceNs) {
-        return fittest(view -> view.hasClientContactSince(sinceNs));
-    }
-
-    private int fittest(final Predicate<View> isWanted) {
         int best = -1;
         long sequence = -1;
         for (final Map.Entry<Integer, View> view : views.entrySet()) {
-            if (isWanted.test(view.getValue()) && view.getValue().status().sequence() > sequence
-                && unfit(view.getKey()).isEmpty()) {
+            if (view.getValue().status().sequence() > sequence && unfit(view.getKey()).isEmpty()) {
                 best = view.getKey();
                 sequence = view.getValue().status().sequence();
             }

@@ -12,7 +12,6 @@ import io.everbook.site.aeron.consensus.AdaptiveTimeouts;
 import io.everbook.site.aeron.consensus.Nomination;
 import io.everbook.site.aeron.consensus.Pauses;
 import io.everbook.site.aeron.driver.InquiryClient;
-import io.everbook.site.aeron.driver.ReceiverLiveness;
 import io.everbook.site.aeron.driver.StreamIds;
 import io.everbook.site.aeron.log.LogPurge;
 import io.everbook.site.aeron.log.LogRecording;
@@ -46,7 +45,6 @@ public final class SiteWatch implements Agent {
     private static final Log LOGGER = Log.of(SiteWatch.class);
     private static final long ASK_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long ASK_SOON_NS = TimeUnit.MILLISECONDS.toNanos(200);
-    private static final long ASK_AT_ONCE_NS = TimeUnit.MILLISECONDS.toNanos(50);
     private static final long ASK_TARGET_NS = TimeUnit.MILLISECONDS.toNanos(5);
     private static final long UNANSWERED_NS = TimeUnit.SECONDS.toNanos(5);
     private static final long PURGE_DELAY_NS = TimeUnit.SECONDS.toNanos(2);
@@ -70,12 +68,10 @@ public final class SiteWatch implements Agent {
     private final LeaderMover mover;
     private final Pauses pauses;
     private final GrayWatch gray;
-    private final ClientWatch clients;
     private final CommitWait commits;
     private final LogSnapshots snapshots;
     private final LogPurge purge;
     private long nextAskNs = System.nanoTime();
-    private long lastAskNs = nextAskNs;
     private long targetAskedNs = nextAskNs;
     private int turn;
     private long leaderLogStart;
@@ -84,7 +80,7 @@ public final class SiteWatch implements Agent {
 
     /** The parts of a member that the watch reads and maintains. */
     public record Monitored(
-        AeronArchive.Context archive, ReceiverLiveness receivers, LogSnapshots snapshots, AdaptiveTimeouts fit,
+        AeronArchive.Context archive, LogSnapshots snapshots, AdaptiveTimeouts fit,
         DeletedLog deletedLog, Peers beacons) {
     }
 
@@ -112,7 +108,6 @@ public final class SiteWatch implements Agent {
         reach = new LogReach(state::logEndAtStart, recording::position, recording::extent);
         this.pauses = pauses;
         gray = new GrayWatch(config.gray(), config.timers(), LOGGER);
-        clients = new ClientWatch(aeron, monitored.receivers(), state.figures(), LOGGER);
         commits = new CommitWait(aeron.countersReader(), recording);
         snapshots = monitored.snapshots();
         timeouts = monitored.fit();
@@ -148,9 +143,6 @@ public final class SiteWatch implements Agent {
             askTarget(nowNs);
         }
         watchSpeed(nowNs, leads);
-        if (clients.isDue(nowNs)) {
-            watchClients(nowNs, leads);
-        }
         if (probe.isSettled()) {
             workCount += recordSnapshot();
             purge(nowNs);
@@ -166,7 +158,7 @@ public final class SiteWatch implements Agent {
     @Override
     public void onClose() {
         lag.reset();
-        CloseHelper.quietCloseAll(clients, recording, session, peers, aeron);
+        CloseHelper.quietCloseAll(recording, session, peers, aeron);
     }
 
     private int recordSnapshot() {
@@ -234,17 +226,6 @@ public final class SiteWatch implements Agent {
         nomination.behind(!state.caughtUp() || lag.isLagging());
     }
 
-    private void watchClients(final long nowNs, final boolean leads) {
-        clients.poll(state.clients(), nowNs);
-        if (leads && clients.isSilent(nowNs)) {
-            nextAskNs = Math.min(nextAskNs, lastAskNs + ASK_AT_ONCE_NS / Math.max(1, others.size()));
-            final int target = clients.switchoverTarget(views, nowNs);
-            if (target >= 0 && mover.begin(target, MoveCause.FAULT)) {
-                clients.onSwitchover(nowNs, target);
-            }
-        }
-    }
-
     /** Peers are queried in turn, because simultaneous responses would delay commands. */
     private void ask(final long nowNs) {
         if (others.isEmpty() || nowNs - nextAskNs < 0) {
@@ -252,7 +233,6 @@ public final class SiteWatch implements Agent {
         }
         timeouts.onPeerLimit(views.largest(AdaptiveTimeouts.FOUND));
         publishPeers();
-        lastAskNs = nowNs;
         nextAskNs = nowNs + (state.caughtUp() ? ASK_INTERVAL_NS : ASK_SOON_NS) / others.size();
         askedNs.values().removeIf(asked -> nowNs - asked > UNANSWERED_NS);
         ask(others.get(turn++ % others.size()).id(), nowNs);
@@ -281,7 +261,7 @@ public final class SiteWatch implements Agent {
         if (asked == null || status.generation() != state.standing().generation().number()) {
             return;
         }
-        views.onAnswer(status, System.nanoTime(), System.nanoTime() - asked);
+        views.onAnswer(status, System.nanoTime());
         publishPeers();
         state.figures().replace(PeerViews.ROUND_TRIP, views.roundTripsUs());
         placement.onStatus(status, System.nanoTime());

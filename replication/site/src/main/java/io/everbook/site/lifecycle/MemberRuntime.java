@@ -207,7 +207,7 @@ public final class MemberRuntime implements AutoCloseable {
     private void startWatch() {
         resources.watch(
             new SiteWatch(config, state, moves, nomination, pauses,
-                new SiteWatch.Monitored(contexts.watchArchive(), contexts.receivers(), contexts.snapshots(),
+                new SiteWatch.Monitored(contexts.watchArchive(), contexts.snapshots(),
                     contexts.fit(), contexts.deletedLog(), resources.peers), resources.halt));
         resources.answer();
     }
@@ -308,7 +308,7 @@ public final class MemberRuntime implements AutoCloseable {
                 Seed.read(config.directory()).in(generation)),
             contexts.snapshots(),
             moves,
-            ClusterSide.of(SiteContexts.ingressChannel(config), config.self().ingress()),
+            ClusterSide.of(SiteContexts.ingressChannel(config), config.self().ingress(), state.clients()),
             resources.halt);
     }
 }

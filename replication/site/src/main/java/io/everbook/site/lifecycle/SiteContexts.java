@@ -33,7 +33,6 @@ import io.everbook.site.aeron.consensus.LeaderProbe;
 import io.everbook.site.aeron.consensus.Nomination;
 import io.everbook.site.aeron.consensus.Pauses;
 import io.everbook.site.aeron.driver.AcceleratedClock;
-import io.everbook.site.aeron.driver.ReceiverLiveness;
 import io.everbook.site.aeron.driver.SiteDriver;
 import io.everbook.site.aeron.idle.CpuPlan;
 import io.everbook.site.aeron.idle.ParkingSleeper;
@@ -80,7 +79,6 @@ public final class SiteContexts {
     private final ConsensusMembers members;
     private final ConsensusSessions sessions;
     private final AdaptiveTimeouts timeouts;
-    private final ReceiverLiveness receivers;
     private final DeletedLog deletedLog = new DeletedLog();
     private final JoinGuard joins = new JoinGuard(SystemNanoClock.INSTANCE);
     private final LogSnapshots snapshots;
@@ -106,7 +104,6 @@ public final class SiteContexts {
         isNewGeneration = resources.state.standing().generation().number() > 0 && directory.isFresh();
         clock = resources.clock;
         halt = resources.halt;
-        receivers = resources.receivers;
         driverSleeper = resources.driverSleeper();
         archiveSleeper = waker.add(new ParkingSleeper(waker, ThreadWaker.ARCHIVE, wakeupRules::ofArchive));
         members = new ConsensusMembers(config.member());
@@ -312,11 +309,6 @@ public final class SiteContexts {
     /** The timeouts in force. */
     AdaptiveTimeouts fit() {
         return timeouts;
-    }
-
-    /** The liveness of the receivers of this site's streams. */
-    ReceiverLiveness receivers() {
-        return receivers;
     }
 
     /** The log's snapshots that this site takes. */

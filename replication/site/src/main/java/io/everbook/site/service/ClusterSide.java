@@ -1,6 +1,7 @@
 package io.everbook.site.service;
 
 import io.aeron.cluster.service.Cluster;
+import io.everbook.site.state.ClientReach;
 import io.everbook.site.state.RoleProbe;
 
 import java.util.function.Function;
@@ -15,8 +16,8 @@ import java.util.function.LongSupplier;
 public record ClusterSide(
     Function<Cluster, LongSupplier> committed, Function<Cluster, EgressPublisher.Egress> egress) {
     /** Uses the real commit counter and client sessions. */
-    public static ClusterSide of(final String ingressChannel, final String ingressEndpoint) {
+    public static ClusterSide of(final String ingressChannel, final String ingressEndpoint, final ClientReach clients) {
         return new ClusterSide(cluster -> new RoleProbe(cluster.aeron().countersReader())::commitPosition,
-            cluster -> new EgressStreams(cluster, ingressChannel, ingressEndpoint));
+            cluster -> new EgressStreams(cluster, ingressChannel, ingressEndpoint, clients));
     }
 }

@@ -9,6 +9,7 @@ import io.aeron.cluster.service.ClientSession;
 import io.aeron.cluster.service.Cluster;
 import io.aeron.exceptions.AeronException.Category;
 import io.aeron.exceptions.RegistrationException;
+import io.everbook.site.state.ClientReach;
 import io.everbook.site.state.RoleProbe;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
@@ -32,10 +33,12 @@ public final class EgressStreams implements EgressPublisher.Egress {
     private final Preconnector preconnector;
 
     /** Creates the egress to the cluster's client sessions. */
-    public EgressStreams(final Cluster cluster, final String ingressChannel, final String ingressEndpoint) {
+    public EgressStreams(
+        final Cluster cluster, final String ingressChannel, final String ingressEndpoint, final ClientReach clients) {
         this.cluster = cluster;
         final RoleProbe probe = new RoleProbe(cluster.aeron().countersReader());
-        preconnector = new Preconnector(cluster, probe::isSettled, probe::isJoining, ingressChannel, ingressEndpoint);
+        preconnector =
+            new Preconnector(cluster, probe::isSettled, probe::isJoining, ingressChannel, ingressEndpoint, clients);
     }
 
     @Override

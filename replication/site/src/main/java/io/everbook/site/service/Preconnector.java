@@ -10,6 +10,7 @@ import io.aeron.cluster.codecs.SessionEventEncoder;
 import io.aeron.cluster.service.ClientSession;
 import io.aeron.cluster.service.Cluster;
 import io.aeron.exceptions.RegistrationException;
+import io.everbook.site.state.ClientReach;
 import org.agrona.ExpandableArrayBuffer;
 
 import java.util.ArrayList;
@@ -26,6 +27,8 @@ import java.util.function.LongPredicate;
  * keeps it for as long as the follower's. The consensus module closes its ingress during an election, so this class
  * holds a second subscription that keeps the clients' streams alive. It does not read that subscription during the
  * election, and the module therefore finds what arrived meanwhile.
+ *
+ * <p>It also keeps the {@link ClientSample} current. Sampled connections get their streams even beyond the limit.
  *
  * <p>If an election has a winner but is slow to end, the site asks the clients to wait. Otherwise they would all time
  * out and reconnect when the new leader is busiest. Used by the service's thread.
@@ -49,7 +52,9 @@ final class Preconnector {
 
     private final List<Stream> streams = new ArrayList<>();
     private final ExpandableArrayBuffer event = new ExpandableArrayBuffer();
+    private final ClientSample sample = new ClientSample();
     private final Cluster cluster;
+    private final ClientReach clients;
     private final BooleanSupplier isSettled;
     private final BooleanSupplier isJoining;
     private final String ingressChannel;
@@ -58,18 +63,22 @@ final class Preconnector {
     private Subscription ingress;
     private long checkedNs;
     private long settledNs;
+    /** The number of connections that the sample was taken from, or -1 if one has closed since. */
+    private int sampledFrom = -1;
 
     /** The stream to one connection. */
     private final class Stream {
         private final ClientSession session;
+        private final boolean isOnlyForSample;
         private long sinceNs;
         private long registration = NONE;
         private Publication publication;
         private boolean isInvited;
         private boolean isRefused;
 
-        Stream(final ClientSession session, final long nowNs) {
+        Stream(final ClientSession session, final boolean isOnlyForSample, final long nowNs) {
             this.session = session;
+            this.isOnlyForSample = isOnlyForSample;
             sinceNs = nowNs;
         }
 
@@ -79,11 +88,20 @@ final class Preconnector {
                 return mayOpen && !isRefused && nowNs - sinceNs >= DELAY_NS && open(nowNs);
             }
             if (find() != null && publication.isConnected()) {
-                isInvited = isInvited || send(EventCode.REDIRECT, cluster.memberId() + "=" + ingressEndpoint);
+                invite(nowNs);
             } else if (isInvited || nowNs - sinceNs >= CONNECT_NS) {
                 close();
             }
             return false;
+        }
+
+        /** This site, too, ignores a stream that it has once timed out. An invited client opens a new one. */
+        private void invite(final long nowNs) {
+            if (isInvited && nowNs - sinceNs >= CONNECT_NS && clients.lacksIngress(session.id(), System.nanoTime())) {
+                isInvited = false;
+                sinceNs = nowNs;
+            }
+            isInvited = isInvited || send(EventCode.REDIRECT, cluster.memberId() + "=" + ingressEndpoint);
         }
 
         private boolean open(final long nowNs) {
@@ -131,12 +149,13 @@ final class Preconnector {
     /** {@code isSettled} tests that no election is in progress, and {@code isJoining} that one has a winner. */
     Preconnector(
         final Cluster cluster, final BooleanSupplier isSettled, final BooleanSupplier isJoining,
-        final String ingressChannel, final String ingressEndpoint) {
+        final String ingressChannel, final String ingressEndpoint, final ClientReach clients) {
         this.cluster = cluster;
         this.isSettled = isSettled;
         this.isJoining = isJoining;
         this.ingressChannel = ingressChannel;
         this.ingressEndpoint = ingressEndpoint;
+        this.clients = clients;
     }
 
     /** Call it in every duty cycle. */
@@ -156,6 +175,7 @@ final class Preconnector {
     }
 
     private void check(final long nowNs, final LongPredicate isGateway) {
+        updateSample();
         final boolean settled = isSettled.getAsBoolean();
         settledNs = settled ? nowNs : settledNs;
         if (settled && cluster.role() != Cluster.Role.LEADER) {
@@ -170,6 +190,18 @@ final class Preconnector {
             closeStreams();
         } else if (nowNs - settledNs >= SLOW_NS && isJoining.getAsBoolean()) {
             streams.forEach(Stream::askToWait);
+        }
+    }
+
+    private void updateSample() {
+        if (sampledFrom != cluster.clientSessions().size()) {
+            sampledFrom = cluster.clientSessions().size();
+            clients.sample(sample.of(cluster.clientSessions()), System.nanoTime());
+            for (int i = streams.size() - 1; i >= 0; i--) {
+                if (streams.get(i).isOnlyForSample && !clients.isSampled(streams.get(i).session.id())) {
+                    streams.remove(i).close();
+                }
+            }
         }
     }
 
@@ -190,8 +222,9 @@ final class Preconnector {
     private void addNewConnections(final long nowNs, final LongPredicate isGateway) {
         if (streams.size() < cluster.clientSessions().size()) {
             for (final ClientSession session : cluster.clientSessions()) {
-                if ((streams.size() < MOST_CLIENTS || isGateway.test(session.id())) && indexOf(session.id()) < 0) {
-                    streams.add(new Stream(session, nowNs));
+                final boolean hasPlace = streams.size() < MOST_CLIENTS || isGateway.test(session.id());
+                if ((hasPlace || clients.isSampled(session.id())) && indexOf(session.id()) < 0) {
+                    streams.add(new Stream(session, !hasPlace, nowNs));
                 }
             }
         }
@@ -217,6 +250,8 @@ final class Preconnector {
 
     /** Releases the stream of a closed connection. */
     void close(final long connection) {
+        sample.close(connection);
+        sampledFrom = -1;
         final int index = indexOf(connection);
         if (index >= 0) {
             streams.remove(index).close();

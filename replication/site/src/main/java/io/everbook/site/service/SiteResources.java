@@ -9,7 +9,6 @@ import io.everbook.site.SiteConfig;
 import io.everbook.site.aeron.driver.DriverDirectory;
 import io.everbook.site.aeron.driver.DriverMetrics;
 import io.everbook.site.aeron.driver.PathMtuAgent;
-import io.everbook.site.aeron.driver.ReceiverLiveness;
 import io.everbook.site.aeron.driver.SiteDriver;
 import io.everbook.site.aeron.idle.CpuPlan;
 import io.everbook.site.aeron.idle.ParkingSleeper;
@@ -45,7 +44,6 @@ public final class SiteResources implements AutoCloseable {
     private static final Log LOGGER = Log.of(SiteResources.class);
 
     public final SiteState state = new SiteState(this::wakeEngine);
-    public final ReceiverLiveness receivers = new ReceiverLiveness();
     public final ConnectionOwners owners = new ConnectionOwners();
     public final Peers peers = new Peers();
     public final SiteConfig config;
@@ -142,7 +140,7 @@ public final class SiteResources implements AutoCloseable {
     public void launchDriver() {
         driverSleeper = waker.add(new SocketSleeper(waker));
         final MediaDriver.Context context = SiteDriver.context(
-            config, state.figures(), receivers, owners, driverSleeper, driverThreads, errors("driver"));
+            config, state.figures(), state.clients(), owners, driverSleeper, driverThreads, errors("driver"));
         driver = MediaDriver.launch(SiteDriver.dedicate(context, cpus, driverThreads));
         DriverMetrics.add(state.figures(), driver);
         driverDirectory.watch(cause -> fail(cause + ": the site halts. Find what deleted it"

@@ -38,6 +38,7 @@ public final class SiteState {
     private final AtomicBoolean isAwaited = new AtomicBoolean();
     private final FirstStart firstStart = new FirstStart();
     private final StatusMetrics metrics = new StatusMetrics();
+    private final ClientReach clients = new ClientReach(metrics);
     private final DiskState disk = new DiskState(metrics);
     private final CommandTimes times = new CommandTimes();
     private final EngineReads reads;
@@ -60,7 +61,6 @@ public final class SiteState {
     private volatile boolean fresh;
     private volatile long logStart;
     private volatile long logEndAtStart;
-    private volatile List<ClientStream> clients = List.of();
     private volatile Keyring keyring = Keyring.NONE;
     private volatile Map<Integer, String> participantNames = Map.of();
     private volatile String notReady = STARTING;
@@ -254,13 +254,8 @@ public final class SiteState {
         fork = report;
     }
 
-    /** Publishes the streams of the connected clients. */
-    public void clients(final List<ClientStream> some) {
-        clients = some;
-    }
-
-    /** Some of those connected to the exchange. */
-    public List<ClientStream> clients() {
+    /** The clients that this site reaches. */
+    public ClientReach clients() {
         return clients;
     }
 
@@ -317,7 +312,7 @@ public final class SiteState {
         caughtUp = false;
         notReady = STARTING;
         outage = "";
-        clients = List.of();
+        clients.sample(List.of(), 0);
         readyPeers = List.of();
         usages.clear();
         log(LogExtent.NOTHING);

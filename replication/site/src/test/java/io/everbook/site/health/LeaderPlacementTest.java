@@ -60,11 +60,10 @@ class LeaderPlacementTest {
 
     private int target(final List<String> leaders, final Map<String, Long> ofA, final Map<String, Long> ofB) {
         final LeaderPlacement placement = placement(leaders, metrics);
-        metrics.add(ClientWatch.STATUS_AGE, () -> -1);
         final PeerViews views = new PeerViews(site -> FAR_NS);
         placement.onLeader(2, 0);
         for (final PeerStatus status : List.of(status(0, ofA), status(1, ofB))) {
-            views.onAnswer(status, System.nanoTime() + TimeUnit.MINUTES.toNanos(1), 0);
+            views.onAnswer(status, System.nanoTime() + TimeUnit.MINUTES.toNanos(1));
             placement.onStatus(status, 0);
         }
         placement.evaluate(views, true, 0);

@@ -10,6 +10,8 @@ import io.aeron.cluster.service.Cluster;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.everbook.site.Deadline;
+import io.everbook.site.metrics.StatusMetrics;
+import io.everbook.site.state.ClientReach;
 import io.everbook.site.state.CounterIds;
 import io.everbook.testing.FreePorts;
 import org.agrona.CloseHelper;
@@ -42,8 +44,9 @@ class PreconnectorTest {
         new HashMap<>(Map.of("aeron", aeron, "memberId", 1, "role", Cluster.Role.FOLLOWER));
     private boolean isSettled = true;
     private boolean isJoining;
+    private final ClientReach clients = new ClientReach(new StatusMetrics());
     private final Preconnector preconnector = new Preconnector(
-        stub(Cluster.class, cluster), () -> isSettled, () -> isJoining, "aeron:udp?term-length=64k", INGRESS);
+        stub(Cluster.class, cluster), () -> isSettled, () -> isJoining, "aeron:udp?term-length=64k", INGRESS, clients);
     private long nowNs;
 
     @AfterEach
@@ -61,6 +64,20 @@ class PreconnectorTest {
 
         assertThat(preconnector.take(Preconnector.MOST_CLIENTS + 1)).isNull();
         Deadline.await(20, () -> "the gateway's stream", () -> preconnector.take(GATEWAY) != null);
+    }
+
+    @Test
+    void shouldOpenAStreamBeyondTheLimitOnlyWhileItsConnectionIsSampled() {
+        for (int last = Preconnector.MOST_CLIENTS + 2; last <= Preconnector.MOST_CLIENTS + 3; last++) {
+            cluster.put("clientSessions", IntStream.rangeClosed(1, last).mapToObj(id -> session(id, CLIENTS)).toList());
+            await(Preconnector.MOST_CLIENTS + 1, 1);
+        }
+
+        assertThat(preconnector.take(Preconnector.MOST_CLIENTS + 2)).isNull();
+        Deadline.await(20, () -> "the newest connection's stream", () -> {
+            poll();
+            return preconnector.take(Preconnector.MOST_CLIENTS + 3) != null;
+        });
     }
 
     @Test

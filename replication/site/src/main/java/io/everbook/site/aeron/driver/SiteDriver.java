@@ -1,7 +1,9 @@
 package io.everbook.site.aeron.driver;
 
+import io.aeron.CommonContext;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
+import io.aeron.driver.media.UdpChannel;
 import io.everbook.api.EverbookException;
 import io.everbook.client.connection.HostNames;
 import io.everbook.client.connection.Mtu;
@@ -14,6 +16,7 @@ import io.everbook.site.aeron.idle.CpuPlan;
 import io.everbook.site.aeron.idle.SocketSleeper;
 import io.everbook.site.aeron.validation.ConnectionOwners;
 import io.everbook.site.metrics.StatusMetrics;
+import io.everbook.site.state.ClientReach;
 import io.everbook.site.state.PartThreads;
 import io.everbook.site.state.SendFailures;
 import org.agrona.ErrorHandler;
@@ -49,7 +52,7 @@ public final class SiteDriver {
     public static MediaDriver.Context context(
         final SiteConfig config,
         final StatusMetrics metrics,
-        final ReceiverLiveness liveness,
+        final ClientReach clients,
         final ConnectionOwners owners,
         final SocketSleeper sleeper,
         final ThreadFactory threads,
@@ -57,6 +60,7 @@ public final class SiteDriver {
         final SendFailures failures = new SendFailures(errors, LOGGER, SystemNanoClock.INSTANCE);
         metrics.add("sendsRefused", failures::count);
         owners.guard(config.clusterSecret()::opens, config.timers().sessionTimeoutNs());
+        final ClientProbes probes = new ClientProbes(clients, owners);
         return AcceleratedClock.give(sleeper.give(new MediaDriver.Context()), config.timers())
             .aeronDirectoryName(config.aeronDirectory())
             .dirDeleteOnStart(true)
@@ -75,11 +79,13 @@ public final class SiteDriver {
             .socketRcvbufLength(allowed(StandardSocketOptions.SO_RCVBUF))
             .socketSndbufLength(allowed(StandardSocketOptions.SO_SNDBUF))
             .sendChannelEndpointSupplier((channel, status, context) ->
-                new SiteSender(failures, liveness, channel, status, context).mtu(config.logMtu(), config.clientMtu())
+                new SiteSender(failures, probes, channel, status, context).mtu(config.logMtu(), config.clientMtu())
                     .relaying(owners.routes()))
             .congestControlSupplier(new StreamLiveness(config.self().ingress(), config.timers()))
-            .receiveChannelEndpointSupplier((channel, dispatcher, status, context) -> new CatchupEndpoint(
-                config.self().catchup(), config.logTermLength(), owners, channel, dispatcher, status, context)
+            .receiveChannelEndpointSupplier((channel, dispatcher, status, context) -> (isIngress(config, channel)
+                ? new IngressEndpoint(probes, owners, channel, dispatcher, status, context)
+                : new CatchupEndpoint(
+                    config.self().catchup(), config.logTermLength(), owners, channel, dispatcher, status, context))
                 .relaying(owners.routes()))
             .sharedThreadFactory(threads)
             .errorHandler(failures);
@@ -97,6 +103,10 @@ public final class SiteDriver {
             .receiverThreadFactory(threads)
             .senderThreadFactory(threads)
             .conductorThreadFactory(threads);
+    }
+
+    private static boolean isIngress(final SiteConfig config, final UdpChannel channel) {
+        return config.self().ingress().equals(channel.channelUri().get(CommonContext.ENDPOINT_PARAM_NAME));
     }
 
     private static HostNameResolver resolver(final SiteConfig config) {

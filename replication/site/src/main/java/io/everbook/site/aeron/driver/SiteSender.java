@@ -1,11 +1,9 @@
 package io.everbook.site.aeron.driver;
 
-import io.aeron.CommonContext;
-import io.aeron.driver.DriverConductorProxy;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.media.UdpChannel;
 import io.aeron.protocol.DataHeaderFlyweight;
-import io.aeron.protocol.StatusMessageFlyweight;
+import io.aeron.protocol.RttMeasurementFlyweight;
 import io.everbook.site.replication.ReplicationAgent;
 import io.everbook.site.state.SendFailures;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -29,22 +27,18 @@ public final class SiteSender extends WakingSender {
     private static final int FAR_COPIES = 3;
 
     private final SendFailures failures;
-    private final ReceiverLiveness liveness;
-    private final String endpoint;
-    private final ReceiverLiveness.Receiver receiver;
+    private final ClientProbes.Egress probes;
 
-    /** Creates a send endpoint that reports failed sends and its receivers' status messages. */
-    public SiteSender(
+    /** Creates a send endpoint that reports failed sends, and measures whether it reaches a sampled client. */
+    SiteSender(
         final SendFailures failures,
-        final ReceiverLiveness liveness,
+        final ClientProbes probes,
         final UdpChannel channel,
         final AtomicCounter status,
         final MediaDriver.Context context) {
         super(channel, status, context);
         this.failures = failures;
-        this.liveness = liveness;
-        endpoint = channel.channelUri().get(CommonContext.ENDPOINT_PARAM_NAME, "");
-        receiver = liveness.opened(endpoint);
+        this.probes = probes.egress(channel.remoteData());
     }
 
     @Override
@@ -57,24 +51,13 @@ public final class SiteSender extends WakingSender {
     }
 
     @Override
-    public void onStatusMessage(
-        final StatusMessageFlyweight message,
+    public void onRttMeasurement(
+        final RttMeasurementFlyweight message,
         final UnsafeBuffer buffer,
         final int length,
-        final InetSocketAddress source,
-        final DriverConductorProxy conductor) {
-        // For a second or two after its subscription has closed, a receiver still responds with this flag, but only
-        // to the sites that already had a stream to it.
-        if ((message.flags() & StatusMessageFlyweight.END_OF_STREAM_FLAG) == 0) {
-            receiver.onStatus();
-        }
-        super.onStatusMessage(message, buffer, length, source, conductor);
-    }
-
-    @Override
-    public void close() {
-        super.close();
-        liveness.closed(endpoint);
+        final InetSocketAddress source) {
+        probes.onEcho(message);
+        super.onRttMeasurement(message, buffer, length, source);
     }
 
     /**
@@ -100,6 +83,10 @@ public final class SiteSender extends WakingSender {
     @Override
     public int send(final ByteBuffer buffer) {
         final int length = buffer.remaining();
+        final ByteBuffer probe = probes.onPacket(buffer);
+        if (probe != null) {
+            super.send(probe);
+        }
         final long before = failures.count();
         connect();
         for (int copies = goesFar(buffer) ? FAR_COPIES : 1; copies > 1; copies--) {

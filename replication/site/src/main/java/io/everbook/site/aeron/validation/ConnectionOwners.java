@@ -86,8 +86,7 @@ public final class ConnectionOwners {
         }
 
         private boolean isAt(final InetAddress source) {
-            return address == null || address.equals(source)
-                || address.isLoopbackAddress() && source.isLoopbackAddress();
+            return address == null || isSame(address, source);
         }
     }
 
@@ -156,6 +155,22 @@ public final class ConnectionOwners {
     /** {@return the number of tracked connections} */
     public int size() {
         return all.size();
+    }
+
+    /**
+     * Tests whether a client sends from an address: that of its response channel, of its NAT, or of its messages.
+     * Called by the driver's receiver.
+     */
+    public boolean sendsFrom(
+        final long connection, final InetAddress responses, final String alias, final InetAddress source) {
+        final Owner owner = all.get(connection);
+        final RelayRoutes.Route route = routes.find(alias);
+        return isSame(responses, source) || route != null && route.isAt(source)
+            || owner != null && source.equals(owner.receivedFrom);
+    }
+
+    private static boolean isSame(final InetAddress one, final InetAddress other) {
+        return one.equals(other) || one.isLoopbackAddress() && other.isLoopbackAddress();
     }
 
     /** Checks whether an image may send on a connection. */

@@ -51,6 +51,10 @@ public final class RelayRoutes {
             this.firstSource = firstSource;
         }
 
+        boolean isAt(final InetAddress source) {
+            return relay.getAddress().equals(source);
+        }
+
         /** {@return the requester's token} */
         public long token() {
             return token;

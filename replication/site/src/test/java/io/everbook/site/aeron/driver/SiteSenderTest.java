@@ -10,7 +10,10 @@ import io.aeron.driver.status.SystemCounterDescriptor;
 import io.everbook.logging.Log;
 import io.everbook.site.Deadline;
 import io.everbook.site.SiteTimers;
+import io.everbook.site.aeron.validation.ConnectionOwners;
+import io.everbook.site.metrics.StatusMetrics;
 import io.everbook.site.replication.ReplicationAgent;
+import io.everbook.site.state.ClientReach;
 import io.everbook.site.state.SendFailures;
 import io.everbook.testing.FreePorts;
 import org.agrona.concurrent.SystemNanoClock;
@@ -40,6 +43,7 @@ class SiteSenderTest {
     private final SendFailures failures = new SendFailures(error -> {
         throw new AssertionError("an error that is no failure to send", error);
     }, Log.to(new PrintStream(log, true)), SystemNanoClock.INSTANCE);
+    private final ClientProbes probes = new ClientProbes(new ClientReach(new StatusMetrics()), new ConnectionOwners());
 
     @Test
     void shouldReachOnePlaceWhileSendsToAnotherFail() {
@@ -105,6 +109,6 @@ class SiteSenderTest {
             .threadingMode(ThreadingMode.SHARED).dirDeleteOnShutdown(true)
             .errorHandler(failures)
             .sendChannelEndpointSupplier((channel, status, context) ->
-                new SiteSender(failures, new ReceiverLiveness(), channel, status, context));
+                new SiteSender(failures, probes, channel, status, context));
     }
 }
