@@ -6,6 +6,7 @@ import io.everbook.site.Halt;
 import io.everbook.site.Site;
 import io.everbook.site.SiteConfig;
 import io.everbook.site.SiteSeed;
+import org.agrona.CloseHelper;
 
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -22,16 +23,26 @@ import java.util.concurrent.TimeUnit;
  * status       print SITE name sequence=n gapMs=n
  * arm POINT    stop, all matching, at that point: prints STOPPED POINT sequence=n
  * arm POINT N  the same, but not before sequence N
+ * release      disarm the stop point, and continue from it: prints RELEASED
+ * stall TEXT   suspend the threads whose names contain the text: prints STALLED threads=n
+ * resume       let the suspended threads continue
  * clock MS     set the machine's clock, as the site sees it, off by so many milliseconds
  * (its end)    the other process is gone, however it went: end at once, and remove what Aeron keeps in memory
  * </pre>
  */
 public final class ControlledSite {
+    /** The system property that makes the site print each step of its elections. */
+    public static final String TRACE_PROPERTY = "everbook.traceElections";
     static final String STATUS = "status";
     static final String ARM = "arm";
+    static final String RELEASE = "release";
+    static final String STALL = "stall";
+    static final String RESUME = "resume";
     static final String CLOCK = "clock";
     static final String SEED_FROM = "--seed-from";
     static final String STOPPED = "STOPPED";
+    static final String RELEASED = "RELEASED";
+    static final String STALLED = "STALLED";
     static final String GAP_MS = "gapMs";
     private static final int REFUSED = 2;
     private final StopGate gate = new StopGate(System.out);
@@ -40,6 +51,7 @@ public final class ControlledSite {
     private final Path toRemove;
     private final Launcher launcher;
     private volatile Site site;
+    private ThreadStall stall;
 
     private ControlledSite(final SiteConfig config, final Path toRemove, final Launcher launcher) {
         this.config = config;
@@ -114,7 +126,7 @@ public final class ControlledSite {
         Runtime.getRuntime().halt(0);
     }
 
-    private void obey(final String line) {
+    private void obey(final String line) throws IOException {
         if (line.equals(STATUS)) {
             if (site != null) {
                 System.out.println("SITE " + config.name() + " sequence=" + site.sequence()
@@ -125,6 +137,20 @@ public final class ControlledSite {
             gate.arm(StopPoint.valueOf(words[1]), words.length > 2 ? Long.parseLong(words[2]) : 0);
         } else if (line.startsWith(CLOCK)) {
             clock.offset(Long.parseLong(line.substring(CLOCK.length()).trim()));
+        } else if (line.equals(RELEASE)) {
+            gate.release();
+        } else if (line.startsWith(STALL)) {
+            stall(line.substring(STALL.length()).trim());
+        } else if (line.equals(RESUME)) {
+            CloseHelper.close(stall);
+        }
+    }
+
+    private void stall(final String partOfName) throws IOException {
+        stall = new ThreadStall();
+        // A thread that was suspended while it printed would block this one.
+        synchronized (System.out) {
+            System.out.println(STALLED + " threads=" + stall.suspend(partOfName));
         }
     }
 }

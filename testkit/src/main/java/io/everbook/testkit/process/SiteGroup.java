@@ -34,6 +34,7 @@ public final class SiteGroup implements AutoCloseable {
     private final Hosts hosts;
     private final String members;
     private final String standbys;
+    private final int firstPort;
 
     /**
      * Prepares the sites; nothing runs yet.
@@ -50,8 +51,8 @@ public final class SiteGroup implements AutoCloseable {
         this.workspace = workspace;
         this.hosts = hosts;
         final int ports = names.size() * SiteFiles.PORTS_EACH;
-        final SiteFiles files = new SiteFiles(
-            names, hosts, PortBlock.find(ports, ProcessHandle.current().pid()), workspace, secrets, parts.settings());
+        this.firstPort = PortBlock.find(ports, ProcessHandle.current().pid());
+        final SiteFiles files = new SiteFiles(names, hosts, firstPort, workspace, secrets, parts.settings());
         this.members = files.members();
         this.standbys = files.standbys();
         for (int member = 0; member < names.size(); member++) {
@@ -120,6 +121,15 @@ public final class SiteGroup implements AutoCloseable {
      */
     public List<SiteProcess> sites() {
         return sites;
+    }
+
+    /**
+     * {@return the first of a site's consecutive ports}
+     *
+     * @param site the site.
+     */
+    public int firstPort(final SiteProcess site) {
+        return firstPort + site.member() * SiteFiles.PORTS_EACH;
     }
 
     /** {@return the site that reports being the leader in the newest epoch, if there is one} */

@@ -13,6 +13,7 @@ import java.util.function.Function;
  */
 public final class SiteProcess implements AutoCloseable {
     private static final long NOT_STOPPED = -1;
+    private static final long STALL_MS = 10_000;
     private final String name;
     private final int member;
     private final Function<JavaCommand, List<String>> command;
@@ -20,6 +21,7 @@ public final class SiteProcess implements AutoCloseable {
     private volatile SiteState state = SiteState.DOWN;
     private volatile long stoppedAt = NOT_STOPPED;
     private volatile long promisedGapMs;
+    private volatile long stalledThreads;
     private JavaCommand java;
     private ChildProcess process;
 
@@ -156,6 +158,30 @@ public final class SiteProcess implements AutoCloseable {
         arm(point + " " + sequence);
     }
 
+    /** Disarms the stop point, and lets the site continue if it has stopped there. */
+    public void release() {
+        process.writeLine(ControlledSite.RELEASE);
+    }
+
+    /**
+     * Suspends threads until {@link #resume()}. The site must have been started with {@link ThreadStall#FLAG}.
+     *
+     * @param partOfName a text that the names of the threads contain.
+     * @throws RigException if the site has no such thread.
+     */
+    public void stall(final String partOfName) {
+        stalledThreads = -1;
+        process.writeLine(ControlledSite.STALL + " " + partOfName);
+        if (!Waiting.holds(() -> stalledThreads >= 0, STALL_MS) || stalledThreads == 0) {
+            throw new RigException("cannot suspend a thread named " + partOfName + " in " + name);
+        }
+    }
+
+    /** Lets the suspended threads continue. */
+    public void resume() {
+        process.writeLine(ControlledSite.RESUME);
+    }
+
     /** {@return whether the site is suspended at the armed stop point} */
     public boolean isStopped() {
         return stoppedAt != NOT_STOPPED;
@@ -204,6 +230,10 @@ public final class SiteProcess implements AutoCloseable {
     private void onLine(final String line) {
         if (line.startsWith(ControlledSite.STOPPED)) {
             stoppedAt = Long.parseLong(SiteState.fields(line).get("sequence"));
+        } else if (line.equals(ControlledSite.RELEASED)) {
+            stoppedAt = NOT_STOPPED;
+        } else if (line.startsWith(ControlledSite.STALLED)) {
+            stalledThreads = Long.parseLong(SiteState.fields(line).get("threads"));
         } else {
             state = state.after(line);
             promisedGapMs = SiteState.number(SiteState.fields(line), ControlledSite.GAP_MS, promisedGapMs);

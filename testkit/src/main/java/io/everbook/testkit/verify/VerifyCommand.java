@@ -12,6 +12,7 @@ import io.everbook.testkit.process.Workspace;
 import io.everbook.testkit.verify.alerts.AlertDrill;
 import io.everbook.testkit.verify.cascade.CascadeScenario;
 import io.everbook.testkit.verify.fault.FaultKind;
+import io.everbook.testkit.verify.fault.Impairment;
 import io.everbook.testkit.verify.gateway.GatewayFailover;
 import io.everbook.testkit.verify.journal.CrashVerification;
 import io.everbook.testkit.verify.money.HistoryScenario;
@@ -33,6 +34,9 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import java.util.regex.PatternSyntaxException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -45,8 +49,8 @@ import java.util.stream.Stream;
     name = "verify",
     description = "Run three members and a standby in network namespaces, inject random faults, migrations and"
         + " promotions, and check client histories and journals. This requires root. The options --scenario,"
-        + " --engine, --journal and --simulate select other tests. Exits with 0 for VALID, 1 for INVALID,"
-        + " and 2 for UNKNOWN or if the checks cannot run.")
+        + " --matrix, --engine, --journal and --simulate select other tests. Exits with 0 for VALID, 1 for"
+        + " INVALID, and 2 for UNKNOWN or if the checks cannot run.")
 public final class VerifyCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
@@ -94,6 +98,15 @@ public final class VerifyCommand implements Callable<Integer> {
     @Option(names = "--runs", paramLabel = "N", defaultValue = "1",
         description = "Number of runs of each scenario (default: ${DEFAULT-VALUE}).")
     private int runs;
+
+    @Option(names = "--matrix", paramLabel = "REGEX|all",
+        description = "Run the cells of the matrix of partial faults whose names contain a match, such as"
+            + " log-out/leader/steady/3, instead of random faults.")
+    private String matrix;
+
+    @Option(names = "--hold", paramLabel = "SECONDS", defaultValue = "4",
+        description = "With --matrix: the shortest time for which each fault lasts (default: ${DEFAULT-VALUE}).")
+    private int hold;
 
     @Option(names = "--promotions", paramLabel = "N", defaultValue = "5",
         description = "Number of promotions in the scenario withdrawals (default: ${DEFAULT-VALUE}).")
@@ -171,7 +184,8 @@ public final class VerifyCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         OptionRange.positive(
-            spec, "--minutes", "--rate", "--commands", "--kills", "--cuts", "--runs", "--seeds", "--promotions");
+            spec, "--minutes", "--rate", "--commands", "--kills", "--cuts", "--runs", "--seeds", "--promotions",
+            "--hold");
         try {
             return verify();
         } catch (final RuntimeException e) {
@@ -220,6 +234,9 @@ public final class VerifyCommand implements Callable<Integer> {
         if (unavailable != null) {
             return unknown("reason", unavailable);
         }
+        if (matrix != null) {
+            return verifyMatrix();
+        }
         if (WithdrawalScenario.NAME.equals(scenario)) {
             return new WithdrawalScenario(chosenSeed(), directory, spec.commandLine().getErr())
                 .run(promotions, keep, report);
@@ -243,6 +260,28 @@ public final class VerifyCommand implements Callable<Integer> {
 
     private boolean isGiven(final String option) {
         return spec.commandLine().getParseResult().hasMatchedOption(option);
+    }
+
+    private int verifyMatrix() {
+        final MatrixRuns cells = new MatrixRuns(
+            new VerifyConfig(chosenSeed(), 0, List.of(), rate, directory, keep, null, null, false), cellFilter(),
+            TimeUnit.SECONDS.toMillis(hold), spec.commandLine().getErr());
+        if (cells.size() == 0) {
+            throw new ParameterException(spec.commandLine(), "--matrix is '" + matrix + "', which matches no cell. A"
+                + " cell is named FAULT/leader|follower/steady|election/3|5, and FAULT is one of "
+                + Impairment.all().stream().map(Impairment::label).toList());
+        }
+        final String unavailable = FaultKind.BLOCKED_TRAFFIC.unavailable();
+        return unavailable == null ? cells.run(report) : unknown("reason", unavailable);
+    }
+
+    private Pattern cellFilter() {
+        try {
+            return Pattern.compile(matrix.equals("all") ? "" : matrix);
+        } catch (final PatternSyntaxException e) {
+            throw new ParameterException(spec.commandLine(),
+                "--matrix is '" + matrix + "'; expected all, or a regular expression: " + e.getDescription());
+        }
     }
 
     private int verifyCascade() {

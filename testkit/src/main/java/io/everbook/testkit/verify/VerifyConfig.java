@@ -23,6 +23,7 @@ import java.util.stream.Stream;
  * @param bug the injected bug, or null for none. A random run then checks after every period, until it detects the bug.
  * @param scenario the scenario to run, or null for none.
  * @param isOnMap whether the hosts are on the {@link RealisticMap} instead of a flat network.
+ * @param matrixMembers the number of members if the run plays cells of the matrix, and otherwise 0.
  */
 record VerifyConfig(
     long seed,
@@ -33,15 +34,34 @@ record VerifyConfig(
     boolean keep,
     InjectedBug bug,
     Scenario scenario,
-    boolean isOnMap) {
+    boolean isOnMap,
+    int matrixMembers) {
     /** Sites, by provider. */
     static final List<String> SITES = RealisticMap.MEMBERS;
     /** Every site takes snapshots frequently, and keeps enough of them to cover the longest absence of a site. */
     static final Map<String, String> SETTINGS =
         Map.of("snapshot.interval", "10000", "snapshot.keep", "60");
 
+    VerifyConfig(
+        final long seed, final double minutes, final List<FaultKind> faults, final int rate, final Path directory,
+        final boolean keep, final InjectedBug bug, final Scenario scenario, final boolean isOnMap) {
+        this(seed, minutes, faults, rate, directory, keep, bug, scenario, isOnMap, 0);
+    }
+
+    VerifyConfig ofMatrix(final int members) {
+        return new VerifyConfig(seed, 0, List.of(), rate, directory, keep, null, null, false, members);
+    }
+
+    boolean isMatrix() {
+        return matrixMembers > 0;
+    }
+
+    boolean stallsThreads() {
+        return isMatrix() || minutes > 0 && kinds().contains(FaultKind.STALLED_THREAD);
+    }
+
     boolean isOrderly() {
-        return scenario != null && scenario.isOrderly();
+        return isMatrix() || scenario != null && scenario.isOrderly();
     }
 
     boolean isHeavy() {
@@ -60,7 +80,8 @@ record VerifyConfig(
     /** The kinds of the random schedule. The injected bugs that it must find need only the three members. */
     List<FaultKind> kinds() {
         return !faults.isEmpty() ? faults : Stream.of(FaultKind.values())
-            .filter(kind -> bug == null || !kind.needsStandby() && kind != FaultKind.RESTORED_DISK).toList();
+            .filter(kind -> bug == null || !kind.needsStandby() && kind != FaultKind.RESTORED_DISK && !kind.isPartial())
+            .toList();
     }
 
     private boolean needsStandby() {
@@ -69,8 +90,8 @@ record VerifyConfig(
 
     /** The members, then the others. */
     List<String> sites() {
-        final List<String> others =
-            scenario != null ? scenario.moreSites() : needsStandby() ? List.of(RealisticMap.STANDBY) : List.of();
+        final List<String> others = matrixMembers > SITES.size() ? RealisticMap.MORE_MEMBERS
+            : scenario != null ? scenario.moreSites() : needsStandby() ? List.of(RealisticMap.STANDBY) : List.of();
         return Stream.concat(SITES.stream(), others.stream()).toList();
     }
 

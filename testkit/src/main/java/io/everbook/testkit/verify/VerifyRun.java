@@ -9,6 +9,7 @@ import io.everbook.testkit.fault.network.RealisticMap;
 import io.everbook.testkit.fault.network.VirtualNetwork;
 import io.everbook.testkit.measure.HostStalls;
 import io.everbook.testkit.process.Cleanup;
+import io.everbook.testkit.process.ControlledSite;
 import io.everbook.testkit.process.CpuShares;
 import io.everbook.testkit.process.Hosts;
 import io.everbook.testkit.process.RigException;
@@ -16,6 +17,7 @@ import io.everbook.testkit.process.RunComponents;
 import io.everbook.testkit.process.SiteGroup;
 import io.everbook.testkit.process.SiteLogs;
 import io.everbook.testkit.process.SiteProcess;
+import io.everbook.testkit.process.ThreadStall;
 import io.everbook.testkit.process.Workspace;
 import io.everbook.testkit.verify.check.Invariant;
 import io.everbook.testkit.verify.check.RunChecks;
@@ -36,6 +38,7 @@ import org.agrona.CloseHelper;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -98,10 +101,15 @@ final class VerifyRun implements AutoCloseable {
         cleanup.alsoClose(hostStalls);
         cleanup.alsoClose(network);
         for (final String site : config.sites()) {
-            final LoopDisk disk =
-                LoopDisk.create(workspace.shm().resolve("disks"), workspace.home(site), DISK_MEBIBYTES);
-            disks.put(site, disk);
-            cleanup.alsoClose(disk);
+            mount(site, workspace.home(site), cleanup);
+            if (config.isMatrix()) {
+                mount(site + "/journal", workspace.journal(site), cleanup);
+                Workspace.remove(workspace.journal(site).resolve("lost+found"));
+            }
+        }
+        parts.java().flag("-D" + ControlledSite.TRACE_PROPERTY + "=true");
+        if (config.stallsThreads()) {
+            parts.java().flag(ThreadStall.FLAG);
         }
         sites = new SiteGroup(config.sites(), workspace, market.secrets(), parts.with(config.settings()), hosts);
         cleanup.alsoKill(sites);
@@ -211,8 +219,16 @@ final class VerifyRun implements AutoCloseable {
         if (verdict() != Verdict.VALID || config.keep()) {
             config.sites().forEach(this::copyFiles);
         }
-        CloseHelper.quietCloseAll(disks.values());
+        final List<LoopDisk> innerFirst = new ArrayList<>(disks.values());
+        Collections.reverse(innerFirst);
+        CloseHelper.quietCloseAll(innerFirst);
         config.sites().forEach(this::keepFiles);
+    }
+
+    private void mount(final String name, final Path directory, final Cleanup cleanup) {
+        final LoopDisk disk = LoopDisk.create(workspace.shm().resolve("disks"), directory, DISK_MEBIBYTES);
+        disks.put(name, disk);
+        cleanup.alsoClose(disk);
     }
 
     /** Copies the sites' files, which would otherwise be deleted with their disk images. */
@@ -258,6 +274,7 @@ final class VerifyRun implements AutoCloseable {
         } else {
             counts = new Clients.Counts(0, 0, 0, 0, 0);
         }
+        disks.values().forEach(LoopDisk::thaw);
         sites.killAll();
         clients.close();
     }

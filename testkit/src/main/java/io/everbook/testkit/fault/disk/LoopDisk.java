@@ -2,6 +2,7 @@ package io.everbook.testkit.fault.disk;
 
 import io.everbook.cli.support.SystemCommand;
 import io.everbook.testkit.process.RigException;
+import org.agrona.CloseHelper;
 
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -38,12 +39,16 @@ public final class LoopDisk implements AutoCloseable {
     /** The script ignores signals, because an interruption would leave the file system frozen. */
     private static final String STALL =
         "trap '' HUP INT TERM; fsfreeze --freeze \"$0\" && { sleep \"$1\"; fsfreeze --unfreeze \"$0\"; }";
+    /** The disk thaws when the script's input closes, which happens however this process ends. */
+    private static final String FREEZE =
+        "trap '' HUP INT TERM PIPE; fsfreeze --freeze \"$0\" && { echo; read -r line; fsfreeze --unfreeze \"$0\"; }";
     private final Path images;
     private final Path directory;
     private final int number = COUNT.incrementAndGet();
     private int turn;
     private Path image;
     private Path survivor;
+    private volatile Process freezer;
 
     private LoopDisk(final Path images, final Path directory) {
         this.images = images;
@@ -194,6 +199,27 @@ public final class LoopDisk implements AutoCloseable {
         SystemCommand.run("sh", "-c", STALL, directory.toString(), Double.toString(ms / 1e3));
     }
 
+    /** Blocks all writes to the disk until {@link #thaw()}. */
+    public void freeze() {
+        try {
+            freezer = new ProcessBuilder("sh", "-c", FREEZE, directory.toString())
+                .redirectError(ProcessBuilder.Redirect.INHERIT).start();
+            if (freezer.getInputStream().read() < 0) {
+                throw new IOException("fsfreeze failed");
+            }
+        } catch (final IOException e) {
+            throw new RigException("cannot freeze " + directory, e);
+        }
+    }
+
+    /** Lets writes continue. Does nothing if the disk is not frozen. */
+    public void thaw() {
+        if (freezer != null) {
+            CloseHelper.quietClose(freezer.getOutputStream());
+            freezer.onExit().join();
+        }
+    }
+
     /** Fails as ext4 does after a device error: reads continue, writes fail, and unsynced data is lost. */
     public void failReadOnly() {
         SystemCommand.run("mount", "-o", "remount,abort", directory.toString());
@@ -214,6 +240,7 @@ public final class LoopDisk implements AutoCloseable {
      */
     @Override
     public void close() {
+        thaw();
         if (Files.exists(image)) {
             LoopMount.unmount(directory);
             delete(image);

@@ -18,6 +18,7 @@ public final class LinkFaults {
     private final RelayProcess relay;
     private final Cables cables;
     private final SendFaults sends;
+    private final PacketFilters filters;
     private final Tunnels tunnels;
     private final Bypasses bypasses;
     private final List<Imposed> imposed = new ArrayList<>();
@@ -28,6 +29,7 @@ public final class LinkFaults {
         this.relay = relay;
         cables = new Cables(namespaces.router(), hosts);
         sends = new SendFaults(namespaces, hosts);
+        filters = new PacketFilters(namespaces.router());
         tunnels = new Tunnels(namespaces, hosts);
         bypasses = new Bypasses(namespaces.router(), hosts);
     }
@@ -119,6 +121,11 @@ public final class LinkFaults {
     /** {@return the injector of send errors on the hosts} */
     public SendFaults sends() {
         return sends;
+    }
+
+    /** {@return the filters that drop selected packets} */
+    public PacketFilters filters() {
+        return filters;
     }
 
     /** {@return the tunnels between the hosts, which do not exist until they are raised} */

@@ -251,6 +251,16 @@ public final class Clients implements AutoCloseable {
         return loop.call(outages::all);
     }
 
+    /**
+     * {@return the periods in which a single well-behaved session waited without a response, in no order}
+     *
+     * @param fromNs periods that ended before this time are left out.
+     */
+    public List<TimeSpan> outagesOfSessions(final long fromNs) {
+        return loop.call(() -> traded.stream().flatMap(session -> session.outages().stream())
+            .filter(outage -> outage.toNs() - fromNs > 0).toList());
+    }
+
     /** Flushes the history to its file. */
     public void flush() {
         loop.perform(() -> history.flush());

@@ -5,8 +5,11 @@ import io.everbook.api.CommandDigest;
 import io.everbook.api.TradingSession;
 import io.everbook.client.InDoubt;
 import io.everbook.testkit.flow.OrderFlow;
+import io.everbook.testkit.measure.Outages;
+import io.everbook.testkit.measure.TimeSpan;
 import org.agrona.concurrent.UnsafeBuffer;
 
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -18,6 +21,7 @@ final class TradedSession implements SessionActor {
     private static final int PARTITION = 1;
     private static final long TAKEOVER_NS = TimeUnit.SECONDS.toNanos(3);
     private final UnsafeBuffer scratch = new UnsafeBuffer(new byte[Command.MAX_ENCODED_LENGTH]);
+    private final Outages outages = new Outages(System.nanoTime());
     private final ClientHost host;
     private final SessionRecorder recorder;
     private final OrderFlow flow;
@@ -57,6 +61,7 @@ final class TradedSession implements SessionActor {
 
     @Override
     public int duty(final long nowNs) {
+        outages.sample(nowNs, recorder.answered(), () -> isWaiting(nowNs));
         if (nowNs - unreadUntilNs < 0) {
             return 0;
         }
@@ -64,6 +69,10 @@ final class TradedSession implements SessionActor {
             return nowNs - reopenNs < 0 ? 0 : open();
         }
         return client.poll() + pollChallenger(nowNs) + send(nowNs);
+    }
+
+    List<TimeSpan> outages() {
+        return outages.all();
     }
 
     boolean isSettled() {

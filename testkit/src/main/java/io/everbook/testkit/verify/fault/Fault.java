@@ -39,6 +39,11 @@ public abstract class Fault {
         return place;
     }
 
+    /** {@return the text that follows the kind in progress messages} */
+    public String detail() {
+        return "";
+    }
+
     /** {@return whether the injection is fast enough to run on the client thread, directly after commands were sent} */
     public boolean isSudden() {
         return true;
@@ -142,5 +147,5 @@ public abstract class Fault {
     }
 
     /** The number of records by which a follower may lag, because sites are queried at different moments. */
-    private static final long NEAR = 256;
+    static final long NEAR = 256;
 }

@@ -86,6 +86,12 @@ public enum FaultKind {
     BUSY_NEIGHBOUR(Where.SITE, NeighbourFault::of),
     /** A site runs out of file descriptors. */
     NO_DESCRIPTORS(Where.SITE, DescriptorFault::of, DiskFault.EXPECTED),
+    /** One class of a site's traffic is blocked in one direction. */
+    BLOCKED_TRAFFIC(Where.STAGED, PartialFault::ofTraffic),
+    /** Every write to a site's disk hangs. */
+    STALLED_DISK(Where.STAGED, PartialFault::ofDisk),
+    /** One thread of a site stops running. */
+    STALLED_THREAD(Where.STAGED, PartialFault::ofThread),
     /** The standby's process is killed. */
     KILL_STANDBY(Where.SITE, KillStandbyFault::new),
     /** The standby and a member swap roles in a planned migration. */
@@ -184,7 +190,7 @@ public enum FaultKind {
 
     /** {@return why this host cannot inject this kind and how to fix that, or null if it can} */
     public String unavailable() {
-        return this == SENDS_REFUSED ? SendFaults.firewallUnavailable() : null;
+        return this == SENDS_REFUSED || this == BLOCKED_TRAFFIC ? SendFaults.firewallUnavailable() : null;
     }
 
     /** {@return whether this kind harms a site, as opposed to a background fault that every site tolerates} */
@@ -205,6 +211,11 @@ public enum FaultKind {
     /** {@return whether there is no quorum while the fault is active} */
     public boolean takesQuorum() {
         return this == KILL_TWO || this == KILL_IN_ELECTION || this == PROMOTION || strikesAll();
+    }
+
+    /** {@return whether it is one of the {@link Impairment partial faults}} */
+    public boolean isPartial() {
+        return this == BLOCKED_TRAFFIC || this == STALLED_DISK || this == STALLED_THREAD;
     }
 
     /** {@return whether it starts a new generation} */

@@ -292,6 +292,16 @@ public final class FaultTargets implements AutoCloseable {
         return disks.get(site.name());
     }
 
+    /** Returns the disk that holds a site's journal. */
+    LoopDisk journalDisk(final SiteProcess site) {
+        return disks.values().stream().filter(disk -> disk.directory().equals(workspace.journal(site.name())))
+            .findAny().orElse(disk(site));
+    }
+
+    int firstPort(final SiteProcess site) {
+        return sites.firstPort(site);
+    }
+
     /** Seeds a site whose files are lost or unusable from the leader. */
     void startFromLeader(final SiteProcess site) {
         wipe(site);

@@ -46,7 +46,8 @@ public final class FaultLog {
             records.stream().anyMatch(other -> !other.isOver()), window);
         records.add(record);
         live.accept(String.format("%7.1f s  %s on %s, %d in flight",
-            (System.nanoTime() - originNs) / (double) TimeUnit.SECONDS.toNanos(1), kind.label(), fault.target(),
+            (System.nanoTime() - originNs) / (double) TimeUnit.SECONDS.toNanos(1), kind.label() + fault.detail(),
+            fault.target(),
             record.inFlight()));
         return record;
     }

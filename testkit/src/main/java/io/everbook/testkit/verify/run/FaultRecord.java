@@ -76,6 +76,11 @@ public final class FaultRecord {
         return target;
     }
 
+    /** {@return the time of the injection} */
+    public long struckNs() {
+        return struckNs;
+    }
+
     /** {@return whether the target has recovered} */
     public boolean isOver() {
         return overNs != UNSET;

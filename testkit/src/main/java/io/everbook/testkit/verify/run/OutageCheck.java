@@ -52,7 +52,8 @@ final class OutageCheck {
     void check(final List<FaultRecord> faults, final Tally tally) {
         faults.stream().filter(fault -> majority.during(fault.time()).findAny().isPresent()).forEach(fault -> {
             final List<Outage> during = outages.stream()
-                .filter(silence -> silence.sharedNs(fault.time()) > 0).map(this::measure).toList();
+                .filter(silence -> silence.sharedNs(fault.time()) > 0).map(silence -> measure(silence, faults))
+                .toList();
             longestMs.merge(fault.kind().label(), during.stream().mapToLong(Outage::ms).max().orElse(0), Math::max);
             check(during, fault.kind().label() + " on " + fault.target(), tally);
         });
@@ -75,6 +76,16 @@ final class OutageCheck {
         final Outage worst = these.stream().max(Comparator.comparingLong(Outage::excessMs)).orElse(NONE);
         tally.checkTiming(Invariant.I28, worst.excessMs() <= 0, () -> "outage of " + worst.ms() + " ms with " + when
             + ", although a majority of sites was healthy; the limit is " + worst.limitMs() + " ms");
+    }
+
+    /** A partial fault has a limit of its own, which starts at its injection even if an election is under way. */
+    private Outage measure(final TimeSpan silence, final List<FaultRecord> faults) {
+        final Outage outage = measure(silence);
+        return new Outage(outage.ms(), faults.stream()
+            .filter(fault -> fault.kind().isPartial() && silence.sharedNs(fault.time()) > 0)
+            .mapToLong(fault -> TimeUnit.NANOSECONDS.toMillis(Math.max(0, fault.struckNs() - silence.fromNs())))
+            .map(beforeMs -> Math.min(beforeMs, outage.limitMs()) + Disruption.LIMIT_MS)
+            .reduce(outage.limitMs(), Math::max));
     }
 
     private Outage measure(final TimeSpan silence) {

@@ -2,6 +2,7 @@ package io.everbook.testkit.verify.run;
 
 import io.everbook.api.EverbookException;
 import io.everbook.testkit.measure.HostStalls;
+import io.everbook.testkit.measure.TimeSpan;
 import io.everbook.testkit.process.SiteProcess;
 import io.everbook.testkit.process.Waiting;
 import io.everbook.testkit.verify.check.Invariant;
@@ -31,6 +32,7 @@ public final class RunContext {
     /** The time within which a healthy quorum must respond again. */
     public static final long BOUND_MS = 15_000;
     private static final int BURST = 24;
+    private static final long SAMPLE_MS = 100;
     private static final long ASK_NS = TimeUnit.MILLISECONDS.toNanos(40);
     private final Map<String, Object> figures = new LinkedHashMap<>();
     private final SplittableRandom random;
@@ -96,10 +98,21 @@ public final class RunContext {
      * @return the active fault.
      */
     public ActiveFault strike(final FaultKind kind) {
+        return strike(kind, kind.make(random.split()));
+    }
+
+    /**
+     * Injects a given fault, as {@link #strike(FaultKind)} does.
+     *
+     * @param kind the kind of the fault.
+     * @param fault the fault.
+     * @return the handle of the fault.
+     */
+    public ActiveFault strike(final FaultKind kind, final Fault fault) {
         if (!watch(() -> targets.leader().isPresent(), BOUND_MS)) {
             throw new EverbookException("cannot inject a fault: no leader within " + BOUND_MS + " ms");
         }
-        final ActiveFault struck = strike(kind, kind.make(random.split()), BURST);
+        final ActiveFault struck = strike(kind, fault, BURST);
         inForce.add(struck);
         return struck;
     }
@@ -188,6 +201,33 @@ public final class RunContext {
     /** {@return the longest outage in milliseconds with a healthy majority, excluding machine stalls} */
     public long longestOutageMs() {
         return outageCheck().longestMs();
+    }
+
+    /**
+     * {@return what the clients have suffered since a given time}
+     *
+     * @param fromNs a value of {@link System#nanoTime()}.
+     */
+    public Disruption disruptionSince(final long fromNs) {
+        return Disruption.of(
+            clients.outagesOfSessions(fromNs), new TimeSpan(fromNs, System.nanoTime()), hostStalls::runningNs);
+    }
+
+    /**
+     * Waits for a time, and then until the service has returned and stayed, or has clearly missed its limit.
+     *
+     * @param fromNs the time of the fault's injection.
+     * @param leastMs the shortest wait.
+     * @return the disruption since the injection.
+     */
+    public Disruption awaitService(final long fromNs, final long leastMs) {
+        steady(leastMs);
+        Disruption disruption = disruptionSince(fromNs);
+        while (!disruption.isServing() && disruption.ms() <= 2 * Disruption.LIMIT_MS) {
+            steady(SAMPLE_MS);
+            disruption = disruptionSince(fromNs);
+        }
+        return disruption;
     }
 
     private OutageCheck outageCheck() {

@@ -18,6 +18,7 @@ class OutageCheckTest {
     private final Majority majority = new Majority();
     private final Tally tally = new Tally();
     private long standstillMs;
+    private FaultKind kind = FaultKind.LOST_ROUTE;
 
     @Test
     void shouldFindTheSilenceThatOneSiteCostTheOthers() {
@@ -37,6 +38,17 @@ class OutageCheckTest {
 
         assertThat(tally.checked(Invariant.I28)).isEqualTo(2);
         assertThat(tally.violated(Invariant.I28)).isZero();
+    }
+
+    @Test
+    void shouldAllowThreeSecondsForAPartialFault() {
+        kind = FaultKind.STALLED_DISK;
+        majorityUntil(10_000);
+        check(550, 2_900);
+        assertThat(tally.violated(Invariant.I28)).isZero();
+
+        check(550, 3_100);
+        assertThat(tally.violated(Invariant.I28)).isEqualTo(1);
     }
 
     @Test
@@ -67,7 +79,7 @@ class OutageCheckTest {
         final OutageCheck check = new OutageCheck(
             List.of(silence), majority, promised, part -> part.lengthNs() - standstillMs * MS);
         check.check(List.of(
-            new FaultRecord(FaultKind.LOST_ROUTE, "one", 0, false, new LogWindow(Map.of(), Map::of))), tally);
+            new FaultRecord(kind, "one", 0, false, new LogWindow(Map.of(), Map::of))), tally);
         return check;
     }
 

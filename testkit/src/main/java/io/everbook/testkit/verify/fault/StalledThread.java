@@ -1,0 +1,44 @@
+package io.everbook.testkit.verify.fault;
+
+import io.everbook.testkit.process.SiteProcess;
+
+import java.util.Locale;
+
+/** A thread of a site that stops running while the others continue. */
+enum StalledThread implements Impairment {
+    DRIVER("driver-conductor"),
+    CONSENSUS("consensus-module"),
+    ARCHIVE("archive-conductor"),
+    SERVICE("clustered-service"),
+    /** It also runs the watch. */
+    INQUIRY("inquiry-"),
+    REPLICATION("courier"),
+    PROTOCOL("protocol-"),
+    PROBE("leader-probe"),
+    /** The conductors of all Aeron clients that have a thread of their own. */
+    AERON_CLIENTS("aeron-client"),
+    SNAPSHOTS("snapshot-follower"),
+    JOURNAL_PAGES("everbook-journal-pages");
+
+    private final String partOfName;
+
+    StalledThread(final String partOfName) {
+        this.partOfName = partOfName;
+    }
+
+    @Override
+    public String label() {
+        return "thread-" + name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    @Override
+    public FaultKind kind() {
+        return FaultKind.STALLED_THREAD;
+    }
+
+    @Override
+    public Runnable impose(final FaultTargets targets, final SiteProcess site) {
+        site.stall(partOfName);
+        return site::resume;
+    }
+}
