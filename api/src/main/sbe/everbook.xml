@@ -2166,6 +2166,12 @@
     <field name="dismissed" id="5" type="siteSet" description="The sites that the sender is about to remove from the list."/>
     <field name="marks" id="6" type="count32" description="Bit 0: the sender has given up the promotion right. Bit 1: other sites have confirmed its clock."/>
   </sbe:message>
+  <sbe:message name="BeaconTerms" id="342" sinceVersion="2" description="The leadership terms at the log positions of a beacon. Embedded, with its header, after BeaconSupplement, where older builds skip it.">
+    <field name="lastRecord" id="1" type="id64" description="The term of the sender's last record."/>
+    <field name="committed" id="2" type="id64" description="A lower bound for the term at the sender's commit position."/>
+    <field name="logEnd" id="3" type="id64" description="An upper bound for the last term of the sender's log."/>
+    <field name="remembered" id="4" type="id64" description="A lower bound for the term at the position that the sender remembers of the receiver."/>
+  </sbe:message>
   <sbe:message name="HistoryAnnounced" id="337" sinceVersion="2" description="Announces the exchange's id and recent generations. The leader sends it before the response to a Logon, and it is not journaled.">
     <field name="header" id="1" type="eventHeader"/>
     <field name="ancestry" id="2" type="ancestry"/>

@@ -8,6 +8,7 @@ import io.everbook.testing.Suite;
 import org.agrona.IoUtil;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -16,6 +17,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -107,6 +110,60 @@ class LostDiskTest {
             Journals.assertEqual(TestFlow.directories(sites, List.of(0, LOST)), 5);
             sites.succeeded();
         }
+    }
+
+    /** The snapshot's log is longer than any position that the member commits afterwards, but of an earlier term. */
+    @Test
+    @Tag(Suite.SLOW)
+    void shouldNotVoteFromARestoredVolumeWithALongUncommittedTail(@TempDir final Path snapshot) throws IOException {
+        try (TestCluster sites = new TestCluster("longtail")) {
+            startAndDefine(sites);
+            final int former = sites.awaitLeader();
+            final List<Integer> others = TestFlow.ALL.stream().filter(site -> site != former).toList();
+            appendUncommitted(sites, former, others);
+            copyVolume(sites.directory(former), snapshot);
+            others.forEach(sites::start);
+            others.forEach(sites::awaitReady);
+            sites.start(former);
+            sites.awaitReady(former);
+            TestFlow.trade(sites, "trader-2", 1, 20);
+            Journals.assertEqual(TestFlow.directories(sites, TestFlow.ALL), 25);
+            final int leader = sites.awaitLeader();
+            final int witness = others.get(others.get(0) == leader ? 1 : 0);
+            TestFlow.ALL.stream().filter(site -> site != witness).forEach(site -> sites.process(site).kill());
+
+            IoUtil.delete(sites.directory(former).toFile(), false);
+            copyVolume(snapshot, sites.directory(former));
+            final SiteProcess restored = sites.start(former);
+
+            sites.await(() -> "a decision", () -> restored.out().matches("(?s).*(VOTING|has gone back).*"));
+            assertThat(restored.out()).doesNotContain("VOTING");
+            sites.start(3 - former - witness);
+            TestFlow.ALL.forEach(sites::awaitReady);
+            Journals.assertEqual(TestFlow.directories(sites, TestFlow.ALL), 25);
+            sites.succeeded();
+        }
+    }
+
+    /** Leaves all members dead, and the leader with 100 kB of log that no other member has. */
+    private static void appendUncommitted(final TestCluster sites, final int leader, final List<Integer> others) {
+        try (BareClient trader = new BareClient(sites, "trader-1", "2:trader")) {
+            others.forEach(site -> sites.process(site).signal("STOP"));
+            for (int i = 0; i < 100; i++) {
+                trader.send(new byte[1_000]);
+            }
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(300));
+            TestFlow.ALL.forEach(site -> sites.process(site).kill());
+        }
+        assertThat(Journals.lastSequence(sites.directory(leader))).isLessThan(100);
+    }
+
+    /** The files of a restored volume do not reveal that they are copies. */
+    private static void copyVolume(final Path from, final Path to) throws IOException {
+        final Process copy = new ProcessBuilder("cp", "-pR", from + "/.", to.toString()).start();
+        assertThat(copy.onExit().join().exitValue()).isZero();
+        Files.deleteIfExists(to.resolve("original.inodes"));
+        Files.deleteIfExists(to.resolve("original"));
     }
 
     /** The test clients do not resend, so a pause must not cause an election. Any one site can lag behind a commit. */

@@ -4,10 +4,12 @@ import io.aeron.Aeron;
 import io.everbook.site.PeerStatus;
 import io.everbook.site.access.CredentialVerifier;
 import io.everbook.site.aeron.consensus.LogPorts;
+import io.everbook.site.aeron.log.StoredTerms;
 import io.everbook.site.generation.ControlCommand;
 import io.everbook.site.generation.Generation;
 import io.everbook.site.generation.SafeMarkCommand;
 import io.everbook.site.inquiry.SystemSession;
+import io.everbook.site.protocol.LogPosition;
 import io.everbook.site.protocol.Peers;
 import io.everbook.site.protocol.Ports;
 import io.everbook.site.recovery.PeerSurvey;
@@ -30,6 +32,7 @@ final class ClusterLog implements Ports.Log {
     private final Ports.Journal journal;
     private final RoleProbe probe;
     private volatile MemberRuntime member;
+    private StoredTerms terms;
     private PeerSurvey survey;
     private SystemSession session;
     private Generation sessionGeneration;
@@ -57,8 +60,9 @@ final class ClusterLog implements Ports.Log {
     }
 
     @Override
-    public long end() {
-        return member.logEnd();
+    public LogPosition end() {
+        final long end = member.logEnd();
+        return end == Long.MAX_VALUE ? LogPosition.UNBOUNDED : new LogPosition(terms.at(end), end);
     }
 
     @Override
@@ -119,9 +123,11 @@ final class ClusterLog implements Ports.Log {
         return state.caughtUp();
     }
 
+    /** During an election, the recording log may still hold terms that a truncation is about to remove. */
     @Override
-    public long commitPosition() {
-        return probe.commitPosition();
+    public LogPosition committed() {
+        final long position = probe.commitPosition();
+        return new LogPosition(probe.isSettled() ? terms.at(position - 1) : 0, position);
     }
 
     @Override
@@ -155,6 +161,7 @@ final class ClusterLog implements Ports.Log {
 
     private MemberRuntime create() {
         LogPorts.free(aeron, site.config.self());
+        terms = new StoredTerms(site.directory.cluster());
         member = new MemberRuntime(site);
         return member;
     }

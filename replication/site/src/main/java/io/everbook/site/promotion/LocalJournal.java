@@ -15,6 +15,7 @@ import io.everbook.site.generation.PromotionBlocker;
 import io.everbook.site.protocol.Beacon;
 import io.everbook.site.protocol.FeedRefusal;
 import io.everbook.site.protocol.JournalEnd;
+import io.everbook.site.protocol.LogPosition;
 import io.everbook.site.protocol.Ports;
 import io.everbook.site.replication.ReplicationAgent;
 import io.everbook.site.replication.StandbyFeedReceiver;
@@ -92,7 +93,8 @@ public final class LocalJournal implements Ports.Journal, AutoCloseable {
         state.caughtUp(isCaughtUp);
         state.notReady(notReady);
         state.figures().replace(PeerStatus.STANDBY, Map.of("Source", (long) source, "LagCommands", behind,
-            "LagBytes", behind == 0 ? 0 : Math.max(0, furthest.position().logPosition() - end.logPosition()),
+            "LagBytes", behind == 0 ? 0
+                : Math.max(0, furthest.position().logPosition().position() - end.logPosition().position()),
             "LagMs", TimeUnit.NANOSECONDS.toMillis(
                 System.nanoTime() - appliedNs < QUIET_NS ? lagNs : notReady.isEmpty() && behind == 0 ? 0 : ageNs())));
     }
@@ -102,7 +104,8 @@ public final class LocalJournal implements Ports.Journal, AutoCloseable {
     public JournalEnd end() {
         final SiteState.Moment now = state.read();
         if (now.sequence() > end.sequence()) {
-            end = new JournalEnd(Epoch.generation(now.epoch()), now.sequence(), now.chain(), state.logPosition());
+            end = new JournalEnd(Epoch.generation(now.epoch()), now.sequence(), now.chain(),
+                new LogPosition(Epoch.term(now.epoch()), state.logPosition()));
         }
         return end;
     }
@@ -191,8 +194,8 @@ public final class LocalJournal implements Ports.Journal, AutoCloseable {
                 }
                 reader.seek(writer.lastSequence());
                 reader.next(record);
-                end = new JournalEnd(
-                    Epoch.generation(record.epoch()), record.sequence(), record.checksum(), record.logPosition());
+                end = new JournalEnd(Epoch.generation(record.epoch()), record.sequence(), record.checksum(),
+                    new LogPosition(Epoch.term(record.epoch()), record.logPosition()));
             }
         }
     }

@@ -158,7 +158,8 @@ final class AdminRequests {
         final GenerationState.RightHolder heir = view.shared.heir();
         return !removed.contains(heir.site()) || !site.right.guardsSafeRecords()
             || heir.site() == view.self && site.right.hasRenounced()
-            || view.shows(heir.site(), peer -> peer.right().hasRenounced() && peer.sequence() >= heir.namedAt());
+            || view.shows(heir.site(), peer -> peer.right().hasRenounced() && peer.sequence() >= heir.namedAt()
+                && !view.differsFrom(peer.position().last()));
     }
 
     private String stillHolds() {

@@ -136,10 +136,14 @@ final class Admission {
         }
         if (markLeader != leader) {
             markLeader = leader;
-            mark = view.current.stream().filter(follows).mapToLong(peer -> peer.position().commitPosition()).max()
-                .orElseThrow();
+            mark = view.current.stream().filter(follows).mapToLong(Admission::commitPosition).max().orElseThrow();
         }
-        return coversEveryMajority(view.countMembers(follows.and(peer -> peer.position().commitPosition() >= mark)));
+        return coversEveryMajority(view.countMembers(follows.and(peer -> commitPosition(peer) >= mark)));
+    }
+
+    /** Commit positions need no term, because a generation has only one committed log. */
+    private static long commitPosition(final Beacon member) {
+        return member.position().committed().position();
     }
 
     private boolean coversEveryMajority(final int count) {
@@ -148,12 +152,15 @@ final class Admission {
 
     /** A site whose journal has a record that none of the intact logs can contain, or null. */
     private Beacon aheadOfTheLogs() {
-        final long logEnd =
-            members.stream().filter(Admission::isIntact).mapToLong(each -> each.position().logEnd()).max().orElse(0);
         return Stream.concat(members.stream(), view.current.stream())
             .filter(each -> each.sequence() > view.history().generation().sequence()
-                && each.position().logPosition() > logEnd && view.applies(Safeguard.STANDBY_RECORDS))
+                && !isInAnIntactLog(each.position().logPosition()) && view.applies(Safeguard.STANDBY_RECORDS))
             .findFirst().orElse(null);
+    }
+
+    private boolean isInAnIntactLog(final LogPosition record) {
+        return record.position() == 0
+            || members.stream().anyMatch(each -> isIntact(each) && each.position().logEnd().reaches(record));
     }
 
     /** Directories that were only copied need no consent if all members answer: no better copy can turn up. */

@@ -15,7 +15,8 @@ import java.util.Map;
  */
 public record Beacon(
     int site, History history, SiteIds.Version list, long agreement, Position position, int role, int hops, int leader,
-    Want want, int called, Recovery recovery, Right right, Clock clock, Map<Integer, Long> remembered) {
+    Want want, int called, Recovery recovery, Right right, Clock clock,
+    Map<Integer, LogPosition> remembered) {
 
     /** Stands for no site, or no number of hops. */
     public static final int NONE = -1;
@@ -53,7 +54,7 @@ public record Beacon(
      * @param safe        the newest safe mark of its generation that it knows of, which may lie beyond its journal.
      */
     public record Position(
-        RecordId last, long logPosition, long synced, long commitPosition, long logEnd, RecordId safe) {
+        RecordId last, LogPosition logPosition, long synced, LogPosition committed, LogPosition logEnd, RecordId safe) {
     }
 
     /**

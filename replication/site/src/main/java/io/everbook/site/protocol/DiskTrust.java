@@ -73,9 +73,9 @@ final class DiskTrust {
     }
 
     /** Compares the end of a member's log with what the sites remember, before the member votes. */
-    void onLogEnd(final long logEnd) {
+    void onLogEnd(final LogPosition logEnd) {
         if (trust == Trust.INTACT && view.positions.hasPassed(logEnd) && view.applies(Safeguard.REMEMBERED_POSITIONS)) {
-            lower(logEnd == 0 ? Trust.LOST : Trust.COPIED);
+            lower(logEnd.position() == 0 ? Trust.LOST : Trust.COPIED);
         }
     }
 

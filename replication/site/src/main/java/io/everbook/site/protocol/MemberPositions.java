@@ -5,23 +5,26 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Remembers the highest commit position that each member of this generation has announced. A log never shrinks below
- * it, so a member that starts with less has gone back, whatever happened to its disk.
+ * Remembers the highest commit position that each member of this generation has announced, with its term. A log never
+ * falls below either, so a member that starts with less has gone back, whatever happened to its disk.
  *
  * <p>A position matters when its member is away. It is stored then, when this site stops, and once a minute.
  */
 final class MemberPositions {
     private static final String FILE = "positions";
     private static final Pattern ENTRY = Pattern.compile("(?m)^(\\d{1,9})=(\\d{1,18})$");
+    /** Terms have lines of their own, which older builds skip. */
+    private static final Pattern TERM = Pattern.compile("(?m)^term\\.(\\d{1,9})=(\\d{1,18})$");
     private static final Pattern COVERED = Pattern.compile("(?m)^covered=(\\d{1,18})$");
     private static final long AWAY_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long INTERVAL_NS = TimeUnit.MINUTES.toNanos(1);
 
     private final SiteView view;
-    private final Map<Integer, Long> positions = new TreeMap<>();
-    private Map<Integer, Long> stored = Map.of();
+    private final Map<Integer, LogPosition> positions = new TreeMap<>();
+    private Map<Integer, LogPosition> stored = Map.of();
     private long storedNs;
     private long covered;
 
@@ -41,8 +44,7 @@ final class MemberPositions {
         if (isStored()) {
             final String text = view.ports.disk().read(FILE);
             COVERED.matcher(text).results().forEach(entry -> covered = Long.parseLong(entry.group(1)));
-            ENTRY.matcher(text).results()
-                .forEach(entry -> positions.put(Integer.valueOf(entry.group(1)), Long.valueOf(entry.group(2))));
+            readPositions(text);
             stored = Map.copyOf(positions);
             storedNs = view.nowNs;
         } else {
@@ -65,7 +67,7 @@ final class MemberPositions {
         }
     }
 
-    Map<Integer, Long> all() {
+    Map<Integer, LogPosition> all() {
         return Map.copyOf(positions);
     }
 
@@ -75,38 +77,56 @@ final class MemberPositions {
     }
 
     /** Whether this site's log has reached further than that, as far as it or any site that responds remembers. */
-    boolean hasPassed(final long logEnd) {
-        return ofSelf() > Math.max(logEnd, covered);
+    boolean hasPassed(final LogPosition logEnd) {
+        return isLost(positions.getOrDefault(view.self, LogPosition.START), logEnd) || isLostByPeersMemory(logEnd);
     }
 
     /** The other members hold what this site has lost, so that loss no longer counts while the site catches up. */
     void onCovered() {
-        covered = view.current.stream().mapToLong(peer -> peer.position().commitPosition()).reduce(ofSelf(), Math::max);
+        covered = Stream.concat(view.current.stream().map(peer -> peer.position().committed()), peersMemory())
+            .reduce(positions.getOrDefault(view.self, LogPosition.START), LogPosition::later).position();
         write();
     }
 
-    private long ofSelf() {
+    private boolean isLostByPeersMemory(final LogPosition logEnd) {
+        return peersMemory().anyMatch(committed -> isLost(committed, logEnd));
+    }
+
+    /** Both {@code committed} and {@code covered} lie in the one committed log, so their comparison needs no term. */
+    private boolean isLost(final LogPosition committed, final LogPosition logEnd) {
+        return committed.position() > covered && !logEnd.reaches(committed);
+    }
+
+    private Stream<LogPosition> peersMemory() {
         return view.current.stream()
             .filter(peer -> view.isMember(peer.site()) || view.applies(Safeguard.STANDBY_RECORDS))
-            .mapToLong(peer -> peer.remembered().getOrDefault(view.self, 0L))
-            .reduce(positions.getOrDefault(view.self, 0L), Math::max);
+            .map(peer -> peer.remembered().getOrDefault(view.self, LogPosition.START));
     }
 
     private void remember(final Beacon site) {
-        if (site.position().commitPosition() > 0 && site.history().number() == view.history().number()) {
-            positions.merge(site.site(), site.position().commitPosition(), Math::max);
+        if (site.position().committed().position() > 0 && site.history().number() == view.history().number()) {
+            positions.merge(site.site(), site.position().committed(), LogPosition::later);
         }
+    }
+
+    private void readPositions(final String text) {
+        ENTRY.matcher(text).results().forEach(entry ->
+            positions.put(Integer.valueOf(entry.group(1)), new LogPosition(0, Long.parseLong(entry.group(2)))));
+        TERM.matcher(text).results().forEach(entry -> positions.computeIfPresent(Integer.valueOf(entry.group(1)),
+            (member, known) -> new LogPosition(Long.parseLong(entry.group(2)), known.position())));
     }
 
     private boolean isUrgent(final int member) {
         final Peers.Received heard = view.peers.of(member);
         return !stored.containsKey(member)
-            || heard != null && view.nowNs - heard.atNs() >= AWAY_NS && stored.get(member) < positions.get(member);
+            || heard != null && view.nowNs - heard.atNs() >= AWAY_NS
+                && !stored.get(member).equals(positions.get(member));
     }
 
     private void write() {
         view.ports.disk().write(FILE, heading() + "\ncovered=" + covered + positions.entrySet().stream()
-            .map(entry -> "\n" + entry.getKey() + "=" + entry.getValue()).collect(Collectors.joining()));
+            .map(entry -> "\n" + entry.getKey() + "=" + entry.getValue().position() + "\nterm." + entry.getKey() + "="
+                + entry.getValue().term()).collect(Collectors.joining()));
         stored = Map.copyOf(positions);
         storedNs = view.nowNs;
     }

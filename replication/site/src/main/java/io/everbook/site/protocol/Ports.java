@@ -103,7 +103,7 @@ public record Ports(Clock clock, Disk disk, Journal journal, Log log, Lists list
         void open();
 
         /** An upper bound for the end of the open log. It is exact while the site knows no leader. */
-        long end();
+        LogPosition end();
 
         /**
          * Whether a majority of the members has been found to have a compatible configuration. An empty log that cannot
@@ -127,7 +127,7 @@ public record Ports(Clock clock, Disk disk, Journal journal, Log log, Lists list
         boolean isCaughtUp();
 
         /** The position up to which this site holds the log and knows it to be committed. */
-        long commitPosition();
+        LogPosition committed();
 
         /** Sets when this site may ask for votes. */
         void stand(Candidacy candidacy);

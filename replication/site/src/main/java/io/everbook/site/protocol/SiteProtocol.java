@@ -46,7 +46,7 @@ public final class SiteProtocol {
     private FeedControl feed;
     private long promise;
     private long lastPromise;
-    private long logEnd;
+    private LogPosition logEnd = LogPosition.START;
     private boolean hadLeader;
     private long servedNs;
     private long witnessedNs;
@@ -214,7 +214,7 @@ public final class SiteProtocol {
     /** A copied journal may have begun in an embedded exchange, and replaying it then needs the generation's origin. */
     private boolean awaitsOrigin() {
         return state() == State.STARTING && view.history().number() == 0 && !view.isMember(view.self)
-            && view.end.sequence() > 0 && (view.end.generation() > 0 || view.end.logPosition() == 0);
+            && view.end.sequence() > 0 && (view.end.generation() > 0 || view.end.logPosition().position() == 0);
     }
 
     private boolean awaitsSeededGeneration() {
@@ -334,7 +334,7 @@ public final class SiteProtocol {
         shared.decrees().removeIf(decree -> !isPromised || decree.kind() != DecreeKind.OVERRIDE);
         witnessedNs = isWitnessed ? view.nowNs : view.nowNs - RECENT_NS;
         servedNs = next.generation().isPlanned() ? servedNs : view.nowNs - RECENT_NS;
-        logEnd = 0;
+        logEnd = LogPosition.START;
         promise = 0;
         requests.running().proposal = 0;
         requests.running().abstains = false;
@@ -358,7 +358,7 @@ public final class SiteProtocol {
         final boolean hasLog = ports.disk().hasLog();
         final long sequence = view.end.sequence();
         if (!hasLog) {
-            trust.onLogEnd(0);
+            trust.onLogEnd(LogPosition.START);
         }
         if (!hasLog && sequence > 0 && sequence < view.history().generation().sequence()) {
             transition(State.CATCHING_UP, "it lacks records from before this generation");
@@ -476,7 +476,7 @@ public final class SiteProtocol {
 
     private Beacon announce() {
         final boolean isLed = view.ownLeader != Beacon.NONE && !shared.isEnding();
-        final long committed = state().votes() ? ports.log().commitPosition() : 0;
+        final LogPosition committed = state().votes() ? ports.log().committed() : LogPosition.START;
         logEnd = state().votes() || state() == State.WAITING ? ports.log().end() : logEnd;
         final int hops = feed != null ? feed.hops() : isLed && ports.log().isCaughtUp() ? 0 : Beacon.NONE;
         final Beacon next = new Beacon(view.self, view.history(), ports.lists().current().version(),

@@ -15,7 +15,6 @@ public final class LogReach {
     private final LongSupplier began;
     private final LongSupplier position;
     private final Supplier<LogExtent> recorded;
-    private long end;
 
     /**
      * Creates the check.
@@ -42,12 +41,8 @@ public final class LogReach {
         if (!caughtUp && began.getAsLong() < start && recorded.get().start() > began.getAsLong()) {
             throw new AgentTerminationException(tooLongAway(began.getAsLong(), start));
         }
-        if (end < start) {
-            end = Math.max(end, position.getAsLong());
-        }
-        if (end < start) {
-            end = Math.max(end, recorded.get().end());
-        }
+        // An earlier end proves nothing, because a new leader may since have had uncommitted entries truncated.
+        final long end = start <= Math.max(0, position.getAsLong()) ? start : recorded.get().end();
         if (end < start) {
             throw new AgentTerminationException(tooLongAway(end, start));
         }

@@ -14,6 +14,7 @@ import io.everbook.site.SiteConfig;
 import io.everbook.site.SiteMember;
 import io.everbook.site.aeron.log.LogPurge;
 import io.everbook.site.aeron.log.ServiceSnapshot;
+import io.everbook.site.aeron.log.StoredTerms;
 import org.agrona.IoUtil;
 
 import java.io.IOException;
@@ -157,7 +158,7 @@ public final class LogSeed {
     private void copyTerms(
         final List<RecordingLog.Entry> from, final RecordingLog to, final long fromPosition, final long toPosition) {
         final long recordingId = replicate(
-            from.stream().filter(LogSeed::isTerm).reduce((earlier, later) -> later).orElseThrow().recordingId,
+            from.stream().filter(StoredTerms::isTerm).reduce((earlier, later) -> later).orElseThrow().recordingId,
             toPosition);
         final long start = archive.getStartPosition(recordingId);
         if (start > fromPosition || position < toPosition) {
@@ -166,16 +167,11 @@ public final class LogSeed {
         }
         long last = AeronArchive.NULL_POSITION;
         for (final RecordingLog.Entry term : from) {
-            if (isTerm(term) && term.leadershipTermId > last && term.termBaseLogPosition <= toPosition) {
+            if (StoredTerms.isTerm(term) && term.leadershipTermId > last && term.termBaseLogPosition <= toPosition) {
                 last = term.leadershipTermId;
                 to.appendTerm(recordingId, last, term.termBaseLogPosition, term.timestamp);
             }
         }
-    }
-
-    /** Zeros left by a power failure are not entries; see {@code RecordingLogTail}. */
-    private static boolean isTerm(final RecordingLog.Entry entry) {
-        return entry.isValid && entry.type == RecordingLog.ENTRY_TYPE_TERM && entry.timestamp > 0;
     }
 
     private static void append(final RecordingLog to, final RecordingLog.Entry snapshot, final long recordingId) {

@@ -11,6 +11,7 @@ import io.everbook.site.generation.Generation;
 import io.everbook.site.inquiry.StatusInquiry;
 import io.everbook.site.protocol.Beacon;
 import io.everbook.site.protocol.History;
+import io.everbook.site.protocol.LogPosition;
 import io.everbook.site.protocol.Peers;
 import io.everbook.site.protocol.RecordId;
 import io.everbook.site.state.Roster;
@@ -148,8 +149,8 @@ public final class PeerSurvey implements AutoCloseable {
 
     private Beacon beaconOf(final PeerStatus status) {
         return new Beacon(status.member(), History.withoutAncestors(generation), config.known().current().version(), 0,
-            new Beacon.Position(new RecordId(status.sequence(), 0), status.logPosition(), 0, status.commitPosition(),
-                Long.MAX_VALUE, RecordId.NONE),
+            new Beacon.Position(new RecordId(status.sequence(), 0), new LogPosition(0, status.logPosition()), 0,
+                new LogPosition(0, status.commitPosition()), LogPosition.UNBOUNDED, RecordId.NONE),
             status.role(), status.notReady().isEmpty() ? 0 : Beacon.NONE, status.leader(),
             Beacon.Want.NOTHING, 0, Beacon.Recovery.ofOlderBuild(status.fresh()), Beacon.Right.NOTHING,
             Beacon.Clock.UNKNOWN, Map.of());

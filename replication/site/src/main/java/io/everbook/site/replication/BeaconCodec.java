@@ -13,25 +13,31 @@ import io.everbook.protocol.SiteBeaconEncoder;
 import io.everbook.site.generation.Generation;
 import io.everbook.site.protocol.Beacon;
 import io.everbook.site.protocol.History;
+import io.everbook.site.protocol.LogPosition;
 import io.everbook.site.protocol.RecordId;
 import io.everbook.site.protocol.SiteIds;
 import io.everbook.site.protocol.Trust;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 /**
- * Lays out a {@link Beacon} as a SiteBeacon. What older builds do not know is in a BeaconDetails and a BeaconSupplement
- * message at the end of its block, which they skip by the block length.
+ * Lays out a {@link Beacon} as a SiteBeacon. What older builds do not know is in the messages BeaconDetails,
+ * BeaconSupplement and BeaconTerms at the end of its block, which they skip by the block length.
  */
 final class BeaconCodec {
     private static final int DETAILS_LENGTH = MessageHeaderEncoder.ENCODED_LENGTH + BeaconDetailsEncoder.BLOCK_LENGTH;
-    private static final int EMBEDDED_LENGTH =
+    private static final int TERMS_TEMPLATE_ID = 342;
+    private static final int TERMS_LENGTH = 4 * Long.BYTES;
+    private static final int TERMS_OFFSET =
         DETAILS_LENGTH + MessageHeaderEncoder.ENCODED_LENGTH + BeaconSupplementEncoder.BLOCK_LENGTH;
+    private static final int EMBEDDED_LENGTH =
+        TERMS_OFFSET + MessageHeaderEncoder.ENCODED_LENGTH + TERMS_LENGTH;
     private static final int MIN_DETAILS_LENGTH =
         MessageHeaderEncoder.ENCODED_LENGTH + BeaconDetailsEncoder.safeSequenceEncodingOffset();
     private static final int NEW = 1;
@@ -49,22 +55,33 @@ final class BeaconCodec {
         header.blockLength(SiteBeaconEncoder.BLOCK_LENGTH + EMBEDDED_LENGTH);
         final Beacon.Position position = beacon.position();
         final Beacon.Recovery recovery = beacon.recovery();
+        final LogPosition remembered = beacon.remembered().getOrDefault(receiver, LogPosition.START);
         final BeaconDetailsEncoder details = new BeaconDetailsEncoder().wrapAndApplyHeader(buffer, to.limit(), header)
-            .commitPosition(position.commitPosition()).logEnd(position.logEnd()).siteListHash(beacon.list().hash())
+            .commitPosition(position.committed().position()).logEnd(position.logEnd().position())
+            .siteListHash(beacon.list().hash())
             .proposal(recovery.proposal()).promise(recovery.promise()).spent(recovery.spent())
             .trust(recovery.trust().ordinal()).safeSequence(position.safe().sequence())
             .marks((recovery.isNew() ? NEW : 0) | (recovery.acceptsLostTail() ? ACCEPTS_LOST_TAIL : 0));
         LineageCodec.encode(beacon.lineage(), details.ancestry());
         to.limit(new BeaconSupplementEncoder().wrapAndApplyHeader(buffer, details.limit(), header)
             .checksum(position.last().checksum()).safeChecksum(position.safe().checksum())
-            .clockOffsetNs(beacon.clock().offsetNs()).remembered(beacon.remembered().getOrDefault(receiver, 0L))
+            .clockOffsetNs(beacon.clock().offsetNs()).remembered(remembered.position())
             .dismissed(beacon.right().dismissed())
             .marks((beacon.right().hasRenounced() ? RENOUNCED : 0)
                 | (beacon.clock().isConfirmed() ? CLOCK_CONFIRMED : 0))
             .limit());
+        header.wrap(buffer, to.limit()).blockLength(TERMS_LENGTH).templateId(TERMS_TEMPLATE_ID)
+            .schemaId(SiteBeaconEncoder.SCHEMA_ID).version(SiteBeaconEncoder.SCHEMA_VERSION);
+        to.limit(to.limit() + MessageHeaderEncoder.ENCODED_LENGTH);
+        for (final LogPosition each
+            : List.of(position.logPosition(), position.committed(), position.logEnd(), remembered)) {
+            buffer.putLong(to.limit(), each.term(), SiteBeaconEncoder.BYTE_ORDER);
+            to.limit(to.limit() + Long.BYTES);
+        }
         final Beacon.Want want = beacon.want();
         final byte[] text = beacon.history().generation().render().getBytes(UTF_8);
-        return to.sequence(beacon.sequence()).logPosition(position.logPosition()).agreement(beacon.agreement())
+        return to.sequence(beacon.sequence()).logPosition(position.logPosition().position())
+            .agreement(beacon.agreement())
             .wantId(want.id()).wantBehind(want.behind()).wantChain(want.chain()).source(want.source())
             .site(beacon.site()).role(beacon.role()).hops(beacon.hops()).leader(beacon.leader())
             .siteList(beacon.list().number()).forced(position.synced()).called(beacon.called()).pad1(0)
@@ -79,10 +96,11 @@ final class BeaconCodec {
         from.getGeneration(text, 0, text.length);
         final Generation generation = Generation.parse("a beacon", new String(text, UTF_8));
         if (detailsLength < MIN_DETAILS_LENGTH) {
+            final LogPosition last = new LogPosition(0, from.logPosition());
             return new Beacon(from.site(), History.withoutAncestors(generation),
                 new SiteIds.Version(from.siteList(), 0), from.agreement(),
-                new Beacon.Position(new RecordId(from.sequence(), 0), from.logPosition(), from.forced(),
-                    from.logPosition(), Long.MAX_VALUE, RecordId.NONE),
+                new Beacon.Position(new RecordId(from.sequence(), 0), last, from.forced(), last,
+                    LogPosition.UNBOUNDED, RecordId.NONE),
                 from.role(), from.hops(), from.leader(), want(from), from.called(),
                 Beacon.Recovery.ofOlderBuild(from.sequence() == 0), Beacon.Right.NOTHING, Beacon.Clock.UNKNOWN,
                 Map.of());
@@ -99,15 +117,22 @@ final class BeaconCodec {
         final int marks = details.marks();
         return new Beacon(from.site(), new History(generation, lineage),
             new SiteIds.Version(from.siteList(), details.siteListHash()), from.agreement(),
-            new Beacon.Position(new RecordId(from.sequence(), more.checksum()), from.logPosition(), from.forced(),
-                details.commitPosition(), details.logEnd(),
+            new Beacon.Position(new RecordId(from.sequence(), more.checksum()),
+                new LogPosition(term(padded, 0), from.logPosition()), from.forced(),
+                new LogPosition(term(padded, 1), details.commitPosition()),
+                new LogPosition(detailsLength < EMBEDDED_LENGTH ? Long.MAX_VALUE : term(padded, 2), details.logEnd()),
                 new RecordId(details.safeSequence(), more.safeChecksum())),
             from.role(), from.hops(), from.leader(), want(from), from.called(),
             new Beacon.Recovery(Trust.values()[Math.min(details.trust(), Trust.LOST.ordinal())], (marks & NEW) != 0,
                 (marks & ACCEPTS_LOST_TAIL) != 0, details.spent(), details.proposal(), details.promise()),
             new Beacon.Right(more.dismissed(), (more.marks() & RENOUNCED) != 0),
             new Beacon.Clock(more.clockOffsetNs(), (more.marks() & CLOCK_CONFIRMED) != 0),
-            Map.of(receiver, more.remembered()));
+            Map.of(receiver, new LogPosition(term(padded, 3), more.remembered())));
+    }
+
+    private static long term(final UnsafeBuffer embedded, final int field) {
+        return embedded.getLong(
+            TERMS_OFFSET + MessageHeaderDecoder.ENCODED_LENGTH + field * Long.BYTES, SiteBeaconDecoder.BYTE_ORDER);
     }
 
     private static Beacon.Want want(final SiteBeaconDecoder from) {

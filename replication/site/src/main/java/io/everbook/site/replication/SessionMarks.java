@@ -24,7 +24,7 @@ import java.util.Map;
 final class SessionMarks implements AutoCloseable {
     private static final int RECORDS_A_TURN = 4_096;
     /** The number of sessions that fit into one beacon packet. */
-    static final int SESSIONS_PER_BEACON = 17;
+    static final int SESSIONS_PER_BEACON = 14;
     /** With more recent sessions than this, a scan of all sessions soon finds enough of them. */
     private static final int RECENT_MAX = 1_024;
     private static final int LENGTH = 2 * Long.BYTES;

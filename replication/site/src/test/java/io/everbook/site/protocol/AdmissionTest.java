@@ -170,6 +170,15 @@ class AdmissionTest {
             .isEqualTo(state == State.WAITING);
     }
 
+    @ParameterizedTest
+    @CsvSource({"2, VOTING", "1, WAITING"})
+    void shouldNotTakeALongTailOfAnEarlierTermForAStandbysRecord(final long term, final State state) {
+        site.hearing(1, 2).peer(STANDBY).holds(5).term = 2;
+        site.peer(2).term = term;
+
+        assertThat(site.start().step().state()).isEqualTo(state);
+    }
+
     @Test
     void shouldRecoverOnlyWithTheConsentOfAMajority() {
         assertThat(recovers(Trust.LOST, each -> each.peer(1).with(Trust.LOST))).isFalse();

@@ -11,6 +11,7 @@ import java.util.function.Consumer;
 import static io.everbook.site.protocol.ScriptedSite.FIRST;
 import static io.everbook.site.protocol.ScriptedSite.RECORDS;
 import static io.everbook.site.protocol.ScriptedSite.STANDBY;
+import static io.everbook.site.protocol.ScriptedSite.at;
 import static io.everbook.site.protocol.ScriptedSite.moved;
 import static io.everbook.site.protocol.ScriptedSite.promoted;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -135,14 +136,47 @@ class DiskTrustTest {
     @ParameterizedTest
     @CsvSource({"1, 200, INTACT", "1, 201, COPIED", "3, 201, COPIED"})
     void shouldNoticeThatItsLogEndsBeforeWhatASiteRemembers(final int witness, final long position, final Trust trust) {
-        site.peer(witness).remembered = Map.of(0, position, 2, 900L);
+        site.peer(witness).remembered = Map.of(0, at(position), 2, at(900));
+
+        assertThat(site.start().step().trust()).isEqualTo(trust);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, INTACT", "3, INTACT", "1, COPIED"})
+    void shouldNoticeThatALongLogEndsInAnEarlierTermThanASiteRemembers(final long term, final Trust trust) {
+        site.term = term;
+        site.peer(1).remembered = Map.of(0, new LogPosition(2, 50));
 
         assertThat(site.start().step().trust()).isEqualTo(trust);
     }
 
     @Test
+    void shouldNotLetALongTailAddToWhatTheOthersHaveCovered() {
+        site.peer(1).remembered = Map.of(0, new LogPosition(2, 50));
+        site.hearing(2, STANDBY).start().elect(1).msUntil(State.VOTING);
+
+        assertThat(site.elect(Beacon.NONE).start().step().trust()).isEqualTo(Trust.INTACT);
+        site.peer(1).remembered = Map.of(0, new LogPosition(2, 51));
+        assertThat(site.start().step().trust()).isEqualTo(Trust.COPIED);
+    }
+
+    @Test
+    void shouldStoreTermsSoThatOlderBuildsReadThePositions() {
+        site.files.put("positions", "generation=0 chain=0 positions:\ncovered=0\n1=100\n2=110");
+        site.peer(1).commitPosition = 120;
+        site.peer(1).term = 3;
+        site.start().step().peer(1).term = 0;
+        site.peer(1).commitPosition = 130;
+        site.step().protocol.onStop();
+
+        assertThat(site.start().beacon().remembered()).isEqualTo(Map.of(1, new LogPosition(3, 130), 2, at(110)));
+        assertThat(site.files.get("positions").lines().filter(line -> line.matches("\\d+=\\d+")))
+            .containsExactly("1=130", "2=110");
+    }
+
+    @Test
     void shouldNotFoundALogThatASiteRemembersItHavingHad() {
-        site.serve(1).elect(Beacon.NONE).peer(1).in(MOVED).remembered = Map.of(0, 1L);
+        site.serve(1).elect(Beacon.NONE).peer(1).in(MOVED).remembered = Map.of(0, at(1));
 
         assertThat(site.step().state()).isEqualTo(State.WAITING);
         assertThat(site.trust()).isEqualTo(Trust.LOST);
@@ -150,21 +184,21 @@ class DiskTrustTest {
 
     @Test
     void shouldNotCountALossAgainThatTheOthersHaveCovered() {
-        site.peer(1).remembered = Map.of(0, 300L);
+        site.peer(1).remembered = Map.of(0, at(300));
         site.peer(2).commitPosition = 400;
         site.peer(1).commitPosition = 400;
         assertThat(site.start().elect(1).step().state()).isEqualTo(State.VOTING);
 
-        site.hearing(STANDBY).elect(Beacon.NONE).peer(1).remembered = Map.of(0, 400L);
+        site.hearing(STANDBY).elect(Beacon.NONE).peer(1).remembered = Map.of(0, at(400));
         assertThat(site.start().step().trust()).isEqualTo(Trust.INTACT);
-        site.peer(1).remembered = Map.of(0, 401L);
+        site.peer(1).remembered = Map.of(0, at(401));
         assertThat(site.start().step().trust()).isEqualTo(Trust.COPIED);
     }
 
     @Test
     void shouldCoverNothingForAMemberThatWasIntact() {
         site.peer(1).commitPosition = 400;
-        site.serve(1).elect(Beacon.NONE).peer(1).remembered = Map.of(0, 300L);
+        site.serve(1).elect(Beacon.NONE).peer(1).remembered = Map.of(0, at(300));
 
         assertThat(site.start().step().trust()).isEqualTo(Trust.COPIED);
     }
@@ -174,7 +208,7 @@ class DiskTrustTest {
         site.commitPosition = 150;
         site.peer(1).commitPosition = 300;
         site.serve(1).peer(1).commitPosition = 200;
-        assertThat(site.run(200).beacon().remembered()).isEqualTo(Map.of(0, 150L, 1, 300L));
+        assertThat(site.run(200).beacon().remembered()).isEqualTo(Map.of(0, at(150), 1, at(300)));
 
         site.commitPosition = 0;
         site.elect(Beacon.NONE).peer(2).in(MOVED);
@@ -199,7 +233,7 @@ class DiskTrustTest {
         assertThat(site.run(5_000).took("write positions")).as("the absent member's position is stored").isFalse();
 
         site.protocol.onStop();
-        assertThat(site.start().beacon().remembered()).isEqualTo(Map.of(0, 60L, 1, 120L));
+        assertThat(site.start().beacon().remembered()).isEqualTo(Map.of(0, at(60), 1, at(120)));
     }
 
     private static long msUntilStored(final ScriptedSite site) {

@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 
+import static io.everbook.site.protocol.LogPosition.START;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -118,7 +119,7 @@ class HistoryTest {
         "32, 101, -7, false", "35, 60, 1, false", "67, 101, 1, true"})
     void shouldContainOnlyWhatEachGenerationKeptOfItsParent(
         final int generation, final long sequence, final long checksum, final boolean contains) {
-        assertThat(PROMOTED.contains(new JournalEnd(generation, sequence, checksum, 0), Lineage.FIRST))
+        assertThat(PROMOTED.contains(new JournalEnd(generation, sequence, checksum, START), Lineage.FIRST))
             .isEqualTo(contains);
     }
 
@@ -131,8 +132,8 @@ class HistoryTest {
         assertThat(stale.lineage().relationTo(PROMOTED.lineage())).isEqualTo(Lineage.Relation.FORK);
         assertThat(stale.lineage().outranks(PROMOTED.lineage())).isTrue();
         assertThat(PROMOTED.lineage().relationTo(resolved.lineage())).isEqualTo(Lineage.Relation.OLDER);
-        assertThat(resolved.contains(new JournalEnd(32, 60, 1, 0), MOVED.lineage())).isFalse();
-        assertThat(resolved.contains(new JournalEnd(35, 60, 1, 0), stale.lineage())).isTrue();
+        assertThat(resolved.contains(new JournalEnd(32, 60, 1, START), MOVED.lineage())).isFalse();
+        assertThat(resolved.contains(new JournalEnd(35, 60, 1, START), stale.lineage())).isTrue();
     }
 
     @Test
@@ -144,7 +145,7 @@ class HistoryTest {
 
         assertThat(newest.lineage().links()).hasSize(Lineage.MAX_LINKS);
         assertThat(MOVED.lineage().relationTo(newest.lineage())).isEqualTo(Lineage.Relation.OLDER);
-        assertThat(newest.contains(new JournalEnd(32, 60, 1, 0), MOVED.lineage())).isTrue();
+        assertThat(newest.contains(new JournalEnd(32, 60, 1, START), MOVED.lineage())).isTrue();
     }
 
     private static Generation planned(final int number, final long sequence) {

@@ -158,6 +158,9 @@ class ListingTest {
 
         site.peer(STANDBY).holds(RECORDS).right = new Beacon.Right(0, true);
         assertThat(site.refusal(remove(false))).as("it has renounced an earlier right").startsWith("site3 holds");
+        site.peer(STANDBY).last = new RecordId(RECORDS + 1, 7);
+        assertThat(site.refusal(remove(false))).as("its records are others").startsWith("site3 holds");
+        site.peer(STANDBY).holds(RECORDS);
 
         final CompletableFuture<AdminRequest.Response> response = remove(false);
         assertThat(site.run(2_000).beacon().right().dismissed()).isEqualTo(1 << STANDBY);

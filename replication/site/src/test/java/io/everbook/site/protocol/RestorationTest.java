@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
+import static io.everbook.site.protocol.LogPosition.START;
 import static io.everbook.site.protocol.ScriptedSite.FIRST;
 import static io.everbook.site.protocol.ScriptedSite.RECORDS;
 import static io.everbook.site.protocol.ScriptedSite.checksum;
@@ -22,7 +23,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 class RestorationTest {
     private static final History MOVED = moved(FIRST, 1, 0b111, 10);
     private static final History LATER = promoted(MOVED, 2, 0b100, 15, 900);
-    private static final JournalEnd END = new JournalEnd(33, RECORDS, checksum(RECORDS), 0);
+    private static final JournalEnd END = new JournalEnd(33, RECORDS, checksum(RECORDS), START);
 
     private final OutageView engine = ScriptedSite.stopped(0).engine.outage();
 

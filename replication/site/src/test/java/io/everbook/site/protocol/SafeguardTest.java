@@ -10,6 +10,7 @@ import java.util.Set;
 
 import static io.everbook.site.protocol.ScriptedSite.FIRST;
 import static io.everbook.site.protocol.ScriptedSite.RECORDS;
+import static io.everbook.site.protocol.ScriptedSite.at;
 import static io.everbook.site.protocol.ScriptedSite.promoted;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -41,7 +42,7 @@ class SafeguardTest {
         assertThat(site.start().step().trust()).isEqualTo(trust);
 
         site.files.clear();
-        site.peer(witness).holds(0).remembered = Map.of(0, 1L);
+        site.peer(witness).holds(0).remembered = Map.of(0, at(1));
         assertThat(site.start().step().trust()).isEqualTo(trust);
     }
 

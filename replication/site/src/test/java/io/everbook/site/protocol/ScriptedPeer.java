@@ -15,6 +15,7 @@ final class ScriptedPeer {
     long logEnd;
     long synced;
     long commitPosition;
+    long term;
     RecordId safe = RecordId.NONE;
     int role = Beacon.FOLLOWER;
     int hops = Beacon.NONE;
@@ -29,7 +30,7 @@ final class ScriptedPeer {
     long promise;
     Beacon.Right right = Beacon.Right.NOTHING;
     Beacon.Clock clock = Beacon.Clock.UNKNOWN;
-    Map<Integer, Long> remembered = Map.of();
+    Map<Integer, LogPosition> remembered = Map.of();
 
     private final int id;
 
@@ -74,7 +75,8 @@ final class ScriptedPeer {
 
     Beacon beacon() {
         return new Beacon(id, history, list, agreement,
-            new Beacon.Position(last, logPosition, synced, commitPosition, logEnd, safe), role, hops, leader, want,
+            new Beacon.Position(last, new LogPosition(term, logPosition), synced, new LogPosition(term, commitPosition),
+                new LogPosition(term, logEnd), safe), role, hops, leader, want,
             called, new Beacon.Recovery(trust, isNew, acceptsLostTail, spent, proposal, promise), right, clock,
             remembered);
     }

@@ -93,6 +93,8 @@ final class ScriptedSite implements Ports.Observer {
     boolean isCaughtUp = true;
     int leader = Beacon.NONE;
     long commitPosition;
+    /** The term of the log's last entry, and of its commit position. */
+    long term;
 
     // What the state machine has told the ports.
     final List<String> calls = new ArrayList<>();
@@ -135,6 +137,11 @@ final class ScriptedSite implements Ports.Observer {
 
     static long checksum(final long sequence) {
         return sequence == 0 ? 0 : 0x1000 + sequence;
+    }
+
+    /** A position whose term is unknown. */
+    static LogPosition at(final long position) {
+        return new LogPosition(0, position);
     }
 
     static History moved(final History parent, final int founder, final int members, final long sequence) {
@@ -455,8 +462,8 @@ final class ScriptedSite implements Ports.Observer {
         @Override
         public JournalEnd end() {
             final long last = sequence() - unjournaled;
-            return new JournalEnd(
-                Epoch.generation(engine.epoch()), last, ScriptedSite.checksum(last), last * RECORD_LENGTH);
+            return new JournalEnd(Epoch.generation(engine.epoch()), last, ScriptedSite.checksum(last),
+                new LogPosition(0, last * RECORD_LENGTH));
         }
 
         @Override
@@ -525,8 +532,8 @@ final class ScriptedSite implements Ports.Observer {
         }
 
         @Override
-        public long end() {
-            return hasLog ? sequence() * RECORD_LENGTH : 0;
+        public LogPosition end() {
+            return hasLog ? new LogPosition(term, sequence() * RECORD_LENGTH) : LogPosition.START;
         }
 
         @Override
@@ -564,8 +571,8 @@ final class ScriptedSite implements Ports.Observer {
         }
 
         @Override
-        public long commitPosition() {
-            return commitPosition;
+        public LogPosition committed() {
+            return new LogPosition(term, commitPosition);
         }
 
         @Override

@@ -16,6 +16,7 @@ import java.util.Set;
 import static io.everbook.site.protocol.ScriptedSite.FIRST;
 import static io.everbook.site.protocol.ScriptedSite.RECORDS;
 import static io.everbook.site.protocol.ScriptedSite.STANDBY;
+import static io.everbook.site.protocol.ScriptedSite.at;
 import static io.everbook.site.protocol.ScriptedSite.checksum;
 import static io.everbook.site.protocol.ScriptedSite.moved;
 import static io.everbook.site.protocol.ScriptedSite.promoted;
@@ -30,10 +31,11 @@ class SiteProtocolTest {
         site.commitPosition = 150;
         assertThat(site.start().step().beacon()).extracting(Beacon::role, Beacon::hops, Beacon::position)
             .containsExactly(Beacon.STARTING, Beacon.NONE,
-                new Beacon.Position(new RecordId(RECORDS, checksum(RECORDS)), 200, 0, 0, 200, RecordId.NONE));
+                new Beacon.Position(new RecordId(RECORDS, checksum(RECORDS)), at(200), 0, at(0), at(200),
+                    RecordId.NONE));
         assertThat(site.serve(0).beacon()).extracting(Beacon::role, Beacon::hops, Beacon::leader)
             .containsExactly(Beacon.LEADER, 0, 0);
-        assertThat(site.beacon().position().commitPosition()).isEqualTo(150);
+        assertThat(site.beacon().position().committed().position()).isEqualTo(150);
 
         site.isCaughtUp = false;
         assertThat(site.elect(1).step().beacon()).extracting(Beacon::role, Beacon::hops, Beacon::leader)
@@ -48,7 +50,7 @@ class SiteProtocolTest {
 
         assertThat(site.step().calls).containsSubsequence("close", "leader -1 false", "ABSTAINING", "startCopying");
         assertThat(site.beacon().recovery().promise()).isEqualTo(7);
-        assertThat(site.beacon().position().logEnd()).isEqualTo(200);
+        assertThat(site.beacon().position().logEnd().position()).isEqualTo(200);
         assertThat(site.beacon().role()).isEqualTo(Beacon.STANDBY);
 
         site.peer(1).proposal = 0;
@@ -103,7 +105,7 @@ class SiteProtocolTest {
         site.serve(1).append(21).step().peer(1).in(moved(FIRST, 1, 0b111, 30));
         assertThat(site.msUntil(State.CATCHING_UP)).isEqualTo(500);
         assertThat(site.calls).contains("startCopying 30");
-        assertThat(site.beacon().position().logEnd()).isZero();
+        assertThat(site.beacon().position().logEnd().position()).isZero();
         assertThat(site.msUntil(() -> !site.protocol.isUrgent())).isEqualTo(2_000);
 
         assertThat(site.append(30).step().reason).isEqualTo("it has just seen this generation begin");
@@ -245,8 +247,8 @@ class SiteProtocolTest {
 
     @Test
     void shouldAnnounceTheEndOfItsLogOnlyWhileThatIsOpen() {
-        assertThat(site.start().beacon().position().logEnd()).isZero();
-        assertThat(site.step().beacon().position().logEnd()).isEqualTo(200);
-        assertThat(site.serve(1).append(21).step().beacon().position().logEnd()).isEqualTo(210);
+        assertThat(site.start().beacon().position().logEnd().position()).isZero();
+        assertThat(site.step().beacon().position().logEnd().position()).isEqualTo(200);
+        assertThat(site.serve(1).append(21).step().beacon().position().logEnd().position()).isEqualTo(210);
     }
 }

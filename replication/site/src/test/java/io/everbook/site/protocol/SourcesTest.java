@@ -132,7 +132,8 @@ class SourcesTest {
     private static Beacon beacon(
         final int site, final int hops, final long sequence, final long agreement, final int source) {
         return new Beacon(site, History.FIRST, new SiteIds.Version(0, 0), agreement,
-            new Beacon.Position(new RecordId(sequence, 0), 0, 0, 0, 0, RecordId.NONE), Beacon.FOLLOWER, hops,
+            new Beacon.Position(new RecordId(sequence, 0), LogPosition.START, 0, LogPosition.START, LogPosition.START,
+                RecordId.NONE), Beacon.FOLLOWER, hops,
             Beacon.NONE, new Beacon.Want(source, 0, 0, 0), 0, Beacon.Recovery.ofOlderBuild(false),
             Beacon.Right.NOTHING, Beacon.Clock.UNKNOWN, Map.of());
     }

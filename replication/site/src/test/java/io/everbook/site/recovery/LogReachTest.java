@@ -28,9 +28,17 @@ class LogReachTest {
     @Test
     void shouldAskTheArchiveBeforeItGivesUp() {
         recorded = 200;
-        reach.onLeader(150, true);
         reach.onLeader(200, true);
         assertThat(asked).isEqualTo(1);
+    }
+
+    @Test
+    void shouldNotCountATailThatWasTruncated() {
+        position = 900;
+        reach.onLeader(150, true);
+        position = -1;
+        recorded = 120;
+        assertThatThrownBy(() -> reach.onLeader(150, true)).hasMessageContaining("ends at position 120");
     }
 
     @Test

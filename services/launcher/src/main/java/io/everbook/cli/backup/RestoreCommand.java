@@ -15,6 +15,7 @@ import io.everbook.site.generation.Origin;
 import io.everbook.site.generation.SyncedFile;
 import io.everbook.site.protocol.History;
 import io.everbook.site.protocol.JournalEnd;
+import io.everbook.site.protocol.LogPosition;
 import io.everbook.site.protocol.Restoration;
 import io.everbook.site.state.Roster;
 import io.everbook.site.state.SiteDirectory;
@@ -154,7 +155,8 @@ public final class RestoreCommand implements Callable<Integer> {
             final Backup.Unpacked end = unpack(backup, draft);
             own.add(History.read(name -> SyncedFile.read(draft.resolve(name)), from));
             final Restoration restoration = new Restoration(
-                site.member(), new JournalEnd(end.generation(), end.sequence(), end.checksum(), 0), own, others);
+                site.member(), new JournalEnd(end.generation(), end.sequence(), end.checksum(), LogPosition.START),
+                own, others);
             final History next = restoration.next(
                 afterGeneration == null ? restoration.highestPossible() : afterGeneration, end.engine().outage(),
                 attribution, SystemEpochNanoClock.INSTANCE.nanoTime()).with(Origin.of(backup.engine(), site.engine()));

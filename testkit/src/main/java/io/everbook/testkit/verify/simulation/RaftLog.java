@@ -3,6 +3,7 @@ package io.everbook.testkit.verify.simulation;
 import io.everbook.site.generation.ControlCommand;
 import io.everbook.site.generation.SafeMarkCommand;
 import io.everbook.site.protocol.Beacon;
+import io.everbook.site.protocol.LogPosition;
 import io.everbook.site.protocol.Ports;
 
 import java.util.Arrays;
@@ -79,8 +80,8 @@ final class RaftLog implements Ports.Log {
     }
 
     @Override
-    public long end() {
-        return leader == Beacon.NONE ? disk.log.length : Long.MAX_VALUE;
+    public LogPosition end() {
+        return leader == Beacon.NONE ? new LogPosition(disk.log.last.term, disk.log.length) : LogPosition.UNBOUNDED;
     }
 
     @Override
@@ -127,8 +128,8 @@ final class RaftLog implements Ports.Log {
     }
 
     @Override
-    public long commitPosition() {
-        return committed;
+    public LogPosition committed() {
+        return new LogPosition(leader() == Beacon.NONE ? 0 : committedTerm, committed);
     }
 
     @Override

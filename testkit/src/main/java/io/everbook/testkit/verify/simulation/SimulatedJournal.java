@@ -12,6 +12,7 @@ import io.everbook.site.generation.PromotionBlocker;
 import io.everbook.site.protocol.Beacon;
 import io.everbook.site.protocol.FeedRefusal;
 import io.everbook.site.protocol.JournalEnd;
+import io.everbook.site.protocol.LogPosition;
 import io.everbook.site.protocol.Ports;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -68,7 +69,8 @@ final class SimulatedJournal implements Ports.Journal {
         for (final StoredRecord.Event event : events) {
             checksum = checksum * MULTIPLIER + Arrays.hashCode(event.bytes());
         }
-        final JournalEnd end = new JournalEnd(Epoch.generation(engine.epoch()), sequence, checksum, position);
+        final JournalEnd end = new JournalEnd(Epoch.generation(engine.epoch()), sequence, checksum,
+            new LogPosition(Epoch.term(engine.epoch()), position));
         final boolean isFirst = sequence == 1 || end.generation() != last.end().generation();
         last = new StoredRecord(end, sequence == 1 ? checksum : last.exchange(), isFirst ? checksum : last.origin(),
             timeNs, connection, command, events);
@@ -189,7 +191,8 @@ final class SimulatedJournal implements Ports.Journal {
         } else {
             for (final StoredRecord record : source.prefix(Math.min(limit, length + RECORDS_PER_TICK)).after(length)) {
                 if (!site.shared.isEnding()) {
-                    decide(record.timeNs(), record.end().logPosition(), record.connection(), record.command());
+                    decide(record.timeNs(), record.end().logPosition().position(), record.connection(),
+                        record.command());
                     site.world.checks.require(Violation.Check.ONLY_COMMITTED, last.end().equals(record.end()),
                         () -> site + " differs from its source at sequence " + record.end().sequence());
                 }
