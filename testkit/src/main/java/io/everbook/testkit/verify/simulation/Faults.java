@@ -161,7 +161,7 @@ final class Faults {
             if (other != victim && other.startAt != SimulatedMachine.NEVER && (heard == null
                 || !heard.isRecent(world.nowNs()) || world.tick < other.stalledUntil
                 || !heard.beacon().isOf(leader.shared.history()) || !heard.beacon().isOf(other.process.shared.history())
-                || heard.beacon().position().commitPosition() <= held)) {
+                || heard.beacon().position().committed().position() <= held)) {
                 return false;
             }
         }
