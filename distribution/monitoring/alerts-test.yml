@@ -7,6 +7,8 @@ tests:
     input_series:
       - {series: 'everbook_leader_present', values: '1x40'}
       - {series: 'everbook_members_spare', values: '1x40'}
+      - {series: 'everbook_serving', values: '1x40'}
+      - {series: 'everbook_member_aside_seconds{site="b"}', values: '0x20 10 0x19'}
       - {series: 'everbook_member_lagging{site="b"}', values: '0x29 1 0x10'}
       - {series: 'everbook_terms_lost_alive_total{site="a"}', values: '2x40'}
       - {series: 'everbook_disk_free_bytes{site="a"}', values: '100000-10x40'}
@@ -44,6 +46,26 @@ tests:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 30m
         exp_samples: [{labels: '{alertname="EverbookNoLeader"}', value: 1}]
+
+  - name: a leader that does not serve
+    interval: 1m
+    input_series:
+      - {series: 'everbook_leader_present', values: '1x40'}
+      - {series: 'everbook_serving', values: '0x40'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 30m
+        exp_samples: [{labels: '{alertname="EverbookNotServing"}', value: 1}]
+
+  - name: a leader that has stepped aside
+    interval: 1m
+    input_series:
+      - {series: 'everbook_leader_present', values: '1x40'}
+      - {series: 'everbook_member_aside_seconds{site="a"}', values: '0x27 10 0x12'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 30m
+        exp_samples: [{labels: '{alertname="EverbookMemberAside"}', value: 1}]
 
   - name: a lost member
     interval: 1m

@@ -16,6 +16,30 @@ groups:
             restarted, follow the runbook to promote a standby.
           runbook: docs/operate/troubleshooting.md#the-quorum-is-lost
 
+      - alert: EverbookNotServing
+        expr: max(everbook_serving) == 0 and on () max(everbook_leader_present) == 1
+        for: 10s
+        labels:
+          severity: critical
+        annotations:
+          summary: >-
+            The cluster has a leader, but its clients get no responses.
+          action: >-
+            Run 'everbook status --config FILE', which gives the leader's reason.
+          runbook: docs/operate/troubleshooting.md#the-leader-does-not-serve
+
+      - alert: EverbookMemberAside
+        expr: max by (site) (max_over_time(everbook_member_aside_seconds[5m])) > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            The member {{ $labels.site }} stepped aside because it could not serve as the leader.
+          action: >-
+            Read the reason in that site's log, and check its disks and its firewall. The fault may not show while
+            it is a follower.
+          runbook: docs/operate/troubleshooting.md#the-leader-does-not-serve
+
       - alert: EverbookOneLossFromStop
         expr: max(everbook_members_spare) == 0 and on () max(everbook_leader_present) == 1
         for: 1m

@@ -160,6 +160,20 @@ public record PeerStatus(
     @Internal
     public static final String ASIDE_MS = "asideMs";
     /**
+     * Metric: for how many milliseconds a leader, or the winner of an election, has owed service.
+     *
+     * @hidden
+     */
+    @Internal
+    public static final String UNSERVED_MS = "unservedMs";
+    /**
+     * The start of the reason why a leader that does not serve is not ready.
+     *
+     * @hidden
+     */
+    @Internal
+    public static final String NOT_SERVING = "not serving: ";
+    /**
      * Metric: whether instruments wait to be reopened.
      *
      * @hidden
@@ -237,6 +251,16 @@ public record PeerStatus(
      */
     public boolean leads() {
         return role == Beacon.LEADER;
+    }
+
+    /**
+     * {@return whether the site is the leader, and has not owed service for longer than the service timeout}
+     *
+     * @hidden
+     */
+    @Internal
+    public boolean serves() {
+        return leads() && !notReady.startsWith(NOT_SERVING);
     }
 
     /**

@@ -298,7 +298,7 @@ public final class Site implements AutoCloseable {
      */
     public long promisedGapNs() {
         final MemberRuntime membership = roleAgent.membership();
-        return membership == null ? resources.config.timers().gapNs() : membership.promisedGapNs();
+        return membership == null ? resources.config.timers().promisedGapNs() : membership.promisedGapNs();
     }
 
     /**

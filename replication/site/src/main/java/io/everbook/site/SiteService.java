@@ -276,6 +276,7 @@ public final class SiteService implements ClusteredService {
     public int doBackgroundWork(final long nowNs) {
         if (egress != null) {
             egress.preconnect(nowNs);
+            state.applied(cluster.logPosition(), nowNs);
         }
         // Another thread takes the engine over when the generation ends.
         if (records == null || state.standing().isEnding()) {

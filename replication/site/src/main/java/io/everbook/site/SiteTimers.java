@@ -15,6 +15,8 @@ import java.util.concurrent.TimeUnit;
  */
 public final class SiteTimers {
     private static final long JOINING_NS = TimeUnit.MILLISECONDS.toNanos(100);
+    /** What a disk or the engine may add to a pause of the whole process. */
+    private static final long SERVING_NS = TimeUnit.MILLISECONDS.toNanos(400);
     private static final int HALF_BALLOTS_A_GAP = 3;
 
     private final Map<String, Long> milliseconds;
@@ -134,6 +136,26 @@ public final class SiteTimers {
      */
     public long gapNs() {
         return heartbeatTimeoutNs() + statusIntervalNs() + HALF_BALLOTS_A_GAP * electionTimeoutNs() / 2 + JOINING_NS;
+    }
+
+    /**
+     * {@return how long a leader may owe its clients a response without progress before it steps aside}
+     *
+     * @hidden
+     */
+    @Internal
+    public long serviceTimeoutNs() {
+        return heartbeatTimeoutNs() + SERVING_NS;
+    }
+
+    /**
+     * {@return the failover time after any fault of a leader, of which {@link #gapNs} covers only a crash or pause}
+     *
+     * @hidden
+     */
+    @Internal
+    public long promisedGapNs() {
+        return gapNs() - heartbeatTimeoutNs() + serviceTimeoutNs();
     }
 
     private void require(final String name, final long atLeast) {

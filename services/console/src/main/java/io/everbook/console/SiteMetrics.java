@@ -54,6 +54,8 @@ final class SiteMetrics {
         final MetricFamily one = new MetricFamily(registry);
         one.add("leader_present", "1 if the cluster has a leader.",
             to -> to.add(cluster.get().leader().isPresent() ? 1 : 0));
+        one.add("serving", "1 if the cluster has a leader that serves its clients.",
+            to -> to.add(cluster.get().leader().filter(PeerStatus::serves).isPresent() ? 1 : 0));
         one.add("members_spare", "Number of members that can fail without loss of the quorum.",
             to -> to.add(cluster.get().spare()));
         new MetricFamily(registry, "site", "kind").add("site_up", "1 if the site responds to status requests.", to -> {
@@ -76,6 +78,7 @@ final class SiteMetrics {
         add("failover_gap_seconds", "Time without a record before the current term began, or 0 after a cold start.",
             status -> status.figures().containsKey("termGapUs"), status -> cluster.get().failoverUs(status) * US);
         figure("termsLostAlive", 1, "terms_lost_alive_total", "Unplanned elections while the site was the leader.");
+        figure(PeerStatus.ASIDE_MS, MS, "member_aside_seconds", "Time for which the member still avoids leading.");
         figure("silenceLimitMs", MS, "silence_limit_seconds", "Current heartbeat timeout.");
         figure("clockAheadUs", US, "clock_ahead_seconds", "Offset of the site's clock from its peers' median.");
         add("engine_time_ahead_seconds", "Time by which engine time is ahead of the site's clock, or 0.",

@@ -44,9 +44,15 @@ public final class AeronTexts {
     /** What Aeron appends to a client's description of itself. Groups: address and port, the stream's session id. */
     public static final Pattern SESSION_SOURCE = Pattern.compile("sourceIdentity=(\\S+) sessionId=(-?\\d+)$");
 
+    private static final Pattern LOG_LABEL = Pattern.compile("[?|]alias=" + LOG_ALIAS + "(\\||\\s|$)");
     private static final int STREAM_IN_LABEL = 3;
 
     private AeronTexts() {
+    }
+
+    /** Whether a stream's counter with this label belongs to a leader's log. */
+    public static boolean isOfLog(final String label) {
+        return LOG_LABEL.matcher(label).find();
     }
 
     /** The stream id in the label of a recording's position counter. */

@@ -32,6 +32,8 @@
  *     by a term that it keeps in memory: {@code CommitContractTest}.
  * <li>An exception from a message handler restarts the election, and a leader steps down if its followers' timestamps
  *     are old or it receives a commit position of a newer term: {@code CommitContractTest}.
+ * <li>It skips a member without a publication, ends a ballot at one refusal, and stores the term of every ballot:
+ *     {@code StepAsideContractTest}.
  * <li>It truncates the log whenever a leader's announcement says so: {@code LateTermTest}.
  * <li>It rereads the election timeout, and numbers the states without a leader first: {@code ModuleContractTest}.
  * <li>It rereads the appointed leader: {@code SwitchoverTest}.

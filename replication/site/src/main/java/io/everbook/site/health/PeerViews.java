@@ -16,7 +16,7 @@ final class PeerViews {
     /** Metric, followed by a member's id: the round trip to it in microseconds. */
     static final String ROUND_TRIP = "roundTripUsTo";
 
-    private static final long STALE_NS = TimeUnit.SECONDS.toNanos(3);
+    static final long STALE_NS = TimeUnit.SECONDS.toNanos(3);
     /** A peer's measurement stays valid while the peer is unreachable, because that is when it is needed. */
     private static final long MEASURED_NS = TimeUnit.MINUTES.toNanos(1);
 

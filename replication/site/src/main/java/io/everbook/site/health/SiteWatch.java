@@ -45,6 +45,7 @@ public final class SiteWatch implements Agent {
     private static final Log LOGGER = Log.of(SiteWatch.class);
     private static final long ASK_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long ASK_SOON_NS = TimeUnit.MILLISECONDS.toNanos(200);
+    private static final long ASK_AT_ONCE_NS = TimeUnit.MILLISECONDS.toNanos(50);
     private static final long ASK_TARGET_NS = TimeUnit.MILLISECONDS.toNanos(5);
     private static final long UNANSWERED_NS = TimeUnit.SECONDS.toNanos(5);
     private static final long PURGE_DELAY_NS = TimeUnit.SECONDS.toNanos(2);
@@ -68,11 +69,12 @@ public final class SiteWatch implements Agent {
     private final LeaderMover mover;
     private final Pauses pauses;
     private final GrayWatch gray;
+    private final ServiceWatch service;
     private final CommitWait commits;
     private final LogSnapshots snapshots;
     private final LogPurge purge;
-    private long nextAskNs = System.nanoTime();
-    private long targetAskedNs = nextAskNs;
+    private long lastAskNs = System.nanoTime() - ASK_INTERVAL_NS;
+    private long targetAskedNs = lastAskNs;
     private int turn;
     private long leaderLogStart;
     private long purgedAt;
@@ -81,7 +83,7 @@ public final class SiteWatch implements Agent {
     /** The parts of a member that the watch reads and maintains. */
     public record Monitored(
         AeronArchive.Context archive, LogSnapshots snapshots, AdaptiveTimeouts fit,
-        DeletedLog deletedLog, Peers beacons) {
+        DeletedLog deletedLog, Peers beacons, ServiceWatch service) {
     }
 
     /** Connects to the site's driver; {@code caughtUp} runs when the member has caught up. */
@@ -109,6 +111,7 @@ public final class SiteWatch implements Agent {
         this.pauses = pauses;
         gray = new GrayWatch(config.gray(), config.timers(), LOGGER);
         commits = new CommitWait(aeron.countersReader(), recording);
+        service = monitored.service();
         snapshots = monitored.snapshots();
         timeouts = monitored.fit();
         timeouts.addTo(state.figures());
@@ -228,12 +231,13 @@ public final class SiteWatch implements Agent {
 
     /** Peers are queried in turn, because simultaneous responses would delay commands. */
     private void ask(final long nowNs) {
-        if (others.isEmpty() || nowNs - nextAskNs < 0) {
+        final long intervalNs = service.isInDoubt() ? ASK_AT_ONCE_NS : state.caughtUp() ? ASK_INTERVAL_NS : ASK_SOON_NS;
+        if (others.isEmpty() || nowNs - lastAskNs < intervalNs / others.size()) {
             return;
         }
         timeouts.onPeerLimit(views.largest(AdaptiveTimeouts.FOUND));
         publishPeers();
-        nextAskNs = nowNs + (state.caughtUp() ? ASK_INTERVAL_NS : ASK_SOON_NS) / others.size();
+        lastAskNs = nowNs;
         askedNs.values().removeIf(asked -> nowNs - asked > UNANSWERED_NS);
         ask(others.get(turn++ % others.size()).id(), nowNs);
     }
@@ -261,6 +265,7 @@ public final class SiteWatch implements Agent {
         if (asked == null || status.generation() != state.standing().generation().number()) {
             return;
         }
+        service.onPeer(status, asked);
         views.onAnswer(status, System.nanoTime());
         publishPeers();
         state.figures().replace(PeerViews.ROUND_TRIP, views.roundTripsUs());

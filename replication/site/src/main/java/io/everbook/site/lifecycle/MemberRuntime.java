@@ -22,6 +22,7 @@ import io.everbook.site.aeron.log.ServiceSnapshot;
 import io.everbook.site.generation.Generation;
 import io.everbook.site.generation.SyncedFile;
 import io.everbook.site.health.DivergenceWatch;
+import io.everbook.site.health.ServiceWatch;
 import io.everbook.site.health.SiteWatch;
 import io.everbook.site.protocol.Beacon;
 import io.everbook.site.protocol.Ports;
@@ -40,6 +41,8 @@ import io.everbook.site.state.SiteDirectory;
 import io.everbook.site.state.SiteState;
 import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
+import org.agrona.concurrent.AgentRunner;
+import org.agrona.concurrent.SleepingIdleStrategy;
 
 import java.util.Map;
 import java.util.Set;
@@ -74,6 +77,8 @@ public final class MemberRuntime implements AutoCloseable {
     private final LeaderMoves moves;
     private final Nomination nomination;
     private final SiteContexts contexts;
+    private final ServiceWatch service;
+    private AgentRunner serviceRunner;
     private Archive archive;
     private InitialReadiness standIn;
     private LeaderProbe leaderProbe;
@@ -103,6 +108,7 @@ public final class MemberRuntime implements AutoCloseable {
         moves = new LeaderMoves(resources.clock, resources.waker::hastenWatch);
         nomination = new Nomination(roster, config.timers(), state::leader);
         contexts = new SiteContexts(resources, nomination, pauses);
+        service = new ServiceWatch(state, resources.counters(), contexts.fit(), nomination, roster.peers().isEmpty());
     }
 
     /** Starts the components that do not depend on other sites. */
@@ -169,11 +175,12 @@ public final class MemberRuntime implements AutoCloseable {
 
     /** The longest failover outage that the timers in force promise. */
     public long promisedGapNs() {
-        return contexts.fit().inForce().gapNs();
+        return contexts.fit().inForce().promisedGapNs();
     }
 
     /** The process is about to end, and its driver with it. */
     void leave() {
+        CloseHelper.quietClose(serviceRunner);
         // A failed service must still be unwound by its error handler.
         if (!resources.halt.hasFailed()) {
             contexts.ending();
@@ -186,6 +193,7 @@ public final class MemberRuntime implements AutoCloseable {
 
     @Override
     public void close() {
+        CloseHelper.quietClose(serviceRunner);
         contexts.ending();
         ParallelSteps.run(this::closeArchiveBehindItsUsers, () -> CloseHelper.quietClose(container));
         CloseHelper.close(leaderProbe);
@@ -208,7 +216,7 @@ public final class MemberRuntime implements AutoCloseable {
         resources.watch(
             new SiteWatch(config, state, moves, nomination, pauses,
                 new SiteWatch.Monitored(contexts.watchArchive(), contexts.snapshots(),
-                    contexts.fit(), contexts.deletedLog(), resources.peers), resources.halt));
+                    contexts.fit(), contexts.deletedLog(), resources.peers, service), resources.halt));
         resources.answer();
     }
 
@@ -281,6 +289,10 @@ public final class MemberRuntime implements AutoCloseable {
             state.figures().addAll("probeReaches", leaderProbe::reached);
             adaptToDistance();
             consensusModule = contexts.launchConsensusModule(state, leaderProbe);
+            service.connect(leaderProbe);
+            serviceRunner = new AgentRunner(
+                new SleepingIdleStrategy(ServiceWatch.TICK_NS), resources.errors("service watch"), null, service);
+            AgentRunner.startOnThread(serviceRunner);
         } finally {
             launched.complete(null);
         }

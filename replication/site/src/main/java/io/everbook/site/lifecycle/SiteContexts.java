@@ -80,7 +80,7 @@ public final class SiteContexts {
     private final ConsensusSessions sessions;
     private final AdaptiveTimeouts timeouts;
     private final DeletedLog deletedLog = new DeletedLog();
-    private final JoinGuard joins = new JoinGuard(SystemNanoClock.INSTANCE);
+    private final JoinGuard joins = new JoinGuard(SystemNanoClock.INSTANCE, this::imageTimeoutNs);
     private final LogSnapshots snapshots;
     private final SiteConfig config;
     private final SiteDirectory directory;
@@ -91,6 +91,7 @@ public final class SiteContexts {
     private final SiteResources resources;
     private final SocketSleeper driverSleeper;
     private final boolean isNewGeneration;
+    private volatile ElectionSupervisor supervisor;
     private volatile boolean isEnding;
 
     /** For the generation in force, on a driver that runs. */
@@ -223,7 +224,12 @@ public final class SiteContexts {
         if (isNewGeneration) {
             elections.founds();
         }
+        supervisor = elections;
         return elections;
+    }
+
+    private long imageTimeoutNs() {
+        return supervisor == null ? Long.MAX_VALUE : supervisor.imageTimeoutNs();
     }
 
     /** Builds the configuration of the container that runs the service. */

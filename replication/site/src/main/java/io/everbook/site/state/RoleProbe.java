@@ -65,6 +65,11 @@ public final class RoleProbe {
         return find() && isElectionClosed();
     }
 
+    /** Whether this site is the leader, or has won the election in progress. */
+    public boolean hasWon() {
+        return find() && counters.getCounterValue(roleCounter) == Cluster.Role.LEADER.code();
+    }
+
     /** Whether an election has a winner, whose term this site is starting or joining. */
     public boolean isJoining() {
         return find() && counters.getCounterValue(electionCounter) > ElectionState.FOLLOWER_BALLOT.code()

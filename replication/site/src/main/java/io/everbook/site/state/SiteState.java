@@ -33,6 +33,8 @@ public final class SiteState {
     private final GenerationState generationState = new GenerationState();
     private final AtomicLong version = new AtomicLong();
     private final AtomicLong logPosition = new AtomicLong();
+    private final AtomicLong appliedPosition = new AtomicLong();
+    private final AtomicLong appliedNs = new AtomicLong();
     private final AtomicLong lastWork = new AtomicLong();
     private final AtomicBoolean isWorkDue = new AtomicBoolean();
     private final AtomicBoolean isAwaited = new AtomicBoolean();
@@ -66,6 +68,7 @@ public final class SiteState {
     private volatile String notReady = STARTING;
     private volatile String outage = "";
     private volatile String fork = "";
+    private volatile String notServing = "";
 
     /** Creates the state of a site whose engine is never asleep. */
     public SiteState() {
@@ -102,11 +105,28 @@ public final class SiteState {
     /** Publishes the log position that the service has applied. */
     public void logPosition(final long position) {
         logPosition.setRelease(position);
+        appliedPosition.setRelease(position);
     }
 
     /** The log position that the service has applied. */
     public long logPosition() {
         return logPosition.getAcquire();
+    }
+
+    /** Notes a duty cycle of the service, and the log position of its last entry, which may have left no record. */
+    public void applied(final long position, final long nowNs) {
+        appliedPosition.setRelease(position);
+        appliedNs.setRelease(nowNs);
+    }
+
+    /** The log position up to which the service has nothing left to do. */
+    public long appliedPosition() {
+        return appliedPosition.getAcquire();
+    }
+
+    /** The time of the service's last duty cycle, by the monotonic clock. */
+    public long appliedNs() {
+        return appliedNs.getAcquire();
     }
 
     /** Notes the sequence of a record that is more than a site's report. */
@@ -240,8 +260,14 @@ public final class SiteState {
     /** Why the site is not ready; empty: it is. */
     public String notReady() {
         final String forked = fork;
-        final String reason = forked.isEmpty() ? notReady : forked;
+        final String fault = forked.isEmpty() ? notServing : forked;
+        final String reason = fault.isEmpty() ? notReady : fault;
         return reason.isEmpty() ? firstStart.reason() : reason;
+    }
+
+    /** Publishes why this site does not serve although it leads, or an empty string. */
+    public void notServing(final String reason) {
+        notServing = reason;
     }
 
     /** The wait of a new exchange for its members. */

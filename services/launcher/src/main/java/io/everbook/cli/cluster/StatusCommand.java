@@ -87,6 +87,11 @@ public final class StatusCommand implements Callable<Integer> {
         if (answers.isEmpty()) {
             report.line("%s", NO_RESPONSE);
         }
+        final boolean serving = leader != null && leader.serves();
+        if (!answers.isEmpty() && !serving) {
+            report.line("the exchange does not serve: %s", leader == null ? "there is no leader"
+                : leader.name() + " is " + leader.notReady());
+        }
         printOutdated(LogicVersions.of(answers.values()).filter(LogicVersions::isOutdated).orElse(null));
         answers.values().stream().filter(each -> each.standby() != null).forEach(this::printStandby);
         answers.values().stream().filter(each -> each.figures().getOrDefault(PeerStatus.BACKUP_MS, 0L) > 0)
@@ -100,8 +105,9 @@ public final class StatusCommand implements Callable<Integer> {
         if (leader != null && MoneySummary.isIn(leader)) {
             MoneySummary.print(leader.money(), report);
         }
-        final boolean ready = leader != null && sites.stream().allMatch(each -> Boolean.TRUE.equals(each.get("ready")));
-        report.field("leader", leader == null ? null : leader.name()).field("ready", ready).field("sites", sites).end();
+        final boolean ready = serving && sites.stream().allMatch(each -> Boolean.TRUE.equals(each.get("ready")));
+        report.field("leader", leader == null ? null : leader.name()).field("serving", serving).field("ready", ready)
+            .field("sites", sites).end();
         return ready && (waitSeconds == null || isSettled(answers)) ? ExitCode.DONE : ExitCode.CHECK_FAILED;
     }
 
@@ -119,7 +125,7 @@ public final class StatusCommand implements Callable<Integer> {
     }
 
     private boolean isSettled(final Map<Integer, PeerStatus> answers) {
-        return answers.values().stream().anyMatch(PeerStatus::leads)
+        return answers.values().stream().anyMatch(PeerStatus::serves)
             && SiteList.newest(where.list(), answers.values()).sites().stream().map(site -> answers.get(site.id()))
                 .allMatch(status -> status != null && status.notReady().isEmpty() && status.keepsUp());
     }

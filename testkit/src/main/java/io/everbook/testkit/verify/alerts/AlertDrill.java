@@ -46,7 +46,8 @@ public final class AlertDrill {
             "EverbookBackupOld", "EverbookWithdrawalsWaiting", "EverbookChannelClosed", "EverbookDiskShort",
             "EverbookOrdersRefused", "EverbookLogicOutdated", "EverbookHistoryLagging",
             "EverbookExtensionFailed", "EverbookInstrumentUnpriced", "EverbookGatewayDown", "EverbookRequestsFailing",
-            "EverbookOrdersRejected", "EverbookOrdersSlow", EVENTS_DROPPED);
+            "EverbookOrdersRejected", "EverbookOrdersSlow", "EverbookNotServing", "EverbookMemberAside",
+            EVENTS_DROPPED);
     private static final long PATIENCE_MS = 45_000;
     private static final long AFTER_MS = 3_000;
     private static final long POLL_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(250);

@@ -60,7 +60,7 @@ public final class AdaptiveTimeouts {
     public void addTo(final StatusMetrics metrics) {
         metrics.add(FOUND, () -> TimerProfile.millis(steps[own].heartbeatTimeoutNs()));
         metrics.add("silenceLimitMs", () -> TimerProfile.millis(inForce().heartbeatTimeoutNs()));
-        metrics.add("promisedGapMs", () -> TimerProfile.millis(inForce().gapNs()));
+        metrics.add("promisedGapMs", () -> TimerProfile.millis(inForce().promisedGapNs()));
     }
 
     /** Sets the largest {@link #FOUND} value of the peers. One other thread may call it. */

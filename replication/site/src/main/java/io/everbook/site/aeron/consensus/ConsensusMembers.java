@@ -11,6 +11,7 @@ import org.agrona.CloseHelper;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadFactory;
+import java.util.function.IntPredicate;
 
 /**
  * Gives access to the consensus module's private state about the members: positions, terms, heartbeat times and
@@ -24,6 +25,7 @@ public final class ConsensusMembers {
     private static final long UNHEARD_NS = 600_000_000_000L;
 
     private final CatchupReports catchups = new CatchupReports();
+    private final LeaderExit exit = new LeaderExit(this);
     private final int self;
     private volatile ClusterMember[] all;
     private volatile long logEnd = -1;
@@ -54,8 +56,8 @@ public final class ConsensusMembers {
             final Object assembler = AeronField.ASSEMBLER.get(AeronField.CONSENSUS_ADAPTER.get(agent));
             final FragmentHandler adapter = (FragmentHandler) AeronField.ASSEMBLER_DELEGATE.get(assembler);
             logTerm = new LogTerm(this, context);
-            AeronField.ASSEMBLER_DELEGATE.set(assembler,
-                new TermFence(this, context, logTerm, new CutGuard(this, catchups.before(adapter), LOGGER)));
+            AeronField.ASSEMBLER_DELEGATE.set(assembler, exit.before(
+                new TermFence(this, context, logTerm, new CutGuard(this, catchups.before(adapter), LOGGER))));
             return module;
         } catch (final Throwable ex) {
             CloseHelper.quietClose(module);
@@ -128,6 +130,29 @@ public final class ConsensusMembers {
         return -1;
     }
 
+    /** The leader or winner that this site follows or is joining, or -1. */
+    int followed() {
+        final Object election = all.length == 0 ? null : election();
+        final ClusterMember winner = election == null ? null : (ClusterMember) AeronField.ELECTION_LEADER.get(election);
+        final int leader = election == null ? leader() : winner == null ? -1 : winner.id();
+        return leader == self ? -1 : leader;
+    }
+
+    /** The term of the last leader or winner that this site has accepted. */
+    long term() {
+        final Object election = election();
+        return election == null ? AeronField.TERM.getLong(agent) : AeronField.ELECTION_TERM.getLong(election);
+    }
+
+    /** Makes a member's refusal count as a missing vote. In Aeron, one refusal outweighs the votes of a quorum. */
+    void ignoreRefusals(final IntPredicate isIgnored) {
+        for (final ClusterMember member : all) {
+            if (Boolean.FALSE.equals(member.vote()) && isIgnored.test(member.id())) {
+                member.vote(null);
+            }
+        }
+    }
+
     /** Whether a quorum gave this site its votes, or one refused, with which the ballot is lost. */
     boolean isBallotDecided() {
         if (all.length == 0) {
@@ -144,6 +169,10 @@ public final class ConsensusMembers {
 
     CatchupReports catchups() {
         return catchups;
+    }
+
+    LeaderExit exit() {
+        return exit;
     }
 
     /** Ends a member's catch-up by briefly treating it as having reached the leader's position. */
@@ -164,15 +193,20 @@ public final class ConsensusMembers {
         }
     }
 
-    /** Makes a leader find its followers silent. Repeat it until the election begins, since reports undo it. */
+    /** Makes a leader find its followers silent. */
     void stepDown(final long nowNs) {
         setHeartbeatTimes(nowNs - UNHEARD_NS);
     }
 
     /** Makes the module poll for new streams and notify clients now, instead of at its next 10 ms tick. */
     void hurry() {
+        tickAt(0);
+    }
+
+    /** Sets the time of the module's next tick, in which it also checks the heartbeat timeout. */
+    void tickAt(final long atNs) {
         if (all.length > 0) {
-            AeronField.SLOW_TICK_DEADLINE_NS.setLong(agent, 0);
+            AeronField.SLOW_TICK_DEADLINE_NS.setLong(agent, atNs);
         }
     }
 
@@ -185,19 +219,12 @@ public final class ConsensusMembers {
 
     /** When this follower last received a heartbeat from its leader. */
     long leaderHeartbeatNs() {
-        return AeronField.LAST_LOG_UPDATE_NS.getLong(agent);
+        return all.length > 0 ? AeronField.LAST_LOG_UPDATE_NS.getLong(agent) : 0;
     }
 
     /** When this site last received any message from a leader, including while it joins the log. */
     long leaderMessageNs() {
         return all.length > 0 ? AeronField.LAST_LEADER_UPDATE_NS.getLong(agent) : 0;
-    }
-
-    /** Raises the heartbeat timeout to at least this value, until it is set again. */
-    void extendHeartbeatTimeout(final long nanoseconds) {
-        if (all.length > 0) {
-            setHeartbeatTimeout(Math.max(nanoseconds, AeronField.HEARTBEAT_TIMEOUT_NS.getLong(agent)));
-        }
     }
 
     /** Sets the heartbeat timeout. The module uses its own copy of the value in its context. */

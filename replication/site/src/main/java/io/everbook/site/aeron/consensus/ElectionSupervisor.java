@@ -11,6 +11,7 @@ import io.everbook.site.aeron.log.LogSnapshots;
 import org.agrona.concurrent.status.AtomicCounter;
 
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntPredicate;
 import java.util.function.IntToLongFunction;
 
 /**
@@ -26,6 +27,8 @@ public final class ElectionSupervisor {
 
     /** The time that clients need to reconnect after an election. */
     private static final long CLIENTS_COME_NS = TimeUnit.MILLISECONDS.toNanos(300);
+    /** After a pause, the member reads messages for this part of the heartbeat timeout. */
+    private static final int RESUMING_DIVISOR = 5;
 
     private final SiteClock clock;
     private final Nomination nomination;
@@ -37,19 +40,22 @@ public final class ElectionSupervisor {
     private final ElectionTimeouts timeout;
     private final TermGuard terms;
     private final CatchupCompletion catchup;
-    private final StalledRecording stalled;
-    private final StalledTerm stalledTerm;
     private final AdaptiveTimeouts timeouts;
     private final Pauses pauses;
     private final LogSnapshots snapshots;
     private final ConsensusModule.Context context;
     private final Thread launcher = Thread.currentThread();
+    private final IntPredicate isOverridden = this::isOverridden;
     private StopPoints stopPoints = StopPoints.NONE;
     private LeaderProbe probe;
     private IntToLongFunction roundTripsNs = member -> 0;
     private Runnable onStep = () -> { };
+    private volatile boolean awaitsImage;
     private long state = -1;
     private long electingNs = System.nanoTime();
+    private long ranNs = electingNs;
+    private long resumedNs = ranNs - 1;
+    private int lastLeader = -1;
     private boolean returned;
 
     /** Creates the supervisor of the consensus module that {@code context} configures. */
@@ -71,8 +77,6 @@ public final class ElectionSupervisor {
         timeout = new ElectionTimeouts(members, timeouts, context);
         terms = new TermGuard(members, context);
         catchup = new CatchupCompletion(members);
-        stalled = new StalledRecording(members, timeouts, LOGGER);
-        stalledTerm = new StalledTerm(members);
         this.timeouts = timeouts;
         this.pauses = pauses;
         this.snapshots = snapshots;
@@ -100,6 +104,11 @@ public final class ElectionSupervisor {
     /** The first election is that of a new generation. */
     public void founds() {
         timeout.founds();
+    }
+
+    /** The limit for {@link JoinGuard} while this follower joins a log, and otherwise none. Thread safe. */
+    public long imageTimeoutNs() {
+        return awaitsImage ? timeouts.inForce().serviceTimeoutNs() : Long.MAX_VALUE;
     }
 
     /** Applies the rules once. It does nothing until the module has started. */
@@ -130,33 +139,56 @@ public final class ElectionSupervisor {
         if (now != state) {
             enter(now);
         }
-        timeout.apply(now, quorum, clock.timeNanos());
-        if (isSettled) {
-            stalledTerm.apply(leads(), context.commitPositionCounter().getPlain(), clock.timeNanos());
+        if (now == ElectionState.CANDIDATE_BALLOT.code()) {
+            members.ignoreRefusals(isOverridden);
         }
+        final boolean isResuming = isResuming(isSettled, nowNs);
+        final boolean isLeaderLost = isLeaderLost(now, isResuming, nowNs);
+        timeout.apply(now, quorum, isLeaderLost, clock.timeNanos());
+        final boolean resigns = nomination.isResigning(leads());
+        members.exit().resign(resigns, clock.timeNanos());
         electingNs = isSettled ? electingNs : nowNs;
-        if (nowNs - electingNs < CLIENTS_COME_NS) {
+        if (resigns || isLeaderLost || nowNs - electingNs < CLIENTS_COME_NS && !(isSettled && isResuming)) {
             members.hurry();
-        }
-        if (probe != null) {
-            probeLeader(isSettled && !leads(), nowNs);
         }
         members.onState(now);
         if (leads()) {
             terms.apply();
         }
-        if (isSettled && leads()) {
+        if (isSettled && leads() && !resigns) {
             catchup.apply(clock.timeNanos(), roundTripsNs);
-            stalled.apply(clock.timeNanos());
             sessions.connect(clock.timeNanos());
         }
     }
 
-    private void probeLeader(final boolean follows, final long nowNs) {
-        if (probe.isLost(follows ? members.leader() : -1, follows ? members.leaderHeartbeatNs() : 0, nowNs)) {
-            members.setHeartbeatTimeout(0);
-            members.hurry();
+    /**
+     * After a pause of this thread, heartbeats wait in the sockets, and Aeron would check its timeouts before it reads
+     * them. The check is postponed, though not twice in a row.
+     */
+    private boolean isResuming(final boolean isSettled, final long nowNs) {
+        final long waitNs = timeouts.inForce().heartbeatTimeoutNs() / RESUMING_DIVISOR;
+        if (nowNs - ranNs > 2 * waitNs && ranNs - resumedNs > 0) {
+            resumedNs = nowNs + waitNs;
+            members.tickAt(isSettled ? clock.timeNanos() + waitNs : 0);
         }
+        ranNs = nowNs;
+        return nowNs - resumedNs < 0;
+    }
+
+    /** In a switchover, a follower records the rest of the log before it joins the election. */
+    private boolean isLeaderLost(final long now, final boolean isResuming, final long nowNs) {
+        final int leader = members.followed();
+        lastLeader = leader < 0 ? lastLeader : leader;
+        final long heardNs =
+            now == ElectionState.CLOSED.code() ? members.leaderHeartbeatNs() : members.leaderMessageNs();
+        return probe != null && probe.isLost(leader, heardNs, nowNs)
+            || members.exit().hasLeaderLeft() && !nomination.isSwitching(nowNs)
+            || !isResuming && timeout.isCutOffInCatchup(now, clock.timeNanos());
+    }
+
+    /** The longer log of the last leader holds nothing that it has committed, unless another voter has that too. */
+    private boolean isOverridden(final int refuser) {
+        return refuser == lastLeader || timeout.overridesRefusals();
     }
 
     private void enter(final long now) {
@@ -169,6 +201,9 @@ public final class ElectionSupervisor {
             returned = false;
         }
         returned |= now == ElectionState.FOLLOWER_CATCHUP.code();
+        // The service also waits while it records a requested snapshot.
+        awaitsImage = context.moduleStateCounter().getPlain() != ConsensusModule.State.SNAPSHOT.code()
+            && (now == ElectionState.FOLLOWER_CATCHUP_AWAIT.code() || now == ElectionState.FOLLOWER_LOG_AWAIT.code());
         timeout.moved(state, now);
         if (now == ElectionState.LEADER_READY.code() && timeout.isStarted()) {
             sessions.setAside();
@@ -181,10 +216,7 @@ public final class ElectionSupervisor {
         state = now;
     }
 
-    /**
-     * Allows a new leader and its followers time to join the log. A member that rejoins an established leader gets no
-     * extra time, because its vote is needed if that leader fails.
-     */
+    /** Allows a new leader and its followers time to join the log. */
     private void onElected() {
         final long nowNs = clock.timeNanos();
         final long joinedNs = nowNs + timeout.joiningNs();
@@ -194,14 +226,11 @@ public final class ElectionSupervisor {
         } else {
             members.setLeaderHeartbeatTime(nowNs);
         }
-        if (leads() || !returned) {
-            stalledTerm.elected(context.commitPositionCounter().getPlain(), nowNs);
-        }
         heartbeats.countFrom(timeout.isStarted() ? joinedNs : nowNs + WARMING_UP_NS);
         if (timeout.isStarted()) {
             electionReport.end(System.nanoTime(), timeouts.inForce().gapNs() - timeouts.inForce().heartbeatTimeoutNs());
         }
-        timeout.elected(nowNs);
+        timeout.elected(leads(), returned, nowNs);
     }
 
     private boolean leads() {

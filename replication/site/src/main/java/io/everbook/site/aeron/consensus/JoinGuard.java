@@ -7,6 +7,7 @@ import org.agrona.concurrent.NanoClock;
 
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -24,10 +25,12 @@ public final class JoinGuard {
 
     private final AtomicBoolean abandoned = new AtomicBoolean();
     private final NanoClock clock;
+    private final LongSupplier imageTimeoutNs;
 
-    /** Creates a guard that measures waits with the given clock. */
-    public JoinGuard(final NanoClock clock) {
+    /** {@code imageTimeoutNs} returns a shorter limit while the service can only be waiting for a leader's log. */
+    public JoinGuard(final NanoClock clock, final LongSupplier imageTimeoutNs) {
         this.clock = clock;
+        this.imageTimeoutNs = imageTimeoutNs;
     }
 
     /** Aeron asks for one strategy for the duty cycle and one for the waits inside it, which must be the same. */
@@ -67,7 +70,7 @@ public final class JoinGuard {
             if (!waiting) {
                 waiting = true;
                 sinceNs = nowNs;
-            } else if (started && nowNs - sinceNs > LIMIT_NS) {
+            } else if (started && nowNs - sinceNs > Math.min(LIMIT_NS, imageTimeoutNs.getAsLong())) {
                 waiting = false;
                 abandoned.set(true);
                 throw new ClusterException("the log was not joined because its leader is gone", Category.WARN);

@@ -33,6 +33,8 @@ import java.util.stream.Collectors;
  * pause, refuses them if the process has ended, and is silent if the host is lost. Every peer is also probed once a
  * second, which shows whether its port can be reached at all.
  *
+ * <p>A leader that steps aside refuses connections, so that its followers need no message from it.
+ *
  * <p>A wrong verdict only makes this member canvass; see {@link PreVoteCheck}. The sockets have a thread of their own.
  */
 public final class LeaderProbe implements AutoCloseable {
@@ -54,7 +56,10 @@ public final class LeaderProbe implements AutoCloseable {
     private final Runnable onFailure;
     private final Selector selector;
     private final Thread thread = new Thread(this::run, "leader-probe");
+    private final String endpoint;
+    private final Log errors;
     private volatile boolean isClosed;
+    private volatile boolean refuses;
     private volatile Peer late;
     private volatile long lateSinceNs;
     private ServerSocketChannel listener;
@@ -94,9 +99,9 @@ public final class LeaderProbe implements AutoCloseable {
         }
         peers = roster.peers().stream().map(Peer::new).toList();
         peers.forEach(peer -> peersById.put(peer.id, peer));
-        if (!peers.isEmpty()) {
-            listen(SiteMember.find(roster.members(), roster.self()).consensus(), errors);
-        }
+        endpoint = peers.isEmpty() ? null : SiteMember.find(roster.members(), roster.self()).consensus();
+        this.errors = errors;
+        listenUnlessRefusing();
         thread.setDaemon(true);
         thread.start();
     }
@@ -104,7 +109,7 @@ public final class LeaderProbe implements AutoCloseable {
     /**
      * Returns whether the leader has failed. The consensus module's thread calls it in every duty cycle.
      *
-     * @param leader the leader's id, or -1 unless this site is a follower.
+     * @param leader the leader's id, or -1 unless this site follows or joins one.
      * @param lastHeartbeat any value that changes with each heartbeat.
      */
     boolean isLost(final int leader, final long lastHeartbeat, final long nowNs) {
@@ -142,7 +147,24 @@ public final class LeaderProbe implements AutoCloseable {
         return inForce.heartbeatTimeoutNs() / JITTER_DIVISOR;
     }
 
-    private void listen(final String endpoint, final Log errors) {
+    /** Closes the port or opens it again. Any thread may call it. */
+    public void refuse(final boolean isSteppingAside) {
+        if (refuses != isSteppingAside) {
+            refuses = isSteppingAside;
+            selector.wakeup();
+        }
+    }
+
+    private void listenUnlessRefusing() {
+        if (refuses) {
+            CloseHelper.quietClose(listener);
+            listener = null;
+        } else if (listener == null && endpoint != null) {
+            listen();
+        }
+    }
+
+    private void listen() {
         try {
             listener = ServerSocketChannel.open();
             listener.setOption(StandardSocketOptions.SO_REUSEADDR, true).bind(IpEndpoint.address(endpoint), BACKLOG)
@@ -156,6 +178,7 @@ public final class LeaderProbe implements AutoCloseable {
     private void run() {
         while (!isClosed) {
             try {
+                listenUnlessRefusing();
                 final long waitNs = Math.min(probe(System.nanoTime()), expire(System.nanoTime()));
                 selector.select(this::onReady, Math.max(1, TimeUnit.NANOSECONDS.toMillis(waitNs)));
             } catch (final IOException | UncheckedIOException outOfDescriptors) {

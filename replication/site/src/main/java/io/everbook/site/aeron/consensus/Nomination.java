@@ -24,6 +24,8 @@ import java.util.function.IntSupplier;
  * <p>In a switchover, the target requests votes as soon as Aeron allows, which is when all members have canvassed once.
  * The other members wait for twice the heartbeat timeout in force, or for one ballot if the target cannot win.
  *
+ * <p>A member that has stepped aside, or is otherwise unfit to lead, requests votes only if nobody else has won.
+ *
  * <p>Used by the consensus module's thread, except for the methods that say otherwise.
  */
 public final class Nomination {
@@ -45,6 +47,10 @@ public final class Nomination {
     private volatile boolean isHeld;
     private volatile boolean isLast;
     private volatile boolean isBehind;
+    private volatile boolean isUnfit;
+    private volatile boolean isResigning;
+    /** The extra wait in the election that this site has caused by stepping aside. */
+    private volatile long asideNs;
     private long canvassNs;
     private boolean canvassed;
     private volatile boolean isFounding;
@@ -102,6 +108,33 @@ public final class Nomination {
         elected = leader;
         isFounding = false;
         preference = null;
+        asideNs = isResigning ? asideNs : 0;
+    }
+
+    /** Ends this site's leadership, and leaves the next election to the others for a while. Thread safe. */
+    public void resign(final SiteTimers inForce) {
+        asideNs = PREFERRED * inForce.gapNs();
+        preference = null;
+        isResigning = true;
+    }
+
+    /** Whether this site still has to give up its leadership. */
+    boolean isResigning(final boolean leads) {
+        if (isResigning && !leads) {
+            isResigning = false;
+        }
+        return isResigning;
+    }
+
+    /** Like {@link #defer}, for a site that may not be able to serve. Thread safe. */
+    public void unfit(final boolean mayNotServe) {
+        isUnfit = mayNotServe;
+    }
+
+    /** Whether a switchover is in progress. */
+    boolean isSwitching(final long nowNs) {
+        final Preference first = preference;
+        return first != null && nowNs - first.untilNs() < 0;
     }
 
     /** The winner of the last election, or -1. Any thread may ask. */
@@ -156,9 +189,9 @@ public final class Nomination {
         if (isFounding && nowNs - canvassNs < timers.canvassTimeoutNs()) {
             return members.get(0).id();
         }
-        final int rounds = (isLast ? LAST : 0) + (isBehind && elected >= 0 ? 1 : 0);
+        final int rounds = (isLast || isUnfit ? LAST : 0) + (isBehind && elected >= 0 ? 1 : 0);
         final long waitNs = (rank(elected < 0 ? lastLeader.getAsInt() : elected) + rounds * members.size()) * ballotNs;
-        return nowNs - canvassNs < waitNs ? NO_CANDIDATE : Aeron.NULL_VALUE;
+        return nowNs - canvassNs < waitNs + asideNs ? NO_CANDIDATE : Aeron.NULL_VALUE;
     }
 
     /** Stops waiting for the target of a switchover, once members that might vote for it have had time to canvass. */

@@ -3,6 +3,7 @@ package io.everbook.site.aeron.consensus;
 import io.aeron.cluster.ClusterMember;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionState;
+import io.aeron.cluster.NodeStateFile;
 import io.aeron.cluster.client.ClusterEvent;
 import io.aeron.cluster.codecs.CommitPositionDecoder;
 import io.aeron.cluster.codecs.CommitPositionEncoder;
@@ -26,11 +27,13 @@ import org.agrona.concurrent.UnsafeBuffer;
  *     apply a tail that its leader has lost between two of its terms. The election restarts instead.
  * </ul>
  *
+ * <p>Aeron also stores the term of a ballot that the member has lost or refused. That term binds nobody, but after a
+ * restart it would count as a vote and depose a healthy leader, so it is taken back. A leader that is told of a newer
+ * term moves on to it, whereas Aeron would approach it by one term in each election.
+ *
  * <p>Runs on the consensus module's thread.
  */
 final class TermFence implements FragmentHandler {
-    private static final long UNKNOWN = Long.MIN_VALUE;
-
     private final MessageHeaderDecoder messageHeader = new MessageHeaderDecoder();
     private final NewLeadershipTermDecoder newTerm = new NewLeadershipTermDecoder();
     private final CommitPositionDecoder commit = new CommitPositionDecoder();
@@ -42,7 +45,7 @@ final class TermFence implements FragmentHandler {
     private final ConsensusModule.Context context;
     private final LogTerm logTerm;
     private final FragmentHandler module;
-    private long currentTerm = UNKNOWN;
+    private long currentTerm;
 
     TermFence(
         final ConsensusMembers members, final ConsensusModule.Context context, final LogTerm logTerm,
@@ -51,21 +54,25 @@ final class TermFence implements FragmentHandler {
         this.members = members;
         this.context = context;
         this.module = module;
+        // Aeron stores the term of the last ballot but not the vote, so after a restart the vote counts as granted.
+        currentTerm = storedTerm();
     }
 
     @Override
     public void onFragment(final DirectBuffer buffer, final int offset, final int length, final Header header) {
+        if (messageHeader.wrap(buffer, offset).templateId() == CommitPositionDecoder.TEMPLATE_ID) {
+            skipOlderTerms(commit.wrapAndApplyHeader(buffer, offset, messageHeader));
+        }
         final Object election = members.election();
         if (election == null) {
             module.onFragment(buffer, offset, length, header);
             return;
         }
         trackTerm(election);
-        final boolean isAdmitted = switch (messageHeader.wrap(buffer, offset).templateId()) {
+        final boolean isAdmitted = switch (messageHeader.templateId()) {
             case NewLeadershipTermDecoder.TEMPLATE_ID ->
                 admits(newTerm.wrapAndApplyHeader(buffer, offset, messageHeader));
-            case CommitPositionDecoder.TEMPLATE_ID ->
-                admits(commit.wrapAndApplyHeader(buffer, offset, messageHeader), election);
+            case CommitPositionDecoder.TEMPLATE_ID -> admits(commit, election);
             default -> true;
         };
         if (isAdmitted) {
@@ -75,12 +82,31 @@ final class TermFence implements FragmentHandler {
             if (state() != before && messageHeader.templateId() == NewLeadershipTermDecoder.TEMPLATE_ID) {
                 logTerm.onAnnouncement(election, state(), newTerm.commitPosition());
             }
+            if (state() != ElectionState.CANDIDATE_BALLOT.code() && storedTerm() > currentTerm) {
+                store(currentTerm);
+            }
         }
     }
 
-    /** Aeron stores the term of the last ballot but not the vote, so after a restart the vote counts as granted. */
+    /** The member can still vote, or request votes, in the newer term itself. */
+    private void skipOlderTerms(final CommitPositionDecoder message) {
+        if (message.logPosition() == 0 && message.leadershipTermId() - 1 > currentTerm) {
+            currentTerm = message.leadershipTermId() - 1;
+            store(Math.max(currentTerm, storedTerm()));
+        }
+    }
+
+    private long storedTerm() {
+        return context.nodeStateFile().candidateTerm().candidateTermId();
+    }
+
+    private void store(final long term) {
+        final NodeStateFile file = context.nodeStateFile();
+        file.updateCandidateTermId(term, file.candidateTerm().logPosition(), context.epochClock().time());
+    }
+
     private void trackTerm(final Object election) {
-        final boolean hasVoted = currentTerm == UNKNOWN || state() == ElectionState.FOLLOWER_BALLOT.code();
+        final boolean hasVoted = state() == ElectionState.FOLLOWER_BALLOT.code();
         currentTerm = Math.max(currentTerm,
             (hasVoted ? AeronField.ELECTION_CANDIDATE_TERM : AeronField.ELECTION_TERM).getLong(election));
     }

@@ -89,7 +89,7 @@ class AdaptiveTimeoutsTest {
         timeouts.onPeerLimit(500);
 
         assertThat(limitMs()).isEqualTo(500);
-        assertThat(figures()).containsEntry("silenceLimitMs", 500L).containsEntry("promisedGapMs", 680L)
+        assertThat(figures()).containsEntry("silenceLimitMs", 500L).containsEntry("promisedGapMs", 1_080L)
             .containsEntry(AdaptiveTimeouts.FOUND, 200L);
         timeouts.onPeerLimit(200);
         assertThat(limitMs()).isEqualTo(200);

@@ -166,20 +166,6 @@ class CommitContractTest {
     }
 
     @Test
-    @Tag(Suite.SLOW)
-    void shouldStepDownIfItsOnlyFollowerKeepsReportingTheOldTerm() {
-        startWithUncommittedRecord(true);
-        final long secondEnd = cluster.join(cluster.elect(firstTerm, firstEnd), firstEnd);
-
-        cluster.await("a new election", () -> {
-            cluster.append(firstTerm, secondEnd);
-            return cluster.state() == ElectionState.CANVASS;
-        });
-
-        assertThat(cluster.committed()).isEqualTo(firstEnd);
-    }
-
-    @Test
     void shouldWaitForAFollowerThatIsSilentWhileItJoins() {
         startWithUncommittedRecord(true);
         final long term = cluster.elect(firstTerm, firstEnd);

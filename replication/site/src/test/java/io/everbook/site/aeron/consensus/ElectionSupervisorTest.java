@@ -19,6 +19,7 @@ import org.agrona.concurrent.status.CountersManager;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -76,7 +77,7 @@ class ElectionSupervisorTest {
     }
 
     @Test
-    void shouldTripleTheHeartbeatTimeoutFromARequestedSnapshotUntilTheNextCommit() {
+    void shouldUseTheServiceTimeoutFromARequestedSnapshotUntilTheNextCommit() {
         takeRequestedSnapshot();
         assertThat(silenceMs()).as("while other members may still record theirs").isEqualTo(600);
 
@@ -107,12 +108,26 @@ class ElectionSupervisorTest {
     }
 
     @Test
-    void shouldNotCatchUpWithALeaderThatIsLost() {
+    void shouldReadTheWaitingHeartbeatsBeforeItChecksTheTimeoutAfterAPause() {
         settle();
-        conductor.timeOfLastLeaderUpdateNs = clock.timeNanos() - 201 * MS;
-        enter(ElectionState.FOLLOWER_CATCHUP);
 
-        assertThat(conductor.silenceLimitNs()).isZero();
+        Deadline.await(20, () -> "a postponed tick", () -> {
+            LockSupport.parkNanos(250 * MS);
+            return clock.timeNanos() < conductor.slowTickDeadlineNs;
+        });
+    }
+
+    @ParameterizedTest
+    @CsvSource({"FOLLOWER_CATCHUP, true, 201", "FOLLOWER_CATCHUP_AWAIT, true, 201",
+        "FOLLOWER_CATCHUP_AWAIT, false, 601"})
+    void shouldNotCatchUpWithALeaderThatIsLost(final ElectionState step, final boolean isStarted, final long silentMs) {
+        if (isStarted) {
+            settle();
+        }
+        conductor.timeOfLastLeaderUpdateNs = clock.timeNanos() - silentMs * MS;
+        enter(step);
+
+        Deadline.await(2, () -> "no further wait", () -> clock.time() > 0 && silenceMs() == 0);
     }
 
     @Test
@@ -149,7 +164,7 @@ class ElectionSupervisorTest {
         enter(ElectionState.FOLLOWER_READY);
         enter(ElectionState.CLOSED);
 
-        assertThat(conductor.silenceLimitNs() / MS).isEqualTo(way == ElectionState.FOLLOWER_BALLOT ? 2_500 : 200);
+        assertThat(conductor.silenceLimitNs() / MS).isEqualTo(way == ElectionState.FOLLOWER_BALLOT ? 2_000 : 200);
         settle();
         assertThat(silenceMs()).as("after the first commit").isEqualTo(200);
     }

@@ -14,7 +14,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 class JoinGuardTest {
     private long nowNs;
-    private final JoinGuard guard = new JoinGuard(() -> nowNs);
+    private long imageTimeoutNs = Long.MAX_VALUE;
+    private final JoinGuard guard = new JoinGuard(() -> nowNs, () -> imageTimeoutNs);
     private final IdleStrategy service = guard.ofService(BusySpinIdleStrategy.INSTANCE).get();
     private final IdleStrategy consensus = guard.ofConsensus(BusySpinIdleStrategy.INSTANCE).get();
 
@@ -27,6 +28,14 @@ class JoinGuardTest {
         assertThatThrownBy(() -> consensus.idle(0)).isInstanceOf(ClusterException.class);
         assertThatCode(() -> consensus.idle(0)).doesNotThrowAnyException();
         assertThatCode(() -> waitFor(5)).doesNotThrowAnyException();
+    }
+
+    @Test
+    void shouldEndTheWaitForALeadersLogSooner() {
+        service.idle(0);
+        imageTimeoutNs = TimeUnit.MILLISECONDS.toNanos(600);
+
+        assertThatThrownBy(() -> waitFor(1)).isInstanceOf(ClusterException.class);
     }
 
     @Test

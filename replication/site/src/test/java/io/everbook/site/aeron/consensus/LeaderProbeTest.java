@@ -43,6 +43,19 @@ class LeaderProbeTest {
     }
 
     @Test
+    void shouldFindALeaderLostOnlyWhileItStepsAside() {
+        try (LeaderProbe follower = start(0); LeaderProbe leader = start(LEADER)) {
+            awaitReached(follower, 1);
+
+            leader.refuse(true);
+            Deadline.await(20, () -> "the loss", () -> follower.isLost(LEADER, 1, System.nanoTime()));
+
+            leader.refuse(false);
+            Deadline.await(20, () -> "an accepted probe", () -> !follower.isLost(LEADER, 1, System.nanoTime()));
+        }
+    }
+
+    @Test
     void shouldNotFindAPausedLeaderLost() throws IOException {
         try (ServerSocket neverAccepts = listenAsLeader(); LeaderProbe follower = start(0)) {
             awaitReached(follower, 1);

@@ -37,6 +37,17 @@ class NominationTest {
     }
 
     @Test
+    void shouldLeaveAnElectionToTheOthersWhileItIsUnfitAndLongerJustAfterItHasResigned() {
+        final Nomination unfit = nomination(1, 0);
+        unfit.unfit(true);
+        final Nomination resigned = nomination(1, 0);
+        resigned.resign(TIMERS);
+
+        assertThat(waitedMs(unfit, 1)).isEqualTo(180);
+        assertThat(waitedMs(resigned, 1)).isEqualTo(2 * TIMERS.gapNs() / MS);
+    }
+
+    @Test
     void shouldCountFromTheLeaderThatWasElectedLastWhateverTheLogHasToldYet() {
         final Nomination nomination = nomination(2, 0);
         nomination.elected(1);

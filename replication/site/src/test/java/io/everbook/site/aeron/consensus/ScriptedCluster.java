@@ -92,6 +92,10 @@ final class ScriptedCluster implements AutoCloseable {
 
     /** Starts the module with a site's guards, or as Aeron ships it. */
     ScriptedCluster(final Path directory, final boolean isGuarded) {
+        this(directory, isGuarded, Map.of());
+    }
+
+    ScriptedCluster(final Path directory, final boolean isGuarded, final Map<String, Long> timers) {
         final String driver = directory.resolve("driver").toString();
         parts.push(MediaDriver.launch(AcceleratedClock.give(new MediaDriver.Context(), SiteTimers.of(Map.of()))
             .imageLivenessTimeoutNs(AcceleratedClock.driverNs(TimeUnit.SECONDS.toNanos(10)))
@@ -109,7 +113,8 @@ final class ScriptedCluster implements AutoCloseable {
             .ingressChannel("aeron:udp").logChannel("aeron:udp?term-length=64k").replicationChannel(channel(0, 5))
             .electionStatusIntervalNs(TimeUnit.MILLISECONDS.toNanos(10))
             .threadFactory(Thread::new).terminationHook(() -> { }).errorHandler(errors::add);
-        final ConsensusModule module = isGuarded ? launchGuarded(directory) : ConsensusModule.launch(context);
+        final ConsensusModule module =
+            isGuarded ? launchGuarded(directory, SiteTimers.of(timers).widened(5)) : ConsensusModule.launch(context);
         parts.push(ClusteredServiceContainer.launch(new ClusteredServiceContainer.Context().aeronDirectoryName(driver)
             .clusterDir(context.clusterDir()).clusteredService(idleService())
             .terminationHook(() -> { }).errorHandler(errors::add)));
@@ -118,9 +123,8 @@ final class ScriptedCluster implements AutoCloseable {
         await(ElectionState.CANVASS);
     }
 
-    private ConsensusModule launchGuarded(final Path directory) {
+    private ConsensusModule launchGuarded(final Path directory, final SiteTimers timers) {
         final SiteConfig config = SiteConfigTest.load("site.dir", directory.toString());
-        final SiteTimers timers = config.timers().widened(5);
         final ConsensusMembers members = new ConsensusMembers(0);
         final ConsensusSessions sessions = new ConsensusSessions(new ConnectionOwners(), () -> 0);
         nomination = new Nomination(Roster.of(config), timers, () -> -1);
@@ -189,6 +193,29 @@ final class ScriptedCluster implements AutoCloseable {
     void commit(final long term, final long position) {
         send(new CommitPositionEncoder().wrapAndApplyHeader(out, 0, header).leadershipTermId(term)
             .logPosition(position).leaderMemberId(1).limit());
+    }
+
+    /** Lets the module request votes, and returns the term of its ballot. */
+    long nominate() {
+        final long before = ballot;
+        await("a ballot", () -> {
+            if (state() == ElectionState.CANVASS) {
+                canvass(1, -1, 0);
+                canvass(2, -1, 0);
+            }
+            return ballot > before;
+        });
+        return ballot;
+    }
+
+    void vote(final int peer, final boolean isGranted) {
+        send(new VoteEncoder().wrapAndApplyHeader(out, 0, header).candidateTermId(ballot).logLeadershipTermId(-1)
+            .logPosition(0).candidateMemberId(0).followerMemberId(peer)
+            .vote(isGranted ? BooleanType.TRUE : BooleanType.FALSE).limit());
+    }
+
+    long storedTerm() {
+        return context.nodeStateFile().candidateTerm().candidateTermId();
     }
 
     /** Member 2 asks for a vote, with the same log as the module. */

@@ -1,0 +1,130 @@
+package io.everbook.site.aeron.consensus;
+
+import io.aeron.cluster.ElectionState;
+import io.everbook.site.SiteTimers;
+import io.everbook.site.aeron.log.LogPublication;
+import io.everbook.testing.Suite;
+import org.agrona.CloseHelper;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.nio.file.Path;
+import java.util.Map;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** How a real consensus module gives up a leadership, and lets another member take it. */
+@Tag(Suite.SYSTEM)
+class StepAsideContractTest {
+    @TempDir
+    private Path directory;
+    private ScriptedCluster cluster;
+
+    @AfterEach
+    void close() {
+        CloseHelper.close(cluster);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldCanvassAfterItHasResignedAsALeaderOrAsAWinner(final boolean isLeader) {
+        cluster = new ScriptedCluster(directory, true);
+        final long term = cluster.elect(-1, 0);
+        final long end = isLeader ? cluster.join(term, 0) : 0;
+        cluster.await(isLeader ? ElectionState.CLOSED : ElectionState.LEADER_READY);
+
+        cluster.nomination.resign(SiteTimers.of(Map.of()));
+
+        cluster.await("a canvass", () -> {
+            cluster.append(isLeader ? term : -1, end);
+            return cluster.canvassedTerm == term && cluster.state() == ElectionState.CANVASS;
+        });
+    }
+
+    @Test
+    void shouldShowWhetherTheLogOfALeaderHasLaterEntries() {
+        cluster = new ScriptedCluster(directory, true);
+        final LogPublication log = new LogPublication(cluster.aeron.countersReader());
+
+        final long end = cluster.join(cluster.elect(-1, 0), 0);
+
+        assertThat(log.isWaiting(0)).isTrue();
+        assertThat(log.isWaiting(end)).isFalse();
+    }
+
+    @Test
+    void shouldStopJoiningAWinnerThatCanvassesAgain() {
+        cluster = new ScriptedCluster(directory, true, Map.of("canvassTimeout", 3_600_000L));
+        cluster.announce(0);
+        cluster.await(ElectionState.FOLLOWER_LOG_AWAIT);
+
+        cluster.canvass(1, 0, 0);
+
+        cluster.await(ElectionState.CANVASS);
+    }
+
+    @Test
+    void shouldWinAgainstARefusalOnlyAfterThreeLostBallots() {
+        cluster = new ScriptedCluster(directory, true);
+        for (int lost = 0; lost < 3; lost++) {
+            cluster.nominate();
+            cluster.vote(2, false);
+            cluster.vote(1, true);
+            cluster.await(ElectionState.CANVASS);
+        }
+        assertThat(cluster.firstCommits).isEmpty();
+
+        final long term = cluster.nominate();
+        cluster.vote(2, false);
+        cluster.vote(1, true);
+
+        cluster.await("its term", () -> cluster.firstCommits.containsKey(term));
+    }
+
+    @Test
+    void shouldWinAgainstTheRefusalOfTheLastLeader() {
+        cluster = new ScriptedCluster(directory, true);
+        cluster.announce(0);
+        cluster.await(ElectionState.FOLLOWER_LOG_AWAIT);
+        cluster.canvass(1, 0, 0);
+        cluster.await(ElectionState.CANVASS);
+
+        final long term = cluster.nominate();
+        cluster.vote(1, false);
+        cluster.vote(2, true);
+
+        cluster.await("its term", () -> cluster.firstCommits.containsKey(term));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldKeepTheTermOfALostBallotOnlyWithoutGuards(final boolean isGuarded) {
+        cluster = new ScriptedCluster(directory, isGuarded);
+        assertThat(cluster.votesFor(3, -1, 0)).isTrue();
+        cluster.await(ElectionState.CANVASS);
+        final long lost = cluster.nominate();
+        cluster.vote(1, false);
+        cluster.await(ElectionState.CANVASS);
+
+        assertThat(cluster.votesFor(0, -1, 0)).isFalse();
+
+        cluster.await("the stored term", () -> cluster.storedTerm() == (isGuarded ? 3 : lost));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldMoveOnToTheTermThatDeposedItOnlyWithGuards(final boolean isGuarded) {
+        cluster = new ScriptedCluster(directory, isGuarded);
+        final long term = cluster.elect(-1, 0);
+        cluster.join(term, 0);
+
+        cluster.commit(36, 0);
+        cluster.await(ElectionState.CANVASS);
+
+        assertThat(cluster.nominate()).isEqualTo(isGuarded ? 36 : term + 1);
+    }
+}
