@@ -40,6 +40,7 @@ final class ServiceRule {
     private int repeats;
     private boolean hasHadLeader;
     private boolean hasFailed;
+    private boolean isOut;
 
     /** A member's part in the present term. */
     enum Role { NONE, FOLLOWER, WINNER, LEADER }
@@ -82,6 +83,7 @@ final class ServiceRule {
         hasHadLeader |= sample.role() == Role.FOLLOWER || servingNs > JOINING_NS;
         repeats = sample.role() == Role.FOLLOWER || sinceFailureNs > REELECTED_NS ? 0 : repeats;
         hasFailed &= leads;
+        isOut = !leads;
         return !hasFailed && Math.max(waitedNs, cutOffNs == 0 ? 0 : cutOffNs + reachNs) > timeoutNs(timers) && fail();
     }
 
@@ -102,7 +104,7 @@ final class ServiceRule {
 
     /** Whether the member has decided to step aside, and its followers may not have noticed yet. */
     boolean isSteppingAside(final SiteTimers timers) {
-        return hasFailed || sinceFailureNs < timers.heartbeatTimeoutNs();
+        return hasFailed || isOut && sinceFailureNs < timers.heartbeatTimeoutNs();
     }
 
     private long timeoutNs(final SiteTimers timers) {

@@ -98,7 +98,7 @@ public final class ServiceWatch implements Agent {
         final ServiceRule.Sample sample =
             new ServiceRule.Sample(role, applied, role == Role.LEADER && log.isWaiting(applied), isExcused, isCutOff);
         if (rule.evaluate(sample, elapsedNs, timers, ClientReach.WINDOW_NS) && !isAlone) {
-            stepAside(role, timers);
+            stepAside(role);
         }
         port.refuse(!isAlone && rule.isSteppingAside(timers));
         asideNs = isAlone ? 0 : rule.asideNs();
@@ -134,8 +134,8 @@ public final class ServiceWatch implements Agent {
     }
 
     /** The log is written last, because that may wait for a disk. */
-    private void stepAside(final Role role, final SiteTimers timers) {
-        nomination.resign(timers);
+    private void stepAside(final Role role) {
+        nomination.resign();
         port.refuse(true);
         LOGGER.warn("the leader steps aside for " + TimeUnit.NANOSECONDS.toSeconds(rule.asideNs())
             + " s, because it has not served for " + TimerProfile.millis(rule.unservedNs()) + " ms: " + reason(role));

@@ -45,6 +45,9 @@ final class LogTerm {
             store(election);
         } else if (state == ElectionState.FOLLOWER_REPLAY.code()) {
             limitWaitForCommit(election);
+        } else if (state == ElectionState.FOLLOWER_CATCHUP_INIT.code()) {
+            // Aeron stores the term when its first entry is committed, which may need this member's report.
+            store(election);
         } else if (state == ElectionState.FOLLOWER_CATCHUP.code() && isStored(election)) {
             members.reportIn(AeronField.ELECTION_TERM.getLong(election));
         }

@@ -35,6 +35,7 @@ public final class Nomination {
     private static final int PREFERRED = 2;
     /** How many rounds a deferred member leaves to the others, whose first ballot may fail. */
     private static final int LAST = 3;
+    private static final int RESIGNED = LAST + 2;
 
     private final Random chance = new Random();
     private final Map<Integer, List<Integer>> successors = new ConcurrentHashMap<>();
@@ -49,8 +50,8 @@ public final class Nomination {
     private volatile boolean isBehind;
     private volatile boolean isUnfit;
     private volatile boolean isResigning;
-    /** The extra wait in the election that this site has caused by stepping aside. */
-    private volatile long asideNs;
+    /** Whether this site has caused the present election by stepping aside. */
+    private volatile boolean hasResigned;
     private long canvassNs;
     private boolean canvassed;
     private volatile boolean isFounding;
@@ -108,12 +109,12 @@ public final class Nomination {
         elected = leader;
         isFounding = false;
         preference = null;
-        asideNs = isResigning ? asideNs : 0;
+        hasResigned = isResigning;
     }
 
-    /** Ends this site's leadership, and leaves the next election to the others for a while. Thread safe. */
-    public void resign(final SiteTimers inForce) {
-        asideNs = PREFERRED * inForce.gapNs();
+    /** Ends this site's leadership, and lets even unfit members go first in the next election. Thread safe. */
+    public void resign() {
+        hasResigned = true;
         preference = null;
         isResigning = true;
     }
@@ -189,9 +190,10 @@ public final class Nomination {
         if (isFounding && nowNs - canvassNs < timers.canvassTimeoutNs()) {
             return members.get(0).id();
         }
-        final int rounds = (isLast || isUnfit ? LAST : 0) + (isBehind && elected >= 0 ? 1 : 0);
+        final int rounds = (hasResigned ? RESIGNED : isLast || isUnfit ? LAST : 0)
+            + (isBehind && elected >= 0 ? 1 : 0);
         final long waitNs = (rank(elected < 0 ? lastLeader.getAsInt() : elected) + rounds * members.size()) * ballotNs;
-        return nowNs - canvassNs < waitNs + asideNs ? NO_CANDIDATE : Aeron.NULL_VALUE;
+        return nowNs - canvassNs < waitNs ? NO_CANDIDATE : Aeron.NULL_VALUE;
     }
 
     /** Stops waiting for the target of a switchover, once members that might vote for it have had time to canvass. */

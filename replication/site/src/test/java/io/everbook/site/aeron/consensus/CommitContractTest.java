@@ -166,6 +166,22 @@ class CommitContractTest {
     }
 
     @Test
+    void shouldStoreTheTermBeforeItCatchesUpSoThatItsReportsCount() {
+        cluster = new ScriptedCluster(directory, true);
+        final long term = cluster.elect(-1, 0);
+        final long end = cluster.join(term, 0);
+        cluster.await("the first commit", () -> {
+            cluster.append(term, end);
+            return cluster.committed() == end;
+        });
+        cluster.depose();
+
+        cluster.announce(term + 1, term, end, end, FAR_AHEAD);
+
+        cluster.await("a canvass in the new term", () -> cluster.canvassedTerm == term + 1);
+    }
+
+    @Test
     void shouldWaitForAFollowerThatIsSilentWhileItJoins() {
         startWithUncommittedRecord(true);
         final long term = cluster.elect(firstTerm, firstEnd);

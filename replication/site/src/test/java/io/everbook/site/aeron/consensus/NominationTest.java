@@ -41,10 +41,10 @@ class NominationTest {
         final Nomination unfit = nomination(1, 0);
         unfit.unfit(true);
         final Nomination resigned = nomination(1, 0);
-        resigned.resign(TIMERS);
+        resigned.resign();
 
         assertThat(waitedMs(unfit, 1)).isEqualTo(180);
-        assertThat(waitedMs(resigned, 1)).isEqualTo(2 * TIMERS.gapNs() / MS);
+        assertThat(waitedMs(resigned, 1)).isEqualTo(300);
     }
 
     @Test

@@ -242,9 +242,14 @@ final class ScriptedCluster implements AutoCloseable {
 
     /** Member 1 announces a term that follows the given term of the module's log at a position. */
     void announce(final long term, final long logTerm, final long base, final long committed) {
+        announce(term, logTerm, base, committed, base);
+    }
+
+    /** The same for a term whose log has already grown. */
+    void announce(final long term, final long logTerm, final long base, final long committed, final long end) {
         send(new NewLeadershipTermEncoder().wrapAndApplyHeader(out, 0, header).logLeadershipTermId(logTerm)
             .nextLeadershipTermId(term).nextTermBaseLogPosition(base).nextLogPosition(Aeron.NULL_VALUE)
-            .leadershipTermId(term).termBaseLogPosition(base).logPosition(base).commitPosition(committed)
+            .leadershipTermId(term).termBaseLogPosition(base).logPosition(end).commitPosition(committed)
             .leaderMemberId(1).logSessionId(1).appVersion(context.appVersion()).isStartup(BooleanType.FALSE).limit());
     }
 

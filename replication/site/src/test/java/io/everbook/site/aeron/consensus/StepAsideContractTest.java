@@ -1,7 +1,6 @@
 package io.everbook.site.aeron.consensus;
 
 import io.aeron.cluster.ElectionState;
-import io.everbook.site.SiteTimers;
 import io.everbook.site.aeron.log.LogPublication;
 import io.everbook.testing.Suite;
 import org.agrona.CloseHelper;
@@ -37,7 +36,7 @@ class StepAsideContractTest {
         final long end = isLeader ? cluster.join(term, 0) : 0;
         cluster.await(isLeader ? ElectionState.CLOSED : ElectionState.LEADER_READY);
 
-        cluster.nomination.resign(SiteTimers.of(Map.of()));
+        cluster.nomination.resign();
 
         cluster.await("a canvass", () -> {
             cluster.append(isLeader ? term : -1, end);
