@@ -1,6 +1,7 @@
 package io.everbook.testkit.verify;
 
 import io.everbook.testkit.fault.network.RealisticMap;
+import io.everbook.testkit.verify.client.ClientHost;
 import io.everbook.testkit.verify.fault.FaultKind;
 import io.everbook.testkit.verify.scenario.Scenario;
 
@@ -93,6 +94,12 @@ record VerifyConfig(
         final List<String> others = matrixMembers > SITES.size() ? RealisticMap.MORE_MEMBERS
             : scenario != null ? scenario.moreSites() : needsStandby() ? List.of(RealisticMap.STANDBY) : List.of();
         return Stream.concat(SITES.stream(), others.stream()).toList();
+    }
+
+    /** The sites, then the hosts of the clients. */
+    List<String> hosts() {
+        return Stream.concat(sites().stream(), scenario == Scenario.CLIENT_LINK_LOST
+            ? Stream.of(ClientHost.NAME, ClientHost.OTHER) : Stream.of(ClientHost.NAME)).toList();
     }
 
     long faultyNs() {

@@ -43,7 +43,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /**
  * One verification run. It creates the network, starts the sites and clients, runs a script and checks the results.
@@ -87,8 +86,7 @@ final class VerifyRun implements AutoCloseable {
         this.config = config;
         this.workspace = workspace;
         final Market market = config.isOrderly() ? Market.distant(config.seed()) : Market.lively(config.seed());
-        network = VirtualNetwork.create(
-            Stream.concat(config.sites().stream(), Stream.of(ClientHost.NAME)).toList(), config.seed());
+        network = VirtualNetwork.create(config.hosts(), config.seed());
         if (config.isOnMap()) {
             RealisticMap.impose(network.faults(), config.sites(), ClientHost.NAME);
         }

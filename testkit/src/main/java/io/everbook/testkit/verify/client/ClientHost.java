@@ -14,8 +14,10 @@ import io.everbook.testkit.process.Workspace;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 
-import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * The host of a run's clients. It provides their media driver and the settings for connecting to the sites.
@@ -23,6 +25,8 @@ import java.util.concurrent.TimeUnit;
 public final class ClientHost implements AutoCloseable {
     /** The host's name. */
     public static final String NAME = "clients";
+    /** The name of a second host, which only some runs have. */
+    public static final String OTHER = "clients-2";
     private static final long START_MS = 20_000;
     private final Market market;
     private final String members;
@@ -30,10 +34,9 @@ public final class ClientHost implements AutoCloseable {
     private final String address;
     private final SessionOpener opener;
     private final Hosts hosts;
-    private final Path logs;
-    private final ChildProcess driver;
+    private final Workspace workspace;
+    private final List<ChildProcess> drivers = new ArrayList<>();
     private final Aeron aeron;
-    private volatile boolean ready;
 
     /**
      * Starts the media driver.
@@ -52,14 +55,9 @@ public final class ClientHost implements AutoCloseable {
         this.standbys = sites.standbys();
         this.opener = opener;
         this.hosts = hosts;
-        this.logs = workspace.logs();
+        this.workspace = workspace;
         this.address = hosts.address(NAME);
-        final String directory = workspace.shm().resolve(NAME).toString();
-        this.driver = ChildProcess.start(NAME, hosts.inside(NAME, new JavaCommand().flag("-Xmx128m").flag("-Xmn8m")
-            .flag("-XX:+UseSerialGC").of(DriverProcess.class.getName(), directory)),
-            workspace.logs(), this::onLine);
-        Waiting.until(() -> ready, START_MS, () -> "the clients' media driver; see " + workspace.logs());
-        this.aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(directory)
+        this.aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(startDriver(NAME))
             .idleStrategy(new SleepingMillisIdleStrategy(1))
             .driverTimeoutMs(TimeUnit.SECONDS.toMillis(30)).errorHandler(error -> { }));
     }
@@ -93,11 +91,12 @@ public final class ClientHost implements AutoCloseable {
             aeron, members + ";" + standbys, address, participant + ":" + market.secret(participant), listener);
     }
 
-    ClientProcess guest(final JavaCommand java) {
+    ClientProcess guest(final JavaCommand java, final String host) {
         final int participant = Market.participantOf(ClientProcess.SESSION);
+        final String directory = host.equals(NAME) ? driverDirectory() : startDriver(host);
         return new ClientProcess(
-            hosts.inside(NAME, java.of(ClientProcessMain.class.getName(), members, address, driverDirectory(),
-            Integer.toString(participant), market.secret(participant))), logs);
+            hosts.inside(host, java.of(ClientProcessMain.class.getName(), members, hosts.address(host), directory,
+            Integer.toString(participant), market.secret(participant))), workspace.logs());
     }
 
     Market market() {
@@ -106,10 +105,18 @@ public final class ClientHost implements AutoCloseable {
 
     @Override
     public void close() {
-        CloseHelper.quietCloseAll(aeron, driver);
+        CloseHelper.quietClose(aeron);
+        CloseHelper.quietCloseAll(drivers);
     }
 
-    private void onLine(final String line) {
-        ready |= line.equals(DriverProcess.READY);
+    /** Returns the driver's directory. */
+    private String startDriver(final String host) {
+        final String directory = workspace.shm().resolve(host).toString();
+        final AtomicBoolean isReady = new AtomicBoolean();
+        drivers.add(ChildProcess.start(host, hosts.inside(host, new JavaCommand().flag("-Xmx128m").flag("-Xmn8m")
+            .flag("-XX:+UseSerialGC").of(DriverProcess.class.getName(), directory)),
+            workspace.logs(), line -> isReady.compareAndSet(false, line.equals(DriverProcess.READY))));
+        Waiting.until(isReady::get, START_MS, () -> "the clients' media driver; see " + workspace.logs());
+        return directory;
     }
 }

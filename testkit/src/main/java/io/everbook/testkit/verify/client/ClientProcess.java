@@ -40,6 +40,11 @@ public final class ClientProcess implements AutoCloseable {
         process = ChildProcess.start("guest", command, logs, line -> output = line);
     }
 
+    /** {@return whether one of its orders has been accepted} */
+    public boolean hasTraded() {
+        return !output.isEmpty();
+    }
+
     /** {@return the client's counts, once all its orders have a response} */
     public Result end() {
         process.writeLine("end");

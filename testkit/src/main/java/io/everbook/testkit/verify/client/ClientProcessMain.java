@@ -53,7 +53,9 @@ public final class ClientProcessMain implements EventListener {
     @Override
     public void onOrderAccepted(final OrderAcceptedDecoder event) {
         if (event.commandNumber() == accepted + 1) {
-            accepted++;
+            if (++accepted == 1) {
+                System.out.println("TRADING");
+            }
         } else {
             strays++;
         }

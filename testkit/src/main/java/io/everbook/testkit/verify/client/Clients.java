@@ -214,13 +214,14 @@ public final class Clients implements AutoCloseable {
      * {@return a client in a process of its own, which trades an instrument of its own}
      *
      * @param java the JVM command line.
+     * @param hostName {@link ClientHost#NAME} or {@link ClientHost#OTHER}.
      */
-    public ClientProcess guest(final JavaCommand java) {
+    public ClientProcess guest(final JavaCommand java, final String hostName) {
         administer(new DefineSession().newSession(ClientProcess.SESSION)
             .participant(Market.participantOf(ClientProcess.SESSION))
             .window(Market.UNRULY_WINDOW));
         administer(new DefineInstrument().instrument(ClientProcess.INSTRUMENT));
-        return host.guest(java);
+        return host.guest(java, hostName);
     }
 
     /** {@return a client that knows no standby and no generation, which the caller must poll and close} */

@@ -146,6 +146,16 @@ public abstract class Fault {
             .isPresent();
     }
 
+    static long highestSequence(final FaultTargets targets) {
+        return targets.sites().stream().mapToLong(site -> site.state().sequence()).max().orElseThrow();
+    }
+
+    /** Returns whether every member has caught up, and is well beyond a sequence. */
+    final boolean haveAllPassed(final FaultTargets targets, final long sequence) {
+        return targets.roles().members().stream()
+            .allMatch(site -> isCaughtUp(targets, site) && site.state().sequence() > sequence + NEAR / 2);
+    }
+
     /** The number of records by which a follower may lag, because sites are queried at different moments. */
-    static final long NEAR = 256;
+    private static final long NEAR = 256;
 }

@@ -130,6 +130,8 @@ public enum FaultKind {
     MALFORMED_MESSAGES(Where.BESIDE, MalformedFault::of),
     /** The clients can reach every site except the leader. */
     CLIENTS_CUT_FROM_LEADER(Where.STAGED, NetworkFault::clientsFromLeader),
+    /** Of five members, the winner of an election keeps only one follower. */
+    ONE_FOLLOWER(Where.STAGED, OneFollowerFault::of),
     /** Packets between the leader and the other sites are delayed by 200 ms. */
     LEADER_LATE(Where.STAGED, NetworkFault::lateLeader),
     /** One in twenty packets between the leader and the others is lost. */
@@ -213,9 +215,9 @@ public enum FaultKind {
         return this == KILL_TWO || this == KILL_IN_ELECTION || this == PROMOTION || strikesAll();
     }
 
-    /** {@return whether it is one of the {@link Impairment partial faults}} */
+    /** {@return whether it leaves a leader running that cannot serve, which takes longer to notice} */
     public boolean isPartial() {
-        return this == BLOCKED_TRAFFIC || this == STALLED_DISK || this == STALLED_THREAD;
+        return this == BLOCKED_TRAFFIC || this == STALLED_DISK || this == STALLED_THREAD || this == ONE_FOLLOWER;
     }
 
     /** {@return whether it starts a new generation} */

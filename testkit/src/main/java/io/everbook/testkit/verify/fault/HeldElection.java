@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /** Holds the winner of an election at one step, so that a fault begins exactly there. */
-public final class HeldElection {
+final class HeldElection {
     private static final long WINNER_MS = 15_000;
 
     private HeldElection() {
@@ -24,7 +24,7 @@ public final class HeldElection {
      * @param step the step at which the winner waits for the action.
      * @param action receives the winner. It must be quick, because the other members' timeouts are running.
      */
-    public static void run(
+    static void run(
         final FaultTargets targets, final SiteProcess leader, final ElectionState step,
         final Consumer<SiteProcess> action) {
         final List<SiteProcess> others = targets.roles().members().stream().filter(site -> site != leader).toList();

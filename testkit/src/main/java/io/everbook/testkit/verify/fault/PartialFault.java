@@ -94,7 +94,7 @@ public final class PartialFault extends Fault {
     public void lift(final FaultTargets targets) {
         tick(targets, Long.MAX_VALUE);
         repair.run();
-        sequenceAtLift = targets.sites().stream().mapToLong(site -> site.state().sequence()).max().orElseThrow();
+        sequenceAtLift = highestSequence(targets);
     }
 
     @Override
@@ -103,8 +103,7 @@ public final class PartialFault extends Fault {
             hasHalted = true;
             targets.start(victim());
         }
-        final boolean isOver = targets.roles().members().stream()
-            .allMatch(site -> isCaughtUp(targets, site) && site.state().sequence() > sequenceAtLift + NEAR / 2);
+        final boolean isOver = haveAllPassed(targets, sequenceAtLift);
         if (isOver) {
             targets.mustRun(victim());
         }

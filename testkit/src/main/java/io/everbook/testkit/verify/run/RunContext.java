@@ -266,7 +266,7 @@ public final class RunContext {
         return faults.logLength(site.name());
     }
 
-    /** Declares that the script changes generations from now on, and checks the outages itself. */
+    /** Declares that the script checks the outages itself from now on, for example across generations. */
     public void passOn() {
         isPassingOn = true;
         poll();

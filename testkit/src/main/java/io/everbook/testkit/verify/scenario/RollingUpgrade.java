@@ -7,6 +7,7 @@ import io.everbook.testkit.process.ReleasedBuild;
 import io.everbook.testkit.process.RunComponents;
 import io.everbook.testkit.process.SiteProcess;
 import io.everbook.testkit.verify.check.Invariant;
+import io.everbook.testkit.verify.client.ClientHost;
 import io.everbook.testkit.verify.client.ClientProcess;
 import io.everbook.testkit.verify.run.RunContext;
 import io.everbook.testkit.verify.run.RunScript;
@@ -44,7 +45,7 @@ final class RollingUpgrade implements RunScript {
         sites = context.targets().sites().stream().sorted(Comparator.comparing(operator::leads)).toList();
         context.targets().links().bypassSoundLinks();
         context.passOn();
-        try (ClientProcess guest = context.clients().guest(ReleasedBuild.clientJava())) {
+        try (ClientProcess guest = context.clients().guest(ReleasedBuild.clientJava(), ClientHost.NAME)) {
             roll("forth", true, true);
             roll("back", false, true);
             roll("forth for good", true, false);

@@ -39,6 +39,14 @@ public enum Scenario {
     NARROW_PATH(NarrowPath::new),
     /** {@link ClientNetworkLost}. */
     FRONT_DOOR_LOST(ClientNetworkLost::new),
+    /** {@link ClientLinkLost}. */
+    CLIENT_LINK_LOST(ClientLinkLost::new),
+    /** {@link WinnerWithOneFollower}. */
+    ONE_FOLLOWER(WinnerWithOneFollower::new),
+    /** {@link LeaderLostInRejoin}. */
+    LEADER_LOST_IN_REJOIN(LeaderLostInRejoin::new),
+    /** {@link RestartAfterLostBallots}. */
+    LOST_BALLOTS(RestartAfterLostBallots::new),
     /** {@link InTunnels}. */
     TUNNELS(InTunnels::new),
     /** {@link UnauthenticatedTraffic}. */
@@ -124,7 +132,8 @@ public enum Scenario {
         if (this == ROLLING_UPGRADE) {
             return ReleasedBuild.unavailable();
         }
-        if ((this == STRANGERS || this == NARROW_PATH) && !SystemCommand.exists("nft")) {
+        if (List.of(STRANGERS, NARROW_PATH, ONE_FOLLOWER, LOST_BALLOTS).contains(this)
+            && !SystemCommand.exists("nft")) {
             return "nft is not on the PATH: install nftables";
         }
         return this == TUNNELS || this == STRANGERS ? Tunnels.unavailable() : null;
@@ -153,6 +162,9 @@ public enum Scenario {
     public List<String> moreSites() {
         if (isOnMap()) {
             return Stream.concat(RealisticMap.MORE_MEMBERS.stream(), Stream.of(RealisticMap.STANDBY)).toList();
+        }
+        if (this == ONE_FOLLOWER) {
+            return RealisticMap.MORE_MEMBERS;
         }
         return this == GROWING ? List.of("spare-a", "spare-b", "spare-c")
             : List.of("standby-a", "standby-b", "standby-c").subList(0, standbys());
