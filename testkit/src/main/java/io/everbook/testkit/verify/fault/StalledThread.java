@@ -14,6 +14,7 @@ enum StalledThread implements Impairment {
     INQUIRY("inquiry-"),
     REPLICATION("courier"),
     PROTOCOL("protocol-"),
+    SERVICE_WATCH("service-watch"),
     PROBE("leader-probe"),
     /** The conductors of all Aeron clients that have a thread of their own. */
     AERON_CLIENTS("aeron-client"),
