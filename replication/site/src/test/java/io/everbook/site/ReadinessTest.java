@@ -2,9 +2,14 @@ package io.everbook.site;
 
 import io.everbook.journal.JournalReader;
 import io.everbook.testing.Suite;
+import org.agrona.IoUtil;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -31,6 +36,38 @@ class ReadinessTest {
             Journals.assertEqual(TestFlow.directories(sites, TestFlow.ALL), 5);
             List.of(0, 1).forEach(site -> assertThat(sites.process(site).out())
                 .contains("ready=true").doesNotContain("its clock"));
+            sites.succeeded();
+        }
+    }
+
+    @Test
+    void shouldReportALeaderThatDoesNotServeAndReplaceItOnceAnotherMemberWouldDoBetter(@TempDir final Path hangs)
+        throws IOException {
+        try (TestCluster sites = new TestCluster("hanging")) {
+            TestFlow.ALL.forEach(site -> sites.start(site, "hang", hangs.resolve(site.toString()).toString()));
+            TestFlow.ALL.forEach(sites::awaitReady);
+            TestFlow.define(sites);
+            try (BareClient trader = new BareClient(sites, "trader-1", "2:trader")) {
+                final int leader = sites.awaitLeader();
+                for (final Integer site : TestFlow.ALL) {
+                    Files.createFile(hangs.resolve(site.toString()));
+                }
+                trader.logon(TestFlow.TRADER);
+
+                sites.await(() -> "the leader's report", () -> sites.process(leader).out()
+                    .contains("ready=false why: not serving: its engine or journal does not complete a command"));
+                assertThat(sites.process(leader).err()).doesNotContain("steps aside");
+
+                for (final Integer site : TestFlow.ALL.stream().filter(site -> site != leader).toList()) {
+                    Files.delete(hangs.resolve(site.toString()));
+                }
+                sites.await(() -> "another leader", () -> TestFlow.ALL.stream()
+                    .anyMatch(site -> site != leader && sites.process(site).role().equals("LEADER")));
+                assertThat(sites.process(leader).err()).contains("the leader steps aside for 10 s");
+            }
+            TestFlow.trade(sites, "trader-2", 1, 5);
+            IoUtil.delete(hangs.toFile(), false);
+            Journals.assertEqual(TestFlow.directories(sites, TestFlow.ALL), 5);
             sites.succeeded();
         }
     }

@@ -25,6 +25,7 @@ import java.util.function.Function;
  * {@code CONFIG halt POINT [SEQUENCE]} is gone when it comes to a stop point; {@code CONFIG seed PEER} is seeded first;
  * {@code CONFIG slow SECONDS} takes that long to open its journal;
  * {@code CONFIG holdWinner FILE} does not start a term as its leader while the file exists;
+ * {@code CONFIG hang FILE} completes no append to its journal while the file exists;
  * {@code CONFIG risk NAME...} has those policies for later, see {@link MarketHours};
  * {@code CONFIG smallBlocks} has a journal with the smallest blocks.
  */
@@ -65,6 +66,7 @@ public final class TestSiteMain {
                 JournalConfig.builder().directory(config.directory()).blockSize(1 << 20).conclude()));
             case "halt" -> SiteParts.real(halting(args), Halt.PROCESS, System.out);
             case "stall" -> SiteParts.real(stalling(Path.of(args[2])), Halt.PROCESS, System.out);
+            case "hang" -> SiteParts.real(hanging(Path.of(args[2])), Halt.PROCESS, System.out);
             case "holdWinner" -> SiteParts.real(holdingWinner(Path.of(args[2])), Halt.PROCESS, System.out);
             case "clock" -> real.with(off(TimeUnit.MILLISECONDS.toNanos(Long.parseLong(args[2]))));
             default -> SiteParts.real(failing(args), Halt.PROCESS, System.out);
@@ -87,6 +89,14 @@ public final class TestSiteMain {
             while (point == StopPoint.AFTER_APPEND && Files.exists(file) && Thread.getAllStackTraces().keySet().stream()
                 .anyMatch(thread -> thread.getName().equals("journal-to-disk"))) {
                 LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(50));
+            }
+        };
+    }
+
+    private static StopPoints hanging(final Path file) {
+        return (point, sequence) -> {
+            while (point == StopPoint.BEFORE_APPEND && Files.exists(file)) {
+                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(10));
             }
         };
     }

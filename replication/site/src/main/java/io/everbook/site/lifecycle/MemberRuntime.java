@@ -193,9 +193,8 @@ public final class MemberRuntime implements AutoCloseable {
 
     @Override
     public void close() {
-        CloseHelper.quietClose(serviceRunner);
         contexts.ending();
-        ParallelSteps.run(this::closeArchiveBehindItsUsers, () -> CloseHelper.quietClose(container));
+        ParallelSteps.run(this::closeArchiveBehindItsUsers, () -> CloseHelper.quietCloseAll(container, serviceRunner));
         CloseHelper.close(leaderProbe);
         state.figures().replace("probeReaches", Map.of());
         resources.waker.remove(ThreadWaker.OF_MEMBERS);
