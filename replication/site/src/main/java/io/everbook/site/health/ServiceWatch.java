@@ -102,7 +102,7 @@ public final class ServiceWatch implements Agent {
         }
         port.refuse(!isAlone && rule.isSteppingAside(timers));
         asideNs = isAlone ? 0 : rule.asideNs();
-        nomination.unfit(asideNs > 0 || isCutOff);
+        nomination.unfit(isCutOff || asideNs > 0 && isAnotherLessAside(nowNs));
         unservedNs = rule.unservedNs();
         isInDoubt = leads && (missesClients || unservedNs > freshNs / 2);
         state.notServing(role == Role.LEADER && unservedNs > timers.serviceTimeoutNs()
@@ -162,6 +162,12 @@ public final class ServiceWatch implements Agent {
         othersProgress =
             log.replayedBytes() + peers.values().stream().mapToLong(peer -> peer.status().sequence()).sum();
         return rule.unservedNs() > freshNs && othersProgress != before;
+    }
+
+    /** If all members have failed, the one whose time aside ends first need not wait for the others. */
+    private boolean isAnotherLessAside(final long nowNs) {
+        return statusesSince(nowNs - PeerViews.STALE_NS).stream().anyMatch(peer -> !peer.leads() && peer.caughtUp()
+            && peer.figures().getOrDefault(PeerStatus.ASIDE_MS, 0L) < TimerProfile.millis(asideNs));
     }
 
     private boolean isEngineBusy(final long nowNs, final long forNs) {
