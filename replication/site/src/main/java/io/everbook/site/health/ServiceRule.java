@@ -23,6 +23,11 @@ final class ServiceRule {
     private static final long JOINING_NS = TimeUnit.MILLISECONDS.toNanos(600);
     /** The same for a process that has just started. */
     private static final long STARTING_NS = TimeUnit.SECONDS.toNanos(3);
+    /**
+     * With a ballot's three round trips, this outlasts a peer's status of a client that has just ended. It does not
+     * grow with the pauses, because a client gives up its connection after 2 s.
+     */
+    private static final long CUT_OFF_NS = TimeUnit.MILLISECONDS.toNanos(230);
     private static final long LONGEST_EXCUSE_NS = TimeUnit.SECONDS.toNanos(30);
     private static final long FIRST_ASIDE_NS = TimeUnit.SECONDS.toNanos(10);
     private static final int MOST_DOUBLINGS = 6;
@@ -60,10 +65,9 @@ final class ServiceRule {
      * Takes the next sample.
      *
      * @param elapsedNs the time since the last one.
-     * @param reachNs how long a client counts as reached after its last response.
      * @return true once, when the member has to step aside.
      */
-    boolean evaluate(final Sample sample, final long elapsedNs, final SiteTimers timers, final long reachNs) {
+    boolean evaluate(final Sample sample, final long elapsedNs, final SiteTimers timers) {
         sinceFailureNs += elapsedNs;
         final boolean leads = sample.role() == Role.WINNER || sample.role() == Role.LEADER;
         final boolean hasAdvanced = sample.applied() != applied;
@@ -84,7 +88,8 @@ final class ServiceRule {
         repeats = sample.role() == Role.FOLLOWER || sinceFailureNs > REELECTED_NS ? 0 : repeats;
         hasFailed &= leads;
         isOut = !leads;
-        return !hasFailed && Math.max(waitedNs, cutOffNs == 0 ? 0 : cutOffNs + reachNs) > timeoutNs(timers) && fail();
+        return !hasFailed && (waitedNs > timeoutNs(timers.serviceTimeoutNs())
+            || cutOffNs > timeoutNs(CUT_OFF_NS + timers.electionTimeoutNs())) && fail();
     }
 
     /** For how long the member has owed service, whatever the excuse. */
@@ -107,9 +112,9 @@ final class ServiceRule {
         return hasFailed || isOut && sinceFailureNs < timers.heartbeatTimeoutNs();
     }
 
-    private long timeoutNs(final SiteTimers timers) {
+    private long timeoutNs(final long usualNs) {
         final long joiningNs = servingNs > JOINING_NS ? 0 : hasHadLeader ? JOINING_NS : STARTING_NS;
-        return timers.serviceTimeoutNs() + joiningNs << repeats;
+        return usualNs + joiningNs << repeats;
     }
 
     private boolean fail() {

@@ -9,7 +9,6 @@ import io.everbook.site.aeron.consensus.LeaderProbe;
 import io.everbook.site.aeron.consensus.Nomination;
 import io.everbook.site.aeron.log.LogPublication;
 import io.everbook.site.health.ServiceRule.Role;
-import io.everbook.site.state.ClientReach;
 import io.everbook.site.state.RoleProbe;
 import io.everbook.site.state.SiteState;
 import org.agrona.concurrent.Agent;
@@ -97,7 +96,7 @@ public final class ServiceWatch implements Agent {
         final boolean isExcused = rule.unservedNs() > 0 && isExcused(nowNs, freshNs);
         final ServiceRule.Sample sample =
             new ServiceRule.Sample(role, applied, role == Role.LEADER && log.isWaiting(applied), isExcused, isCutOff);
-        if (rule.evaluate(sample, elapsedNs, timers, ClientReach.WINDOW_NS) && !isAlone) {
+        if (rule.evaluate(sample, elapsedNs, timers) && !isAlone) {
             stepAside(role);
         }
         port.refuse(!isAlone && rule.isSteppingAside(timers));

@@ -22,6 +22,7 @@ class ServiceRuleTest {
     private static final Sample ELECTING = new Sample(Role.NONE, 0, true, false, true);
     private static final Sample FOLLOWING = new Sample(Role.FOLLOWER, 0, true, false, true);
 
+    private SiteTimers timers = TIMERS;
     private ServiceRule rule = new ServiceRule();
 
     @BeforeEach
@@ -60,8 +61,10 @@ class ServiceRuleTest {
     }
 
     @Test
-    void shouldCountTheTimeInWhichUnreachableClientsStillSeemedReached() {
-        assertThat(failsAfterMs(CUT_OFF, 5_000)).isEqualTo(251);
+    void shouldStepAsideBeforeItsClientsGiveUpEvenWithTheLongestTimeouts() {
+        timers = TIMERS.widened(5);
+
+        assertThat(failsAfterMs(CUT_OFF, 5_000)).isEqualTo(331);
         assertThat(rule.isCutOff()).isTrue();
     }
 
@@ -105,7 +108,7 @@ class ServiceRuleTest {
 
     private long failsAfterMs(final LongFunction<Sample> samples, final long limitMs) {
         for (long ms = 1; ms <= limitMs; ms++) {
-            if (rule.evaluate(samples.apply(ms), MS, TIMERS, 350 * MS)) {
+            if (rule.evaluate(samples.apply(ms), MS, timers)) {
                 return ms;
             }
         }

@@ -24,6 +24,7 @@ final class LeaderExit {
     private final ConsensusMembers members;
     /** The streams to the members while this one resigns, and otherwise null. */
     private ExclusivePublication[] withheld;
+    private boolean hasRestarted;
     private boolean hasLeaderLeft;
 
     LeaderExit(final ConsensusMembers members) {
@@ -36,7 +37,9 @@ final class LeaderExit {
             if (withheld == null) {
                 observe(buffer, offset);
                 module.onFragment(buffer, offset, length, header);
-            } else if (members.election() != null && AeronField.ELECTION_REPLAY.get(members.election()) == null) {
+            } else if (!hasRestarted && members.election() != null
+                && AeronField.ELECTION_REPLAY.get(members.election()) == null) {
+                hasRestarted = true;
                 throw new ClusterEvent("the election restarts: its winner steps aside");
             }
         };
@@ -53,6 +56,7 @@ final class LeaderExit {
                 streams[i] = present;
             }
             withheld = resigns ? streams : null;
+            hasRestarted = false;
         }
         if (resigns) {
             members.stepDown(nowNs);
