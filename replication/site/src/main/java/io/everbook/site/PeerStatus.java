@@ -153,6 +153,13 @@ public record PeerStatus(
     @Internal
     public static final String CLIENTS_SAMPLED = "clientsSampled";
     /**
+     * Metric: the standbys that the member reaches in both directions, as a bit mask.
+     *
+     * @hidden
+     */
+    @Internal
+    public static final String STANDBYS_REACHED = "standbysReached";
+    /**
      * Metric: above 0 while a member stays out of elections because it failed to serve as the leader.
      *
      * @hidden

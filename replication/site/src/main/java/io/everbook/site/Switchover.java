@@ -10,6 +10,7 @@ import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.site.inquiry.StatusInquiry;
 import io.everbook.site.inquiry.SystemSession;
 import io.everbook.site.service.LeaderMoves;
+import io.everbook.site.service.MoveRefusal;
 import io.everbook.site.state.Roster;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
@@ -22,6 +23,7 @@ import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntConsumer;
+import java.util.function.Supplier;
 
 /**
  * Performs a switchover: a planned transfer of the leadership to another member. It queries the sites, refuses if the
@@ -144,7 +146,7 @@ public final class Switchover implements AutoCloseable {
     }
 
     private Moved await(final PeerStatus leader, final PeerStatus next) {
-        if (!awaitNewLeader() || !pollUntil(() -> leaderAfter(leader.epoch()) != null, STEP_NS)) {
+        if (!awaitNewLeader(leader, next) || !pollUntil(() -> leaderAfter(leader.epoch()) != null, STEP_NS)) {
             throw new EverbookException("the leader, " + leader.name() + ", did not complete the switchover; see its"
                 + " log for the reason");
         }
@@ -153,8 +155,18 @@ public final class Switchover implements AutoCloseable {
             TimeUnit.NANOSECONDS.toMicros(newLeaderNs - holdNs) / 1e3, now.epoch());
     }
 
-    /** Sends no status queries until clients have had time to reconnect, so as not to delay them. */
-    private boolean awaitNewLeader() {
+    /** Once clients are paused, it sends no status queries until they have had time to reconnect. */
+    private boolean awaitNewLeader(final PeerStatus leader, final PeerStatus next) {
+        final Supplier<MoveRefusal> refusal =
+            () -> MoveRefusal.between(leader, answers.get(leader.member()), next.member());
+        if (!pollUntil(() -> holdNs != 0 || newLeaderNs != 0 || refusal.get() != null, STEP_NS)) {
+            return false;
+        }
+        if (holdNs == 0 && newLeaderNs == 0) {
+            final String notReady = refusal.get() == MoveRefusal.NOT_READY ? answers.get(next.member()).notReady() : "";
+            throw new EverbookException("the leader, " + leader.name() + ", refused to hand over to " + next.name()
+                + ": " + refusal.get().text() + (notReady.isEmpty() ? "" : ": " + notReady));
+        }
         nextAskNs = System.nanoTime() + STEP_NS;
         final boolean isNotified = pollUntil(() -> newLeaderNs != 0, STEP_NS);
         nextAskNs = System.nanoTime() + CLIENTS_FIRST_NS;

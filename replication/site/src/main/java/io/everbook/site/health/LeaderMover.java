@@ -1,11 +1,14 @@
 package io.everbook.site.health;
 
 import io.everbook.logging.Log;
+import io.everbook.site.PeerStatus;
+import io.everbook.site.SiteConfig;
 import io.everbook.site.aeron.consensus.AdaptiveTimeouts;
 import io.everbook.site.aeron.consensus.Nomination;
 import io.everbook.site.aeron.log.LogRecording;
 import io.everbook.site.inquiry.SystemSession;
 import io.everbook.site.service.LeaderMoves;
+import io.everbook.site.service.MoveRefusal;
 import io.everbook.site.state.SiteState;
 
 import java.util.Random;
@@ -31,6 +34,7 @@ import java.util.function.ObjLongConsumer;
  * thread of {@link SiteWatch}.
  */
 final class LeaderMover {
+    private static final Log LOGGER = Log.of(LeaderMover.class);
     private static final long QUIET_NS = TimeUnit.MILLISECONDS.toNanos(10);
     private static final long TIMEOUT_NS = TimeUnit.MILLISECONDS.toNanos(60);
     /** The longest wait for the target, which leaves half of the clients' pause for the election. */
@@ -40,11 +44,12 @@ final class LeaderMover {
     private static final int ROUND_TRIPS_TO_PRECONNECT = 3;
     private static final long AFTER_LEADER_NS = TimeUnit.MILLISECONDS.toNanos(30);
     private static final long STILL_NS = TimeUnit.MILLISECONDS.toNanos(15);
-    private static final long REFUSAL_NS = TimeUnit.SECONDS.toNanos(3);
+    /** Long enough for a member that has just led to open its streams to the clients again. */
+    private static final long REFUSAL_NS = TimeUnit.SECONDS.toNanos(2);
     private static final long HOLD_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final Random ids = new Random();
-    private final int self;
+    private final SiteConfig config;
     private final SiteState state;
     private final LeaderMoves moves;
     private final Nomination nomination;
@@ -52,7 +57,7 @@ final class LeaderMover {
     private final SystemSession session;
     private final AdaptiveTimeouts timeouts;
     private final ObjLongConsumer<MoveCause> onMove;
-    private final Log errors;
+    private final HandOverGuard guard;
     private LeaderMoves.Step seen;
     /** A move may have been asked for before the watch began. */
     private long askedNs = System.nanoTime();
@@ -66,7 +71,7 @@ final class LeaderMover {
     private long stopNs;
 
     LeaderMover(
-        final int self,
+        final SiteConfig config,
         final SiteState state,
         final LeaderMoves moves,
         final Nomination nomination,
@@ -74,8 +79,8 @@ final class LeaderMover {
         final SystemSession session,
         final AdaptiveTimeouts timeouts,
         final ObjLongConsumer<MoveCause> onMove,
-        final Log errors) {
-        this.self = self;
+        final HandOverGuard guard) {
+        this.config = config;
         this.state = state;
         this.moves = moves;
         this.nomination = nomination;
@@ -83,8 +88,9 @@ final class LeaderMover {
         this.session = session;
         this.timeouts = timeouts;
         this.onMove = onMove;
-        this.errors = errors;
+        this.guard = guard;
         seen = moves.newest();
+        state.figures().addAll(MoveRefusal.METRICS, moves::refusal);
     }
 
     /** Whether clients are paused, so that nothing else should be appended to the log. */
@@ -95,6 +101,11 @@ final class LeaderMover {
     /** Starts a switchover on this site's own initiative. */
     boolean begin(final int target, final MoveCause cause) {
         return session.move(cause.id(1 + ids.nextInt(Integer.MAX_VALUE)), target, LeaderMoves.BEGUN);
+    }
+
+    /** Returns the target of a request that is not yet decided, and otherwise -1. */
+    int requested() {
+        return seen.step() == LeaderMoves.ASKED && decided != seen.id() ? seen.target() : -1;
     }
 
     /** Returns the target while the leader needs its status, and otherwise -1. */
@@ -130,6 +141,7 @@ final class LeaderMover {
             nomination.prefer(seen.target(), nowNs, timeouts.inForce());
             if (reported != seen.id()) {
                 reported = seen.id();
+                guard.onMove(MoveCause.of(seen.id()), nowNs);
                 onMove.accept(MoveCause.of(seen.id()), nowNs);
             }
         }
@@ -137,7 +149,7 @@ final class LeaderMover {
             case LeaderMoves.ASKED -> askedNs = nowNs;
             case LeaderMoves.BEGUN -> onBegun(nowNs);
             case LeaderMoves.ELECT -> elect(leads ? nowNs : nowNs + AFTER_LEADER_NS);
-            default -> errors.warn("a switchover message has the unknown step " + seen.step());
+            default -> LOGGER.warn("a switchover message has the unknown step " + seen.step());
         }
     }
 
@@ -147,17 +159,37 @@ final class LeaderMover {
         if (nowNs - askedNs < PRECONNECT_NS + travelNs) {
             return 0;
         }
-        final String why = seen.target() == self ? "this site is already the"
-            + " leader" : peers.unfit(seen.target());
-        if (why.isEmpty() && session.move(seen.id(), seen.target(), LeaderMoves.BEGUN)) {
+        final MoveRefusal why = objection(peers);
+        if (why == null && session.move(seen.id(), seen.target(), LeaderMoves.BEGUN)) {
             decided = seen.id();
             return 1;
         }
-        if (nowNs - askedNs >= REFUSAL_NS) {
+        if (nowNs - askedNs >= REFUSAL_NS + travelNs) {
             decided = seen.id();
-            errors.warn("the switchover to member " + seen.target() + " was refused: " + why);
+            moves.refuse(seen.target(), why == null ? MoveRefusal.BUSY : why, detail(why, peers));
         }
         return 0;
+    }
+
+    /** Returns null if the target may take over. */
+    private MoveRefusal objection(final PeerViews peers) {
+        final PeerStatus target = peers.current(seen.target());
+        if (target == null) {
+            return seen.target() == config.member() ? MoveRefusal.IS_LEADER : MoveRefusal.NO_RESPONSE;
+        }
+        if (!peers.unfit(seen.target()).isEmpty()) {
+            return MoveRefusal.NOT_READY;
+        }
+        final Reach lacking = guard.lacking(target);
+        return lacking.clients() != 0 ? MoveRefusal.CLIENTS : lacking.standbys() != 0 ? MoveRefusal.STANDBYS : null;
+    }
+
+    private String detail(final MoveRefusal why, final PeerViews peers) {
+        final PeerStatus target = peers.current(seen.target());
+        if (target != null && (why == MoveRefusal.CLIENTS || why == MoveRefusal.STANDBYS)) {
+            return "it does not reach " + guard.lacking(target).describe(state.clients(), config.known());
+        }
+        return why == MoveRefusal.NOT_READY ? peers.unfit(seen.target()) : "";
     }
 
     private void onBegun(final long nowNs) {

@@ -12,6 +12,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -82,7 +83,8 @@ final class LeaderPlacement {
      * @param mayHandOver whether this member leads and is ready.
      * @return the member to hand over to now, or {@link LeaderReturn#NONE}.
      */
-    int evaluate(final PeerViews views, final boolean mayHandOver, final long nowNs) {
+    int evaluate(
+        final PeerViews views, final boolean mayHandOver, final Predicate<PeerStatus> isAdmitted, final long nowNs) {
         views.roundTripsNs().forEach((to, roundTripNs) -> ranking.onRoundTrip(self, to, roundTripNs, nowNs));
         final List<PeerStatus> peers = views.responding().stream().filter(PeerStatus::keepsUp).toList();
         final boolean isAgreed =
@@ -91,15 +93,16 @@ final class LeaderPlacement {
         final List<Integer> order = isAgreed ? ranking.successors(self, members) : List.of();
         metrics.replace(
             RANK, order.stream().collect(Collectors.toMap(String::valueOf, id -> (long) order.indexOf(id))));
-        return decision.target(isAgreed && mayHandOver ? candidates(peers) : List.of(), nowNs);
+        return decision.target(isAgreed && mayHandOver ? candidates(peers, isAdmitted) : List.of(), nowNs);
     }
 
-    private List<LeaderReturn.Member> candidates(final List<PeerStatus> peers) {
+    private List<LeaderReturn.Member> candidates(
+        final List<PeerStatus> peers, final Predicate<PeerStatus> isAdmitted) {
         final List<LeaderReturn.Member> all = new ArrayList<>();
-        all.add(new LeaderReturn.Member(self, true, metrics.value(PeerStatus.CLIENTS_REACHED) != 0));
+        all.add(new LeaderReturn.Member(self, true));
         peers.forEach(peer -> all.add(new LeaderReturn.Member(peer.member(),
-            peer.notReady().isEmpty() && peer.figures().getOrDefault(GrayWatch.PAUSING, 0L) == 0,
-            peer.figures().getOrDefault(PeerStatus.CLIENTS_REACHED, 1L) != 0)));
+            peer.notReady().isEmpty() && peer.figures().getOrDefault(GrayWatch.PAUSING, 0L) == 0
+            && isAdmitted.test(peer))));
         return all;
     }
 }

@@ -43,10 +43,9 @@ final class LeaderReturn {
     /**
      * A member that responds and keeps up with the log.
      *
-     * @param isFit whether it is ready and does not keep pausing.
-     * @param hearsClients whether a client has reached it recently.
+     * @param isFit whether it is ready, does not keep pausing, and is admitted by the {@link HandOverGuard}.
      */
-    record Member(int id, boolean isFit, boolean hearsClients) {
+    record Member(int id, boolean isFit) {
     }
 
     /** A member is excluded for at least {@code grayIntervalNs}, during which it would not hand over again. */
@@ -92,15 +91,8 @@ final class LeaderReturn {
             .toList();
         betterSinceNs.keySet().retainAll(better.stream().map(Member::id).toList());
         better.forEach(member -> betterSinceNs.putIfAbsent(member.id(), nowNs));
-        if (better.isEmpty()) {
-            return NONE;
-        }
-
-        final boolean hasClients = members.stream().anyMatch(Member::hearsClients);
-        final List<Integer> reachable =
-            better.stream().filter(member -> member.hearsClients() || !hasClients).map(Member::id).toList();
-        final int best =
-            ranking.successors(self, available).stream().filter(reachable::contains).findFirst().orElse(NONE);
+        final int best = better.isEmpty() ? NONE
+            : ranking.successors(self, available).stream().filter(betterSinceNs::containsKey).findFirst().orElse(NONE);
         if (best == NONE || nowNs - betterSinceNs.get(best) < waitNs(nowNs)) {
             return NONE;
         }

@@ -7,10 +7,12 @@ package io.everbook.site.health;
 enum MoveCause {
     /** An operator has chosen the leader. */
     OPERATOR,
-    /** The leader is slow, its clock is wrong, or clients cannot reach it. */
+    /** The leader is slow, or its clock is wrong. */
     FAULT,
     /** Another member is a better leader. */
-    RETURN;
+    RETURN,
+    /** The last switchover has made the service worse. */
+    UNDO;
 
     private static final int SHIFT = Long.SIZE - Byte.SIZE;
 

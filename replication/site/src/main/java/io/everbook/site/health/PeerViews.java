@@ -2,11 +2,13 @@ package io.everbook.site.health;
 
 import io.everbook.site.PeerStatus;
 
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntToLongFunction;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -46,14 +48,17 @@ final class PeerViews {
      * @return empty if it may.
      */
     String unfit(final int member) {
-        final View view = views.get(member);
-        if (view == null || System.nanoTime() - view.atNs() > STALE_NS) {
+        final PeerStatus status = current(member);
+        if (status == null) {
             return "it does not respond";
         }
-        if (!view.status().caughtUp()) {
-            return "it has not caught up";
-        }
-        return view.status().notReady();
+        return status.caughtUp() ? status.notReady() : "it has not caught up";
+    }
+
+    /** The latest status of a peer that responds, or null. */
+    PeerStatus current(final int member) {
+        final View view = views.get(member);
+        return view == null || System.nanoTime() - view.atNs() > STALE_NS ? null : view.status();
     }
 
     /** The statuses of the peers that respond. */
@@ -99,15 +104,8 @@ final class PeerViews {
      *
      * @return its id, -1 if there is none.
      */
-    int fittest() {
-        int best = -1;
-        long sequence = -1;
-        for (final Map.Entry<Integer, View> view : views.entrySet()) {
-            if (view.getValue().status().sequence() > sequence && unfit(view.getKey()).isEmpty()) {
-                best = view.getKey();
-                sequence = view.getValue().status().sequence();
-            }
-        }
-        return best;
+    int fittest(final Predicate<PeerStatus> isAdmitted) {
+        return ready().stream().filter(isAdmitted).max(Comparator.comparingLong(PeerStatus::sequence))
+            .map(PeerStatus::member).orElse(-1);
     }
 }

@@ -46,6 +46,7 @@ public final class SiteWatch implements Agent {
     private static final long ASK_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long ASK_SOON_NS = TimeUnit.MILLISECONDS.toNanos(200);
     private static final long ASK_AT_ONCE_NS = TimeUnit.MILLISECONDS.toNanos(50);
+    private static final long REACH_NS = TimeUnit.MILLISECONDS.toNanos(50);
     private static final long ASK_TARGET_NS = TimeUnit.MILLISECONDS.toNanos(5);
     private static final long UNANSWERED_NS = TimeUnit.SECONDS.toNanos(5);
     private static final long PURGE_DELAY_NS = TimeUnit.SECONDS.toNanos(2);
@@ -67,6 +68,7 @@ public final class SiteWatch implements Agent {
     private final LogRecording recording;
     private final LogReach reach;
     private final LeaderMover mover;
+    private final HandOverGuard guard;
     private final Pauses pauses;
     private final GrayWatch gray;
     private final ServiceWatch service;
@@ -75,6 +77,7 @@ public final class SiteWatch implements Agent {
     private final LogPurge purge;
     private long lastAskNs = System.nanoTime() - ASK_INTERVAL_NS;
     private long targetAskedNs = lastAskNs;
+    private long reachNs = lastAskNs;
     private int turn;
     private long leaderLogStart;
     private long purgedAt;
@@ -117,8 +120,11 @@ public final class SiteWatch implements Agent {
         timeouts.addTo(state.figures());
         purge = new LogPurge(config.directory(), config.snapshots().keep(), monitored.deletedLog());
         placement = new LeaderPlacement(config, roster, state.figures(), nomination, System.nanoTime());
+        guard = new HandOverGuard(config.member(), System.nanoTime());
         mover = new LeaderMover(
-            config.member(), state, moves, nomination, recording, session, timeouts, placement::onMove, LOGGER);
+            config, state, moves, nomination, recording, session, timeouts, placement::onMove, guard);
+        state.figures().add(PeerStatus.STANDBYS_REACHED,
+            () -> state.standbyReach().reached(config.known().endpoints(), monitored.beacons(), System.nanoTime()));
         state.figures().add(PeerStatus.LAG_MS, () -> TimerProfile.millis(lag.lagNs()));
         state.figures().add(PeerStatus.LAGGING, () -> lag.isLagging() ? 1 : 0);
         state.figures().add(GrayWatch.PAUSING, () -> gray.isPausing() ? 1 : 0);
@@ -142,6 +148,10 @@ public final class SiteWatch implements Agent {
         final int leader = state.leader();
         workCount += mover.poll(nowNs, leads, probe.isSettled(), views);
         placement.onLeader(leader, nowNs);
+        guard.onLeader(leader, nowNs);
+        if (nowNs - reachNs >= REACH_NS) {
+            watchReach(nowNs, leads);
+        }
         if (leads) {
             askTarget(nowNs);
         }
@@ -200,7 +210,7 @@ public final class SiteWatch implements Agent {
             return;
         }
         if (gray.evaluate(nowNs, leads, pauses.take(), views.longestRoundTripNs())) {
-            final int target = views.fittest();
+            final int target = views.fittest(peer -> guard.admits(peer, nowNs));
             if (target >= 0 && mover.begin(target, MoveCause.FAULT)) {
                 gray.onSwitchover(nowNs, target);
             }
@@ -210,11 +220,26 @@ public final class SiteWatch implements Agent {
     }
 
     private void returnLeadership(final long nowNs, final boolean leads) {
-        final int target = placement.evaluate(views, leads && state.notReady().isEmpty(), nowNs);
+        final int target =
+            placement.evaluate(views, leads && state.notReady().isEmpty(), peer -> guard.admits(peer, nowNs), nowNs);
         if (target >= 0 && mover.begin(target, MoveCause.RETURN)) {
             LOGGER.info("the leader hands over to " + config.known().name(target) + ", which "
                 + (config.leaders().contains(config.known().name(target))
                     ? "cluster.leaders prefers" : "is closer to a majority"));
+        }
+    }
+
+    private void watchReach(final long nowNs, final boolean leads) {
+        reachNs = nowNs;
+        guard.onReach(Reach.of(state.figures()), state.figures().value(PeerStatus.CLIENTS_SAMPLED), nowNs);
+        final int awaited = mover.requested() >= 0 ? mover.requested() : guard.awaited();
+        if (leads && others.stream().anyMatch(peer -> peer.id() == awaited)) {
+            ask(awaited, nowNs);
+        }
+        final PeerStatus former = views.current(guard.takeUndo());
+        if (leads && former != null && mover.begin(former.member(), MoveCause.UNDO)) {
+            LOGGER.warn("the leader hands back to " + former.name() + ", which reaches "
+                + guard.lost(former).describe(state.clients(), config.known()));
         }
     }
 
@@ -270,6 +295,7 @@ public final class SiteWatch implements Agent {
         publishPeers();
         state.figures().replace(PeerViews.ROUND_TRIP, views.roundTripsUs());
         placement.onStatus(status, System.nanoTime());
+        guard.onStatus(status, System.nanoTime());
         leaderLogStart = status.leads() ? status.logStart() : leaderLogStart;
         if (status.leads() && probe.isSettled() && state.read().sequence() >= status.sequence()) {
             state.caughtUp(true);

@@ -14,6 +14,7 @@ import io.everbook.site.SiteClock;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -40,6 +41,7 @@ public final class LeaderMoves {
     private final SiteClock clock;
     private final Runnable onStep;
     private volatile Step newest = new Step(0, 0, -1, 0);
+    private volatile Map<String, Long> refusal = Map.of();
 
     /** The hook wakes the thread that reads the steps, because clients stay paused while it sleeps. */
     public LeaderMoves(final SiteClock clock, final Runnable onStep) {
@@ -63,6 +65,18 @@ public final class LeaderMoves {
         return newest;
     }
 
+    /** The metrics of the last refusal, from which the caller learns its reason. */
+    public Map<String, Long> refusal() {
+        return refusal;
+    }
+
+    /** Logs and reports a refusal. Any thread may call it. The detail, which may be empty, goes only to the log. */
+    public synchronized void refuse(final int target, final MoveRefusal why, final String detail) {
+        refusal = why.after(refusal, target);
+        LOGGER.warn(
+            "the switchover to member " + target + " was refused: " + (detail.isEmpty() ? why.text() : detail));
+    }
+
     /**
      * Looks at a command that was applied.
      *
@@ -81,12 +95,14 @@ public final class LeaderMoves {
         }
         move.wrapAndApplyHeader(buffer, offset, messageHeader);
         if (isInTime(timestamp) && takesTwo && move.step() == ASKED) {
-            LOGGER.warn("the switchover was refused: it requires dual control (approval by a second person)");
+            refuse(move.target(), MoveRefusal.DUAL_CONTROL, "");
         } else if (isInTime(timestamp)) {
             if (move.step() == BEGUN && cluster.role() == Cluster.Role.LEADER) {
                 cluster.forEachClientSession(session -> sendLeaderMoving(egress, session.id()));
             }
             publish(new Step(move.moveId(), move.step(), move.target(), sequence));
+        } else if (move.step() == ASKED && cluster.role() == Cluster.Role.LEADER) {
+            refuse(move.target(), MoveRefusal.BUSY, "");
         }
         return true;
     }

@@ -140,7 +140,7 @@ public final class SiteResources implements AutoCloseable {
     public void launchDriver() {
         driverSleeper = waker.add(new SocketSleeper(waker));
         final MediaDriver.Context context = SiteDriver.context(
-            config, state.figures(), state.clients(), owners, driverSleeper, driverThreads, errors("driver"));
+            config, state, owners, driverSleeper, driverThreads, errors("driver"));
         driver = MediaDriver.launch(SiteDriver.dedicate(context, cpus, driverThreads));
         DriverMetrics.add(state.figures(), driver);
         driverDirectory.watch(cause -> fail(cause + ": the site halts. Find what deleted it"

@@ -25,7 +25,7 @@ public final class ClientReach {
     public static final long SETTLED_NS = TimeUnit.MILLISECONDS.toNanos(1_500);
 
     /** Metric: the milliseconds since any client was last reached, or -1. Members of earlier releases decide by it. */
-    static final String AGE_MS = "clientHeardMsAgo";
+    private static final String AGE_MS = "clientHeardMsAgo";
 
     /** A little below the interval of an idle stream's heartbeats, each of which then causes a measurement. */
     private static final long INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(80);
@@ -40,7 +40,7 @@ public final class ClientReach {
         private volatile long echoedNs;
         private volatile boolean hasEchoed;
 
-        private Path(final long nowNs) {
+        Path(final long nowNs) {
             sentNs = nowNs - INTERVAL_NS;
         }
 
@@ -66,6 +66,10 @@ public final class ClientReach {
                 hasEchoed = true;
             }
             return echoed == token;
+        }
+
+        boolean isOpen(final long nowNs) {
+            return ageNs(nowNs) <= WINDOW_NS;
         }
 
         private long ageNs(final long nowNs) {
@@ -116,12 +120,12 @@ public final class ClientReach {
     /** {@return whether a sampled connection echoes on its response stream, but not to the ingress port} */
     public boolean lacksIngress(final long connection, final long nowNs) {
         final Link link = find(connection);
-        return link != null && link.egress().ageNs(nowNs) <= WINDOW_NS && link.ingress().ageNs(nowNs) > SETTLED_NS;
+        return link != null && link.egress().isOpen(nowNs) && link.ingress().ageNs(nowNs) > SETTLED_NS;
     }
 
     /** {@return the bits of the hosts that are reached} */
     public long reached(final long nowNs) {
-        return hosts(link -> link.ageNs(nowNs) <= WINDOW_NS);
+        return hosts(link -> link.ingress().isOpen(nowNs) && link.egress().isOpen(nowNs));
     }
 
     /** {@return the bits of the hosts that have been in the sample for long enough to compare the members} */
@@ -129,7 +133,13 @@ public final class ClientReach {
         return hosts(link -> nowNs - link.sinceNs() >= SETTLED_NS);
     }
 
-    long ageMs(final long nowNs) {
+    /** {@return the addresses of the sampled hosts that have these bits} */
+    public List<String> addresses(final long bits) {
+        return links.stream().map(Link::client).filter(client -> (client.hostBit() & bits) != 0)
+            .map(client -> client.endpoint().getAddress().getHostAddress()).distinct().toList();
+    }
+
+    private long ageMs(final long nowNs) {
         final long ageNs = links.stream().mapToLong(link -> link.ageNs(nowNs)).min().orElse(Long.MAX_VALUE);
         return ageNs == Long.MAX_VALUE ? -1 : TimerProfile.millis(ageNs);
     }

@@ -41,6 +41,7 @@ public final class SiteState {
     private final FirstStart firstStart = new FirstStart();
     private final StatusMetrics metrics = new StatusMetrics();
     private final ClientReach clients = new ClientReach(metrics);
+    private final StandbyReach standbyReach = new StandbyReach();
     private final DiskState disk = new DiskState(metrics);
     private final CommandTimes times = new CommandTimes();
     private final EngineReads reads;
@@ -283,6 +284,11 @@ public final class SiteState {
     /** The clients that this site reaches. */
     public ClientReach clients() {
         return clients;
+    }
+
+    /** The standbys that this site reaches. */
+    public StandbyReach standbyReach() {
+        return standbyReach;
     }
 
     /** Publishes new keys and applies their quotas. */

@@ -66,8 +66,8 @@ class LeaderPlacementTest {
             views.onAnswer(status, System.nanoTime() + TimeUnit.MINUTES.toNanos(1));
             placement.onStatus(status, 0);
         }
-        placement.evaluate(views, true, 0);
-        return placement.evaluate(views, true, TimeUnit.SECONDS.toNanos(20));
+        placement.evaluate(views, true, peer -> true, 0);
+        return placement.evaluate(views, true, peer -> true, TimeUnit.SECONDS.toNanos(20));
     }
 
     private Map<String, Long> peer(final String... leaders) {

@@ -111,16 +111,6 @@ class LeaderReturnTest {
     }
 
     @Test
-    void shouldNotReturnToAMemberThatClientsCannotReach() {
-        final Members cluster = new Members(3, TWO_NEAR, 0).elect(1);
-        cluster.unreachable.add(0);
-        assertThat(cluster.run(HOUR).leader).isEqualTo(1);
-
-        cluster.unreachable.addAll(Set.of(1, 2));
-        assertThat(cluster.run(1).leader).as("there are no clients").isZero();
-    }
-
-    @Test
     void shouldKeepAnOperatorsChoiceUntilTheLeaderChangesAgain() {
         final Members cluster = new Members(3, TWO_NEAR, 0).elect(0).move(MoveCause.OPERATOR, 2);
         assertThat(cluster.run(4 * HOUR).leader).isEqualTo(2);
@@ -182,7 +172,6 @@ class LeaderReturnTest {
     private static final class Members {
         private final Set<Integer> down = new HashSet<>();
         private final Set<Integer> unfit = new HashSet<>();
-        private final Set<Integer> unreachable = new HashSet<>();
         private final List<Long> returns = new ArrayList<>();
         private final List<Integer> ids;
         private final LeaderRanking ranking;
@@ -221,7 +210,7 @@ class LeaderReturnTest {
                 ids.forEach(from -> ids.stream().filter(to -> !to.equals(from))
                     .forEach(to -> ranking.onRoundTrip(from, to, roundTripMs.applyAsInt(from, to) * MS, nowNs)));
                 final int target = decisions.get(leader).target(ids.stream().filter(id -> !down.contains(id))
-                    .map(id -> new LeaderReturn.Member(id, !unfit.contains(id), !unreachable.contains(id))).toList(),
+                    .map(id -> new LeaderReturn.Member(id, !unfit.contains(id))).toList(),
                     nowNs);
                 if (target != LeaderReturn.NONE) {
                     returns.add(nowS);

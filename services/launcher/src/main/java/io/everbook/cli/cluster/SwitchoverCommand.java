@@ -16,6 +16,7 @@ import io.everbook.site.SiteList;
 import io.everbook.site.Switchover;
 import io.everbook.site.aeron.driver.HostNameResolver;
 import io.everbook.site.aeron.driver.PrivateDrivers;
+import io.everbook.site.health.Reach;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -130,7 +131,7 @@ public final class SwitchoverCommand implements Callable<Integer> {
         }
     }
 
-    /** Returns the ready member with the most records, or null if another site than --from leads. */
+    /** Returns the ready member that is best placed to serve, or null if another site than --from leads. */
     private String successor(final SiteConfig site, final Collection<PeerStatus> statuses) {
         if (SiteList.newest(site, statuses).find(source).isEmpty()) {
             throw new EverbookException("there is no site " + source);
@@ -140,7 +141,10 @@ public final class SwitchoverCommand implements Callable<Integer> {
             .orElseThrow(() -> new EverbookException("no site reports that it is the leader"));
         return !leader.name().equals(source) ? null : statuses.stream()
             .filter(each -> each != leader && each.standby() == null && each.notReady().isEmpty())
-            .max(Comparator.comparingLong(PeerStatus::sequence)).map(PeerStatus::name)
+            .min(Comparator.comparingInt((final PeerStatus each) -> Reach.lacking(each, leader).size())
+                .thenComparing(each -> each.figures().getOrDefault(PeerStatus.ASIDE_MS, 0L) > 0)
+                .thenComparingLong(each -> -each.sequence()))
+            .map(PeerStatus::name)
             .orElseThrow(() -> new EverbookException("no member other than " + source + " is ready"));
     }
 

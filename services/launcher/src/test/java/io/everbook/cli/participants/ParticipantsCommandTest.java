@@ -191,7 +191,7 @@ class ParticipantsCommandTest {
         sites.await(() -> "all are ready", () -> run("status --config " + config).endsWith("exit 0"));
         final String target = TestCluster.NAMES.get((sites.awaitLeader() + 1) % TestCluster.NAMES.size());
         assertThat(run("switchover --config " + config + " --to " + target)).as("by the sites' secret")
-            .contains("switchover failed");
+            .contains("switchover failed", "requires dual control");
         assertThat(leadersLog()).contains("requires dual control");
         assertThat(as("alice", "switchover --to " + target)).contains("AWAITS_APPROVAL", "exit 1");
         assertThat(as("bob", "switchover --to " + target)).contains("; connections were held");

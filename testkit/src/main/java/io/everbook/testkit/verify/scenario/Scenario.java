@@ -81,6 +81,8 @@ public enum Scenario {
     SUPERSEDED(Superseded::new),
     /** {@link FarStandby}. */
     FAR_STANDBY(FarStandby::new),
+    /** {@link PreferredMemberCutOff}. */
+    PREFERRED_CUT_OFF(PreferredMemberCutOff::new, null, Map.of("cluster.leaders", "aws-tokyo")),
     /** {@link StagedReopening}. */
     REOPEN(StagedReopening::new),
     /** {@link Growing}. */
@@ -183,7 +185,7 @@ public enum Scenario {
         return switch (this) {
             case PLANNED_MOVE -> 3;
             case QUORUM_LOST, SUPERSEDED -> 2;
-            case FAR_STANDBY, REOPEN -> 1;
+            case FAR_STANDBY, PREFERRED_CUT_OFF, REOPEN -> 1;
             default -> 0;
         };
     }

@@ -1,12 +1,16 @@
 package io.everbook.site.aeron.driver;
 
+import io.aeron.CommonContext;
 import io.aeron.driver.media.ReceiveChannelEndpoint;
+import io.aeron.driver.media.UdpChannel;
 import io.aeron.protocol.DataHeaderFlyweight;
 import io.aeron.protocol.HeaderFlyweight;
 import io.aeron.protocol.RttMeasurementFlyweight;
 import io.everbook.site.aeron.validation.ConnectionOwners;
+import io.everbook.site.replication.ReplicationAgent;
 import io.everbook.site.state.ClientReach;
 import io.everbook.site.state.ClientStream;
+import io.everbook.site.state.StandbyReach;
 
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -14,8 +18,8 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
- * Makes the measurements of {@link ClientReach} with Aeron's RTTM frames, which every media driver echoes for a stream
- * that it has. A packet of the stream triggers each measurement, so only live streams are measured, and without timers.
+ * Makes the measurements of {@link ClientReach} and {@link StandbyReach} with Aeron's RTTM frames, which every media
+ * driver echoes for a stream that it has. A packet of the stream triggers each measurement, so no timer is needed.
  *
  * <p>The ingress port measures on any stream that arrives from the client's host. A client that keeps no stream to a
  * follower is instead sent a frame for its response stream from that port, and its driver returns the echo there. That
@@ -27,6 +31,7 @@ final class ClientProbes {
     private final Frame ofReceiver = new Frame();
     private final Frame ofSender = new Frame();
     private final ClientReach reach;
+    private final StandbyReach standbys;
     private final ConnectionOwners owners;
     private volatile ReceiveChannelEndpoint ingress;
 
@@ -51,15 +56,30 @@ final class ClientProbes {
     final class Egress {
         private final DataHeaderFlyweight sent = new DataHeaderFlyweight();
         private final InetSocketAddress endpoint;
+        private final String named;
         private List<ClientReach.Link> sample = List.of();
         private List<ClientReach.Link> own = List.of();
 
-        private Egress(final InetSocketAddress endpoint) {
-            this.endpoint = endpoint;
+        private Egress(final UdpChannel channel) {
+            endpoint = channel.remoteData();
+            named = channel.channelUri().get(CommonContext.ENDPOINT_PARAM_NAME, "");
         }
 
         /** Returns the measurement that should go with a packet, or null if none is due. */
         ByteBuffer onPacket(final ByteBuffer packet) {
+            return Heartbeats.stream(packet) == ReplicationAgent.BEACONS ? toStandby(packet) : toClient(packet);
+        }
+
+        private ByteBuffer toStandby(final ByteBuffer packet) {
+            final ClientReach.Path path = standbys.path(named);
+            if (path == null || !path.isDue(System.nanoTime())) {
+                return null;
+            }
+            sent.wrap(packet, packet.position(), packet.remaining());
+            return ofSender.request(sent, path, System.nanoTime());
+        }
+
+        private ByteBuffer toClient(final ByteBuffer packet) {
             if (sample != reach.links()) {
                 sample = reach.links();
                 own = sample.stream().filter(link -> link.client().endpoint().equals(endpoint)).toList();
@@ -79,19 +99,24 @@ final class ClientProbes {
         }
 
         void onEcho(final RttMeasurementFlyweight echo) {
+            final ClientReach.Path standby = standbys.path(named);
+            if (standby != null) {
+                standby.onEcho(echo.echoTimestampNs(), System.nanoTime());
+            }
             for (int i = 0; i < own.size(); i++) {
                 own.get(i).egress().onEcho(echo.echoTimestampNs(), System.nanoTime());
             }
         }
     }
 
-    ClientProbes(final ClientReach reach, final ConnectionOwners owners) {
+    ClientProbes(final ClientReach reach, final StandbyReach standbys, final ConnectionOwners owners) {
+        this.standbys = standbys;
         this.reach = reach;
         this.owners = owners;
     }
 
-    Egress egress(final InetSocketAddress endpoint) {
-        return new Egress(endpoint);
+    Egress egress(final UdpChannel channel) {
+        return new Egress(channel);
     }
 
     void onIngressOpened(final ReceiveChannelEndpoint port) {

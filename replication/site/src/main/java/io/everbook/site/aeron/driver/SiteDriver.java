@@ -15,10 +15,9 @@ import io.everbook.site.SiteMember;
 import io.everbook.site.aeron.idle.CpuPlan;
 import io.everbook.site.aeron.idle.SocketSleeper;
 import io.everbook.site.aeron.validation.ConnectionOwners;
-import io.everbook.site.metrics.StatusMetrics;
-import io.everbook.site.state.ClientReach;
 import io.everbook.site.state.PartThreads;
 import io.everbook.site.state.SendFailures;
+import io.everbook.site.state.SiteState;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.SystemNanoClock;
 
@@ -51,16 +50,15 @@ public final class SiteDriver {
      */
     public static MediaDriver.Context context(
         final SiteConfig config,
-        final StatusMetrics metrics,
-        final ClientReach clients,
+        final SiteState state,
         final ConnectionOwners owners,
         final SocketSleeper sleeper,
         final ThreadFactory threads,
         final ErrorHandler errors) {
         final SendFailures failures = new SendFailures(errors, LOGGER, SystemNanoClock.INSTANCE);
-        metrics.add("sendsRefused", failures::count);
+        state.figures().add("sendsRefused", failures::count);
         owners.guard(config.clusterSecret()::opens, config.timers().sessionTimeoutNs());
-        final ClientProbes probes = new ClientProbes(clients, owners);
+        final ClientProbes probes = new ClientProbes(state.clients(), state.standbyReach(), owners);
         return AcceleratedClock.give(sleeper.give(new MediaDriver.Context()), config.timers())
             .aeronDirectoryName(config.aeronDirectory())
             .dirDeleteOnStart(true)

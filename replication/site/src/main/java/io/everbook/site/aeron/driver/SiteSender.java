@@ -29,7 +29,7 @@ public final class SiteSender extends WakingSender {
     private final SendFailures failures;
     private final ClientProbes.Egress probes;
 
-    /** Creates a send endpoint that reports failed sends, and measures whether it reaches a sampled client. */
+    /** Creates a send endpoint that reports failed sends, and measures whether it reaches a client or standby. */
     SiteSender(
         final SendFailures failures,
         final ClientProbes probes,
@@ -38,7 +38,7 @@ public final class SiteSender extends WakingSender {
         final MediaDriver.Context context) {
         super(channel, status, context);
         this.failures = failures;
-        this.probes = probes.egress(channel.remoteData());
+        this.probes = probes.egress(channel);
     }
 
     @Override

@@ -17,6 +17,7 @@ import io.everbook.site.metrics.StatusMetrics;
 import io.everbook.site.state.ClientReach;
 import io.everbook.site.state.ClientStream;
 import io.everbook.site.state.SendFailures;
+import io.everbook.site.state.StandbyReach;
 import io.everbook.testing.FreePorts;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.SystemNanoClock;
@@ -40,6 +41,7 @@ class ClientProbesTest {
     private final String egress = FreePorts.endpoint();
     private final StatusMetrics metrics = new StatusMetrics();
     private final ClientReach reach = new ClientReach(metrics);
+    private final StandbyReach standbys = new StandbyReach();
     private final MediaDriver memberDriver = MediaDriver.launch(member());
     private final Aeron member = connect(memberDriver);
     private final MediaDriver clientDriver = MediaDriver.launch(client());
@@ -105,7 +107,7 @@ class ClientProbesTest {
 
     private MediaDriver.Context member() {
         final ConnectionOwners owners = new ConnectionOwners();
-        final ClientProbes probes = new ClientProbes(reach, owners);
+        final ClientProbes probes = new ClientProbes(reach, standbys, owners);
         final SendFailures failures = new SendFailures(error -> { }, Log.to(System.out), SystemNanoClock.INSTANCE);
         return AcceleratedClock.give(context(), SiteTimers.of(Map.of()))
             .congestControlSupplier(new StreamLiveness(ingress, SiteTimers.of(Map.of())))

@@ -15,6 +15,7 @@ import io.everbook.site.metrics.StatusMetrics;
 import io.everbook.site.replication.ReplicationAgent;
 import io.everbook.site.state.ClientReach;
 import io.everbook.site.state.SendFailures;
+import io.everbook.site.state.StandbyReach;
 import io.everbook.testing.FreePorts;
 import org.agrona.concurrent.SystemNanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -43,7 +44,8 @@ class SiteSenderTest {
     private final SendFailures failures = new SendFailures(error -> {
         throw new AssertionError("an error that is no failure to send", error);
     }, Log.to(new PrintStream(log, true)), SystemNanoClock.INSTANCE);
-    private final ClientProbes probes = new ClientProbes(new ClientReach(new StatusMetrics()), new ConnectionOwners());
+    private final ClientProbes probes =
+        new ClientProbes(new ClientReach(new StatusMetrics()), new StandbyReach(), new ConnectionOwners());
 
     @Test
     void shouldReachOnePlaceWhileSendsToAnotherFail() {
