@@ -14,6 +14,7 @@ import org.agrona.concurrent.SystemEpochNanoClock;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.Security;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -27,6 +28,7 @@ import java.util.function.Function;
  * {@code CONFIG holdWinner FILE} does not start a term as its leader while the file exists;
  * {@code CONFIG hang FILE} completes no append to its journal while the file exists;
  * {@code CONFIG risk NAME...} has those policies for later, see {@link MarketHours};
+ * {@code CONFIG hosts FILE} resolves host names with that file;
  * {@code CONFIG smallBlocks} has a journal with the smallest blocks.
  */
 public final class TestSiteMain {
@@ -46,12 +48,17 @@ public final class TestSiteMain {
             Site.launch(SiteConfig.load(Path.of(args[0]), engine -> MarketHours.register(engine, args))).awaitEnd();
             return;
         }
+        if (args.length > 1 && args[1].equals("hosts")) {
+            System.setProperty("jdk.net.hosts.file", args[2]);
+            Security.setProperty("networkaddress.cache.ttl", "1");
+        }
         final SiteParts real = SiteParts.real(StopPoints.NONE, Halt.PROCESS, System.out);
         System.exit(Site.run(Path.of(args[0]), args.length == 1 ? real : wrong(real, args)));
     }
 
     private static SiteParts wrong(final SiteParts real, final String[] args) {
         return switch (args[1]) {
+            case "hosts" -> real;
             case "plant" -> real.withEngines(planted(InjectedBugEngine.valueOf(args[2])));
             case "seed" -> {
                 SiteSeed.prepare(SiteConfig.load(Path.of(args[0])), args[2]);

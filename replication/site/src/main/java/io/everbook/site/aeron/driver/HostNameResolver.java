@@ -10,9 +10,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Gives a media driver the last known address of a host, and never waits for DNS. The driver asks again when a
- * channel's receiver has fallen silent. A request cannot cause a lookup, because its response channel must be a literal
- * address. Called by the driver's thread.
+ * Gives a media driver the last known address of a host, and never waits for DNS. A {@link ResolvingSender} asks
+ * again every second. A request cannot cause a lookup, because its response channel must be a literal address. Called
+ * by the driver's thread.
  */
 public final class HostNameResolver implements NameResolverAgent {
     private final Map<String, InetAddress> own;

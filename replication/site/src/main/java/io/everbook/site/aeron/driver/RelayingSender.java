@@ -3,7 +3,6 @@ package io.everbook.site.aeron.driver;
 import io.aeron.CommonContext;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.NetworkPublication;
-import io.aeron.driver.media.SendChannelEndpoint;
 import io.aeron.driver.media.UdpChannel;
 import io.aeron.protocol.SetupFlyweight;
 import io.everbook.client.connection.ConnectionToken;
@@ -32,7 +31,7 @@ import java.util.regex.Pattern;
  * same private endpoint. The control frames of a relayed stream come from a port of this driver, so the socket is then
  * not connected, and this class checks their source. Used by the sender's thread.
  */
-public class RelayingSender extends SendChannelEndpoint {
+public class RelayingSender extends ResolvingSender {
     private static final Pattern ALIAS = Pattern.compile("[?|]alias=([^|\\s]+)");
 
     private final Long2ObjectHashMap<Response> responses = new Long2ObjectHashMap<>();
