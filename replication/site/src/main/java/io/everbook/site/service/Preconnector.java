@@ -45,6 +45,8 @@ final class Preconnector {
     static final long KEPT_NS = TimeUnit.SECONDS.toNanos(3);
     /** The time after which a stream that has never connected is replaced. */
     static final long CONNECT_NS = TimeUnit.SECONDS.toNanos(10);
+    /** The same for a sampled connection, without whose streams this member cannot take over in a switchover. */
+    static final long CONNECT_SAMPLED_NS = TimeUnit.SECONDS.toNanos(3);
     /** After a pause of this length, clients may have timed out the streams. */
     static final long PAUSE_NS = TimeUnit.SECONDS.toNanos(1);
     private static final int OPENED_A_CHECK = 8;
@@ -89,7 +91,7 @@ final class Preconnector {
             }
             if (find() != null && publication.isConnected()) {
                 invite(nowNs);
-            } else if (isInvited || nowNs - sinceNs >= CONNECT_NS) {
+            } else if (isInvited || isOverdue(nowNs)) {
                 close();
             }
             return false;
@@ -97,11 +99,15 @@ final class Preconnector {
 
         /** This site, too, ignores a stream that it has once timed out. An invited client opens a new one. */
         private void invite(final long nowNs) {
-            if (isInvited && nowNs - sinceNs >= CONNECT_NS && clients.lacksIngress(session.id(), System.nanoTime())) {
+            if (isInvited && clients.lacksIngress(session.id(), System.nanoTime()) && isOverdue(nowNs)) {
                 isInvited = false;
                 sinceNs = nowNs;
             }
             isInvited = isInvited || send(EventCode.REDIRECT, cluster.memberId() + "=" + ingressEndpoint);
+        }
+
+        private boolean isOverdue(final long nowNs) {
+            return nowNs - sinceNs >= (clients.isSampled(session.id()) ? CONNECT_SAMPLED_NS : CONNECT_NS);
         }
 
         private boolean open(final long nowNs) {

@@ -22,6 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import java.lang.reflect.Proxy;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -140,6 +141,22 @@ class PreconnectorTest {
         cluster.put("clientSessions", List.of(session(1, CLIENTS)));
 
         assertThat(receiveInvitation()).isNotEqualTo(receiveInvitation());
+    }
+
+    @Test
+    void shouldInviteAgainWhileASampledClientEchoesOnlyOnItsResponseStream() {
+        cluster.put("clientSessions", List.of(session(1, CLIENTS)));
+        final Subscription client = aeron.addSubscription(CLIENTS, 1);
+        final List<Integer> sources = new ArrayList<>();
+        Deadline.await(20, () -> "two invitations", () -> {
+            poll();
+            final ClientReach.Path egress = clients.links().get(0).egress();
+            egress.onEcho(egress.token(), System.nanoTime());
+            client.poll((buffer, offset, length, header) -> sources.add(header.sessionId()), 1);
+            return sources.size() == 2;
+        });
+
+        assertThat(sources.get(1)).isEqualTo(sources.get(0));
     }
 
     /** Returns the id of the stream that brought it. */

@@ -28,6 +28,8 @@ final class PreferredMemberCutOff implements RunScript {
     private static final long RETURN_MS = 26_000;
     /** Longer than a measurement counts, and than a new stream needs. */
     private static final long MEASURE_MS = 1_500;
+    /** A member replaces a stream to a client that has not connected within 3 s. */
+    private static final long RECONNECT_MS = 3_000;
 
     private RunContext context;
     private FaultTargets targets;
@@ -53,6 +55,7 @@ final class PreferredMemberCutOff implements RunScript {
         cut.close();
         requireRefusal(preferred.name(), ClientHost.NAME, "client hosts");
         requireRefusal(ClientHost.NAME, preferred.name(), "client hosts");
+        context.steady(RECONNECT_MS);
         requireRefusal(preferred.name(), standby, "standbys");
         requireRefusal(standby, preferred.name(), "standbys");
         context.require(context.watch(() -> leads(preferred), Operator.PATIENCE_MS), "the leadership did not return");
