@@ -153,6 +153,13 @@ public record PeerStatus(
     @Internal
     public static final String CLIENTS_SAMPLED = "clientsSampled";
     /**
+     * Metric: the milliseconds since the member last responded to a logon from a client's host, or -1.
+     *
+     * @hidden
+     */
+    @Internal
+    public static final String LOGON_AGE_MS = "logonAnsweredMsAgo";
+    /**
      * Metric: the standbys that the member reaches in both directions, as a bit mask.
      *
      * @hidden

@@ -11,7 +11,8 @@ import java.util.concurrent.TimeUnit;
  * <ul>
  * <li>It owes service while an entry of its log has not been committed, applied, journaled and responded to, or while
  * the log accepts none. Each completed entry starts the timeout again. A winner owes the first entry of its term.
- * <li>It owes service while a ready member reaches more than twice as many clients.
+ * <li>It owes service while a ready member reaches more than twice as many clients, or while clients that have no
+ * connection reach only other members.
  * <li>Time does not count while another leader would have to wait just as long.
  * </ul>
  *
@@ -56,7 +57,7 @@ final class ServiceRule {
      * @param applied the log position that its service has completed.
      * @param isWaiting whether its log has later entries, or accepts none.
      * @param isExcused whether the other members are busy with the same work.
-     * @param isCutOff whether a ready member reaches more than twice as many clients.
+     * @param isCutOff whether the clients reach other members instead.
      */
     record Sample(Role role, long applied, boolean isWaiting, boolean isExcused, boolean isCutOff) {
     }

@@ -32,6 +32,7 @@ public final class ServiceWatch implements Agent {
 
     private final Map<Integer, Peer> peers = new ConcurrentHashMap<>();
     private final ServiceRule rule = new ServiceRule();
+    private final LostLogons logons = new LostLogons(System.nanoTime());
     private final SiteState state;
     private final RoleProbe probe;
     private final LogPublication log;
@@ -44,6 +45,7 @@ public final class ServiceWatch implements Agent {
     private volatile long asideNs;
     private long tickNs = System.nanoTime();
     private long othersProgress;
+    private boolean missesClients;
 
     private record Peer(PeerStatus status, long askedNs) {
     }
@@ -87,11 +89,7 @@ public final class ServiceWatch implements Agent {
         final long freshNs = timers.serviceTimeoutNs() / FRESH_DIVISOR;
         final Role role = role();
         final boolean leads = role == Role.WINNER || role == Role.LEADER;
-        final long sampled = state.figures().value(PeerStatus.CLIENTS_SAMPLED);
-        final long reached = state.figures().value(PeerStatus.CLIENTS_REACHED) & sampled;
-        final boolean missesClients = 2 * Long.bitCount(reached) < Long.bitCount(sampled);
-        final boolean isCutOff = missesClients && statusesSince(nowNs - (leads ? freshNs : PeerViews.STALE_NS)).stream()
-            .anyMatch(peer -> reachesMore(peer, sampled, reached));
+        final boolean isCutOff = isCutOff(role, nowNs, role == Role.LEADER ? freshNs : PeerViews.STALE_NS);
         final long applied = state.appliedPosition();
         final boolean isExcused = rule.unservedNs() > 0 && isExcused(nowNs, freshNs);
         final ServiceRule.Sample sample =
@@ -148,6 +146,30 @@ public final class ServiceWatch implements Agent {
             return "its engine or journal does not complete a command";
         }
         return role == Role.WINNER ? "its term does not begin" : "its log is not committed";
+    }
+
+    private boolean isCutOff(final Role role, final long nowNs, final long freshNs) {
+        final long sampled = state.figures().value(PeerStatus.CLIENTS_SAMPLED);
+        final long reached = state.figures().value(PeerStatus.CLIENTS_REACHED);
+        final long logonAgeMs = state.figures().value(PeerStatus.LOGON_AGE_MS);
+        if (role != Role.LEADER || reached != 0) {
+            logons.onServed(nowNs);
+        } else {
+            if (logonAgeMs >= 0) {
+                logons.onServed(nowNs - TimeUnit.MILLISECONDS.toNanos(logonAgeMs));
+            }
+            peers.values().forEach(this::noteRedirect);
+        }
+        missesClients = 2 * Long.bitCount(reached & sampled) < Long.bitCount(sampled) || logons.isPending(nowNs);
+        return missesClients && (logons.isRepeated(nowNs)
+            || statusesSince(nowNs - freshNs).stream().anyMatch(peer -> reachesMore(peer, sampled, reached & sampled)));
+    }
+
+    private void noteRedirect(final Peer peer) {
+        final long ageMs = peer.status().figures().getOrDefault(PeerStatus.LOGON_AGE_MS, -1L);
+        if (ageMs >= 0 && peer.status().notReady().isEmpty()) {
+            logons.onRedirect(peer.askedNs() - TimeUnit.MILLISECONDS.toNanos(ageMs));
+        }
     }
 
     /** Every engine needs the same time for a command, and every leader must wait for a majority to copy its log. */

@@ -4,8 +4,11 @@ import io.everbook.site.PeerStatus;
 import io.everbook.site.TimerProfile;
 import io.everbook.site.metrics.StatusMetrics;
 
+import java.net.InetAddress;
 import java.security.SecureRandom;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
@@ -15,6 +18,9 @@ import java.util.function.Predicate;
  * <p>A connection uses two sockets of a member: the ingress port and the socket of its response stream. The member's
  * media driver sends a round-trip measurement from each about every 100 ms, and the client's driver echoes it, whatever
  * the application does. A host is reached while both echoes of one of its connections are recent.
+ *
+ * <p>A client that searches for the leader has no connection. For it, the member notes when it last responded to a
+ * logon, which also takes both paths. Only hosts that have been in the sample count, so a stranger has no effect.
  *
  * <p>The service's thread sets the sample, the media driver records the echoes, and any thread may read.
  */
@@ -30,8 +36,12 @@ public final class ClientReach {
     /** A little below the interval of an idle stream's heartbeats, each of which then causes a measurement. */
     private static final long INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(80);
     private static final SecureRandom RANDOM = new SecureRandom();
+    private static final int MOST_KNOWN_HOSTS = 4_096;
 
+    private final Set<InetAddress> known = ConcurrentHashMap.newKeySet();
     private volatile List<Link> links = List.of();
+    /** When this member last accepted, refused or redirected a logon, or 0. */
+    private volatile long logonNs;
 
     /** The measurements on one socket. */
     public static final class Path {
@@ -95,6 +105,8 @@ public final class ClientReach {
     public ClientReach(final StatusMetrics metrics) {
         metrics.add(PeerStatus.CLIENTS_REACHED, () -> reached(System.nanoTime()));
         metrics.add(PeerStatus.CLIENTS_SAMPLED, () -> sampled(System.nanoTime()));
+        metrics.add(PeerStatus.LOGON_AGE_MS,
+            () -> logonNs == 0 ? -1 : TimerProfile.millis(System.nanoTime() - logonNs));
         metrics.add(AGE_MS, () -> ageMs(System.nanoTime()));
     }
 
@@ -105,6 +117,17 @@ public final class ClientReach {
             return old == null ? new Link(client, new Path(nowNs), new Path(nowNs), nowNs)
                 : new Link(client, old.ingress(), old.egress(), old.sinceNs());
         }).toList();
+        if (known.size() > MOST_KNOWN_HOSTS) {
+            known.clear();
+        }
+        clients.forEach(client -> known.add(client.endpoint().getAddress()));
+    }
+
+    /** Notes that the response to a logon is being sent to a host. */
+    public void onLogonResponse(final InetAddress host, final long nowNs) {
+        if (known.contains(host)) {
+            logonNs = nowNs;
+        }
     }
 
     /** {@return the sample, which is a new list after each change} */

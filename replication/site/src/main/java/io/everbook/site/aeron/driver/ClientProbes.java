@@ -1,6 +1,8 @@
 package io.everbook.site.aeron.driver;
 
 import io.aeron.CommonContext;
+import io.aeron.cluster.codecs.MessageHeaderDecoder;
+import io.aeron.cluster.codecs.SessionEventDecoder;
 import io.aeron.driver.media.ReceiveChannelEndpoint;
 import io.aeron.driver.media.UdpChannel;
 import io.aeron.protocol.DataHeaderFlyweight;
@@ -28,6 +30,8 @@ import java.util.List;
  * <p>The driver's receiver calls the methods for the ingress, and its sender calls the others.
  */
 final class ClientProbes {
+    private static final int SHORTEST_EVENT = DataHeaderFlyweight.HEADER_LENGTH + SessionEventDecoder.BLOCK_LENGTH;
+
     private final Frame ofReceiver = new Frame();
     private final Frame ofSender = new Frame();
     private final ClientReach reach;
@@ -55,6 +59,7 @@ final class ClientProbes {
     /** The measurements of one send endpoint. */
     final class Egress {
         private final DataHeaderFlyweight sent = new DataHeaderFlyweight();
+        private final MessageHeaderDecoder message = new MessageHeaderDecoder();
         private final InetSocketAddress endpoint;
         private final String named;
         private List<ClientReach.Link> sample = List.of();
@@ -79,7 +84,21 @@ final class ClientProbes {
             return ofSender.request(sent, path, System.nanoTime());
         }
 
+        /** A stream carries data only after its receiver has responded. */
+        private void noteLogonResponse(final ByteBuffer packet) {
+            if (Heartbeats.isToClient(packet) && packet.remaining() >= SHORTEST_EVENT
+                && endpoint.getAddress() != null) {
+                sent.wrap(packet, packet.position(), packet.remaining());
+                if (sent.headerType() == HeaderFlyweight.HDR_TYPE_DATA
+                    && message.wrap(sent, DataHeaderFlyweight.HEADER_LENGTH).schemaId() == SessionEventDecoder.SCHEMA_ID
+                    && message.templateId() == SessionEventDecoder.TEMPLATE_ID) {
+                    reach.onLogonResponse(endpoint.getAddress(), System.nanoTime());
+                }
+            }
+        }
+
         private ByteBuffer toClient(final ByteBuffer packet) {
+            noteLogonResponse(packet);
             if (sample != reach.links()) {
                 sample = reach.links();
                 own = sample.stream().filter(link -> link.client().endpoint().equals(endpoint)).toList();

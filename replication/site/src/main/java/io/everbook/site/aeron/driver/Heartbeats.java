@@ -52,9 +52,12 @@ final class Heartbeats {
         }
         repeated++;
         // Clients wait ten seconds for a packet.
-        final boolean isToClient = stream(packet) == AeronCluster.Configuration.EGRESS_STREAM_ID_DEFAULT
+        return repeated > ALL_OF_THE_FIRST && repeated % (isToClient(packet) ? USUALLY_ONE_IN : THEN_ONE_IN) != 0;
+    }
+
+    static boolean isToClient(final ByteBuffer packet) {
+        return stream(packet) == AeronCluster.Configuration.EGRESS_STREAM_ID_DEFAULT
             || stream(packet) >= ConnectionToken.FIRST_STREAM;
-        return repeated > ALL_OF_THE_FIRST && repeated % (isToClient ? USUALLY_ONE_IN : THEN_ONE_IN) != 0;
     }
 
     /** Returns the stream id. The packet must be at least as long as a heartbeat. */
