@@ -20,10 +20,12 @@ import java.util.concurrent.TimeUnit;
  * could be, its timeout doubles too. This class reads no clock. Not thread safe.
  */
 final class ServiceRule {
-    /** The time in which the followers join a winner's log. */
-    private static final long JOINING_NS = TimeUnit.MILLISECONDS.toNanos(600);
+    /** A term is new until its leader has served for this long. */
+    private static final long NEW_NS = TimeUnit.MILLISECONDS.toNanos(600);
+    /** The least timeout in a new term, in which members and clients join the leader. A ballot's time is added. */
+    private static final long JOINING_NS = TimeUnit.MILLISECONDS.toNanos(1_100);
     /** The same for a process that has just started. */
-    private static final long STARTING_NS = TimeUnit.SECONDS.toNanos(3);
+    private static final long STARTING_NS = TimeUnit.SECONDS.toNanos(4);
     /**
      * With a ballot's three round trips, this outlasts a peer's status of a client that has just ended. It does not
      * grow with the pauses, because a client gives up its connection after 2 s.
@@ -85,12 +87,12 @@ final class ServiceRule {
         cutOffNs = sample.role() == Role.LEADER && sample.isCutOff() ? cutOffNs + elapsedNs : 0;
         servingNs = sample.role() == Role.LEADER && (servingNs > 0 || waitedNs + excusedNs == 0)
             ? servingNs + elapsedNs : 0;
-        hasHadLeader |= sample.role() == Role.FOLLOWER || servingNs > JOINING_NS;
+        hasHadLeader |= sample.role() == Role.FOLLOWER || servingNs > NEW_NS;
         repeats = sample.role() == Role.FOLLOWER || sinceFailureNs > REELECTED_NS ? 0 : repeats;
         hasFailed &= leads;
         isOut = !leads;
-        return !hasFailed && (waitedNs > timeoutNs(timers.serviceTimeoutNs())
-            || cutOffNs > timeoutNs(CUT_OFF_NS + timers.electionTimeoutNs())) && fail();
+        return !hasFailed && (waitedNs > timeoutNs(timers.serviceTimeoutNs(), timers)
+            || cutOffNs > timeoutNs(CUT_OFF_NS + timers.electionTimeoutNs(), timers)) && fail();
     }
 
     /** For how long the member has owed service, whatever the excuse. */
@@ -100,7 +102,7 @@ final class ServiceRule {
 
     /** Whether it is the clients that the member does not reach. */
     boolean isCutOff() {
-        return cutOffNs > 0 && cutOffNs >= waitedNs;
+        return cutOffNs > CUT_OFF_NS;
     }
 
     /** For how much longer the member leaves elections to the others. */
@@ -113,9 +115,9 @@ final class ServiceRule {
         return hasFailed || isOut && sinceFailureNs < timers.heartbeatTimeoutNs();
     }
 
-    private long timeoutNs(final long usualNs) {
-        final long joiningNs = servingNs > JOINING_NS ? 0 : hasHadLeader ? JOINING_NS : STARTING_NS;
-        return usualNs + joiningNs << repeats;
+    private long timeoutNs(final long usualNs, final SiteTimers timers) {
+        final long newNs = Math.max(usualNs, hasHadLeader ? JOINING_NS : STARTING_NS) + timers.electionTimeoutNs();
+        return (servingNs > NEW_NS ? usualNs : newNs) << repeats;
     }
 
     private boolean fail() {

@@ -53,11 +53,11 @@ class ServiceRuleTest {
 
     @Test
     void shouldGiveAWinnerMoreTimeAndMostAfterAStart() {
-        assertThat(failsAfterMs(WINNING, 5_000)).isEqualTo(1_201);
+        assertThat(failsAfterMs(WINNING, 5_000)).isEqualTo(1_121);
 
         rule = new ServiceRule();
         failsAfterMs(ELECTING, 1);
-        assertThat(failsAfterMs(WINNING, 5_000)).isEqualTo(3_601);
+        assertThat(failsAfterMs(WINNING, 5_000)).isEqualTo(4_021);
     }
 
     @Test
@@ -80,7 +80,7 @@ class ServiceRuleTest {
     @Test
     void shouldStayAsideTwiceAsLongAfterEachFailureUntilAnHourIsCalm() {
         for (final long seconds : new long[] {10, 20, 40, 80, 160, 320, 640, 640}) {
-            assertThat(failsAfterMs(WINNING, 5_000)).isEqualTo(1_201);
+            assertThat(failsAfterMs(WINNING, 5_000)).isEqualTo(1_121);
             assertThat(rule.asideNs()).isEqualTo(seconds * 1_000 * MS);
             failsAfterMs(FOLLOWING, 1);
         }
@@ -93,7 +93,7 @@ class ServiceRuleTest {
 
     @Test
     void shouldDoubleTheTimeoutOfAMemberThatNobodyReplaces() {
-        for (final long ms : new long[] {1_201, 2_401, 4_801}) {
+        for (final long ms : new long[] {1_121, 2_241, 4_481}) {
             assertThat(failsAfterMs(WINNING, 5_000)).isEqualTo(ms);
             failsAfterMs(ELECTING, 1);
         }

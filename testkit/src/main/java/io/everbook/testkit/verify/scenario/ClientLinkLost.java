@@ -11,13 +11,14 @@ import io.everbook.testkit.verify.run.RunScript;
 import java.util.List;
 
 /**
- * Clients lose their own links, which is no reason to replace the leader.
+ * Clients lose their own links, which replaces the leader only if it is left without any client.
  *
  * <p><b>Steps.</b> The only client host is cut off from all sites. A client on a second host then joins, and loses its
  * link to the leader in each direction and in both. Finally the first host, which has most sessions, loses that link.
+ * In a last step, the second host has left, and the first gives up its connections and then reaches only the followers.
  *
- * <p><b>Checks.</b> There is no election. The first host is served while the second is cut off, and every order of the
- * second is accepted once.
+ * <p><b>Checks.</b> There is no election before the last step, which has one. The first host is served while the second
+ * is cut off, and every order of the second is accepted once.
  */
 final class ClientLinkLost implements RunScript {
     private static final long LASTS_MS = 5_000;
@@ -44,6 +45,19 @@ final class ClientLinkLost implements RunScript {
             final ClientProcess.Result result = guest.end();
             context.require(result.isSound(), "the second host's orders were not all accepted once: " + result);
         }
+        searchInVain(links);
+    }
+
+    private void searchInVain(final LinkFaults links) {
+        final String leader = leader();
+        final ActiveLinkFault fromAll = links.isolate(ClientHost.NAME);
+        final ActiveLinkFault fromLeader = links.partition(List.of(ClientHost.NAME), List.of(leader));
+        context.steady(LASTS_MS);
+        fromAll.close();
+        context.require(context.watch(() -> context.targets().leader().filter(site -> !site.name().equals(leader))
+            .isPresent(), 2 * LASTS_MS), "the leader stayed although clients without a connection could not reach it");
+        context.resolve(RunContext.BOUND_MS);
+        fromLeader.close();
     }
 
     private void keepsLeader(final String when, final ActiveLinkFault cut) {

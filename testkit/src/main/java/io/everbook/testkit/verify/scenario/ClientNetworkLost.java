@@ -1,14 +1,9 @@
 package io.everbook.testkit.verify.scenario;
 
-import io.everbook.testkit.fault.network.ActiveLinkFault;
-import io.everbook.testkit.fault.network.LinkFaults;
-import io.everbook.testkit.verify.client.ClientHost;
 import io.everbook.testkit.verify.fault.FaultKind;
 import io.everbook.testkit.verify.run.ActiveFault;
 import io.everbook.testkit.verify.run.RunContext;
 import io.everbook.testkit.verify.run.RunScript;
-
-import java.util.List;
 
 /**
  * The leader is healthy, but clients cannot reach it.
@@ -20,8 +15,6 @@ import java.util.List;
  *
  *
  * <p><b>Steps.</b> Three times, the clients are cut off from the current leader for 10 s. All other links work.
- * Then they are cut off from all sites until they have given up their connections, and only the leader stays
- * unreachable.
  *
  *
  * <p><b>Checks.</b> Each time, exactly one election moves the leadership to a reachable site within the limit (I28).
@@ -31,7 +24,6 @@ import java.util.List;
  */
 final class ClientNetworkLost implements RunScript {
     private static final long LASTS_MS = 10_000;
-    private static final long GIVE_UP_MS = 5_000;
     private static final int TIMES = 3;
 
     @Override
@@ -48,20 +40,5 @@ final class ClientNetworkLost implements RunScript {
         context.measured("epochs begun", epochs);
         context.require(epochs == TIMES, epochs + " elections while clients were cut off from the leader; expected "
             + TIMES);
-        searchInVain(context);
-    }
-
-    private static void searchInVain(final RunContext context) {
-        final LinkFaults links = context.targets().links();
-        final String leader = context.targets().leader().orElseThrow().name();
-        context.passOn();
-        final ActiveLinkFault fromAll = links.isolate(ClientHost.NAME);
-        final ActiveLinkFault fromLeader = links.partition(List.of(ClientHost.NAME), List.of(leader));
-        context.steady(GIVE_UP_MS);
-        fromAll.close();
-        context.require(context.watch(() -> context.targets().leader().filter(site -> !site.name().equals(leader))
-            .isPresent(), LASTS_MS), "the leader stayed although clients without a connection could not reach it");
-        context.resolve(RunContext.BOUND_MS);
-        fromLeader.close();
     }
 }
