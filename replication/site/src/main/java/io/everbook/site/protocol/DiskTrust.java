@@ -84,9 +84,7 @@ final class DiskTrust {
      * after a promotion that its disk does not record, that disk is out of date, even though it has followed a leader.
      */
     void beforeAdoption(final History next, final boolean isPromised) {
-        final Lineage.Link first = next.lineage().after(view.history().number());
-        if (!isPromised && first != null && !first.isPlanned()
-            && !view.isMember(view.self) && view.membersOf(next).contains(view.self)) {
+        if (!isPromised && hasForgottenPromotion(next)) {
             markLost();
         }
     }
@@ -127,6 +125,12 @@ final class DiskTrust {
 
     Beacon.Recovery describe(final long proposal, final long promise) {
         return new Beacon.Recovery(trust, isNew, view.settings.acceptsLostTail(), spent, proposal, promise);
+    }
+
+    private boolean hasForgottenPromotion(final History next) {
+        final Lineage.Link first = next.lineage().after(view.history().number());
+        return first != null && !first.isPlanned()
+            && !view.isMember(view.self) && view.membersOf(next).contains(view.self);
     }
 
     /** A member has at least the records from before its generation, and gets the later ones from a log. */

@@ -15,7 +15,7 @@ public record LogPosition(long term, long position) {
 
     /** Whether a log that ends here can hold a committed entry. */
     boolean reaches(final LogPosition committed) {
-        return term >= committed.term && position >= committed.position;
+        return position >= committed.position && !isOfEarlierTerm(committed);
     }
 
     /** The later of two committed places. If its term is unknown, that of the earlier one is a lower bound. */
@@ -24,5 +24,9 @@ public record LogPosition(long term, long position) {
             return other.later(this);
         }
         return other.term == 0 ? new LogPosition(term, other.position) : other;
+    }
+
+    private boolean isOfEarlierTerm(final LogPosition other) {
+        return term < other.term;
     }
 }

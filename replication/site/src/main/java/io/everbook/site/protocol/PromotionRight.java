@@ -112,7 +112,11 @@ final class PromotionRight {
         if (view.shared.safeMark().level() == SafetyLevel.DISK) {
             return PromotionBlocker.NOT_AWAITED;
         }
-        return trust.trust().compareTo(Trust.POWER_CUT) > 0 ? PromotionBlocker.LOST_RECORDS : PromotionBlocker.NONE;
+        return hasLostRecords() ? PromotionBlocker.LOST_RECORDS : PromotionBlocker.NONE;
+    }
+
+    private boolean hasLostRecords() {
+        return trust.trust().compareTo(Trust.POWER_CUT) > 0;
     }
 
     private String naming() {

@@ -98,8 +98,14 @@ final class SiteView {
     /** How many of this site's records a site is known to have synced. */
     long syncedBy(final int site) {
         return site == self ? ports.journal().synced() : current.stream()
-            .filter(peer -> peer.site() == site && holds(peer.position().last()))
+            .filter(peer -> peer.site() == site && peer.sequence() <= end.sequence() && !hasOtherRecords(peer))
             .mapToLong(peer -> peer.position().synced()).findAny().orElse(0);
+    }
+
+    /** A record that this site has deleted proves no agreement. Only an older build announces no checksum. */
+    private boolean hasOtherRecords(final Beacon peer) {
+        final long checksum = peer.position().last().checksum();
+        return checksum != 0 && checksum != record(peer.sequence()).checksum();
     }
 
     List<Integer> membersOf(final History history) {

@@ -135,11 +135,15 @@ final class Takeover {
         return steps.then(() -> {
             steps.abstains = true;
             site.settle();
-        }).thenNextPoll().await(() -> view.highestSequence() <= view.end.sequence() || view.history().number() != before
+        }).thenNextPoll().await(() -> hasLongestJournal() || view.history().number() != before
             || !view.applies(Safeguard.COPY_BEFORE_PROMOTION), COPY_S,
             () -> require(mayGiveUp, "another site holds more records, and " + view.name(view.self)
                 + " could not copy them in " + COPY_S + " s: see 'everbook status'. Try again, or use promote --force"
                 + " to discard those records"));
+    }
+
+    private boolean hasLongestJournal() {
+        return view.highestSequence() <= view.end.sequence();
     }
 
     private Procedure untilLed() {
@@ -198,13 +202,18 @@ final class Takeover {
         final Generation generation = new Generation(number, SiteIds.bits(members), view.end.sequence(),
             view.end.checksum(), false, halts && view.shared.heir().isInForce(), request.mandate());
         view.ports.journal().sessions().forEach(this::reportSession);
-        view.ports.journal().sync();
+        syncRecords();
         final Beacon furthest = view.furthest();
         writeReport(generation, furthest == null ? 0 : Math.max(0, furthest.sequence() - view.end.sequence()));
         final long promotedNs = steps.proposal == 0 ? promotionTime() : steps.proposal;
         steps.abstains = false;
         steps.proposal = 0;
         site.found(parent.extend(generation, promotedNs, replaced));
+    }
+
+    /** A power cut must not leave a generation whose first records exist nowhere. */
+    private void syncRecords() {
+        view.ports.journal().sync();
     }
 
     /** Later than every promotion that this site knows of, whatever the clocks say. */

@@ -61,7 +61,9 @@ class SafeMarkerTest {
             assertThat(site.step().marks).as(last.toString()).isEmpty();
         }
         site.deleted = 29;
-        assertThat(site.step().marks).as("a record that can no longer be compared").hasSize(1);
+        assertThat(site.step().marks).as("a record that can no longer be compared").isEmpty();
+        site.peer(STANDBY).last = new RecordId(29, 0);
+        assertThat(site.step().marks).as("an older build").hasSize(1);
     }
 
     @Test
