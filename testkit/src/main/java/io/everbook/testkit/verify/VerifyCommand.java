@@ -157,7 +157,7 @@ public final class VerifyCommand implements Callable<Integer> {
     private boolean simulate;
 
     @Option(names = "--seeds", paramLabel = "N", defaultValue = "10000",
-        description = "With --simulate: number of consecutive seeds to run (default: ${DEFAULT-VALUE}).")
+        description = "With --simulate: number of seeds to run (default: ${DEFAULT-VALUE}).")
     private long seeds;
 
     private final RunComponents parts;

@@ -19,21 +19,31 @@ enum Action {
     ALL_DISKS_RESTORED(Kind.FAULT, 1),
     /** The site loses its log and its vote, and keeps its journal. */
     LOG_LOST(Kind.FAULT, 2),
-    /** A member's whole volume goes back to a snapshot, which its files do not reveal. */
+    /** A site's whole volume goes back to a snapshot, which its files do not reveal. */
     VOLUME_RESTORED(Kind.FAULT, 2),
+    /** The leader is cut off from the other sites, and appends many entries that it cannot commit. */
+    UNCOMMITTED_TAIL(Kind.FAULT, 2),
+    /** A standby gets records that the log lacks, as after an unnoticed restore of all members. */
+    VOID_RECORDS(Kind.FAULT, 1),
     /** The leader is cut off, and each of the next leaders fails at some step of its election. */
     ELECTIONS_INTERRUPTED(Kind.FAULT, 3),
     /** The site restarts with a clock that is hours wrong. */
     CLOCK_WRONG_AT_START(Kind.FAULT, 1),
     SITE_ISOLATED(Kind.FAULT, 3),
+    /** The site receives nothing, but is still heard. */
+    SITE_DEAF(Kind.FAULT, 2),
     STANDBYS_CUT_OFF(Kind.FAULT, 3),
     PARTITION(Kind.FAULT, 2),
     ONE_WAY_PARTITION(Kind.FAULT, 1),
     PACKET_LOSS(Kind.FAULT, 1),
     PACKET_DELAY(Kind.FAULT, 1),
+    /** All faults of the network end early. */
+    NETWORK_HEALED(Kind.FAULT, 1),
     PROCESS_STALL(Kind.FAULT, 2),
     /** The sites replicate the log, but their journals take no records. */
     JOURNAL_STALL(Kind.FAULT, 2),
+    /** The background syncs of the site do not finish. */
+    SYNC_STALL(Kind.FAULT, 2),
     CLOCK_STEP(Kind.FAULT, 1),
     RETENTION(Kind.FAULT, 1),
     WALLET_CRASH(Kind.FAULT, 1),
@@ -41,6 +51,9 @@ enum Action {
     WALLET_CRASH_MID_STEP(Kind.FAULT, 3),
     /** Stops a site cleanly, copies its directory and starts it again. */
     BACKUP(Kind.OPERATOR, 2),
+    /** Copies the volume of a site that keeps running. */
+    VOLUME_SNAPSHOT(Kind.OPERATOR, 2),
+    RESTART(Kind.OPERATOR, 1),
     PROMOTE(Kind.LOSSY_OPERATOR, 5),
     FORCE_PROMOTE(Kind.LOSSY_OPERATOR, 3),
     ACCEPT_LOST_TAIL(Kind.LOSSY_OPERATOR, 1),

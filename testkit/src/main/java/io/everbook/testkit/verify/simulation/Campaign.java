@@ -4,14 +4,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
 
-/** Runs consecutive seeds until one fails, and shrinks that one. */
+/** Runs consecutive seeds, or the variants that {@link Steering} prefers. It shrinks the first that fails. */
 final class Campaign {
-    private static final int BATCH_SIZE_PER_CPU = 100;
+    /** The steering learns between batches, so their size must not depend on the machine. */
+    private static final int BATCH_SIZE = 200;
 
     final Coverage coverage = new Coverage();
     long runs;
     long ticks;
 
+    private final Steering steering = new Steering();
     private final InjectedBug bug;
 
     /** A run that has broken an invariant, with its shrunk schedule and what happened in that. */
@@ -33,18 +35,22 @@ final class Campaign {
 
     /** Returns null if no seed fails. */
     Failure run(final long firstSeed, final long seeds) {
-        return run(firstSeed, seeds, 1);
+        return run(firstSeed, seeds, false);
     }
 
     /** Gives the same result and counts as {@link #run(long, long)}. */
     Failure runOnAllCpus(final long firstSeed, final long seeds) {
-        return run(firstSeed, seeds, BATCH_SIZE_PER_CPU * Runtime.getRuntime().availableProcessors());
+        return run(firstSeed, seeds, true);
     }
 
-    private Failure run(final long firstSeed, final long seeds, final int batch) {
-        for (long done = 0; done < seeds; done += batch) {
-            final LongStream offsets = LongStream.range(done, Math.min(seeds, done + batch));
-            for (final Run run : offsets.parallel().mapToObj(offset -> play(firstSeed + offset)).toList()) {
+    private Failure run(final long firstSeed, final long seeds, final boolean isParallel) {
+        for (long done = 0; done < seeds; done += BATCH_SIZE) {
+            final List<Long> batch = LongStream.range(done, Math.min(seeds, done + BATCH_SIZE))
+                .mapToObj(offset -> steering.choose(firstSeed + offset)).toList();
+            final Iterable<Run> results =
+                isParallel ? batch.parallelStream().map(this::play).toList() : batch.stream().map(this::play)::iterator;
+            for (final Run run : results) {
+                steering.onRun(run.schedule.seed(), run.coverage);
                 runs++;
                 ticks += run.ticks;
                 coverage.add(run.coverage);

@@ -29,6 +29,8 @@ final class Coverage {
     final Map<String, Long> moneyCases = new TreeMap<>();
     final Map<String, Long> outcomes = new TreeMap<>();
 
+    /** In how many runs each rule has decided an outcome. */
+    private final long[] rules = new long[Rule.values().length];
     private final long[] checks = new long[Violation.Check.values().length];
 
     Coverage() {
@@ -54,6 +56,15 @@ final class Coverage {
         outcomes.merge(name, 1L, Long::sum);
     }
 
+    /** Call it only for the coverage of a single run. */
+    void onRule(final Rule rule) {
+        rules[rule.ordinal()] = 1;
+    }
+
+    long runsOf(final Rule rule) {
+        return rules[rule.ordinal()];
+    }
+
     void onCheck(final Violation.Check check) {
         checks[check.ordinal()]++;
     }
@@ -64,6 +75,7 @@ final class Coverage {
         add(transitions, other.transitions);
         add(moneyCases, other.moneyCases);
         add(outcomes, other.outcomes);
+        Arrays.setAll(rules, i -> rules[i] + other.rules[i]);
         Arrays.setAll(checks, i -> checks[i] + other.checks[i]);
     }
 
@@ -77,8 +89,14 @@ final class Coverage {
         return counts;
     }
 
+    Map<String, Long> rules() {
+        final Map<String, Long> counts = new TreeMap<>();
+        Stream.of(Rule.values()).forEach(rule -> counts.put(rule.label, runsOf(rule)));
+        return counts;
+    }
+
     List<String> neverSeen() {
-        return Stream.of(faults, operatorActions, transitions, moneyCases, checks())
+        return Stream.of(faults, operatorActions, transitions, moneyCases, rules(), checks())
             .flatMap(group -> group.entrySet().stream())
             .filter(count -> count.getValue() == 0).map(Map.Entry::getKey).toList();
     }

@@ -1,7 +1,7 @@
 package io.everbook.testkit.verify.simulation;
 
-import io.everbook.site.protocol.Peers;
 import io.everbook.site.protocol.SiteIds;
+import io.everbook.site.protocol.SiteProtocol;
 
 import java.util.List;
 import java.util.SplittableRandom;
@@ -14,8 +14,6 @@ final class Faults {
     private int electionsLeft;
     private SimulatedMachine elected;
     private int interruptAt;
-    /** The member whose volume was last restored, while the other sites still remember more than it holds. */
-    private SimulatedMachine restored;
 
     Faults(final World world) {
         this.world = world;
@@ -29,18 +27,20 @@ final class Faults {
     }
 
     /**
-     * A restart can make a site forget the last positions that it has seen. The manual then tells the operator to
-     * declare a restored volume. A site that has caught up as a standby needs no declaration, which would be a new
-     * fault.
+     * The site is about to vote or to begin a generation with a disk whose defect no responding site could reveal. That
+     * is a documented limit, so the operator steps in at the last moment.
      */
-    void onStart(final SimulatedMachine machine) {
-        if (restored != null && restored != machine) {
-            if (restored.isDamaged && restored.hasForgotten && restored.disk.read("incomplete").isEmpty()) {
-                world.coverage.onOutcome("volume-declared-by-operator");
-                restored.disk.isCopy(true);
-                restored.kill(0);
-            }
-            restored = null;
+    void declareUnnoticed(final SimulatedProcess site) {
+        if (world.money.isVoid(site.disk.journal)) {
+            world.coverage.onOutcome("void-records-removed-by-operator");
+            world.machines.stream().filter(each -> world.money.isVoid(each.disk.journal))
+                .forEach(each -> each.wipe(0));
+            throw new SimulatedMachine.Crash();
+        }
+        if (site.disk.obligations.hasGoneBack) {
+            world.coverage.onOutcome("volume-declared-by-operator");
+            site.disk.isCopy(true);
+            throw new SimulatedMachine.Crash();
         }
     }
 
@@ -64,9 +64,10 @@ final class Faults {
         elected = null;
     }
 
-    /** Returns whether the fault was injected. */
-    boolean strike(final Action action, final SimulatedMachine target, final SplittableRandom random) {
-        final int ticks = 1 + random.nextInt(random.nextBoolean() ? 20 : 150);
+    /** Returns whether the fault was injected. A duration of 0 stands for a random one. */
+    boolean strike(
+        final Action action, final SimulatedMachine target, final int duration, final SplittableRandom random) {
+        final int ticks = duration > 0 ? duration : 1 + random.nextInt(random.nextBoolean() ? 20 : 150);
         final int until = world.tick + ticks;
         final int some = random.nextInt(1 << World.NODES);
         switch (action) {
@@ -74,14 +75,19 @@ final class Faults {
             case CRASH_MID_STEP -> target.crashCountdown = random.nextInt(1, 9);
             case QUORUM_DOWN -> members().forEach(member -> member.kill(30 + ticks + random.nextInt(20)));
             case SITE_ISOLATED -> cut(1 << target.id | some & -1 << World.SITES, until);
+            case SITE_DEAF -> world.network.outOf(~(1 << target.id), link -> link.cutUntil = until);
+            case UNCOMMITTED_TAIL -> appendTail(random.nextInt(20, 200), until);
             case STANDBYS_CUT_OFF -> cut(SiteIds.bits(world.members()) | some & -1 << World.SITES, until + 50);
             case PARTITION -> cut(some, until);
             case ONE_WAY_PARTITION -> world.network.outOf(some, link -> link.cutUntil = until);
+            case NETWORK_HEALED -> world.network.heal();
             case PACKET_LOSS -> world.network.outOf(some, link -> link.lossyUntil = until);
             case PACKET_DELAY -> world.network.outOf(some, link -> link.slowUntil = until);
             case PROCESS_STALL -> target.stalledUntil = until;
-            case JOURNAL_STALL -> world.machines.stream().filter(each -> each != target == (some % 2 == 0))
+            case JOURNAL_STALL -> world.machines.stream()
+                .filter(each -> each != target == (duration == 0 && some % 2 == 0))
                 .forEach(each -> each.journalStalledUntil = until);
+            case SYNC_STALL -> target.syncStalledUntil = until;
             case CLOCK_STEP -> stepClock(target, TimeUnit.SECONDS.toNanos(random.nextInt(-60, 60)));
             case CLOCK_WRONG_AT_START -> {
                 stepClock(target, TimeUnit.HOURS.toNanos(random.nextInt(4) == 0 ? -8 : 8));
@@ -93,8 +99,8 @@ final class Faults {
                 cut(1 << (world.leader() == null ? target.id : world.leader().id) | -1 << World.SITES,
                     world.tick + random.nextInt(8, 30));
             }
-            case VOLUME_RESTORED -> {
-                return restoreVolume(target, ticks);
+            case VOID_RECORDS -> {
+                return appendVoidRecords(target.process, random.nextInt(1, 40));
             }
             case RETENTION -> applyRetention(random.nextInt(10, 60));
             case BACKUP_TARGET_AWAY -> world.backup.awayUntil = until + 2 * ticks;
@@ -131,10 +137,12 @@ final class Faults {
             } else if (isPowerCut) {
                 victim.damage(victim.disk, down);
             } else if (action == Action.LOG_LOST) {
-                victim.disk.loseLog();
+                victim.disk.loseLog(random.nextBoolean());
                 victim.damage(victim.disk, down);
             } else if (action == Action.DISK_RESTORED || action == Action.ALL_DISKS_RESTORED) {
                 victim.damage(victim.backup.copy(), down);
+            } else if (action == Action.VOLUME_RESTORED) {
+                victim.damage(victim.backup.volume(), down);
             } else {
                 victim.wipe(down);
             }
@@ -147,27 +155,24 @@ final class Faults {
         world.logs.onWrongClock(machine);
     }
 
-    /** No protocol can detect a snapshot that nobody has seen the member pass, so every other site must have. */
-    private boolean restoreVolume(final SimulatedMachine victim, final int ticks) {
+    private void appendTail(final int entries, final int until) {
         final SimulatedProcess leader = world.leader();
-        final SimulatedDisk snapshot = victim.backup.copy();
-        if (restored != null || leader == null || leader.members().size() < 3 || !leader.members().contains(victim.id)
-            || !world.mayDamage(List.of(victim))) {
-            return false;
-        }
-        final long held = snapshot.logGeneration() == leader.shared.history().number() ? snapshot.log.length : 0;
-        for (final SimulatedMachine other : world.machines) {
-            final Peers.Received heard = other.process == null ? null : other.process.peers.of(victim.id);
-            if (other != victim && other.startAt != SimulatedMachine.NEVER && (heard == null
-                || !heard.isRecent(world.nowNs()) || world.tick < other.stalledUntil
-                || !heard.beacon().isOf(leader.shared.history()) || !heard.beacon().isOf(other.process.shared.history())
-                || heard.beacon().position().committed().position() <= held)) {
-                return false;
+        if (leader != null) {
+            cut(1 << leader.id, until);
+            for (int i = 0; i < entries; i++) {
+                leader.log.append(LogEntry.Kind.FILLER, 0, null);
             }
         }
-        snapshot.isCopy(false);
-        victim.damage(snapshot, ticks / 2);
-        restored = victim;
+    }
+
+    private boolean appendVoidRecords(final SimulatedProcess site, final int count) {
+        if (world.schedule.isCovered() || site == null || site.shared.state() != SiteProtocol.State.STANDBY
+            || site.disk.journal.length <= site.shared.generation().sequence() || site.shared.isEnding()) {
+            return false;
+        }
+        site.journal.appendVoidRecords(count);
+        site.machine.diskLostAt = world.tick;
+        site.machine.damagedAt = world.tick;
         return true;
     }
 

@@ -22,7 +22,9 @@ final class LogChecks {
     private final World world;
     private final Map<Lineage.Link, Chain<LogEntry>> committed = new HashMap<>();
     private final Set<Integer> wrongClocks = new HashSet<>();
+    private final Map<Lineage.Link, Integer> voters = new HashMap<>();
     private boolean isTimeUnprotected;
+    private boolean isUnique = true;
 
     LogChecks(final World world) {
         this.world = world;
@@ -31,6 +33,20 @@ final class LogChecks {
     void onWrongClock(final SimulatedMachine machine) {
         wrongClocks.add(machine.id);
         isTimeUnprotected |= wrongClocks.size() > 1;
+    }
+
+    /** The committed log of each generation. */
+    Map<Lineage.Link, Chain<LogEntry>> committed() {
+        return Map.copyOf(committed);
+    }
+
+    /** Whether each generation has had only one log. A new exchange begins a second one for the first generation. */
+    boolean isUnique() {
+        return isUnique;
+    }
+
+    boolean hasVoted(final int site, final Lineage.Link generation) {
+        return (voters.getOrDefault(generation, 0) >> site & 1) != 0;
     }
 
     void onCommit(final SimulatedProcess leader, final Chain<LogEntry> log) {
@@ -42,10 +58,11 @@ final class LogChecks {
     void onVoting(final SimulatedProcess site) {
         final Lineage.Link generation = site.shared.history().lineage().head();
         site.machine.hasForgotten = false;
+        voters.merge(generation, 1 << site.id, (a, b) -> a | b);
         isTimeUnprotected |= wrongClocks.contains(site.id) && IntStream.range(0, World.SITES).mapToObj(site.peers::of)
             .noneMatch(this::isRecent);
         if (generation.generation() == 0 && !world.hasFirstLog()) {
-            committed.remove(generation);
+            isUnique &= committed.remove(generation) == null;
         }
         requireSafe(site, committed.getOrDefault(generation, LogEntry.EMPTY_LOG));
     }
@@ -62,12 +79,12 @@ final class LogChecks {
     private void requireSafe(final SimulatedProcess site, final Chain<LogEntry> log) {
         final int generation = site.shared.history().number();
         final List<Integer> members = site.members();
-        final List<Chain<LogEntry>> voters = members.stream().map(world.machines::get)
+        final List<Chain<LogEntry>> logs = members.stream().map(world.machines::get)
             .filter(each -> !each.hasForgotten && each.disk.logGeneration() <= generation)
             .map(each -> each.disk.logGeneration() == generation ? each.disk.log : LogEntry.EMPTY_LOG).toList();
-        for (final Chain<LogEntry> candidate : voters) {
+        for (final Chain<LogEntry> candidate : logs) {
             world.checks.require(Violation.Check.ONLY_COMMITTED, candidate.prefix(log.length).last == log.last
-                || voters.stream().filter(voter -> RANK.compare(voter, candidate) <= 0).count() <= members.size() / 2,
+                || logs.stream().filter(voter -> RANK.compare(voter, candidate) <= 0).count() <= members.size() / 2,
                 () -> "after a step of " + site + ", a member could be elected that lacks the committed log entry "
                     + log.length);
         }

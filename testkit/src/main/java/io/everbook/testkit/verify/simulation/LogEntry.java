@@ -16,7 +16,9 @@ final class LogEntry {
 
     /** What an entry reports. A stored term is not part of Aeron's log, but ranks it as an entry does. */
     enum Kind {
-        STORED_TERM, TERM, CONNECT, MESSAGE, DECREE
+        STORED_TERM, TERM, CONNECT, MESSAGE, DECREE,
+        /** Takes room in the log, and becomes no record. */
+        FILLER
     }
 
     LogEntry(

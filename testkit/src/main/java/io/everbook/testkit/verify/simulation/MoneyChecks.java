@@ -75,6 +75,21 @@ final class MoneyChecks {
         }
     }
 
+    /** The sites that have ever synced the record with that checksum. */
+    int syncedBy(final long checksum) {
+        return records.get(checksum).syncedBy;
+    }
+
+    /** Whether a journal has a decided record that the history with that checksum lacks. */
+    boolean leaves(final Chain<StoredRecord> journal, final long checksum) {
+        return lastOf(journal) != null && !records.get(checksum).includes(lastOf(journal));
+    }
+
+    /** Whether a journal ends with a record that no log has decided. */
+    boolean isVoid(final Chain<StoredRecord> journal) {
+        return journal.length > 0 && lastOf(journal) == null;
+    }
+
     void onPaying(final Withdrawal terms) {
         checks.require(Violation.Check.M4_RELEASED_WHEN_SAFE, released.contains(terms),
             () -> "the wallet service pays without a release: " + terms);

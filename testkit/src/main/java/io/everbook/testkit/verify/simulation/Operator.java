@@ -30,13 +30,14 @@ final class Operator {
         this.world = world;
     }
 
-    /** Returns whether the command could be given. */
-    boolean act(final Action action, final SimulatedMachine target, final SplittableRandom random) {
+    /** Returns whether the command could be given. Unless it is aimed, one for a standby picks its own site. */
+    boolean act(
+        final Action action, final SimulatedMachine target, final boolean isAimed, final SplittableRandom random) {
         if (action == Action.INTERRUPT) {
             return interrupt();
         }
         if (action != Action.REPEAT) {
-            last = command(action, target, random);
+            last = command(action, target, isAimed, random);
         }
         return last.getAsBoolean();
     }
@@ -81,6 +82,10 @@ final class Operator {
         world.trace(() -> site + " is asked: " + action + " " + SiteIds.of(sites) + (isForced ? " --force" : ""));
         answer.thenAccept(result -> {
             world.coverage.onOutcome(action + (result.isDone() ? " done" : " refused"));
+            if (action == StandbyAction.OVERRIDE) {
+                site.admission.onOverridden();
+            }
+            site.takeovers.hasRelisted = action == StandbyAction.CHANGE_LIST && result.isDone() && !isForced;
             world.trace(() -> site + " responds to " + action + ": " + (result.isDone() ? "done" : result.text()));
         });
         return site.shared.requests().add(new AdminRequest.Taken(
@@ -101,7 +106,11 @@ final class Operator {
 
     /** Restarts the sites that ask for the setting. It then stays in their files. */
     boolean acceptLostTail() {
-        final List<SimulatedProcess> waiting = world.running().stream()
+        return acceptLostTail(world.running());
+    }
+
+    private boolean acceptLostTail(final List<SimulatedProcess> sites) {
+        final List<SimulatedProcess> waiting = sites.stream()
             .filter(site -> site.waitingFor.contains("acceptLostTail") && !site.machine.acceptsLostTail).toList();
         for (final SimulatedProcess site : waiting) {
             world.trace(() -> site + " restarts with site.acceptLostTail");
@@ -140,22 +149,27 @@ final class Operator {
         return ask(leader, StandbyAction.CHANGE_LIST, sites, isForced);
     }
 
-    private BooleanSupplier command(final Action action, final SimulatedMachine target, final SplittableRandom random) {
+    private BooleanSupplier command(
+        final Action action, final SimulatedMachine target, final boolean isAimed, final SplittableRandom random) {
         final List<Integer> members = world.members();
         final List<SimulatedMachine> others =
             world.machines.stream().filter(each -> !members.contains(each.id)).toList();
         final SimulatedMachine other = others.isEmpty() ? target : others.get(random.nextInt(others.size()));
-        final SimulatedMachine standby = other.process != null ? other
+        final SimulatedMachine standby = isAimed ? target : other.process != null ? other
             : others.stream().filter(each -> each.process != null).findFirst().orElse(target);
         final int count = world.schedule.isCovered() || random.nextBoolean() ? 3 : 1;
-        final int aroundTarget = choose(target.id, count, random);
+        final int aroundTarget = newMembers(target, isAimed, count, random);
         final int aroundStandby = choose(standby.id, random.nextBoolean() ? count : 1, random);
         final boolean coin = random.nextBoolean();
         return switch (action) {
-            case BACKUP -> () -> backUp(target);
+            case BACKUP -> () -> restart(target) && snapshot(target);
+            case VOLUME_SNAPSHOT -> () -> snapshot(target);
+            case RESTART -> () -> restart(target);
             case PROMOTE -> () -> ask(standby.process, StandbyAction.PROMOTE, aroundStandby, false);
-            case FORCE_PROMOTE -> () -> ask(target.process, StandbyAction.PROMOTE, coin ? aroundTarget : 0, true);
-            case ACCEPT_LOST_TAIL -> this::acceptLostTail;
+            case FORCE_PROMOTE -> () -> ask(target.process, StandbyAction.PROMOTE, coin && !isAimed ? aroundTarget : 0,
+                true);
+            case ACCEPT_LOST_TAIL -> () ->
+                acceptLostTail(world.running().stream().filter(site -> !isAimed || site.id == target.id).toList());
             case MOVE -> () -> ask(target.process, StandbyAction.MOVE, aroundTarget, false);
             case REPLACE -> () -> replace(members.get(target.id % members.size()), other);
             case REMOVE_STANDBYS -> () -> removeStandbys(target, coin ? -1 : 1 << standby.id, count == 3);
@@ -167,8 +181,12 @@ final class Operator {
         };
     }
 
-    private boolean backUp(final SimulatedMachine target) {
+    private static boolean restart(final SimulatedMachine target) {
         target.stop(0);
+        return true;
+    }
+
+    private static boolean snapshot(final SimulatedMachine target) {
         target.backup = target.disk.copy();
         return true;
     }
@@ -188,6 +206,16 @@ final class Operator {
             target.process != null && target.process.isServing() ? target.process : world.leader();
         return leader != null && changeList(
             leader, SiteIds.bits(leader.lists.current().ids()) & ~which | SiteIds.bits(leader.members()), isForced);
+    }
+
+    /** Sometimes these are all listed sites, or the present members. */
+    private int newMembers(
+        final SimulatedMachine target, final boolean isAimed, final int count, final SplittableRandom random) {
+        return switch (target.process == null ? -1 : random.nextInt(isAimed ? 3 : 8)) {
+            case 0 -> SiteIds.bits(target.process.lists.current().ids());
+            case 1 -> SiteIds.bits(target.process.members()) | 1 << target.id;
+            default -> choose(target.id, count, random);
+        };
     }
 
     /** A set of sites that includes one. It prefers those that run. */

@@ -64,6 +64,10 @@ final class RaftLog implements Ports.Log {
         }
     }
 
+    Ports.Candidacy candidacy() {
+        return candidacy;
+    }
+
     boolean leads() {
         return leader() == site.id;
     }
@@ -91,18 +95,20 @@ final class RaftLog implements Ports.Log {
 
     @Override
     public void vote() {
+        site.admission.onAdmitted();
+        found();
+    }
+
+    @Override
+    public void found() {
         site.machine.crashPoint();
+        site.admission.onVoting();
         site.journal.rewindTo(site.shared.generation());
         disk.onVoting();
         world.logs.onVoting(site);
         generation = site.shared.generation().number();
         members = site.members();
         deadline = world.tick + world.random.nextInt(TIMEOUT_TICKS);
-    }
-
-    @Override
-    public void found() {
-        vote();
     }
 
     @Override
@@ -144,6 +150,8 @@ final class RaftLog implements Ports.Log {
             proposedAt = -RESEND_TICKS;
         } else if (isLeaderKnown && world.tick - proposedAt >= RESEND_TICKS) {
             proposedAt = world.tick;
+            site.memory.onProposed(decree);
+            site.takeovers.onProposed(decree);
             final byte[] command =
                 decree.command(SimulatedService.PARTITION, site.shared.generation().number(), site.id).byteArray();
             site.members().forEach(id -> site.send(id, to -> to.log.append(LogEntry.Kind.DECREE, 0, command)));
@@ -153,6 +161,7 @@ final class RaftLog implements Ports.Log {
     @Override
     public void mark(final SafeMarkCommand mark) {
         final byte[] command = mark.command(SimulatedService.PARTITION).byteArray();
+        site.takeovers.onMark(mark);
         world.money.marks.onSubmitted(site, command);
         site.send(site.id, to -> to.log.append(LogEntry.Kind.DECREE, 0, command));
     }

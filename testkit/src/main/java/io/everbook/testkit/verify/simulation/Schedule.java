@@ -23,8 +23,25 @@ record Schedule(
      * @param delay   the ticks since the step before.
      * @param reacts  whether it comes earlier if a site changes its generation, and then strikes that site.
      * @param choices the seed of its targets and durations.
+     * @param ticks   how long a fault lasts, or 0 for a random time.
      */
-    record Step(int delay, boolean reacts, Action action, long choices) {
+    record Step(int delay, boolean reacts, Action action, long choices, Role role, int ticks) {
+        Step(final int delay, final boolean reacts, final Action action, final long choices) {
+            this(delay, reacts, action, choices, Role.ANY, 0);
+        }
+    }
+
+    /** The sites that a step strikes. The last leader, follower or holder that was struck is the subject. */
+    enum Role {
+        ANY, LEADER, FOLLOWER,
+        /** The standby with the promotion right. */
+        HOLDER,
+        SUBJECT,
+        /** A running member other than the subject, and the leader if possible. */
+        PEER,
+        /** All sites but the subject. */
+        OTHERS,
+        MEMBERS
     }
 
     /**
@@ -46,8 +63,12 @@ record Schedule(
     /** Each run uses a random subset of the actions, which reaches rare combinations sooner than a uniform mix. */
     static Schedule of(final long seed) {
         final SplittableRandom random = new SplittableRandom(seed);
-        final boolean isCovered = random.nextInt(3) == 0;
-        final int members = random.nextInt(8) > 0 ? 3 : isCovered || random.nextBoolean() ? 5 : 1;
+        final Story story = Story.of(seed);
+        final List<Step> plot = story.steps(random);
+        final boolean isCovered =
+            random.nextBoolean() && plot.stream().noneMatch(step -> step.action.kind == Action.Kind.LOSSY_OPERATOR);
+        final int unusual = story.standbys == 0 && (isCovered || random.nextBoolean()) ? 5 : isCovered ? 3 : 1;
+        final int members = random.nextInt(6) > 0 ? 3 : unusual;
         final List<Action> mix = new ArrayList<>(List.of(Action.CRASH));
         for (final Action action : Action.values()) {
             if (action.weight > 0 && random.nextInt(5) < (action.kind == Action.Kind.FAULT ? 2 : 3)
@@ -57,43 +78,19 @@ record Schedule(
         }
         final List<Step> steps = Stream.generate(() -> new Step(random.nextInt(random.nextInt(4) == 0 ? 50 : 15),
             random.nextInt(3) == 0, mix.get(random.nextInt(mix.size())), random.nextLong()))
-            .limit(random.nextInt(4, 22)).collect(Collectors.toCollection(ArrayList::new));
-        if (!isCovered && random.nextInt(4) == 0) {
-            steps.addAll(random.nextInt(steps.size()), disaster(random));
-        }
-        if (random.nextInt(8) == 0) {
-            steps.addAll(random.nextInt(steps.size()), behindAndDamaged(random));
-        }
+            .limit(story == Story.NONE ? random.nextInt(4, 22) : random.nextInt(1 + random.nextInt(16)))
+            .collect(Collectors.toCollection(ArrayList::new));
+        steps.addAll(random.nextInt(steps.size() + 1), plot);
         final Money money = new Money(6 << random.nextInt(4),
             random.nextInt(8) == 0 ? SafetyLevel.DISK : SafetyLevel.STANDBY, random.nextInt(8) == 0 ? 20 : 0);
-        final int standbys = Math.min(World.SITES - members, random.nextInt(1, 6) / 2);
+        final int standbys = Math.min(World.SITES - members, Math.max(story.standbys, random.nextInt(1, 6) / 2));
         final boolean syncsLog = random.nextBoolean();
-        for (int odds = 6; !isCovered && random.nextInt(odds) == 0; odds = 4) {
+        for (int odds = story == Story.NONE ? 4 : 12; !isCovered && random.nextInt(odds) == 0; odds = 4) {
             final int at = random.nextInt(steps.size() + 1);
             steps.add(at, new Step(random.nextInt(50), random.nextBoolean(), Action.RESTORE, random.nextLong()));
             steps.add(random.nextInt(at + 1), new Step(0, false, Action.BACKUP_TARGET_AWAY, random.nextLong()));
         }
         return new Schedule(seed, members, standbys, syncsLog, isCovered, money, steps);
-    }
-
-    /** The steps that lead to the promotion of a standby that is behind. A random mix seldom has them in order. */
-    private static List<Step> disaster(final SplittableRandom random) {
-        return Stream.of(Action.JOURNAL_STALL, Action.PASS_RIGHT, Action.STANDBYS_CUT_OFF, Action.QUORUM_DOWN,
-                Action.WALLET_CRASH, Action.PROMOTE)
-            .filter(action -> random.nextInt(4) < switch (action) {
-                case PROMOTE -> 4;
-                case JOURNAL_STALL, WALLET_CRASH -> 1;
-                default -> 3;
-            })
-            .map(action -> new Step(random.nextInt(15), false, action, random.nextLong())).toList();
-    }
-
-    /** One member falls behind, and another then loses data. Few others hold the newest entries at that moment. */
-    private static List<Step> behindAndDamaged(final SplittableRandom random) {
-        final List<Action> losses = List.of(Action.LOG_LOST, Action.DISK_WIPED, Action.DISK_RESTORED, Action.POWER_CUT);
-        return List.of(new Step(0, false, Action.MOVE, random.nextLong()),
-            new Step(random.nextInt(20, 40), false, Action.SITE_ISOLATED, random.nextLong()),
-            new Step(random.nextInt(2, 10), false, losses.get(random.nextInt(losses.size())), random.nextLong()));
     }
 
     /** Removes steps for as long as the schedule still fails. */
@@ -103,7 +100,8 @@ record Schedule(
             final Step removed = fewer.remove(i);
             if (i < fewer.size()) {
                 final Step next = fewer.get(i);
-                fewer.set(i, new Step(next.delay + removed.delay, next.reacts, next.action, next.choices));
+                fewer.set(i, new Step(next.delay + removed.delay, next.reacts, next.action, next.choices,
+                    next.role, next.ticks));
             }
             final Schedule smaller = new Schedule(seed, members, standbys, syncsLog, isCovered, money, fewer);
             if (fails.test(smaller)) {

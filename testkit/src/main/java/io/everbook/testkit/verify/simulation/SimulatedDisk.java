@@ -22,6 +22,7 @@ final class SimulatedDisk implements Ports.Disk {
     Chain<LogEntry> log = LogEntry.EMPTY_LOG;
     int term;
     int votedFor = Beacon.NONE;
+    Obligations obligations = new Obligations();
 
     private final Map<String, String> files = new TreeMap<>();
     private final SimulatedMachine machine;
@@ -49,7 +50,16 @@ final class SimulatedDisk implements Ports.Disk {
         copy.votedFor = votedFor;
         copy.logGeneration = logGeneration;
         copy.hasLostUnsyncedLog = hasLostUnsyncedLog;
+        copy.obligations = obligations.copy();
         copy.isCopy = true;
+        return copy;
+    }
+
+    /** A restored snapshot of the volume, whose files do not reveal that. */
+    SimulatedDisk volume() {
+        final SimulatedDisk copy = copy();
+        copy.isCopy = false;
+        copy.obligations.hasGoneBack = true;
         return copy;
     }
 
@@ -58,6 +68,13 @@ final class SimulatedDisk implements Ports.Disk {
         log = LogEntry.EMPTY_LOG;
         term = 0;
         votedFor = Beacon.NONE;
+    }
+
+    /** The file that names the log's generation may survive, if the journal reveals the loss. */
+    void loseLog(final boolean keepsGeneration) {
+        final int kept = keepsGeneration && journal.last.end().generation() == logGeneration ? logGeneration : 0;
+        loseLog();
+        logGeneration = kept;
     }
 
     /** Makes the directory count as a copy, or as the original. */
@@ -100,6 +117,9 @@ final class SimulatedDisk implements Ports.Disk {
     @Override
     public void write(final String name, final String text) {
         machine.crashPoint();
+        if (machine.process != null) {
+            machine.process.beforeWrite(name, text);
+        }
         put(name, text);
         if (name.startsWith("promotion-")) {
             machine.world.money.marks.onReport(machine.process, text);

@@ -2,6 +2,7 @@ package io.everbook.testkit.verify.simulation;
 
 import io.everbook.api.Epoch;
 import io.everbook.api.EventCursor;
+import io.everbook.embedded.LogCommands;
 import io.everbook.engine.EventBuffer;
 import io.everbook.engine.MatchingEngine;
 import io.everbook.engine.OutageView;
@@ -50,7 +51,8 @@ final class SimulatedJournal implements Ports.Journal {
 
     /** A background sync takes a random time. */
     void step() {
-        if (syncing > synced && site.world.random.nextInt(3) > 0) {
+        if (syncing > synced && site.world.tick >= site.machine.syncStalledUntil
+            && site.world.random.nextInt(3) > 0) {
             synced = syncing;
             disk.journalSynced = Math.max(disk.journalSynced, synced);
         }
@@ -81,6 +83,16 @@ final class SimulatedJournal implements Ports.Journal {
             () -> "the journal of " + site + " differs from its log at sequence " + sequence);
         site.shared.onRecord(engine, checksum, buffer, 0);
         return last;
+    }
+
+    /** Appends records that are in no log. */
+    void appendVoidRecords(final int count) {
+        final UnsafeBuffer buffer = new UnsafeBuffer(new byte[64]);
+        final byte[] command =
+            SimulatedService.bytes(buffer, 0, new LogCommands(buffer, SimulatedService.PARTITION).timeAdvanced());
+        for (int i = 0; i < count; i++) {
+            decide(last.timeNs() + 1, end().logPosition().position(), 0, command);
+        }
     }
 
     /** Prepares the replay of a generation's log. Like a real site, it halts if no peer has the records before it. */

@@ -11,6 +11,7 @@ final class SimulatedLists implements Ports.Lists {
     private final SimulatedProcess site;
     private final List<SiteIds> offered = new ArrayList<>();
     private int offeredSites;
+    private List<Integer> before = List.of();
 
     /** The file of a site that is added later names the first sites and that site itself. */
     SimulatedLists(final SimulatedProcess site) {
@@ -23,6 +24,11 @@ final class SimulatedLists implements Ports.Lists {
     /** Whether the site has an address for another. */
     boolean reaches(final int id) {
         return (offeredSites >> id & 1) == 1 || knows(id);
+    }
+
+    /** Whether the previous list had that site. */
+    boolean wasListed(final int id) {
+        return before.contains(id);
     }
 
     void offer(final SiteIds.Version version) {
@@ -46,6 +52,7 @@ final class SimulatedLists implements Ports.Lists {
     @Override
     public void adopt(final SiteIds list) {
         site.machine.crashPoint();
+        before = current().ids();
         site.disk.list = list;
         site.disk.knownSites.addAll(list.ids());
         site.world.trace(() -> site + " has list " + list.version().number() + " " + list.ids());

@@ -15,6 +15,9 @@ final class SimulatedMachine {
     int startAt = NEVER;
     int stalledUntil;
     int journalStalledUntil;
+    int syncStalledUntil;
+    /** The newest naming of a holder for which it has ever announced that it gives up the promotion right. */
+    long renounced = -1;
     /** The process dies at this many more crash points; 0 if it does not. */
     int crashCountdown;
     long clockOffsetNs;
@@ -48,7 +51,6 @@ final class SimulatedMachine {
         try {
             if (process == null && world.tick >= startAt && !isDestroyed) {
                 world.network.onStart(id);
-                world.faults.onStart(this);
                 process = new SimulatedProcess(this);
             }
             if (process != null && world.tick >= stalledUntil) {
@@ -80,6 +82,7 @@ final class SimulatedMachine {
             final int countdown = crashCountdown;
             crashCountdown = 0;
             process.protocol.onStop();
+            process.memory.onStop();
             crashCountdown = countdown;
             disk.onCleanStop();
         }

@@ -10,10 +10,10 @@ import io.everbook.site.protocol.SiteIds;
 import io.everbook.site.protocol.SiteProtocol;
 import io.everbook.site.protocol.Trust;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.IntStream;
 
 /**
  * One run of a site's process: the production state machine with simulated ports, and the status that it would report.
@@ -31,7 +31,15 @@ final class SimulatedProcess implements Ports.Observer {
     final SimulatedService service;
     final SimulatedClock clock;
     final RaftLog log;
+    final MemoryChecks memory;
+    final AdmissionChecks admission;
+    final TakeoverChecks takeovers;
     final SiteProtocol protocol;
+    /** How many steps it has taken. It takes one in each tick, unless it is stalled. */
+    int steps;
+    /** The sites that responded before its present step. */
+    List<Beacon> respondingBefore;
+    boolean hasVoted;
     String waitingFor = "";
     boolean isOutage;
     String fork = "";
@@ -39,6 +47,7 @@ final class SimulatedProcess implements Ports.Observer {
 
     /** What the site announced about its disk before its present step. */
     Trust trustBefore;
+    private final int[] heardAt = new int[World.SITES];
     private History history;
     private boolean wasLeader;
 
@@ -53,29 +62,41 @@ final class SimulatedProcess implements Ports.Observer {
         service = new SimulatedService(this);
         clock = new SimulatedClock(machine);
         log = new RaftLog(this);
+        memory = new MemoryChecks(this);
+        admission = new AdmissionChecks(this);
+        takeovers = new TakeoverChecks(this);
         protocol = new SiteProtocol(
             new ProtocolSettings(id, world.firstMembers, 0, List::of, machine.acceptsLostTail, false, true,
                 disk.seededGeneration, toString(), world.bug == null ? Set.of() : world.bug.disabled),
             new Ports(clock, disk, journal, log, lists, this), shared, peers, world.nowNs());
         history = shared.history();
+        memory.onStarted();
     }
 
     void step() {
+        steps++;
         world.network.deliver(id);
         log.step();
         journal.step();
         trustBefore = protocol.beacon().recovery().trust();
+        respondingBefore = responding();
+        takeovers.beforeStep();
         protocol.poll(world.nowNs());
+        final List<Beacon> responding = responding();
+        memory.afterStep(responding);
+        admission.afterStep(responding);
+        takeovers.afterStep();
         if (wasLeader != log.leads()) {
             wasLeader = log.leads();
             world.trace(() -> this + (wasLeader ? " leads" : " stops leading") + " at sequence " + disk.journal.length);
         }
         final Beacon beacon = protocol.beacon();
+        final MemoryChecks.Truth truth = memory.truth();
         final long sentNs = world.nowNs();
         for (int other = 0; other < World.SITES; other++) {
             if (lists.reaches(other)
                 && protocol.contacts(other, lists.current().ids().contains(other), world.nowNs())) {
-                send(other, to -> to.onBeacon(beacon, sentNs));
+                send(other, to -> to.onBeacon(beacon, truth, sentNs));
                 final Peers.Received heard = peers.of(other);
                 if (heard != null && heard.isRecent(world.nowNs()) && beacon.feeds(heard.beacon())) {
                     journal.feed(heard.beacon());
@@ -95,11 +116,36 @@ final class SimulatedProcess implements Ports.Observer {
         return shared.history().number() == 0 ? world.firstMembers : SiteIds.of(shared.generation().members());
     }
 
+    /** The recent beacons of the sites with the same list and generation. */
+    List<Beacon> responding() {
+        final List<Beacon> beacons = new ArrayList<>();
+        for (int other = 0; other < World.SITES; other++) {
+            final Peers.Received peer = peers.of(other);
+            if (peer != null && peer.isRecent(world.nowNs()) && peer.beacon().isOf(shared.history())) {
+                beacons.add(peer.beacon());
+            }
+        }
+        return beacons;
+    }
+
+    int stepsSince(final Peers.Received heard) {
+        return steps - heardAt[heard.beacon().site()];
+    }
+
+    /** Lets the checks see the decisions that a site stores. */
+    void beforeWrite(final String name, final String text) {
+        if (name.equals("incomplete") && text.isEmpty()) {
+            admission.onTrusted();
+        } else if (name.equals("history")) {
+            takeovers.onStoring(History.parse(name, text));
+        } else if (name.startsWith("promotion-") && text.contains("planned=false")) {
+            takeovers.onFounding(text.contains("forced=true"), !text.contains("reason=" + Operator.MANDATE.reason()));
+        }
+    }
+
     /** The newest safe mark that the sites of its generation last announced to it. */
     long heardSafe() {
-        return IntStream.range(0, World.SITES).mapToObj(peers::of)
-            .filter(peer -> peer != null && peer.isRecent(world.nowNs()) && peer.beacon().isOf(shared.history()))
-            .mapToLong(peer -> peer.beacon().position().safe().sequence()).max().orElse(0);
+        return responding().stream().mapToLong(peer -> peer.position().safe().sequence()).max().orElse(0);
     }
 
     boolean isServing() {
@@ -111,6 +157,10 @@ final class SimulatedProcess implements Ports.Observer {
         notReady = "";
         world.coverage.onTransition(from, to);
         world.trace(() -> this + " " + from + " -> " + to + " at sequence " + disk.journal.length + ": " + reason);
+        hasVoted |= from.votes();
+        if (to == SiteProtocol.State.SUPERSEDED && protocol != null && !from.isFinal()) {
+            takeovers.onSuperseded();
+        }
         if (to == SiteProtocol.State.HANDING_OVER || to == SiteProtocol.State.ABSTAINING) {
             world.changing = machine;
         }
@@ -122,6 +172,9 @@ final class SimulatedProcess implements Ports.Observer {
         if (shared.history().number() != history.number()) {
             world.checks.onGeneration(this, history);
             history = shared.history();
+            memory.onGeneration();
+            admission.onGeneration();
+            takeovers.onGeneration();
             world.changing = machine;
         }
     }
@@ -156,11 +209,17 @@ final class SimulatedProcess implements Ports.Observer {
         return "site" + id;
     }
 
-    private void onBeacon(final Beacon beacon, final long sentNs) {
+    private void onBeacon(final Beacon beacon, final MemoryChecks.Truth truth, final long sentNs) {
         final boolean isSameList = beacon.list().matches(lists.current().version());
         if (!isSameList) {
             lists.offer(beacon.list());
         }
-        peers.put(beacon, isSameList && lists.knows(beacon.site()), sentNs, sentNs, world.nowNs());
+        final boolean isListed = isSameList && lists.knows(beacon.site());
+        if (isListed) {
+            memory.onBeacon(beacon, truth);
+            heardAt[beacon.site()] = steps;
+        }
+        takeovers.onBeacon(beacon);
+        peers.put(beacon, isListed, sentNs, sentNs, world.nowNs());
     }
 }

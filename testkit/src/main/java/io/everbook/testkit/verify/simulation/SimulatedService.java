@@ -43,7 +43,7 @@ final class SimulatedService {
     void apply(final LogEntry next) {
         entry = next;
         switch (entry.kind) {
-            case STORED_TERM -> { }
+            case STORED_TERM, FILLER -> { }
             case TERM -> beginTerm();
             case CONNECT -> {
                 closeConnections(id -> id % World.NODES == entry.source % World.NODES);

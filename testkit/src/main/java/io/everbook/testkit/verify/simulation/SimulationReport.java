@@ -40,12 +40,27 @@ public final class SimulationReport {
      * @throws EverbookException if there is no bug of that name.
      */
     public int run(final long firstSeed, final long seeds, final String planted) {
+        if (!RuleLoader.isActive()) {
+            return runWithRules(firstSeed, seeds, planted);
+        }
         report.field("seed", firstSeed);
         final boolean isValid = planted == null ? verify(firstSeed, seeds) : hunt(firstSeed, seeds, planted);
         final String verdict = isValid ? "VALID" : "INVALID";
         report.line("%s", verdict);
         report.field("verdict", verdict).end();
         return isValid ? ExitCode.DONE : ExitCode.CHECK_FAILED;
+    }
+
+    /** Calls the copy of this class that sees the rules decide. */
+    private int runWithRules(final long firstSeed, final long seeds, final String planted) {
+        try {
+            final Class<?> copy = new RuleLoader().loadClass(SimulationReport.class.getName());
+            return (int) copy.getMethod("run", long.class, long.class, String.class).invoke(
+                copy.getConstructor(Report.class, PrintWriter.class).newInstance(report, progress),
+                firstSeed, seeds, planted);
+        } catch (final ReflectiveOperationException ex) {
+            throw ex.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(ex);
+        }
     }
 
     private boolean verify(final long firstSeed, final long seeds) {
@@ -64,6 +79,7 @@ public final class SimulationReport {
         counts("transitions", coverage.transitions);
         counts("moneyCases", coverage.moneyCases);
         counts("outcomes", coverage.outcomes);
+        counts("rules", coverage.rules());
         counts("checks", coverage.checks());
         report.field("neverSeen", coverage.neverSeen()).line("never seen: %s", coverage.neverSeen());
         if (failure != null) {

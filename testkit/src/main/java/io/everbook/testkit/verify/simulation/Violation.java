@@ -18,6 +18,12 @@ final class Violation extends RuntimeException {
         ONLY_COMMITTED,
         /** Sites that can reach each other serve one history, and only an operator settles a fork. */
         ONE_HISTORY,
+        /** A site votes, and trusts its disk again, only under the documented conditions. */
+        ADMISSION,
+        /** A site begins or adopts a generation, and removes the holder, only under the documented conditions. */
+        TAKEOVER,
+        /** A beacon claims nothing that its site's disk lacks, and omits nothing that the site must remember. */
+        TRUTHFUL_BEACON,
         /** One wrong clock does not move the log's time ahead. */
         LOG_TIME,
         /** After the faults have ended, the runbook restores the service. */

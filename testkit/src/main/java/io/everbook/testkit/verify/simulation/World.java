@@ -1,6 +1,7 @@
 package io.everbook.testkit.verify.simulation;
 
 import io.everbook.engine.EventBuffer;
+import io.everbook.site.protocol.SiteProtocol;
 
 import java.util.Comparator;
 import java.util.List;
@@ -20,6 +21,8 @@ final class World {
     /** The interval between beacons. */
     static final long TICK_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
+    /** The run that this thread plays. */
+    static final ThreadLocal<World> PLAYING = new ThreadLocal<>();
     private static final int START_TICKS = 22;
 
     final Schedule schedule;
@@ -44,6 +47,7 @@ final class World {
     SimulatedMachine changing;
 
     private final List<String> trace;
+    private SimulatedMachine subject;
     private boolean isHealed;
 
     /** The trace is null if tracing is disabled. */
@@ -61,6 +65,7 @@ final class World {
 
     /** Plays the schedule, ends all faults and follows the runbook. Returns null if every invariant has held. */
     Violation play() {
+        PLAYING.set(this);
         try {
             machines.subList(0, schedule.members() + schedule.standbys()).forEach(machine -> machine.startAt = 0);
             run(START_TICKS);
@@ -80,6 +85,7 @@ final class World {
             running().forEach(site -> trace(site::status));
             clients.forEach(each -> trace(() -> each + " " + each.client.state() + ": " + each.lastReason));
             trace(wallet::status);
+            PLAYING.remove();
         }
     }
 
@@ -150,15 +156,38 @@ final class World {
         for (int i = 0; i < step.delay() && !(step.reacts() && changing != null); i++) {
             run(1);
         }
+        for (final SimulatedMachine target : targets(step, choices)) {
+            if (step.action().kind == Action.Kind.FAULT ? faults.strike(step.action(), target, step.ticks(), choices)
+                : operator.act(step.action(), target, step.role() != Schedule.Role.ANY, choices)) {
+                coverage.onAction(step.action());
+                trace(() -> "* " + step.action().label() + " (site" + target.id + ")");
+            }
+        }
+    }
+
+    /** A random site stands in if none has the role. */
+    private List<SimulatedMachine> targets(final Schedule.Step step, final SplittableRandom choices) {
         final List<SimulatedMachine> used =
             machines.stream().filter(each -> each.startAt != SimulatedMachine.NEVER).toList();
-        final SimulatedMachine target = step.reacts() && changing != null ? changing
-            : choices.nextInt(3) == 0 && leader() != null ? leader().machine : used.get(choices.nextInt(used.size()));
-        if (step.action().kind == Action.Kind.FAULT ? faults.strike(step.action(), target, choices)
-            : operator.act(step.action(), target, choices)) {
-            coverage.onAction(step.action());
-            trace(() -> "* " + step.action().label() + " (site" + target.id + ")");
-        }
+        final SimulatedMachine any = used.get(choices.nextInt(used.size()));
+        final SimulatedMachine leader = leader() == null ? any : leader().machine;
+        final List<SimulatedMachine> members = members().stream().map(machines::get).toList();
+        subject = switch (step.role()) {
+            case LEADER -> leader;
+            case FOLLOWER -> members.get((members.indexOf(leader) + 1 + choices.nextInt(2)) % members.size());
+            case HOLDER -> running().stream().filter(site -> site.shared.state() == SiteProtocol.State.STANDBY)
+                .max(Comparator.comparing(site -> site.shared.heirSite() == site.id)).map(site -> site.machine)
+                .orElse(any);
+            default -> subject == null ? any : subject;
+        };
+        return switch (step.role()) {
+            case ANY -> List.of(step.reacts() && changing != null ? changing : choices.nextInt(3) == 0 ? leader : any);
+            case PEER -> Stream.concat(Stream.of(leader).filter(members::contains), members.stream())
+                .filter(each -> each != subject && each.process != null).limit(1).toList();
+            case OTHERS -> used.stream().filter(each -> each != subject).toList();
+            case MEMBERS -> members;
+            default -> List.of(subject);
+        };
     }
 
     private void heal() {
@@ -171,6 +200,7 @@ final class World {
         for (final SimulatedMachine machine : machines) {
             machine.stalledUntil = 0;
             machine.journalStalledUntil = 0;
+            machine.syncStalledUntil = 0;
             machine.crashCountdown = 0;
             if (machine.startAt != SimulatedMachine.NEVER) {
                 machine.startAt = Math.min(machine.startAt, tick + 5);

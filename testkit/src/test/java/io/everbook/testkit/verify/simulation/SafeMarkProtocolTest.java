@@ -1,18 +1,15 @@
 package io.everbook.testkit.verify.simulation;
 
 import io.everbook.api.AwaitSafe;
-import io.everbook.embedded.LogCommands;
 import io.everbook.protocol.SafetyLevel;
 import io.everbook.protocol.StandbyAction;
 import io.everbook.site.generation.AdminRequest;
 import io.everbook.site.protocol.SiteIds;
 import io.everbook.site.protocol.SiteProtocol;
-import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -182,7 +179,7 @@ class SafeMarkProtocolTest {
     void shouldNeitherCountNorPromoteAStandbyOnAnotherChain(final int voidRecords) {
         start(1);
         final SimulatedMachine standby = world.machines.get(HOLDER);
-        appendVoidRecords(standby.process, voidRecords);
+        standby.process.journal.appendVoidRecords(voidRecords);
         world.network.outOf(~(1 << HOLDER), link -> link.cutUntil = world.tick + 100);
 
         final long awaited = awaitSafe();
@@ -198,7 +195,7 @@ class SafeMarkProtocolTest {
     @Test
     void shouldNotPromoteAStandbyThatASurvivingMemberContradicts() {
         start(1);
-        appendVoidRecords(world.machines.get(HOLDER).process, 500);
+        world.machines.get(HOLDER).process.journal.appendVoidRecords(500);
         isolate(HOLDER);
         world.run(20);
         world.machines.subList(1, HOLDER).forEach(member -> member.kill(1_000));
@@ -206,14 +203,6 @@ class SafeMarkProtocolTest {
         world.network.heal();
 
         assertThat(ask(HOLDER, StandbyAction.PROMOTE, 0, false).text()).contains("differs from that of its source");
-    }
-
-    private static void appendVoidRecords(final SimulatedProcess standby, final int count) {
-        final byte[] tick = new byte[64];
-        final int length = new LogCommands(new UnsafeBuffer(tick), SimulatedService.PARTITION).timeAdvanced();
-        for (int i = 0; i < count; i++) {
-            standby.journal.decide(standby.clock.logNs(), 1, 0, Arrays.copyOf(tick, length));
-        }
     }
 
     private void start(final int standbys) {

@@ -8,6 +8,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.List;
+import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -45,6 +46,23 @@ class SimulatedHostsTest {
 
         assertThat(bad.process.waitingFor).contains("has gone back");
         assertThat(world.leader()).isNull();
+    }
+
+    @Test
+    void shouldNoticeARestoredVolumeWhoseLogIsLongerThanAllThatWasCommitted() {
+        start();
+        world.faults.strike(Action.UNCOMMITTED_TAIL, leader, 20, new SplittableRandom(1));
+        final SimulatedDisk snapshot = leader.disk.volume();
+        world.run(50);
+        final SimulatedProcess next = world.leader();
+        assertThat(snapshot.log.length).isGreaterThan(next.disk.log.length);
+
+        next.machine.kill(1_000);
+        leader.damage(snapshot, 0);
+        world.run(100);
+
+        assertThat(leader.process.waitingFor).contains("has gone back");
+        assertThat(world.coverage.outcomes).doesNotContainKey("volume-declared-by-operator");
     }
 
     @Test

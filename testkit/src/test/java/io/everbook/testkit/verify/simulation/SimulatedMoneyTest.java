@@ -87,15 +87,31 @@ class SimulatedMoneyTest {
 
     @Test
     void shouldCountTheLossOfTheOnlyCopyOfASafeRecordAsALimit() {
-        final Campaign campaign = new Campaign(null);
+        start();
+        final SimulatedMachine holder = world.machines.get(HOLDER);
+        final SimulatedDisk backup = holder.disk.copy();
+        world.machines.get(OTHER).kill(170);
+        promoteHolder(170);
+        world.operator.changeList(world.leader(), 1 << HOLDER, true);
+        world.run(100);
 
-        assertThat(campaign.run(2_026_123_191_261L, 1)).isNull();
-        assertThat(campaign.coverage.outcomes).containsKey("safe-dropped-with-every-copy");
+        holder.damage(backup, 0);
+        world.run(100);
+        promoteHolder(1_000);
+
+        assertThat(world.coverage.outcomes).containsKey("safe-dropped-with-every-copy");
     }
 
     private void start() {
         world.machines.forEach(machine -> machine.startAt = 0);
         world.run(50);
+    }
+
+    private void promoteHolder(final int membersDownTicks) {
+        world.machines.subList(0, HOLDER).forEach(member -> member.kill(membersDownTicks));
+        world.run(10);
+        world.operator.ask(world.machines.get(HOLDER).process, StandbyAction.PROMOTE, 0, false);
+        world.run(40);
     }
 
     private MoneyView money() {

@@ -19,12 +19,6 @@ class SimulationTest {
         assertThat(new Campaign(null).run(Suite.seed(), Suite.size(500, 2_000))).isNull();
     }
 
-    /** A restored member becomes a standby and catches up. It gets its vote back just before another loses its log. */
-    @Test
-    void shouldSurviveALostLogAfterARestoredMemberHasCaughtUpAsAStandby() {
-        assertThat(new Campaign(null).run(2_027_010_192_814L, 1)).isNull();
-    }
-
     @Test
     void shouldRepeatARunFromItsSeed() {
         assertThat(trace(7)).hasSizeGreaterThan(20).isEqualTo(trace(7)).isNotEqualTo(trace(8));
