@@ -167,14 +167,15 @@ public final class SiteProcess implements AutoCloseable {
      * Suspends threads until {@link #resume()}. The site must have been started with {@link ThreadStall#FLAG}.
      *
      * @param partOfName a text that the names of the threads contain.
-     * @throws RigException if the site has no such thread.
+     * @return the number of suspended threads.
      */
-    public void stall(final String partOfName) {
+    public long stall(final String partOfName) {
         stalledThreads = -1;
         process.writeLine(ControlledSite.STALL + " " + partOfName);
-        if (!Waiting.holds(() -> stalledThreads >= 0, STALL_MS) || stalledThreads == 0) {
-            throw new RigException("cannot suspend a thread named " + partOfName + " in " + name);
+        if (!Waiting.holds(() -> stalledThreads >= 0, STALL_MS)) {
+            throw new RigException(name + " did not suspend its threads; see " + logs);
         }
+        return stalledThreads;
     }
 
     /** Lets the suspended threads continue. */

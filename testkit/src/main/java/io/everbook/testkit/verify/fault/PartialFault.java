@@ -1,7 +1,6 @@
 package io.everbook.testkit.verify.fault;
 
 import io.aeron.cluster.ElectionState;
-import io.everbook.testkit.fault.network.ActiveLinkFault;
 import io.everbook.testkit.process.SiteProcess;
 
 import java.util.List;
@@ -19,7 +18,7 @@ public final class PartialFault extends Fault {
     private static final int WINDOW_BURST = 200;
     private final Cell cell;
     private Runnable repair;
-    private ActiveLinkFault lag;
+    private Runnable later = () -> { };
     private long sequenceAtLift;
     private boolean hasHalted;
 
@@ -79,14 +78,17 @@ public final class PartialFault extends Fault {
         if (blocks(Traffic.LOG)) {
             targets.clients().amid(WINDOW_BURST, () -> { });
         } else if (blocks(Traffic.CATCHUP)) {
-            lag = targets.links().isolate(laggard(targets, leader).name());
+            later = targets.links().isolate(laggard(targets, leader).name())::close;
+        } else if (cell.impairment() == StalledThread.SNAPSHOTS) {
+            later = targets::snapshot;
         }
     }
 
     @Override
     public void tick(final FaultTargets targets, final long lastNs) {
-        if (lag != null && lastNs > LAG_NS) {
-            lag.close();
+        if (lastNs > LAG_NS) {
+            later.run();
+            later = () -> { };
         }
     }
 

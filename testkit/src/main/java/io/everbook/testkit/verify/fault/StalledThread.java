@@ -1,5 +1,6 @@
 package io.everbook.testkit.verify.fault;
 
+import io.everbook.testkit.process.RigException;
 import io.everbook.testkit.process.SiteProcess;
 
 import java.util.Locale;
@@ -18,6 +19,7 @@ enum StalledThread implements Impairment {
     PROBE("leader-probe"),
     /** The conductors of all Aeron clients that have a thread of their own. */
     AERON_CLIENTS("aeron-client"),
+    /** It does not exist before the first snapshot that a process takes. */
     SNAPSHOTS("snapshot-follower"),
     JOURNAL_PAGES("everbook-journal-pages");
 
@@ -39,7 +41,9 @@ enum StalledThread implements Impairment {
 
     @Override
     public Runnable impose(final FaultTargets targets, final SiteProcess site) {
-        site.stall(partOfName);
+        if (site.stall(partOfName) == 0 && this != SNAPSHOTS) {
+            throw new RigException(site.name() + " has no thread named " + partOfName);
+        }
         return site::resume;
     }
 }
