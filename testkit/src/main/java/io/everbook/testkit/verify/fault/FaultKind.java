@@ -89,9 +89,9 @@ public enum FaultKind {
     /** One class of a site's traffic is blocked in one direction. */
     BLOCKED_TRAFFIC(Where.STAGED, PartialFault::ofTraffic),
     /** Every write to a site's disk hangs. */
-    STALLED_DISK(Where.STAGED, PartialFault::ofDisk),
+    STALLED_DISK(Where.STAGED, PartialFault::ofDisk, PartialFault.HALTED),
     /** One thread of a site stops running. */
-    STALLED_THREAD(Where.STAGED, PartialFault::ofThread),
+    STALLED_THREAD(Where.STAGED, PartialFault::ofThread, PartialFault.HALTED),
     /** The standby's process is killed. */
     KILL_STANDBY(Where.SITE, KillStandbyFault::new),
     /** The standby and a member swap roles in a planned migration. */
