@@ -70,6 +70,8 @@ final class ScriptedCluster implements AutoCloseable {
     final Map<Long, Long> acknowledged = new HashMap<>();
     /** The term of the module's log in its latest canvass. */
     long canvassedTerm;
+    /** The last term that the module had accepted in that canvass. */
+    long canvassedAfterTerm = -1;
     /** Whether member 1 was told to end its catch-up. */
     boolean isCatchupStopped;
     final ConsensusModule.Context context = new ConsensusModule.Context();
@@ -291,7 +293,9 @@ final class ScriptedCluster implements AutoCloseable {
         } else if (in.templateId() == VoteDecoder.TEMPLATE_ID) {
             vote = new VoteDecoder().wrapAndApplyHeader(buffer, offset, in).vote() == BooleanType.TRUE;
         } else if (in.templateId() == CanvassPositionDecoder.TEMPLATE_ID) {
-            canvassedTerm = new CanvassPositionDecoder().wrapAndApplyHeader(buffer, offset, in).logLeadershipTermId();
+            final CanvassPositionDecoder canvass = new CanvassPositionDecoder().wrapAndApplyHeader(buffer, offset, in);
+            canvassedTerm = canvass.logLeadershipTermId();
+            canvassedAfterTerm = canvass.leadershipTermId();
         } else if (in.templateId() == AppendPositionDecoder.TEMPLATE_ID) {
             final AppendPositionDecoder append = new AppendPositionDecoder().wrapAndApplyHeader(buffer, offset, in);
             acknowledged.put(append.leadershipTermId(), append.logPosition());

@@ -1,5 +1,6 @@
 package io.everbook.site.aeron.consensus;
 
+import io.aeron.cluster.ClusterControl.ToggleState;
 import io.aeron.cluster.ElectionState;
 import io.everbook.site.aeron.log.LogPublication;
 import io.everbook.testing.Suite;
@@ -42,6 +43,33 @@ class StepAsideContractTest {
             cluster.append(isLeader ? term : -1, end);
             return cluster.canvassedTerm == term && cluster.state() == ElectionState.CANVASS;
         });
+    }
+
+    @Test
+    void shouldCanvassAfterItHasResignedDuringARequestedSnapshot() {
+        cluster = new ScriptedCluster(directory, true);
+        final long term = cluster.elect(-1, 0);
+        final long end = cluster.join(term, 0);
+        cluster.await("the request", () -> ToggleState.SNAPSHOT.toggle(cluster.context.controlToggleCounter()));
+        cluster.join(term, end);
+
+        cluster.nomination.resign();
+
+        cluster.await("a canvass", () -> {
+            cluster.canvass(1, term, end);
+            return cluster.state() == ElectionState.CANVASS;
+        });
+    }
+
+    @Test
+    void shouldTellItsFollowersThatItResignsAlthoughItHearsNobody() {
+        cluster = new ScriptedCluster(directory, true);
+        final long term = cluster.elect(-1, 0);
+        cluster.await(ElectionState.LEADER_READY);
+
+        cluster.nomination.resign();
+
+        cluster.await("a canvass that ends the term", () -> cluster.canvassedAfterTerm == term);
     }
 
     @Test
