@@ -95,6 +95,7 @@ class StepAsideContractTest {
     }
 
     @Test
+    @Tag(Suite.SLOW)
     void shouldWinAgainstARefusalOnlyAfterThreeLostBallots() {
         cluster = new ScriptedCluster(directory, true);
         for (int lost = 0; lost < 3; lost++) {
