@@ -2,6 +2,7 @@ package io.everbook.testkit.verify.simulation;
 
 import io.everbook.client.history.Lineage;
 import io.everbook.site.protocol.Beacon;
+import io.everbook.site.protocol.Clocks;
 import io.everbook.site.protocol.History;
 import io.everbook.site.protocol.LogPosition;
 import io.everbook.site.protocol.Peers;
@@ -21,7 +22,7 @@ import java.util.stream.Stream;
 final class AdmissionChecks {
     private static final int LISTEN_TICKS = 5;
     private static final int FRESH_TICKS = 10;
-    private static final int LATE_STEPS = 52;
+    private static final int LATE_TICKS = 50;
 
     private final SimulatedProcess site;
     private final World world;
@@ -30,6 +31,8 @@ final class AdmissionChecks {
     private boolean isOverridden;
     private boolean hasCaughtUp;
     private long promise;
+    private boolean isLate;
+    private int admittedAt;
     private int ledAt;
     private int leaderlessAt;
 
@@ -86,8 +89,12 @@ final class AdmissionChecks {
             () -> "votes, although another site knows that it has lost the committed log entry " + lost);
         require(site.fork.isEmpty() || site.responding().stream().anyMatch(Beacon::leads),
             () -> "votes without a leader during a fork");
+        require(site.shared.history().number() >= site.disk.seededGeneration,
+            () -> "votes in a generation before the one from which it was seeded");
         world.faults.declareUnnoticed(site);
-        ledAt = site.steps;
+        admittedAt = world.tick;
+        ledAt = world.tick;
+        isLate = false;
     }
 
     /** The site is about to store that it trusts its disk again. */
@@ -112,15 +119,24 @@ final class AdmissionChecks {
         if (site.shared.state() == SiteProtocol.State.STANDBY && own.hops() != Beacon.NONE) {
             stored.hasGoneBack = false;
         }
-        if (site.log.leader() != Beacon.NONE) {
-            ledAt = site.steps;
-            isOverridden &= site.steps - leaderlessAt <= 2 * FRESH_TICKS;
-        } else {
-            leaderlessAt = site.steps;
+        if (site.shared.state().votes() && world.tick > admittedAt) {
+            checkCandidacy();
         }
-        require(!site.shared.state().votes() || site.steps - ledAt <= LATE_STEPS
-            || site.log.candidacy() == Ports.Candidacy.NEVER || isFenceOpen() && site.fork.isEmpty(),
+    }
+
+    /** A site that was stalled for long may believe in its leader, so only a second with one ends the doubt. */
+    private void checkCandidacy() {
+        final boolean hasLeader = site.log.leader() != Beacon.NONE;
+        final boolean isOverdue = world.tick - ledAt > LATE_TICKS;
+        leaderlessAt = hasLeader && !isOverdue ? leaderlessAt : world.tick;
+        isLate = isOverdue || isLate && world.tick - leaderlessAt < FRESH_TICKS;
+        isOverridden &= world.tick - Math.max(leaderlessAt, admittedAt) <= 2 * FRESH_TICKS;
+        ledAt = hasLeader ? world.tick : ledAt;
+        require(!isLate || site.log.candidacy() == Ports.Candidacy.NEVER || site.lists.changedAt == world.tick
+            || isFenceOpen() && site.fork.isEmpty(),
             () -> "asks for votes long after its last leader, although another branch may be serving");
+        require(site.log.candidacy() != Ports.Candidacy.IN_TURN
+            || Math.abs(site.shared.clockAheadNs()) <= Clocks.LIMIT_NS, () -> "asks for votes with a wrong clock");
     }
 
     /** Whatever the site may have acknowledged was committed before its start. */

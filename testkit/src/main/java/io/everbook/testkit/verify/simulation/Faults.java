@@ -150,8 +150,9 @@ final class Faults {
         return true;
     }
 
+    /** A step by whole ticks could give a new exchange the time, and so the id, of an earlier one. */
     private void stepClock(final SimulatedMachine machine, final long byNs) {
-        machine.clockOffsetNs += byNs;
+        machine.clockOffsetNs += byNs + World.SITES;
         world.logs.onWrongClock(machine);
     }
 

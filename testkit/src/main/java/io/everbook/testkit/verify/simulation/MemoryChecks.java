@@ -23,6 +23,7 @@ final class MemoryChecks {
     private final World world;
     private final Obligations stored;
     private final Map<Integer, Truth> heard = new HashMap<>();
+    private final boolean lackedLogFiles;
     private Map<Integer, Chain<LogEntry>> positions;
     private long lackedSafe;
     private int lackedSince;
@@ -41,17 +42,21 @@ final class MemoryChecks {
         world = site.world;
         stored = site.disk.obligations;
         positions = stored.positions;
+        lackedLogFiles = site.disk.logGeneration() == 0;
         stored.doubt(site.disk.isCopy() ? Trust.COPIED
             : site.disk.hasLostUnsyncedLog() ? Trust.POWER_CUT : Trust.INTACT);
     }
 
-    /** A member's records of its own generation came from a log. */
+    /** A member must miss its log if it has records of its generation, or has created that log's files before. */
     void onStarted() {
-        onGeneration();
-        if (site.members().contains(site.id) && !site.disk.hasLog() && site.disk.journal.length > 0
-            && site.journal.end().generation() == site.shared.history().number() && !site.shared.state().isFinal()) {
+        final int generation = site.shared.history().number();
+        final boolean hasRecords = site.disk.journal.length > 0 && site.journal.end().generation() == generation;
+        final boolean hadFiles = generation > 0 && stored.isOf(site.shared.history().lineage().head());
+        if (site.members().contains(site.id) && !site.shared.state().isFinal()
+            && (hasRecords && !site.disk.hasLog() || hadFiles && lackedLogFiles)) {
             stored.doubt(Trust.LOST);
         }
+        onGeneration();
     }
 
     Truth truth() {
@@ -87,7 +92,7 @@ final class MemoryChecks {
         require(own.position().synced() <= site.disk.journalSynced, () -> "announces records that it has not synced");
         require(own.recovery().promise() == 0 || !site.shared.state().votes(), () -> "votes despite its promise");
         if (site.shared.state() == SiteProtocol.State.WAITING && site.shared.history().number() == 0 && !site.hasVoted
-            && !site.disk.hasLog() && responding.stream().anyMatch(peer -> peer.sequence() > 0)) {
+            && !site.disk.hasLog() && responding.stream().anyMatch(this::showsHistory)) {
             stored.doubt(Trust.LOST);
         }
         if (!site.shared.state().isFinal()) {
@@ -107,6 +112,11 @@ final class MemoryChecks {
             .filter(log -> log != null && log.length > stored.covered
                 && site.disk.log.prefix(log.length).last != log.last)
             .mapToInt(log -> log.length).max().orElse(0);
+    }
+
+    private boolean showsHistory(final Beacon peer) {
+        return peer.sequence() > 0 || peer.recovery().trust() == Trust.LOST
+            || site.members().contains(peer.site()) && !peer.recovery().isNew();
     }
 
     private void checkPositions(final Beacon own, final List<Beacon> responding) {

@@ -38,9 +38,13 @@ final class Obligations {
         return copy;
     }
 
+    boolean isOf(final Lineage.Link other) {
+        return generation.equals(other);
+    }
+
     /** Forgets what concerns another generation, and returns whether it had to. */
     boolean enter(final Lineage.Link next) {
-        if (generation.equals(next)) {
+        if (isOf(next)) {
             return false;
         }
         generation = next;

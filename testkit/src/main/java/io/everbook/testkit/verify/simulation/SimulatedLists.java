@@ -8,6 +8,9 @@ import java.util.List;
 
 /** A simulated site's lists of sites. The hash of a list is the set of its ids. */
 final class SimulatedLists implements Ports.Lists {
+    /** The tick in which the list last changed. */
+    int changedAt = -1;
+
     private final SimulatedProcess site;
     private final List<SiteIds> offered = new ArrayList<>();
     private int offeredSites;
@@ -53,6 +56,7 @@ final class SimulatedLists implements Ports.Lists {
     public void adopt(final SiteIds list) {
         site.machine.crashPoint();
         before = current().ids();
+        changedAt = site.world.tick;
         site.disk.list = list;
         site.disk.knownSites.addAll(list.ids());
         site.world.trace(() -> site + " has list " + list.version().number() + " " + list.ids());

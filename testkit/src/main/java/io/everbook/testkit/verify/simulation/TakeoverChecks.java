@@ -83,6 +83,8 @@ final class TakeoverChecks {
         final Generation generation = next.generation();
         require(!isFounding() || site.disk.journalSynced >= generation.sequence(),
             () -> "stores generation " + next.number() + " before it has synced the records that it continues");
+        require(!isFounding() || next.lineage().head().promotedNs() > site.shared.history().lineage().lastPromotionNs(),
+            () -> "dates its promotion before an earlier one");
         if (site.protocol == null) {
             return;
         }
