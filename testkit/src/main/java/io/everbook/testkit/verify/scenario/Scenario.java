@@ -47,6 +47,8 @@ public enum Scenario {
     LEADER_LOST_IN_REJOIN(LeaderLostInRejoin::new),
     /** {@link RestartAfterLostBallots}. */
     LOST_BALLOTS(RestartAfterLostBallots::new),
+    /** {@link StuckInSnapshot}. */
+    STUCK_IN_SNAPSHOT(StuckInSnapshot::new),
     /** {@link InTunnels}. */
     TUNNELS(InTunnels::new),
     /** {@link UnauthenticatedTraffic}. */
@@ -134,7 +136,7 @@ public enum Scenario {
         if (this == ROLLING_UPGRADE) {
             return ReleasedBuild.unavailable();
         }
-        if (List.of(STRANGERS, NARROW_PATH, ONE_FOLLOWER, LOST_BALLOTS).contains(this)
+        if (List.of(STRANGERS, NARROW_PATH, ONE_FOLLOWER, LOST_BALLOTS, STUCK_IN_SNAPSHOT).contains(this)
             && !SystemCommand.exists("nft")) {
             return "nft is not on the PATH: install nftables";
         }
