@@ -87,11 +87,11 @@ public enum FaultKind {
     /** A site runs out of file descriptors. */
     NO_DESCRIPTORS(Where.SITE, DescriptorFault::of, DiskFault.EXPECTED),
     /** One class of a site's traffic is blocked in one direction. */
-    BLOCKED_TRAFFIC(Where.STAGED, PartialFault::ofTraffic),
+    BLOCKED_TRAFFIC(Where.SITE, PartialFault::ofTraffic),
     /** Every write to a site's disk hangs. */
-    STALLED_DISK(Where.STAGED, PartialFault::ofDisk, PartialFault.HALTED),
+    STALLED_DISK(Where.SITE, PartialFault::ofDisk, PartialFault.HALTED),
     /** One thread of a site stops running. */
-    STALLED_THREAD(Where.STAGED, PartialFault::ofThread, PartialFault.HALTED),
+    STALLED_THREAD(Where.SITE, PartialFault::ofThread, PartialFault.HALTED),
     /** The standby's process is killed. */
     KILL_STANDBY(Where.SITE, KillStandbyFault::new),
     /** The standby and a member swap roles in a planned migration. */
