@@ -86,6 +86,14 @@ enum Story {
         .maybe(0, Action.MOVE, Role.PEER, 0)
         .maybe(plot.oneOf(5, 45), Action.CRASH, plot.oneOf(Role.SUBJECT, Role.OTHERS), 20)
         .then(25, plot.oneOf(Action.FORCE_PROMOTE, Action.PROMOTE, Action.MOVE), plot.oneOf(Role.ANY, Role.PEER), 0)),
+    /** A standby that was removed while it was cut off is promoted, and removes the members in turn. */
+    MUTUAL_REMOVAL(1, plot -> plot.then(5, Action.SITE_ISOLATED, Role.HOLDER, 100)
+        .then(0, Action.REMOVE_STANDBYS, Role.SUBJECT, 0).then(5, Action.FORCE_PROMOTE, Role.SUBJECT, 0)
+        .then(15, Action.REMOVE_STANDBYS, Role.SUBJECT, 0)),
+    /** Leaders keep failing while they commit the entries of earlier terms. */
+    INTERRUPTED_ELECTIONS(0, plot -> plot.maybe(5, Action.UNCOMMITTED_TAIL, Role.LEADER, 20)
+        .then(0, Action.ELECTIONS_INTERRUPTED, Role.ANY, 0).then(30, Action.ELECTIONS_INTERRUPTED, Role.ANY, 0)
+        .rest(20)),
     /** A standby loses the disk on which it was promoted. */
     FORGOTTEN_PROMOTION(2, plot -> plot.then(5, Action.VOLUME_SNAPSHOT, Role.HOLDER, 0)
         .then(0, Action.QUORUM_DOWN, Role.ANY, 1).then(5, Action.PROMOTE, Role.SUBJECT, 0)
