@@ -6,6 +6,8 @@ import io.everbook.protocol.BeaconDetailsDecoder;
 import io.everbook.protocol.BeaconDetailsEncoder;
 import io.everbook.protocol.BeaconSupplementDecoder;
 import io.everbook.protocol.BeaconSupplementEncoder;
+import io.everbook.protocol.BeaconTermsDecoder;
+import io.everbook.protocol.BeaconTermsEncoder;
 import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.protocol.MessageHeaderEncoder;
 import io.everbook.protocol.SiteBeaconDecoder;
@@ -20,7 +22,6 @@ import io.everbook.site.protocol.Trust;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
@@ -32,12 +33,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
  */
 final class BeaconCodec {
     private static final int DETAILS_LENGTH = MessageHeaderEncoder.ENCODED_LENGTH + BeaconDetailsEncoder.BLOCK_LENGTH;
-    private static final int TERMS_TEMPLATE_ID = 342;
-    private static final int TERMS_LENGTH = 4 * Long.BYTES;
     private static final int TERMS_OFFSET =
         DETAILS_LENGTH + MessageHeaderEncoder.ENCODED_LENGTH + BeaconSupplementEncoder.BLOCK_LENGTH;
     private static final int EMBEDDED_LENGTH =
-        TERMS_OFFSET + MessageHeaderEncoder.ENCODED_LENGTH + TERMS_LENGTH;
+        TERMS_OFFSET + MessageHeaderEncoder.ENCODED_LENGTH + BeaconTermsEncoder.BLOCK_LENGTH;
     private static final int MIN_DETAILS_LENGTH =
         MessageHeaderEncoder.ENCODED_LENGTH + BeaconDetailsEncoder.safeSequenceEncodingOffset();
     private static final int NEW = 1;
@@ -70,14 +69,9 @@ final class BeaconCodec {
             .marks((beacon.right().hasRenounced() ? RENOUNCED : 0)
                 | (beacon.clock().isConfirmed() ? CLOCK_CONFIRMED : 0))
             .limit());
-        header.wrap(buffer, to.limit()).blockLength(TERMS_LENGTH).templateId(TERMS_TEMPLATE_ID)
-            .schemaId(SiteBeaconEncoder.SCHEMA_ID).version(SiteBeaconEncoder.SCHEMA_VERSION);
-        to.limit(to.limit() + MessageHeaderEncoder.ENCODED_LENGTH);
-        for (final LogPosition each
-            : List.of(position.logPosition(), position.committed(), position.logEnd(), remembered)) {
-            buffer.putLong(to.limit(), each.term(), SiteBeaconEncoder.BYTE_ORDER);
-            to.limit(to.limit() + Long.BYTES);
-        }
+        to.limit(new BeaconTermsEncoder().wrapAndApplyHeader(buffer, to.limit(), header)
+            .lastRecord(position.logPosition().term()).committed(position.committed().term())
+            .logEnd(position.logEnd().term()).remembered(remembered.term()).limit());
         final Beacon.Want want = beacon.want();
         final byte[] text = beacon.history().generation().render().getBytes(UTF_8);
         return to.sequence(beacon.sequence()).logPosition(position.logPosition().position())
@@ -113,26 +107,24 @@ final class BeaconCodec {
         final BeaconSupplementDecoder more = new BeaconSupplementDecoder().wrap(padded,
             DETAILS_LENGTH + MessageHeaderDecoder.ENCODED_LENGTH, BeaconSupplementDecoder.BLOCK_LENGTH,
             BeaconSupplementDecoder.SCHEMA_VERSION);
+        final BeaconTermsDecoder terms = new BeaconTermsDecoder().wrap(padded,
+            TERMS_OFFSET + MessageHeaderDecoder.ENCODED_LENGTH, BeaconTermsDecoder.BLOCK_LENGTH,
+            BeaconTermsDecoder.SCHEMA_VERSION);
         final Lineage lineage = Objects.requireNonNull(LineageCodec.decode(details.ancestry()), "a beacon's ancestry");
         final int marks = details.marks();
         return new Beacon(from.site(), new History(generation, lineage),
             new SiteIds.Version(from.siteList(), details.siteListHash()), from.agreement(),
             new Beacon.Position(new RecordId(from.sequence(), more.checksum()),
-                new LogPosition(term(padded, 0), from.logPosition()), from.forced(),
-                new LogPosition(term(padded, 1), details.commitPosition()),
-                new LogPosition(detailsLength < EMBEDDED_LENGTH ? Long.MAX_VALUE : term(padded, 2), details.logEnd()),
+                new LogPosition(terms.lastRecord(), from.logPosition()), from.forced(),
+                new LogPosition(terms.committed(), details.commitPosition()),
+                new LogPosition(detailsLength < EMBEDDED_LENGTH ? Long.MAX_VALUE : terms.logEnd(), details.logEnd()),
                 new RecordId(details.safeSequence(), more.safeChecksum())),
             from.role(), from.hops(), from.leader(), want(from), from.called(),
             new Beacon.Recovery(Trust.values()[Math.min(details.trust(), Trust.LOST.ordinal())], (marks & NEW) != 0,
                 (marks & ACCEPTS_LOST_TAIL) != 0, details.spent(), details.proposal(), details.promise()),
             new Beacon.Right(more.dismissed(), (more.marks() & RENOUNCED) != 0),
             new Beacon.Clock(more.clockOffsetNs(), (more.marks() & CLOCK_CONFIRMED) != 0),
-            Map.of(receiver, new LogPosition(term(padded, 3), more.remembered())));
-    }
-
-    private static long term(final UnsafeBuffer embedded, final int field) {
-        return embedded.getLong(
-            TERMS_OFFSET + MessageHeaderDecoder.ENCODED_LENGTH + field * Long.BYTES, SiteBeaconDecoder.BYTE_ORDER);
+            Map.of(receiver, new LogPosition(terms.remembered(), more.remembered())));
     }
 
     private static Beacon.Want want(final SiteBeaconDecoder from) {

@@ -3,6 +3,7 @@ package io.everbook.site.replication;
 import io.everbook.api.Epoch;
 import io.everbook.client.history.Lineage;
 import io.everbook.protocol.BeaconSupplementEncoder;
+import io.everbook.protocol.BeaconTermsEncoder;
 import io.everbook.protocol.ExplainEncoder;
 import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.protocol.MessageHeaderEncoder;
@@ -30,7 +31,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 class BeaconCodecTest {
     private static final int RECEIVER = 2;
-    private static final int TERMS_LENGTH = MessageHeaderEncoder.ENCODED_LENGTH + 4 * Long.BYTES;
+    private static final int TERMS_LENGTH = MessageHeaderEncoder.ENCODED_LENGTH + BeaconTermsEncoder.BLOCK_LENGTH;
     private static final Generation LONGEST = new Generation(Epoch.GENERATION_MAX, -1, 999_999_999_999_999_999L, -1,
         false, false, new Attribution("p".repeat(32), "r".repeat(ExplainEncoder.textLength())));
     private static final Beacon BEACON = new Beacon(3, new History(LONGEST, new Lineage(-9, List.of(
