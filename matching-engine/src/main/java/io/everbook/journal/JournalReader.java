@@ -83,6 +83,16 @@ public final class JournalReader implements io.everbook.api.JournalReader {
         if (!Files.isDirectory(directory)) {
             throw new EverbookException("there is no journal in " + directory + ": no such directory");
         }
+        final boolean isInterrupted = Thread.interrupted();
+        try {
+            return openDuringRetention(directory, cycleOfNew, damaged);
+        } finally {
+            CallGuard.restoreInterrupt(isInterrupted);
+        }
+    }
+
+    private static JournalReader openDuringRetention(
+        final Path directory, final JournalCycle cycleOfNew, final boolean damaged) {
         while (true) {
             final List<Path> files = QueueFiles.cycleFiles(directory);
             try {
@@ -97,7 +107,6 @@ public final class JournalReader implements io.everbook.api.JournalReader {
     }
 
     private static JournalReader openOnce(final Path directory, final JournalCycle cycleOfNew, final boolean damaged) {
-        final boolean isInterrupted = Thread.interrupted();
         SingleChronicleQueue queue = null;
         try {
             queue = QueueFiles.readOnly(directory, cycleOfNew);
@@ -105,8 +114,6 @@ public final class JournalReader implements io.everbook.api.JournalReader {
         } catch (final Throwable t) {
             CloseHelper.quietClose(queue);
             throw t;
-        } finally {
-            CallGuard.restoreInterrupt(isInterrupted);
         }
     }
 
