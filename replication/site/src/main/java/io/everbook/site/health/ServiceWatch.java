@@ -26,6 +26,8 @@ import java.util.concurrent.TimeUnit;
 public final class ServiceWatch implements Agent {
     /** The interval of its duty cycle. */
     public static final long TICK_NS = TimeUnit.MILLISECONDS.toNanos(20);
+    /** Metric: the time since the last duty cycle of the engine's thread. */
+    private static final String ENGINE_BUSY_MS = "engineBusyMs";
     private static final Log LOGGER = Log.of(ServiceWatch.class);
     /** A peer's status counts for this part of the service timeout, and a shorter wait for service is not doubted. */
     private static final int FRESH_DIVISOR = 3;
@@ -61,6 +63,8 @@ public final class ServiceWatch implements Agent {
         probe = new RoleProbe(counters);
         log = new LogPublication(counters);
         state.figures().add(PeerStatus.UNSERVED_MS, () -> TimerProfile.millis(unservedNs));
+        state.figures().add(ENGINE_BUSY_MS,
+            () -> state.appliedNs() == 0 ? 0 : TimerProfile.millis(System.nanoTime() - state.appliedNs()));
         state.figures().add(PeerStatus.ASIDE_MS, () -> TimerProfile.millis(asideNs));
     }
 
@@ -99,7 +103,7 @@ public final class ServiceWatch implements Agent {
         }
         port.refuse(!isAlone && rule.isSteppingAside(timers));
         asideNs = isAlone ? 0 : rule.asideNs();
-        nomination.unfit(isCutOff || asideNs > 0 && isAnotherLessAside(nowNs));
+        nomination.unfit(isCutOff, asideNs > 0 && isAnotherLessAside(nowNs));
         unservedNs = rule.unservedNs();
         isInDoubt = leads && (missesClients || unservedNs > freshNs / 2);
         state.notServing(role == Role.LEADER && unservedNs > timers.serviceTimeoutNs()
@@ -117,6 +121,7 @@ public final class ServiceWatch implements Agent {
         unservedNs = 0;
         asideNs = 0;
         state.notServing("");
+        state.figures().add(ENGINE_BUSY_MS, () -> 0);
     }
 
     private Role role() {
@@ -177,7 +182,8 @@ public final class ServiceWatch implements Agent {
         final List<PeerStatus> fresh = statusesSince(nowNs - freshNs);
         final long own = state.read().sequence();
         if (isEngineBusy(nowNs, freshNs)) {
-            return !fresh.isEmpty() && fresh.stream().allMatch(peer -> peer.sequence() <= own);
+            return fresh.stream().allMatch(peer -> peer.sequence() <= own) && fresh.stream()
+                .anyMatch(peer -> peer.figures().getOrDefault(ENGINE_BUSY_MS, 0L) > TimerProfile.millis(freshNs / 2));
         }
         final long before = othersProgress;
         othersProgress =

@@ -49,6 +49,7 @@ public final class Nomination {
     private volatile boolean isLast;
     private volatile boolean isBehind;
     private volatile boolean isUnfit;
+    private volatile boolean isAside;
     private volatile boolean isResigning;
     /** Whether this site has caused the present election by stepping aside. */
     private volatile boolean hasResigned;
@@ -127,9 +128,10 @@ public final class Nomination {
         return isResigning;
     }
 
-    /** Like {@link #defer}, for a site that may not be able to serve. Thread safe. */
-    public void unfit(final boolean mayNotServe) {
-        isUnfit = mayNotServe;
+    /** Defers a site that misses the clients, and gives the others a turn before one that has failed. Thread safe. */
+    public void unfit(final boolean missesClients, final boolean hasFailed) {
+        isUnfit = missesClients;
+        isAside = hasFailed;
     }
 
     /** Whether a switchover is in progress. */
@@ -190,7 +192,7 @@ public final class Nomination {
         if (isFounding && nowNs - canvassNs < timers.canvassTimeoutNs()) {
             return members.get(0).id();
         }
-        final int rounds = (hasResigned ? RESIGNED : isLast || isUnfit ? LAST : 0)
+        final int rounds = (hasResigned ? RESIGNED : isLast || isUnfit ? LAST : isAside ? 1 : 0)
             + (isBehind && elected >= 0 ? 1 : 0);
         final long waitNs = (rank(elected < 0 ? lastLeader.getAsInt() : elected) + rounds * members.size()) * ballotNs;
         return nowNs - canvassNs < waitNs ? NO_CANDIDATE : Aeron.NULL_VALUE;

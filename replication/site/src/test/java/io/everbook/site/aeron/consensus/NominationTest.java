@@ -39,10 +39,13 @@ class NominationTest {
     @Test
     void shouldLeaveAnElectionToTheOthersWhileItIsUnfitAndLongerJustAfterItHasResigned() {
         final Nomination unfit = nomination(1, 0);
-        unfit.unfit(true);
+        unfit.unfit(true, false);
+        final Nomination aside = nomination(1, 0);
+        aside.unfit(false, true);
         final Nomination resigned = nomination(1, 0);
         resigned.resign();
 
+        assertThat(waitedMs(aside, 1)).isEqualTo(60);
         assertThat(waitedMs(unfit, 1)).isEqualTo(180);
         assertThat(waitedMs(resigned, 1)).isEqualTo(300);
     }
