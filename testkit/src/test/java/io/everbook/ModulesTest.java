@@ -125,7 +125,8 @@ class ModulesTest {
     static final ArchRule ONLY_ONE_PACKAGE_OF_THE_REPLICATION_MODULES_USES_REFLECTION = noClasses()
         .that().resideOutsideOfPackages(
             "io.everbook.site.aeron", "io.everbook.api..", "io.everbook.engine..",
-            "io.everbook.embedded..", "io.everbook.journal..", "io.everbook.outcome..", "io.everbook.testing..")
+            "io.everbook.embedded..", "io.everbook.journal..", "io.everbook.outcome..", "io.everbook.testing..",
+            "io.everbook.testkit.verify.simulation")
         .should().dependOnClassesThat().haveNameMatching(
             "java.lang.reflect..*|java.lang.invoke.MethodHandle.*|org.agrona.UnsafeApi|.*misc.Unsafe");
 
