@@ -93,7 +93,7 @@ public final class ConsensusSessions {
 
     /** Connects the next sessions. Call it in every duty cycle of the leader. */
     void connect(final long nowNs) {
-        sourceTracker.report();
+        sourceTracker.report(context.leadershipTermIdCounter().getPlain());
         limit.apply();
         while (connecting.size() < AT_ONCE && !waiting.isEmpty()) {
             final ClusterClientSession session = waiting.pop();

@@ -32,7 +32,7 @@ public final class SessionSourceTracker implements ParticipantAuthenticator.Sess
     /** Clears the owners of the previous generation's connections. */
     SessionSourceTracker(final ConnectionOwners owners) {
         this.owners = owners;
-        owners.begin(Map.of());
+        owners.begin(0, Map.of());
     }
 
     /**
@@ -53,11 +53,11 @@ public final class SessionSourceTracker implements ParticipantAuthenticator.Sess
     }
 
     /** Called on the leader before it polls the ingress. */
-    void report() {
+    void report(final long term) {
         if (!isReported && open != null) {
             final Map<Long, String> channels = new HashMap<>();
             open.forEach(session -> channels.put(session.id(), responseChannel(session)));
-            owners.begin(channels);
+            owners.begin(term, channels);
             isReported = true;
         }
     }

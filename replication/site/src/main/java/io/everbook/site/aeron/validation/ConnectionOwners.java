@@ -19,6 +19,9 @@ import java.util.function.Predicate;
  * a client without a token, only the address is checked. All loopback addresses count as one. A client behind NAT
  * sends from another address, and is recognised by its token if it has a {@linkplain RelayRoutes route}.
  *
+ * <p>Only a message of the leader's own term counts for that. If a leader is elected again, a client that has missed
+ * the term between still sends on its old image, and changes to a new one when it learns of the new term.
+ *
  * <p>Updated by the consensus module's thread and read by the driver's receiver.
  */
 public final class ConnectionOwners {
@@ -29,6 +32,7 @@ public final class ConnectionOwners {
     private volatile Long2ObjectHashMap<Owner> all;
     private Predicate<byte[]> isSite = credentials -> false;
     private LogonBudget logons;
+    private volatile long term;
 
     /** Creates the table for a site, without any owners. */
     public ConnectionOwners() {
@@ -43,7 +47,7 @@ public final class ConnectionOwners {
     enum Verdict {
         /** The message comes from the connection's owner. */
         OWN,
-        /** It names a connection that is not open here. */
+        /** It names a connection that is not open here, or not in its term. */
         NOBODYS,
         /** The message names another client's connection. */
         FOREIGN
@@ -68,6 +72,11 @@ public final class ConnectionOwners {
             this(null, "");
             hasReceived = true;
             this.image = image;
+        }
+
+        /** Whether it comes from an earlier term, and no image has claimed it yet. */
+        boolean isInherited() {
+            return address != null && !hasReceived;
         }
 
         boolean is(final int session, final InetAddress source, final long token) {
@@ -117,9 +126,11 @@ public final class ConnectionOwners {
     /**
      * A term begins, which this site leads.
      *
+     * @param termId the term's id.
      * @param channels the response channel of each connection.
      */
-    public void begin(final Map<Long, String> channels) {
+    public void begin(final long termId, final Map<Long, String> channels) {
+        term = termId;
         final Long2ObjectHashMap<Owner> next = new Long2ObjectHashMap<>();
         channels.forEach((connection, channel) -> {
             final ChannelUri uri = ChannelUri.parse(channel);
@@ -174,12 +185,16 @@ public final class ConnectionOwners {
     }
 
     /** Checks whether an image may send on a connection. */
-    Verdict check(final long connection, final int image, final InetAddress source, final long token) {
+    Verdict check(
+        final long connection, final long termId, final int image, final InetAddress source, final long token) {
         final Long2ObjectHashMap<Owner> known = all;
         if (known == null) {
             return Verdict.OWN;
         }
         final Owner owner = known.get(connection);
-        return owner == null ? Verdict.NOBODYS : owner.is(image, source, token) ? Verdict.OWN : Verdict.FOREIGN;
+        if (owner == null || owner.isInherited() && termId != term) {
+            return Verdict.NOBODYS;
+        }
+        return owner.is(image, source, token) ? Verdict.OWN : Verdict.FOREIGN;
     }
 }

@@ -189,6 +189,7 @@ final class FrameGuard {
     private boolean isOwn(final UnsafeBuffer packet, final int offset, final InetSocketAddress source) {
         final ConnectionOwners.Verdict verdict = owners.check(
             SessionMessages.connection(packet, offset + HEADER_LENGTH),
+            SessionMessages.term(packet, offset + HEADER_LENGTH),
             DataHeaderFlyweight.sessionId(packet, offset), source.getAddress(),
             packet.getLong(offset + DataHeaderFlyweight.RESERVED_VALUE_OFFSET, ByteOrder.LITTLE_ENDIAN));
         foreign += verdict == ConnectionOwners.Verdict.FOREIGN ? 1 : 0;

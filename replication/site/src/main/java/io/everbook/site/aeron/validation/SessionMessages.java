@@ -111,6 +111,11 @@ final class SessionMessages {
         return buffer.getLong(offset + CONNECTION_OFFSET, ByteOrder.LITTLE_ENDIAN);
     }
 
+    /** Returns the term of a message for an open connection. */
+    static long term(final DirectBuffer buffer, final int offset) {
+        return buffer.getLong(offset + MessageShape.HEADER_LENGTH, ByteOrder.LITTLE_ENDIAN);
+    }
+
     /** Whether a message, or the first fragment of one, may be decoded. */
     boolean admit(
         final int stream,

@@ -15,6 +15,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -132,7 +133,7 @@ class FrameGuardTest {
     @Test
     void shouldPassOverWhatIsSaidForTheConnectionOfSomebodyElse() {
         final ConnectionOwners speakers = new ConnectionOwners();
-        speakers.begin(Map.of(
+        speakers.begin(0, Map.of(
             1L, "aeron:udp?endpoint=10.0.0.1:1", 2L, "aeron:udp?endpoint=127.0.0.1:1", 3L, "aeron:udp"));
         speakers.open(4, GuardedTerm.SESSION);
         speakers.open(5, GuardedTerm.SESSION + 1);
@@ -151,9 +152,21 @@ class FrameGuardTest {
         final ConnectionOwners speakers = new ConnectionOwners();
         speakers.open(1, 77);
 
-        assertThat(speakers.check(1, 77, InetAddress.getByName("10.0.0.1"), 0)).isEqualTo(ConnectionOwners.Verdict.OWN);
-        assertThat(speakers.check(1, 77, InetAddress.getByName("10.0.0.2"), 0))
+        assertThat(speakers.check(1, 0, 77, InetAddress.getByName("10.0.0.1"), 0))
+            .isEqualTo(ConnectionOwners.Verdict.OWN);
+        assertThat(speakers.check(1, 0, 77, InetAddress.getByName("10.0.0.2"), 0))
             .isEqualTo(ConnectionOwners.Verdict.FOREIGN);
+    }
+
+    @Test
+    void shouldNotGiveAnInheritedConnectionToAnImageOfAnEarlierTerm() {
+        final ConnectionOwners speakers = new ConnectionOwners();
+        final InetAddress client = InetAddress.getLoopbackAddress();
+        speakers.begin(7, Map.of(1L, "aeron:udp?endpoint=127.0.0.1:1"));
+
+        assertThat(List.of(speakers.check(1, 5, 55, client, 0), speakers.check(1, 7, 77, client, 0),
+            speakers.check(1, 7, 55, client, 0))).containsExactly(
+            ConnectionOwners.Verdict.NOBODYS, ConnectionOwners.Verdict.OWN, ConnectionOwners.Verdict.FOREIGN);
     }
 
     @Test
@@ -164,7 +177,8 @@ class FrameGuardTest {
         speakers.keep(connection -> connection == 2);
 
         assertThat(speakers.size()).isEqualTo(1);
-        assertThat(speakers.check(2, 1, InetAddress.getLoopbackAddress(), 0)).isEqualTo(ConnectionOwners.Verdict.OWN);
+        assertThat(speakers.check(2, 0, 1, InetAddress.getLoopbackAddress(), 0))
+            .isEqualTo(ConnectionOwners.Verdict.OWN);
     }
 
     private static byte[] command(final int length) {
