@@ -51,8 +51,7 @@ final class OrderEntry extends PersistentService implements RequestCallback {
             connection.refuse("CancelOnDisconnect (9013) must be 0, or from 1000 to 99999999 milliseconds");
             return;
         }
-        final String number = numberOf(logon);
-        if (nextOutgoing() == 0 && Integer.parseInt(number) > 1) {
+        if (continuesUnknownNumbers(logon)) {
             connection.refuse("the session's sequence numbers are older than the journal; log on with ResetSeqNumFlag"
                 + " (141)");
             return;
@@ -63,7 +62,7 @@ final class OrderEntry extends PersistentService implements RequestCallback {
             return;
         }
         final Memo memo = new Memo().add(Outboxes.GREETING, 1)
-            .add(Outboxes.LOGON_NUMBER, resets(logon) ? null : number);
+            .add(Outboxes.LOGON_NUMBER, resets(logon) ? null : numberOf(logon));
         greeting = gateway.correlator().submit(session, new Remark(), memo, connection::isOpen,
             new RequestCallback() {
                 @Override

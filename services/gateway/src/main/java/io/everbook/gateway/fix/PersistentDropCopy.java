@@ -48,7 +48,7 @@ final class PersistentDropCopy extends PersistentService {
 
     @Override
     public void open(final Message logon, final IntConsumer nextIncoming) {
-        if (!outbox.isNumbered() && Integer.parseInt(numberOf(logon)) > 1) {
+        if (continuesUnknownNumbers(logon)) {
             connection.refuse("the drop copy's sequence numbers are unknown; log on with ResetSeqNumFlag (141)");
             return;
         }

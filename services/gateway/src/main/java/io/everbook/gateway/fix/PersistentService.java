@@ -36,6 +36,11 @@ abstract class PersistentService implements Service, Outbox.Reader {
         return new Memo().add(Memo.MSG_TYPE, String.valueOf(type)).add(Outboxes.NEXT_INCOMING, nextIncoming);
     }
 
+    /** A first Logon can have a number above 1 too, because the client has counted its refused attempts. */
+    final boolean continuesUnknownNumbers(final Message logon) {
+        return nextOutgoing() == 0 && Integer.parseInt(numberOf(logon)) > 1;
+    }
+
     /** Adds the fields of a session-level message to its memo. */
     final Memo describe(final Message message, final Memo memo) {
         for (final int tag : Outboxes.ORIGINATED_TAGS) {

@@ -40,8 +40,18 @@ class PersistentDropCopyTest extends GatewayFixture {
     }
 
     @Test
+    void shouldAcceptAFirstLogonAfterOneThatFailed() {
+        expectClosed(line(ANN, "EVERBOOK-DC").logOn(signers.get(BOB), ""));
+        final FixClient second = logOn(2, "", 1);
+
+        expect(second, "35=2|7=1|16=0");
+        second.next(1).send("4", "123=Y|36=3");
+        buy(ANN, "copied");
+        expect(second, "34=3|11=copied");
+    }
+
+    @Test
     void shouldServeResettingClientsSideBySideAndLetTheLastOneContinue() {
-        expectEnd(line(ANN, "EVERBOOK-DC").next(9).logOn(signers.get(ANN), ""), "numbers are unknown");
         final FixClient earlier = logOn(1, "|141=Y", 1);
         buy(ANN, "one");
         final FixClient later = logOn(1, "|141=Y", 1);
