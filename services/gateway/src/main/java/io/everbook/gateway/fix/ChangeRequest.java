@@ -111,8 +111,10 @@ final class ChangeRequest extends RequestFields {
         final boolean trails = entered.trailingDelta() != 0;
         unchanged(!has(Tags.PEG_OFFSET_VALUE) || trails && trailingDelta() == entered.trailingDelta()
             || peg != null && price(Tags.PEG_OFFSET_VALUE) == peg.offset(), "PegOffsetValue (211)");
-        unchanged(repeats(Tags.PEG_OFFSET_TYPE, trails), "PegOffsetType (836)");
-        unchanged(repeats(Tags.PEG_MOVE_TYPE, peg != null && peg.isFixed()), "PegMoveType (835)");
+        if (trails || peg != null) {
+            unchanged(repeats(Tags.PEG_OFFSET_TYPE, trails), "PegOffsetType (836)");
+            unchanged(repeats(Tags.PEG_MOVE_TYPE, peg != null && peg.isFixed()), "PegMoveType (835)");
+        }
     }
 
     private boolean repeats(final int tag, final boolean isOne) {

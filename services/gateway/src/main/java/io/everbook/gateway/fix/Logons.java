@@ -70,10 +70,6 @@ final class Logons {
             final String fault = Optional.ofNullable(fault(logon)).orElseGet(gateway.notReady());
             if (fault != null) {
                 connection.refuse(fault);
-            } else if (!trades && !logon.get(Tags.CANCEL_ON_DISCONNECT).matches("0?")) {
-                connection.refuse("CancelOnDisconnect (9013) applies only to order entry");
-            } else if (trades && logon.isYes(DropCopy.TEMPORARY_NUMBERS)) {
-                connection.refuse("TemporaryNumbers (9080) applies only to a drop copy");
             } else if (!trades && Source.of(connection.channel()).isOverLimit()) {
                 connection.refuse("the gateway or this address has too many connections");
             } else if (isMarketData) {

@@ -69,15 +69,12 @@ final class MarketData extends TransientService implements ExchangeViewListener 
             values(request, Tags.NO_RELATED_SYM, Tags.SYMBOL).stream().map(exchange.symbols()::find).distinct()
                 .toList();
         final int depth = request.getInt(Tags.MARKET_DEPTH);
-        final RequestRefusal refusal = RequestTerms.refusal(exchange, request);
         if (kind == '2') {
             return unsubscribe(id);
         } else if (byRequest.containsKey(id)) {
             return reject(id, "1", Rejection.DUPLICATE_REQUEST_ID, "MDReqID (262) is in use");
         } else if (symbols.isEmpty() || symbols.stream().anyMatch(Objects::isNull)) {
             return reject(id, "0", Rejection.UNKNOWN_SYMBOL, "unknown Symbol (55)");
-        } else if (refusal != null) {
-            return reject(id, null, Rejection.UNSUPPORTED, refusal.getMessage());
         } else if (depth < 0 || depth > DEPTH_MAX) {
             return reject(id, "5", Rejection.UNSUPPORTED, "MarketDepth (264) must be from 0 to " + DEPTH_MAX);
         } else if (!types.matches("[012]+")) {
@@ -160,13 +157,6 @@ final class MarketData extends TransientService implements ExchangeViewListener 
     private Rejection onSecurityListRequest(final Message request) throws FieldNotFound {
         final String id = Memo.printable(request.getString(Tags.SECURITY_REQ_ID));
         final int type = request.getInt(Tags.SECURITY_LIST_REQUEST_TYPE);
-        final RequestRefusal refusal = RequestTerms.refusal(exchange, request);
-        if (refusal != null && (type == 0 || type == 4)) {
-            // A SecurityList has no field for the cause.
-            enqueue('j', new Body().add(Tags.REF_MSG_TYPE, 'x').add(OrderTags.BUSINESS_REJECT_REF_ID, id)
-                .add(Tags.BUSINESS_REJECT_REASON, 0).add(Tags.TEXT, refusal.getMessage()));
-            return Rejection.UNSUPPORTED;
-        }
         if (type == 4 || type == 0 && !request.isSetField(Tags.SYMBOL)) {
             queue.addList('y', exchange.symbols().all().size(), () -> securityList(id, true, exchange.symbols().all()));
             return null;

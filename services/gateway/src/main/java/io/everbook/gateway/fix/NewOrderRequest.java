@@ -19,7 +19,7 @@ import static io.everbook.gateway.fix.RequestRefusal.require;
 final class NewOrderRequest extends RequestFields {
     private static final int[] SPECIAL = {
         Tags.STOP_PX, Tags.MIN_QTY, Tags.MAX_FLOOR, Tags.EXPIRE_TIME, Tags.CASH_ORDER_QTY, Tags.PEG_OFFSET_VALUE,
-        Tags.PEG_MOVE_TYPE, Tags.PEG_OFFSET_TYPE, SELF_TRADE_PREVENTION, STOP_TRIGGER};
+        SELF_TRADE_PREVENTION, STOP_TRIGGER};
 
     NewOrderRequest(final Symbols symbols, final Message message) {
         super(symbols, message);
@@ -80,8 +80,7 @@ final class NewOrderRequest extends RequestFields {
 
     private NewSpecialOrder typed(final NewSpecialOrder order) {
         final char type = letter(Tags.ORD_TYPE);
-        require(type == 'P' || !has(Tags.PEG_OFFSET_VALUE) && !has(Tags.PEG_MOVE_TYPE) && !has(Tags.PEG_OFFSET_TYPE),
-            UNSUPPORTED, "a peg needs OrdType (40) P");
+        require(type == 'P' || !has(Tags.PEG_OFFSET_VALUE), UNSUPPORTED, "a peg needs OrdType (40) P");
         require(type != '1' && type != '2' || !has(Tags.STOP_PX), UNSUPPORTED,
             "StopPx (99) is not allowed with this OrdType (40)");
         return switch (type) {

@@ -98,7 +98,7 @@ final class OrderRequest implements BooleanSupplier, RequestCallback {
             default -> throw new UnsupportedMessageType();
         }
         memo.add(Memo.ROUTING, Parties.packRouting(message));
-        refusal = RequestTerms.refusal(exchange, message);
+        refusal = isTrading() ? RequestTerms.refusal(exchange, message, type == 'i') : null;
     }
 
     /** A mass status is journaled as single status requests, so that each record gives exactly one message. */
@@ -108,9 +108,13 @@ final class OrderRequest implements BooleanSupplier, RequestCallback {
 
     /** Rejects an order, a replace or a quote as stale, with this Text. Other requests add no risk and proceed. */
     void refuseIfTrading(final String text) {
-        if (refusal == null && "DGi".indexOf(type) >= 0) {
+        if (refusal == null && isTrading()) {
             refusal = new RequestRefusal(RequestRefusal.STALE, text);
         }
+    }
+
+    private boolean isTrading() {
+        return "DGi".indexOf(type) >= 0;
     }
 
     @Override

@@ -20,7 +20,6 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
-import static io.everbook.gateway.fix.OrderTags.SECURITY_ID;
 import static io.everbook.gateway.fix.RequestRefusal.INCORRECT_QUANTITY;
 import static io.everbook.gateway.fix.RequestRefusal.OTHER;
 import static io.everbook.gateway.fix.RequestRefusal.UNKNOWN_ACCOUNT;
@@ -69,18 +68,10 @@ class RequestFields {
         return fields.getGroups(tag).stream().map(group -> new RequestFields(symbols, group)).toList();
     }
 
-    /** The instrument, on which Symbol, SecurityID and Currency must agree. */
     final Symbol symbol() {
         if (symbol == null) {
-            final Symbol named = symbols.find(text(Tags.SYMBOL));
-            require(named != null, UNKNOWN_SYMBOL, "unknown Symbol (55)");
-            require(!has(SECURITY_ID) || text(SECURITY_ID).equals(Integer.toString(named.id()))
-                || named.equals(symbols.find(text(SECURITY_ID))), UNKNOWN_SYMBOL,
-                "SecurityID (48) contradicts Symbol (55); it must be the instrument's number or its symbol");
-            require(!has(Tags.CURRENCY) || text(Tags.CURRENCY).equals(named.quote())
-                || text(Tags.CURRENCY).equals(named.base()) && !has(Tags.CASH_ORDER_QTY), OTHER,
-                "Currency (15) contradicts Symbol (55)");
-            symbol = named;
+            symbol = symbols.find(text(Tags.SYMBOL));
+            require(symbol != null, UNKNOWN_SYMBOL, "unknown Symbol (55)");
         }
         return symbol;
     }

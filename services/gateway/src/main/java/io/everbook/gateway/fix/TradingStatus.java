@@ -84,7 +84,6 @@ final class TradingStatus {
         final char kind = request.getChar(Tags.SUBSCRIPTION_REQUEST_TYPE);
         final String name = request.getString(Tags.SYMBOL);
         final Symbol symbol = exchange.symbols().find(name);
-        final RequestRefusal refusal = RequestTerms.refusal(exchange, request);
         if (kind == '2') {
             return unsubscribe(id);
         } else if (instrumentById.containsKey(id)) {
@@ -95,9 +94,6 @@ final class TradingStatus {
                 .add(Tags.SECURITY_TRADING_STATUS, SECURITY_UNKNOWN)
                 .add(Tags.TEXT, "unknown Symbol (55)"));
             return Rejection.UNKNOWN_SYMBOL;
-        } else if (refusal != null) {
-            rejectSecurityRequest(id, 0, refusal.getMessage());
-            return Rejection.UNSUPPORTED;
         } else if (kind == '1' && ids(symbol).size() == SUBSCRIPTIONS_MAX) {
             rejectSecurityRequest(id, 0, "at most " + SUBSCRIPTIONS_MAX + " subscriptions to one symbol are allowed");
             return Rejection.TOO_MANY_SUBSCRIPTIONS;
@@ -157,7 +153,6 @@ final class TradingStatus {
         final String session = Memo.printable(request.getOptionalString(TRADING_SESSION_ID).orElse(SESSION_ID));
         final char kind = request.getChar(Tags.SUBSCRIPTION_REQUEST_TYPE);
         final Body rejection = sessionMessage(id, session, SESSION_REQUEST_REJECTED);
-        final RequestRefusal refusal = RequestTerms.refusal(exchange, request);
         if (!session.equals(SESSION_ID)) {
             output.accept('h', rejection.add(TRAD_SES_STATUS_REJ_REASON, 1)
                 .add(Tags.TEXT, "TradingSessionID (336) must be " + SESSION_ID));
@@ -167,9 +162,6 @@ final class TradingStatus {
                 output.accept('h', rejection.add(Tags.TEXT, "unknown TradSesReqID (335)"));
                 return Rejection.UNKNOWN_REQUEST_ID;
             }
-        } else if (refusal != null) {
-            output.accept('h', rejection.add(Tags.TEXT, refusal.getMessage()));
-            return Rejection.UNSUPPORTED;
         } else if (reportedSessionStatus.containsKey(id)) {
             output.accept('h', rejection.add(Tags.TEXT, "TradSesReqID (335) is in use"));
             return Rejection.DUPLICATE_REQUEST_ID;

@@ -127,12 +127,10 @@ class FixMarketDataTest extends GatewayFixture {
     }
 
     @Test
-    void shouldRejectATermThatItWouldNotFollow() {
+    void shouldIgnoreFieldsThatOnlyDescribeARequest() {
         final FixClient line = subscriber();
-        expect(line.send("V", "262=a" + BOOK + "|200=204001"), "35=Y|262=a|58=tag 200 is not supported");
-        expect(line.send("x", "320=b|559=4|15=USDT"), "35=j|379=b|58=tag 15 needs Symbol (55)");
-        expect(line.send("x", "320=c|559=4|263=1"), "35=j|379=c");
-        expect(line.send("x", "320=d|559=4|263=0|55=[N/A]"), "35=y|560=0");
+        expect(line.send("x", "320=b|559=4|15=USDT|263=1|55=BTC/USDT"), "35=y|560=0");
+        expect(line.send("V", "262=a" + BOOK + "|461=MRCXXX"), "35=W|262=a");
     }
 
     private void bid(final Submitter trader, final int fromPrice, final int toPrice) {

@@ -26,8 +26,8 @@ class RequestTermsTest extends FuturesFixture {
         23, 58, 60, 66, 70, 75, 117, 140, 229, 354, 355, 376, 494, 513, 526, 583, 586, // notes and references
         203, 377, 453, 480, 481, 528, 529, 581, 582, 635, 660, // the customer
         12, 13, 21, 77, 100, 114, 386, 479, 497, 590, 591, 854, // choices that this exchange does not have
-        220, 221, 222, 235, 662, 663, 696, 697, 698, 699, 701, 761, 841, 842, 843, 844, 846, 848, 898, 913, 914, 915,
-        918, 919); // details of a term that is refused
+        220, 221, 222, 235, 662, 663, 696, 697, 698, 699, 701, 761, 841, 842, 843, 844, 846, 848, 849, 898, 913, 914,
+        915, 918, 919); // details of a term that is refused
 
     @Test
     void shouldIgnoreOnlyFieldsThatChangeNoTrade() throws ConfigError {
@@ -55,6 +55,8 @@ class RequestTermsTest extends FuturesFixture {
     private static Message order(final int tag) {
         final Message order = new Message();
         order.setString(Tags.SYMBOL, "BTC/USDT");
+        order.setString(Tags.ORD_TYPE, "P");
+        order.setString(Tags.CASH_ORDER_QTY, "1");
         order.setString(tag, "unusual");
         return order;
     }
