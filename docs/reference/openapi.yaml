@@ -13,7 +13,7 @@ info:
     too: an order that is reported as CANCELED cannot trade, and one that has filled meanwhile gives -2011.
 
     `x-weight` is the request weight. If it grows with the number of symbols, `x-weight-max` is its maximum.
-    `x-websocket-method` names the same operation at /ws-api/v3.
+    `x-websocket-method` names the same operation at /ws-api/v3, or for a route under /fapi at /ws-fapi/v1.
 servers:
   - url: http://127.0.0.1:9881
     description: The sandbox that `everbook serve` starts
@@ -1363,6 +1363,7 @@ paths:
       operationId: futuresDepth
       summary: Get the order book
       tags: [Futures]
+      x-websocket-method: depth
       x-weight: 25
       parameters:
         - $ref: '#/components/parameters/symbolRequired'
@@ -1447,6 +1448,26 @@ paths:
             application/json:
               schema: {type: array, items: {$ref: '#/components/schemas/Candle'}}
         default: {$ref: '#/components/responses/Error'}
+  /fapi/v1/markPriceKlines:
+    get:
+      operationId: futuresMarkKlines
+      summary: List candles of the mark price
+      tags: [Futures]
+      x-weight: 4
+      parameters:
+        - $ref: '#/components/parameters/symbolRequired'
+        - $ref: '#/components/parameters/interval'
+        - $ref: '#/components/parameters/timeZone'
+        - $ref: '#/components/parameters/startTime'
+        - $ref: '#/components/parameters/endTime'
+        - $ref: '#/components/parameters/limit'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema: {type: array, items: {$ref: '#/components/schemas/Candle'}}
+        default: {$ref: '#/components/responses/Error'}
   /fapi/v1/ticker/24hr:
     get:
       operationId: futuresTicker24hr
@@ -1474,6 +1495,7 @@ paths:
       operationId: futuresTickerBook
       summary: Get the best bid and offer
       tags: [Futures]
+      x-websocket-method: ticker.book
       x-weight: 2
       x-weight-max: 4
       parameters:
@@ -1495,6 +1517,7 @@ paths:
       operationId: futuresTickerPrice
       summary: Get the last price
       tags: [Futures]
+      x-websocket-method: ticker.price
       x-weight: 2
       x-weight-max: 4
       parameters:
@@ -1656,6 +1679,7 @@ paths:
       operationId: futuresOrderPlace
       summary: Place an order
       tags: [Futures]
+      x-websocket-method: order.place
       x-weight: 1
       security: [{apiKey: []}]
       parameters:
@@ -1703,6 +1727,7 @@ paths:
       operationId: futuresOrderAmend
       summary: Amend an order
       tags: [Futures]
+      x-websocket-method: order.modify
       x-weight: 1
       security: [{apiKey: []}]
       parameters:
@@ -1726,6 +1751,7 @@ paths:
       operationId: futuresOrderCancel
       summary: Cancel an order
       tags: [Futures]
+      x-websocket-method: order.cancel
       x-weight: 1
       security: [{apiKey: []}]
       parameters:
@@ -1746,6 +1772,7 @@ paths:
       operationId: futuresOrderStatus
       summary: Get an order
       tags: [Futures]
+      x-websocket-method: order.status
       x-weight: 4
       security: [{apiKey: []}]
       parameters:
@@ -1761,6 +1788,77 @@ paths:
           content:
             application/json:
               schema: {$ref: '#/components/schemas/FuturesOrder'}
+        default: {$ref: '#/components/responses/Error'}
+  /fapi/v1/batchOrders:
+    post:
+      operationId: futuresBatchPlace
+      summary: Place several orders
+      tags: [Futures]
+      x-weight: 5
+      security: [{apiKey: []}]
+      parameters:
+        - name: batchOrders
+          in: query
+          required: true
+          description: A JSON array of 1 to 5 objects, each with the parameters of POST /fapi/v1/order.
+          schema: {type: string}
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/BatchResults'}
+        default: {$ref: '#/components/responses/Error'}
+    put:
+      operationId: futuresBatchAmend
+      summary: Amend several orders
+      tags: [Futures]
+      x-weight: 5
+      security: [{apiKey: []}]
+      parameters:
+        - name: batchOrders
+          in: query
+          required: true
+          description: A JSON array of 1 to 5 objects, each with the parameters of PUT /fapi/v1/order.
+          schema: {type: string}
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/BatchResults'}
+        default: {$ref: '#/components/responses/Error'}
+    delete:
+      operationId: futuresBatchCancel
+      summary: Cancel several orders
+      tags: [Futures]
+      x-weight: 1
+      security: [{apiKey: []}]
+      parameters:
+        - $ref: '#/components/parameters/symbolRequired'
+        - name: orderIdList
+          in: query
+          description: A JSON array of 1 to 10 order ids. The name may be in lower case.
+          schema: {type: string}
+        - name: origClientOrderIdList
+          in: query
+          description: A JSON array of 1 to 10 client order ids, instead. The name may be in lower case.
+          schema: {type: string}
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/BatchResults'}
         default: {$ref: '#/components/responses/Error'}
   /fapi/v1/allOpenOrders:
     delete:
@@ -1828,6 +1926,7 @@ paths:
       operationId: futuresAlgoOrderPlace
       summary: Place a conditional order
       tags: [Futures]
+      x-websocket-method: algoOrder.place
       x-weight: 1
       security: [{apiKey: []}]
       parameters:
@@ -1900,6 +1999,7 @@ paths:
       operationId: futuresAlgoOrderCancel
       summary: Cancel a conditional order
       tags: [Futures]
+      x-websocket-method: algoOrder.cancel
       x-weight: 1
       security: [{apiKey: []}]
       parameters:
@@ -2018,6 +2118,7 @@ paths:
       operationId: futuresAccountV2
       summary: Get wallets and all positions
       tags: [Futures]
+      x-websocket-method: account.status
       x-weight: 5
       security: [{apiKey: []}]
       parameters:
@@ -2036,6 +2137,7 @@ paths:
       operationId: futuresAccountV3
       summary: Get wallets and the positions in use
       tags: [Futures]
+      x-websocket-method: v2/account.status
       x-weight: 5
       security: [{apiKey: []}]
       parameters:
@@ -2054,6 +2156,7 @@ paths:
       operationId: futuresBalanceV2
       summary: List wallets
       tags: [Futures]
+      x-websocket-method: account.balance
       x-weight: 5
       security: [{apiKey: []}]
       parameters:
@@ -2072,6 +2175,7 @@ paths:
       operationId: futuresBalanceV3
       summary: List wallets
       tags: [Futures]
+      x-websocket-method: v2/account.balance
       x-weight: 5
       security: [{apiKey: []}]
       parameters:
@@ -2090,6 +2194,7 @@ paths:
       operationId: futuresPositionsV2
       summary: List all positions
       tags: [Futures]
+      x-websocket-method: account.position
       x-weight: 5
       security: [{apiKey: []}]
       parameters:
@@ -2109,6 +2214,7 @@ paths:
       operationId: futuresPositionsV3
       summary: List the positions in use
       tags: [Futures]
+      x-websocket-method: v2/account.position
       x-weight: 5
       security: [{apiKey: []}]
       parameters:
@@ -2122,6 +2228,24 @@ paths:
           content:
             application/json:
               schema: {type: array, items: {$ref: '#/components/schemas/Position'}}
+        default: {$ref: '#/components/responses/Error'}
+  /fapi/v1/accountConfig:
+    get:
+      operationId: futuresAccountConfig
+      summary: Get the account's modes and rights
+      tags: [Futures]
+      x-weight: 5
+      security: [{apiKey: []}]
+      parameters:
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/AccountConfig'}
         default: {$ref: '#/components/responses/Error'}
   /fapi/v1/symbolConfig:
     get:
@@ -3059,7 +3183,7 @@ components:
       properties:
         code: {type: integer}
         msg: {type: string}
-        data: {type: object}
+        data: {type: object, properties: {reason: {type: string}}}
     Health:
       type: object
       required: [status]
@@ -3794,6 +3918,25 @@ components:
         maintMargin: {$ref: '#/components/schemas/Decimal'}
         positionInitialMargin: {$ref: '#/components/schemas/Decimal'}
         openOrderInitialMargin: {$ref: '#/components/schemas/Decimal'}
+        updateTime: {$ref: '#/components/schemas/Time'}
+    BatchResults:
+      type: array
+      description: One order or error for each element of the request, in the same order.
+      items:
+        oneOf:
+          - $ref: '#/components/schemas/FuturesOrder'
+          - $ref: '#/components/schemas/Error'
+    AccountConfig:
+      type: object
+      required: [feeTier, canTrade, canDeposit, canWithdraw, dualSidePosition, multiAssetsMargin, tradeGroupId, updateTime]
+      properties:
+        feeTier: {type: integer, description: Always 0. The rates are at /fapi/v1/commissionRate.}
+        canTrade: {type: boolean}
+        canDeposit: {type: boolean}
+        canWithdraw: {type: boolean}
+        dualSidePosition: {type: boolean}
+        multiAssetsMargin: {type: boolean}
+        tradeGroupId: {type: integer}
         updateTime: {$ref: '#/components/schemas/Time'}
     SymbolConfig:
       type: object

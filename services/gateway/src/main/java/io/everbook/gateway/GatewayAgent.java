@@ -12,6 +12,7 @@ import io.everbook.gateway.history.HistoryQueries;
 import io.everbook.gateway.history.MarketSeeder;
 import io.everbook.gateway.json.JsonServer;
 import io.everbook.gateway.state.ExchangeView;
+import io.everbook.gateway.state.SymbolStyle;
 import io.everbook.gateway.transport.CustomerAuthenticator;
 import io.everbook.gateway.transport.GatewayContext;
 import io.everbook.gateway.transport.Listeners;
@@ -88,7 +89,8 @@ final class GatewayAgent implements AutoCloseable {
         this.requests = requests;
         this.config = config;
         this.ready = ready;
-        exchange = new ExchangeView(config.symbols, partition, config.hasPairNames);
+        exchange = new ExchangeView(
+            config.symbols, partition, new SymbolStyle(config.hasPairNames, config.hasAuctionStatuses));
         capacity = new CapacityWatch(text -> config.messages.accept(text));
     }
 

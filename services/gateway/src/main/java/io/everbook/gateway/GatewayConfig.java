@@ -63,6 +63,7 @@ public final class GatewayConfig {
     int orderLimit = 1_000;
     Integer keyWeightLimit;
     boolean hasPairNames;
+    boolean hasAuctionStatuses;
     LongSupplier rateClockMs = System::currentTimeMillis;
     Cors cors = new Cors(List.of());
     LoadBalancerSettings balancer = new LoadBalancerSettings();
@@ -376,6 +377,19 @@ public final class GatewayConfig {
      */
     public GatewayConfig jsonPairNames(final boolean isEnabled) {
         hasPairNames = isEnabled;
+        return this;
+    }
+
+    /**
+     * Makes the JSON API show {@code PRE_TRADING} or {@code AUCTION_MATCH} while a symbol accepts orders that cannot
+     * trade yet. By default it shows {@code TRADING}, because some programs forget a symbol with any other status, and
+     * can then not cancel their orders.
+     *
+     * @param isEnabled whether to show those statuses.
+     * @return this.
+     */
+    public GatewayConfig jsonAuctionStatuses(final boolean isEnabled) {
+        hasAuctionStatuses = isEnabled;
         return this;
     }
 

@@ -119,6 +119,9 @@ public final class GatewayProperties {
     private static final ConfigKey<Boolean> PAIR_NAMES = KEYS.add("json.pairNames", FLAG,
         "Whether `/fapi` lists perpetuals under [the names of their pairs](../integrate/json-futures.md#symbols).")
         .byDefault(DEFAULTS.hasPairNames);
+    private static final ConfigKey<Boolean> AUCTION_STATUSES = KEYS.add("json.auctionStatuses", FLAG,
+        "Whether a symbol has [another status](../integrate/json-market-data.md#symbols-and-filters) than `TRADING`"
+        + " while its orders cannot trade yet.").byDefault(DEFAULTS.hasAuctionStatuses);
     private static final ConfigKey<String[]> ORIGINS = KEYS.add("json.corsOrigins", LIST,
         "The origins of [web pages](../operate/load-balancer.md#cors) that may call the API, separated by commas, or"
             + " `*`.").whenAbsent("None");
@@ -171,7 +174,7 @@ public final class GatewayProperties {
         values.byName(DROP_COPIES).forEach(config::fixDropCopy);
         values.find(JSON).ifPresent(config::json);
         values.find(KEY_WEIGHT).ifPresent(config::jsonKeyWeight);
-        config.jsonPairNames(values.get(PAIR_NAMES));
+        config.jsonPairNames(values.get(PAIR_NAMES)).jsonAuctionStatuses(values.get(AUCTION_STATUSES));
         values.find(ORIGINS).ifPresent(config::corsOrigins);
         // Even an empty key asks for its feature, so that an unfilled template cannot silently disable TLS.
         if (values.mentions(KEYS, "tls.")) {

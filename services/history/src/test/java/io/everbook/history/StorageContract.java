@@ -188,7 +188,8 @@ abstract class StorageContract extends PerpetualsContract {
             final long timeNs = reader.trades(SYMBOL, Page.latest(40)).get(0).timeNs();
             return Stream.of(Page.latest(30), new Page(20, Page.NONE, Long.MAX_VALUE, 30, 0),
                 new Page(Page.NONE, timeNs, Long.MAX_VALUE, 30, 0), new Page(Page.NONE, Page.NONE, timeNs, 30, 0))
-                .<Object>map(page -> List.of(reader.orders(ANN, SYMBOL, OrderFilter.ALL, page),
+                .<Object>map(page -> List.of(
+                    reader.orders(ANN, new PerpetualHistory.Holder(ANN, ANN), SYMBOL, OrderFilter.ALL, page),
                     reader.fills(BOB, new PerpetualHistory.Holder(BOB, BOB), SYMBOL, 0, page),
                     reader.trades(SYMBOL, page))).toList();
         }

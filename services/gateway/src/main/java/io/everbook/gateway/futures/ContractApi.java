@@ -53,7 +53,7 @@ final class ContractApi {
         final Tier first = market(symbol).settings().tiers().get(0);
         return Json.object("symbol", symbol.pair(), "pair", symbol.asPair().name(),
             "name", exchange.symbols().of(symbol.id()).pair(), "contractType", "PERPETUAL",
-            "deliveryDate", Json.timeMs(NO_DELIVERY_MS), "status", status(state), "state", state.name(),
+            "deliveryDate", Json.timeMs(NO_DELIVERY_MS), "status", status(symbol), "state", state.name(),
             "onboardDate", 0, "underlyingType", "COIN", "underlyingSubType", new JsonArray(), "triggerProtect", "0",
             "maintMarginPercent", FuturesJson.fraction(first.maintenanceRate()).movePointRight(2),
             "requiredMarginPercent",
@@ -71,9 +71,9 @@ final class ContractApi {
     }
 
     /** One of the spot API's words would make a strict client reject the whole list. */
-    private String status(final InstrumentState state) {
-        final String spot = SharedHandlers.status(state);
-        return !exchange.symbols().listsPairNames() ? spot : switch (spot) {
+    private String status(final Symbol symbol) {
+        final String spot = SharedHandlers.status(exchange, symbol);
+        return !exchange.symbols().style().listsPairNames() ? spot : switch (spot) {
             case "HALT" -> "TRADING_HALT";
             case "PRE_TRADING", "AUCTION_MATCH" -> "PENDING_TRADING";
             case "BREAK" -> "CLOSE";

@@ -31,7 +31,8 @@ final class FuturesJson {
 
     static JsonObject order(final Order order, final String status) {
         final OrderTerms terms = order.terms();
-        return Json.with(withTrailing(order, "priceRate"), "orderId", order.id(), "clientOrderId", terms.name(),
+        return Json.with(withTrailing(order, "priceRate"), "orderId", order.id(),
+            "clientOrderId", order.futuresName(),
             "status", "PENDING_NEW".equals(status) ? "NEW" : status, "type", type(terms), "origType", type(terms),
             "origQty", quantity(order), "stopPrice", price(order, terms.stopPrice()),
             "time", Json.time(order.enteredNs()));

@@ -18,12 +18,17 @@ import io.everbook.protocol.Reason;
 import io.everbook.protocol.Side;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Handles the requests that enter, amend, cancel and list orders. It is used only by the gateway's thread. */
 final class FuturesOrderApi {
+    /** The limits are Binance's. */
+    private static final int ORDERS_MAX = 5;
+    private static final int CANCELS_MAX = 10;
+
     private final GatewayContext gateway;
     private final ExchangeView exchange;
     private final SharedHandlers shared;
@@ -59,6 +64,27 @@ final class FuturesOrderApi {
     void cancel(final ApiRequest call, final OrderKind kind) {
         shared.cancel(call, among(call, kind), kind.target(call.params),
             kind == OrderKind.ALGO ? FuturesJson::cancelledAlgoOrder : kind.format);
+    }
+
+    void placeBatch(final ApiRequest call) {
+        shared.forEachOrder(call, ORDERS_MAX, part -> place(part, OrderKind.PLAIN));
+    }
+
+    void amendBatch(final ApiRequest call) {
+        shared.forEachOrder(call, ORDERS_MAX, this::amend);
+    }
+
+    /** ccxt writes the names of the lists in lower case. */
+    void cancelBatch(final ApiRequest call) {
+        for (final String id : List.of("orderId", "origClientOrderId")) {
+            for (final String list : List.of(id + "List", id.toLowerCase(Locale.ROOT) + "list")) {
+                if (call.params.has(list)) {
+                    shared.forEachId(call, list, CANCELS_MAX, id, part -> cancel(part, OrderKind.PLAIN));
+                    return;
+                }
+            }
+        }
+        throw ApiError.MISSING.of("Either 'orderIdList' or 'origClientOrderIdList' must be sent.");
     }
 
     /** After the remark, the gateway knows every order that was sent before this request. */

@@ -26,13 +26,19 @@ public final class FuturesRoutes {
         final FuturesRoutes routes = new FuturesRoutes(shared);
         final RecentPayments payments =
             new RecentPayments(exchange, queries.hasDatabase() ? 0 : RecentPayments.ROWS_MAX);
+        final MarkCandles marks = new MarkCandles(exchange);
+        final HistoryReplies replies = new HistoryReplies(queries);
         exchange.add(payments);
+        exchange.add(marks);
         shared.publishUserStream(subscribers -> new FuturesUserPublisher(exchange, shared, subscribers));
         routes.addMarkets(new ContractApi(exchange, shared.rateLimits()));
         routes.addOrders(new FuturesOrderApi(gateway, shared));
         routes.addProtections();
         routes.addPositions(new PositionApi(exchange), new MarginApi(exchange, shared));
-        routes.addHistory(new FuturesHistoryApi(exchange, shared, new HistoryReplies(queries), payments));
+        routes.addHistory(new FuturesHistoryApi(exchange, shared, replies, payments));
+        shared.unsigned("GET /fapi/v1/markPriceKlines", 4,
+            call -> SharedHandlers.candles(call, exchange, replies, marks::read));
+        routes.addSocketMethods();
     }
 
     private void addMarkets(final ContractApi contracts) {
@@ -60,6 +66,9 @@ public final class FuturesRoutes {
         shared.signed("POST /fapi/v1/order", 1, 1, call -> orders.place(call, OrderKind.PLAIN));
         shared.signed("PUT /fapi/v1/order", 1, 1, orders::amend);
         shared.signed("DELETE /fapi/v1/order", 1, 0, call -> orders.cancel(call, OrderKind.PLAIN));
+        shared.signed("POST /fapi/v1/batchOrders", 5, 1, orders::placeBatch);
+        shared.signed("PUT /fapi/v1/batchOrders", 5, 1, orders::amendBatch);
+        shared.signed("DELETE /fapi/v1/batchOrders", 1, 0, orders::cancelBatch);
         shared.signed("DELETE /fapi/v1/allOpenOrders", 1, 0, call -> orders.cancelAll(call, OrderKind.PLAIN));
         shared.signed("GET /fapi/v1/order", 4, 0, call -> orders.order(call, OrderKind.PLAIN));
         query("GET /fapi/v1/openOrders", 6, call -> orders.open(call, OrderKind.PLAIN));
@@ -86,6 +95,7 @@ public final class FuturesRoutes {
         query("GET /fapi/v3/balance", 5, positions::balances);
         query("GET /fapi/v2/positionRisk", 5, call -> positions.positions(call, true));
         query("GET /fapi/v3/positionRisk", 5, call -> positions.positions(call, false));
+        query("GET /fapi/v1/accountConfig", 5, positions::configuration);
         query("GET /fapi/v1/symbolConfig", 5, positions::settings);
         query("GET /fapi/v1/positionSide/dual", 1, call -> Json.object("dualSidePosition", false));
         query("POST /fapi/v1/positionSide/dual", 1, MarginApi::setPositionMode);
@@ -102,6 +112,24 @@ public final class FuturesRoutes {
         shared.signed("GET /fapi/v1/income", 30, 0, history::income);
         shared.signed("GET /fapi/v1/forceOrders", 20, 0, history::forcedOrders);
         shared.alias("GET /fapi/v1/voidedReports", "voidedReports");
+    }
+
+    private void addSocketMethods() {
+        shared.onSocket("POST /fapi/v1/order", "order.place");
+        shared.onSocket("PUT /fapi/v1/order", "order.modify");
+        shared.onSocket("DELETE /fapi/v1/order", "order.cancel");
+        shared.onSocket("GET /fapi/v1/order", "order.status");
+        shared.onSocket("POST /fapi/v1/algoOrder", "algoOrder.place");
+        shared.onSocket("DELETE /fapi/v1/algoOrder", "algoOrder.cancel");
+        shared.onSocket("GET /fapi/v2/account", "account.status");
+        shared.onSocket("GET /fapi/v3/account", "v2/account.status");
+        shared.onSocket("GET /fapi/v2/balance", "account.balance");
+        shared.onSocket("GET /fapi/v3/balance", "v2/account.balance");
+        shared.onSocket("GET /fapi/v2/positionRisk", "account.position");
+        shared.onSocket("GET /fapi/v3/positionRisk", "v2/account.position");
+        shared.onSocket("GET /fapi/v1/depth", "depth");
+        shared.onSocket("GET /fapi/v1/ticker/price", "ticker.price");
+        shared.onSocket("GET /fapi/v1/ticker/bookTicker", "ticker.book");
     }
 
     private void query(final String route, final int weight, final Function<ApiRequest, JsonElement> get) {

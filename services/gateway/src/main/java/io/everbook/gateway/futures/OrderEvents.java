@@ -53,7 +53,7 @@ final class OrderEvents {
         final JsonObject rest = shared.encode(order, FuturesJson::order);
         // ccxt counts each event of this type as a liquidation.
         final boolean liquidates = order.origin() == Origin.LIQUIDATION && execution.kind() == Execution.Kind.TRADED;
-        return Json.with(common(execution, rest), "c", name(order), "i", rest.get("orderId"),
+        return Json.with(common(execution, rest), "c", rest.get("clientOrderId"), "i", rest.get("orderId"),
             "o", liquidates ? "LIQUIDATION" : rest.get("type"), "ot", rest.get("origType"), "q", rest.get("origQty"),
             "sp", rest.get("stopPrice"), "x", kind(execution, rest.get("status").getAsString()),
             "X", rest.get("status"), "l", symbol.quantity().of(fill.quantity()), "L", symbol.price().of(fill.price()),
@@ -81,16 +81,6 @@ final class OrderEvents {
             Json.with(fields, "cr", FuturesJson.callbackRate(order));
         }
         return order.ended() == null ? fields : Json.with(fields, "endReason", order.ended().name());
-    }
-
-    /** Programs recognise a forced order by these prefixes. */
-    private static String name(final Order order) {
-        return switch (order.origin()) {
-            case LIQUIDATION -> "autoclose-" + order.id();
-            case DELEVERAGING -> "adl_autoclose-" + order.id();
-            case SETTLEMENT -> "settlement_autoclose-" + order.id();
-            case CUSTOMER, EXTENSION -> order.terms().name();
-        };
     }
 
     private static String kind(final Execution execution, final String status) {

@@ -47,6 +47,12 @@ final class PositionApi {
             "positions", positions(accountOf(exchange, call), ContractApi.symbols(exchange), showsEmpty));
     }
 
+    JsonElement configuration(final ApiRequest call) {
+        return Json.object("feeTier", 0, "canTrade", exchange.view().tradingTerms(call.session(), 0).isEnabled(),
+            "canDeposit", false, "canWithdraw", false, "dualSidePosition", false, "multiAssetsMargin", false,
+            "tradeGroupId", -1, "updateTime", Json.time(exchange.engine().timeNs()));
+    }
+
     JsonElement balances(final ApiRequest call) {
         final int account = accountOf(exchange, call);
         return Json.array(assets().entrySet().stream().map(each -> balance(account, each.getKey(), each.getValue())));

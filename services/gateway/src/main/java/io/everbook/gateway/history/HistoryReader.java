@@ -62,11 +62,17 @@ public interface HistoryReader extends AutoCloseable {
     /** {@return the sequence of the database's last record} */
     long sequence();
 
-    /** Returns orders by id if the page begins at an id, and otherwise by time of entry. */
-    List<OrderRow> orders(int session, Symbol symbol, OrderFilter filter, Page page);
+    /**
+     * Returns a session's orders, and the account's forced orders that have traded: by id if the page begins at an id,
+     * and otherwise by time of entry.
+     */
+    List<OrderRow> orders(int session, PerpetualHistory.Holder holder, Symbol symbol, OrderFilter filter, Page page);
 
     /** Returns the order with the id or, if that is 0, the newest with the name; null if there is none. */
     OrderRow order(int session, Map<Integer, Symbol> among, long id, String name);
+
+    /** Returns an account's forced order, or null if the database has none with this id. */
+    OrderRow forcedOrder(PerpetualHistory.Holder holder, Map<Integer, Symbol> among, long id);
 
     /** Returns the time of entry of the order with the highest id in an inclusive range, or 0 if there is none. */
     long enteredNs(long firstId, long lastId);

@@ -3,7 +3,6 @@ package io.everbook.gateway.history;
 import io.everbook.gateway.state.ExchangeView;
 import io.everbook.gateway.state.Execution;
 import io.everbook.gateway.state.Order;
-import io.everbook.gateway.state.Origin;
 import io.everbook.gateway.state.SessionOrderCache;
 import io.everbook.gateway.state.Symbol;
 
@@ -41,8 +40,7 @@ public final class RecentOrders {
 
     /** Returns orders by id if the page begins at an id, and otherwise by time of entry. */
     public List<Order> orders(final Symbol symbol, final OrderFilter filter, final Page page) {
-        return select(
-            filter.and(order -> order.symbol().id() == symbol.id() && order.origin() == Origin.CUSTOMER), page);
+        return select(filter.and(order -> order.symbol().id() == symbol.id()), page);
     }
 
     /** Returns the legs of each list, beginning with its first order. */

@@ -48,6 +48,10 @@ final class AccountApi {
 
     void order(final ApiRequest call, final Map<Integer, Symbol> among, final Target target, final OrderFormat format) {
         lookUp(call, () -> {
+            final Order forced = orderCache(call).order(target.forcedId());
+            if (target.isForced(forced) && among.containsKey(forced.symbol().id())) {
+                return encoder.encode(forced, format);
+            }
             final Order order = Optional.ofNullable(target.in(orderCache(call), among.keySet()))
                 .orElseThrow(() -> checks.notFound(call.session(), target, among.keySet()));
             final JsonObject result = encoder.encode(order, format);

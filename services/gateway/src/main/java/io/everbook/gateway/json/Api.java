@@ -8,6 +8,7 @@ import io.everbook.gateway.transport.RequestMetrics;
 import io.everbook.gateway.transport.Source;
 import io.netty.channel.Channel;
 
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +32,8 @@ final class Api {
     private static final String COUNTDOWN = "countdownCancelAll";
 
     private final Map<String, Method> methods = new LinkedHashMap<>();
+    /** The HTTP routes of the futures API by their WebSocket names. */
+    private final Map<String, String> futuresRoutes = new HashMap<>();
     private final RequestWeights weights;
     private final RateLimiter<Integer> orders;
     private final GatewayContext gateway;
@@ -182,6 +185,11 @@ final class Api {
         methods.put(route, Objects.requireNonNull(methods.get(name), name));
     }
 
+    void addFuturesMethod(final String name, final String route) {
+        Objects.requireNonNull(methods.get(route), route);
+        futuresRoutes.put(SocketPath.FUTURES_PREFIX + name, route);
+    }
+
     void unsigned(final String name, final String route, final int weight, final Consumer<ApiRequest> handler) {
         add(name, route, new Method(weight, false, 0, handler));
     }
@@ -251,7 +259,8 @@ final class Api {
     }
 
     /** Handles a request. The response may be sent immediately or later. */
-    void take(final String name, final ApiRequest call) {
+    void take(final String given, final ApiRequest call) {
+        final String name = futuresRoutes.getOrDefault(given, given);
         final Method method = methods.get(name);
         call.isProtected = PROTECTED.contains(name)
             || method != null && method.isSigned() && (name.startsWith("DELETE ") || name.endsWith(COUNTDOWN));
@@ -274,9 +283,13 @@ final class Api {
             readOnly.check(name, call);
             requireReady();
             weights.chargeKey(call, method.weight());
-            orders.take(call.session(), method.orders(), ApiError.TOO_MANY_ORDERS, "Too many new orders.");
+            chargeOrders(call, method.orders());
             method.handler().accept(call);
         });
+    }
+
+    void chargeOrders(final ApiRequest call, final int count) {
+        orders.take(call.session(), count, ApiError.TOO_MANY_ORDERS, "Too many new orders.");
     }
 
     private static RequestMetrics.Kind kind(final String name, final Method method, final boolean isProtected) {

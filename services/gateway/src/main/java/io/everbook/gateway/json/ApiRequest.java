@@ -49,6 +49,16 @@ public abstract class ApiRequest {
         this.address = address;
     }
 
+    /** Creates a part of an authenticated request. It has no parameters yet. */
+    ApiRequest(final ApiRequest whole) {
+        this(whole.connection, whole.address, whole.metrics);
+        customer = whole.customer;
+        validUntilNs = whole.validUntilNs;
+        isProtected = whole.isProtected;
+        kind = whole.kind;
+        params.isForFutures = whole.params.isForFutures;
+    }
+
     /** {@return the session of a signed request} */
     public final int session() {
         return customer.session();

@@ -56,10 +56,11 @@ final class ExchangeInfoApi {
             details.maxOpenOrders(), details.icebergParts(), details.parkedOrders());
     }
 
-    private static JsonObject describe(final Symbol symbol, final Rules rules, final boolean showsPermissions) {
+    private JsonObject describe(final Symbol symbol, final Rules rules, final boolean showsPermissions) {
         final InstrumentState state = rules.listing().state();
         final int quotePlaces = symbol.quoteUnits().places();
-        return Json.object("symbol", symbol.pair(), "status", MarketParams.status(state), "state", state.name(),
+        return Json.object("symbol", symbol.pair(), "status", MarketParams.status(exchange, symbol),
+            "state", state.name(),
             "baseAsset", symbol.base(), "baseAssetPrecision", symbol.quantity().places(), "quoteAsset", symbol.quote(),
             "quotePrecision", quotePlaces, "quoteAssetPrecision", quotePlaces,
             "baseCommissionPrecision", symbol.baseUnits().places(), "quoteCommissionPrecision", quotePlaces,

@@ -45,14 +45,17 @@ final class HistoryApi {
         final long orderId = call.params.whole("orderId", 0);
         final Page page = replies.page(call.params, "fromId", true);
         if (replies.hasDatabase()) {
-            final Holder holder =
-                new Holder(exchange.view().session(session).participant(), exchange.view().session(session).account());
+            final Holder holder = holder(session);
             replies.fromDatabase(call, reader ->
                 Json.array(reader.fills(session, holder, symbol, orderId, page).stream().map(OrderJsonEncoder::trade)));
         } else {
             remembered(call, recent -> replies.fromMemory(call, () ->
                 Json.array(recent.fills(symbol, orderId, page).stream().map(OrderJsonEncoder::trade))));
         }
+    }
+
+    private Holder holder(final int session) {
+        return new Holder(exchange.view().session(session).participant(), exchange.view().session(session).account());
     }
 
     void orders(final ApiRequest call) {
@@ -64,7 +67,8 @@ final class HistoryApi {
         final Symbol symbol = call.params.symbol(exchange);
         final Page page = replies.page(call.params, fromId, true);
         if (replies.hasDatabase()) {
-            storedOrders(call, page, (reader, dated) -> reader.orders(session, symbol, filter, dated).stream()
+            final Holder holder = holder(session);
+            storedOrders(call, page, (reader, dated) -> reader.orders(session, holder, symbol, filter, dated).stream()
                 .map(row -> format.encode(row.order(), row.status())));
         } else {
             recentOrders(call, recent -> recent.orders(symbol, filter, page), format.naming(List.of(symbol)));
@@ -154,8 +158,17 @@ final class HistoryApi {
         // The summary of a recent order has its id even if the request gives an earlier name.
         final long id = ofMemory.json().get("data") instanceof JsonObject data
             && data.get("order") instanceof JsonObject summary ? summary.get("orderId").getAsLong() : target.id;
-        lookUp(call, ofMemory, reader -> {
-            final HistoryReader.OrderRow row = reader.order(session, among, id, target.name);
+        final Holder holder = holder(session);
+        // A forced order is not among the session's events, so memory cannot always tell that it lacks one.
+        final boolean mayBeForced = ofMemory.fault() == ApiError.NO_SUCH_ORDER && target.forcedId() != 0
+            && (!exchange.knowsAll() || exchange.orderCache(session).hasForgotten());
+        lookUp(call, ofMemory, mayBeForced, reader -> {
+            final HistoryReader.OrderRow forced =
+                target.forcedId() == 0 ? null : reader.forcedOrder(holder, among, target.forcedId());
+            if (forced != null && target.isForced(forced.order())) {
+                return format.encode(forced.order(), forced.status());
+            }
+            final HistoryReader.OrderRow row = mayBeForced ? null : reader.order(session, among, id, target.name);
             ApiError.NO_SUCH_ORDER.unless(row != null, "Order does not exist.");
             target.requireName(row.order().terms()::hasName);
             return format.encode(row.order(), row.status());
@@ -166,7 +179,7 @@ final class HistoryApi {
         final int session = call.session();
         final List<Symbol> symbols = exchange.symbols().all();
         final Set<Integer> omitted = perpetuals();
-        lookUp(call, ofMemory, reader -> {
+        lookUp(call, ofMemory, false, reader -> {
             final HistoryReader.ListRow row = reader.list(session, target.id, target.name);
             ApiError.NO_SUCH_ORDER.unless(
                 row != null && !omitted.contains(row.instrument()), "Order list does not exist.");
@@ -181,8 +194,9 @@ final class HistoryApi {
     }
 
     private void lookUp(
-        final ApiRequest call, final ApiException ofMemory, final Function<HistoryReader, JsonElement> result) {
-        if (!replies.hasDatabase() || ofMemory.fault() != ApiError.ARCHIVED) {
+        final ApiRequest call, final ApiException ofMemory, final boolean isInDoubt,
+        final Function<HistoryReader, JsonElement> result) {
+        if (!replies.hasDatabase() || ofMemory.fault() != ApiError.ARCHIVED && !isInDoubt) {
             throw ofMemory;
         }
         replies.fromDatabase(call, result, failure -> ofMemory);

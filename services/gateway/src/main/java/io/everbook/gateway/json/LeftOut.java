@@ -9,7 +9,7 @@ final class LeftOut {
         Pattern.compile("\\bsor[./]order|myAllocations"), "The exchange does not route orders between symbols.",
         Pattern.compile("[bB]lockTrades"), "The exchange has no block trades.",
         Pattern.compile(" /fapi/"),
-        "The futures API has no batches, statistics or mark price candles.",
+        "The futures API has no statistics or index price candles.",
         Pattern.compile(" /[sdep]api/"),
         "The gateway offers spot trading and linear perpetuals only: no wallet, loans or other derivatives.");
     private static final Map<Pattern, String> PARAMETERS = Map.of(

@@ -54,14 +54,12 @@ final class MarketHistoryApi {
     }
 
     void klines(final ApiRequest call) {
-        final Symbol symbol = call.params.symbol(exchange);
-        final Interval interval = MarketParams.interval(call.params);
-        final CandlePage page = new CandlePage(symbol, interval, replies.candlePage(call.params),
-            Math.max(System.currentTimeMillis(), TimeUnit.NANOSECONDS.toMillis(exchange.timeNs())));
+        final CandlePage page = candlePage(call);
+        final Symbol symbol = page.symbol();
+        final Interval interval = page.interval();
         final Function<HistoryReader, List<Candles.Candle>> stored =
             reader -> page.read(part -> reader.candles(symbol, interval, part), true);
-        final Function<List<Candles.Candle>, JsonElement> shape =
-            rows -> Json.array(rows.stream().map(candle -> MarketApi.kline(symbol, interval, candle)));
+        final Function<List<Candles.Candle>, JsonElement> shape = rows -> klines(page, rows);
         if (replies.hasDatabase() && interval.lengthMs() != interval.baseMs()) {
             // Memory would add up thousands of shorter candles on this thread.
             replies.fromDatabase(call, stored.andThen(shape));
@@ -69,6 +67,22 @@ final class MarketHistoryApi {
             reply(call, () -> page.read(part -> RecentMarket.candles(exchange, symbol, interval, part),
                 !replies.hasDatabase()), stored, shape);
         }
+    }
+
+    void klines(final ApiRequest call, final Function<CandlePage, List<Candles.Candle>> source) {
+        final CandlePage page = candlePage(call);
+        final List<Candles.Candle> rows = source.apply(page);
+        replies.fromMemory(call, () -> klines(page, rows));
+    }
+
+    private CandlePage candlePage(final ApiRequest call) {
+        return new CandlePage(call.params.symbol(exchange), MarketParams.interval(call.params),
+            replies.candlePage(call.params),
+            Math.max(System.currentTimeMillis(), TimeUnit.NANOSECONDS.toMillis(exchange.timeNs())));
+    }
+
+    private static JsonElement klines(final CandlePage page, final List<Candles.Candle> rows) {
+        return Json.array(rows.stream().map(candle -> MarketApi.kline(page.symbol(), page.interval(), candle)));
     }
 
     private <T> void reply(

@@ -5,7 +5,6 @@ import io.everbook.gateway.state.ExchangeView;
 import io.everbook.gateway.state.Interval;
 import io.everbook.gateway.state.Memo;
 import io.everbook.gateway.state.Symbol;
-import io.everbook.protocol.InstrumentState;
 
 import java.util.List;
 import java.util.function.Predicate;
@@ -85,7 +84,7 @@ final class MarketParams {
     private static Predicate<Symbol> statusFilter(final Params params, final ExchangeView exchange) {
         final boolean isGiven = params.has("symbolStatus");
         final String status = params.word("symbolStatus", "TRADING", "HALT", "BREAK", "PRE_TRADING", "AUCTION_MATCH");
-        return symbol -> !isGiven || status(exchange.view().instrument(symbol.id()).state()).equals(status);
+        return symbol -> !isGiven || status(exchange, symbol).equals(status);
     }
 
     /** Whether the spot API shows a symbol. */
@@ -93,13 +92,14 @@ final class MarketParams {
         return symbol.isNamed() && !exchange.isPerpetual(symbol.id());
     }
 
-    /** Returns Binance's word for a state, which is TRADING only if an order can trade at once. */
-    static String status(final InstrumentState state) {
-        return switch (state) {
+    /** Returns Binance's word for a symbol's state. */
+    static String status(final ExchangeView exchange, final Symbol symbol) {
+        final boolean showsAuctions = exchange.symbols().style().hasAuctionStatuses();
+        return switch (exchange.view().instrument(symbol.id()).state()) {
             case HALTED, CANCEL_ONLY -> "HALT";
             case CONTINUOUS, LIMIT_ONLY -> "TRADING";
-            case PRE_OPEN, POST_ONLY -> "PRE_TRADING";
-            case OPENING_AUCTION, CLOSING_AUCTION -> "AUCTION_MATCH";
+            case PRE_OPEN, POST_ONLY -> showsAuctions ? "PRE_TRADING" : "TRADING";
+            case OPENING_AUCTION, CLOSING_AUCTION -> showsAuctions ? "AUCTION_MATCH" : "TRADING";
             default -> "BREAK";
         };
     }

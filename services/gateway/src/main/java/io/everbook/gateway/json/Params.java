@@ -1,5 +1,6 @@
 package io.everbook.gateway.json;
 
+import com.google.gson.JsonObject;
 import io.everbook.gateway.state.ClientIds;
 import io.everbook.gateway.state.Decimals;
 import io.everbook.gateway.state.ExchangeView;
@@ -33,6 +34,11 @@ public final class Params {
         if (unread.put(name, value) != null) {
             throw ApiError.MALFORMED.of("Parameter '" + Memo.printable(name) + "' was sent twice.");
         }
+    }
+
+    void putAll(final JsonObject fields) {
+        fields.asMap().forEach((name, value) ->
+            put(name, value.isJsonPrimitive() ? value.getAsString() : value.toString()));
     }
 
     /** Returns the text that a WebSocket request signs: all parameters except the signature, sorted by name. */

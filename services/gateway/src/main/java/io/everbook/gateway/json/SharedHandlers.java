@@ -5,13 +5,14 @@ import com.google.gson.JsonObject;
 import io.everbook.api.AmendOrder;
 import io.everbook.api.Command;
 import io.everbook.api.ExtensionCommand;
+import io.everbook.gateway.history.CandlePage;
 import io.everbook.gateway.history.OrderFilter;
 import io.everbook.gateway.history.RecentOrders;
+import io.everbook.gateway.state.Candles;
 import io.everbook.gateway.state.Decision;
 import io.everbook.gateway.state.ExchangeView;
 import io.everbook.gateway.state.Order;
 import io.everbook.gateway.state.Symbol;
-import io.everbook.protocol.InstrumentState;
 import io.everbook.protocol.SelfTradePrevention;
 
 import java.util.List;
@@ -59,6 +60,32 @@ public final class SharedHandlers {
         api.signed(route, null, weight, orders, handler);
     }
 
+    /** Serves a route also as a method of the futures WebSocket API. */
+    public void onSocket(final String route, final String method) {
+        api.addFuturesMethod(method, route);
+    }
+
+    /** Carries out each order of the parameter batchOrders. The route has counted only the first. */
+    public void forEachOrder(final ApiRequest call, final int most, final Consumer<ApiRequest> handler) {
+        final RequestBatch batch = new RequestBatch(call, "batchOrders", most, null);
+        api.chargeOrders(call, batch.size() - 1);
+        batch.send(handler);
+    }
+
+    /** Carries out one request for each id of a list, with the symbol and with that id under the given name. */
+    public void forEachId(
+        final ApiRequest call, final String list, final int most, final String name,
+        final Consumer<ApiRequest> handler) {
+        new RequestBatch(call, list, most, name).send(handler);
+    }
+
+    /** Replies with a page of candles that a function takes from memory. */
+    public static void candles(
+        final ApiRequest call, final ExchangeView exchange, final HistoryReplies replies,
+        final Function<CandlePage, List<Candles.Candle>> source) {
+        new MarketHistoryApi(exchange, replies).klines(call, source);
+    }
+
     /** {@return the description of the rate limits} */
     public JsonArray rateLimits() {
         return Json.array(api.weightLimit().terms(), api.orderLimit().terms());
@@ -69,9 +96,9 @@ public final class SharedHandlers {
         return ExchangeInfoApi.filters(exchange, symbol);
     }
 
-    /** {@return Binance's name for a trading state} */
-    public static String status(final InstrumentState state) {
-        return MarketParams.status(state);
+    /** {@return Binance's name for a symbol's trading state} */
+    public static String status(final ExchangeView exchange, final Symbol symbol) {
+        return MarketParams.status(exchange, symbol);
     }
 
     /** Reads selfTradePreventionMode; null if it was not sent. */

@@ -18,6 +18,8 @@ import java.util.stream.Stream;
  * @param listenKeys the listen keys in the address.
  */
 record SocketPath(boolean isApi, boolean isFutures, boolean isCombined, List<String> names, List<String> listenKeys) {
+    static final String FUTURES_PREFIX = "fapi.";
+
     private static final int LISTEN_KEY_LENGTH_MIN = 16;
     private static final String FUTURES_API = "/ws-fapi/v1";
     private static final Pattern OF_STREAMS =
@@ -44,7 +46,7 @@ record SocketPath(boolean isApi, boolean isFutures, boolean isCombined, List<Str
     /** Returns the handler's name for a method of the request API. A futures client must not reach a spot method. */
     String method(final String given) {
         final String method = given.startsWith("v3/") ? given.substring("v3/".length()) : given;
-        return isFutures && !method.startsWith("session.") ? "fapi." + method : method;
+        return isFutures && !method.startsWith("session.") ? FUTURES_PREFIX + method : method;
     }
 
     static boolean isListenKey(final String name) {

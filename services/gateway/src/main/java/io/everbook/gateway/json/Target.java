@@ -6,13 +6,18 @@ import io.everbook.gateway.state.Memo;
 import io.everbook.gateway.state.Order;
 import io.everbook.gateway.state.SessionOrderCache;
 
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * The order or list that a request names by the exchange's id, the client's id, or both.
  */
 public final class Target {
+    private static final Pattern FORCED = Pattern.compile("(?:adl_|settlement_)?autoclose-(\\d{1,18})");
+
     final long id;
     final String name;
 
@@ -23,6 +28,17 @@ public final class Target {
         if (id == 0 && name == null) {
             throw ApiError.MISSING.of("Either '" + idParameter + "' or '" + nameParameter + "' must be sent.");
         }
+    }
+
+    /** Returns the id of a forced order that the request may mean, or 0. Its client id contains that id. */
+    long forcedId() {
+        final Matcher forced = FORCED.matcher(Objects.toString(name, ""));
+        return id != 0 || !forced.matches() ? id : Long.parseLong(forced.group(1));
+    }
+
+    /** Whether an order is a forced one, and the request names it. */
+    boolean isForced(final Order order) {
+        return order != null && order.isRequested() && (name == null || name.equals(order.futuresName()));
     }
 
     /** Returns the order, or null if it is not known. Throws if the request has its id and another name. */

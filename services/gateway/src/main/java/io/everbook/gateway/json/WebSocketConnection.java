@@ -375,8 +375,7 @@ final class WebSocketConnection extends Peer<WebSocketFrame> {
             ApiError.MALFORMED.unless(given == null || given.isJsonObject() || given.isJsonNull(),
                 "'params' must be an object.");
             if (given instanceof JsonObject all) {
-                all.asMap().forEach((name, value) ->
-                    params.put(name, value.isJsonPrimitive() ? value.getAsString() : value.toString()));
+                params.putAll(all);
             }
         }
 

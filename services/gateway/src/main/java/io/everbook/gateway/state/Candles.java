@@ -20,10 +20,10 @@ public final class Candles {
     /** A midnight after every time that nanoseconds can express. */
     private static final long END_MS = 200_000 * DAY;
 
-    private final CandleSeries minutes = new CandleSeries(MINUTE, 15_000);
-    private final CandleSeries hours = new CandleSeries(HOUR, 12_000);
-    private final CandleSeries days = new CandleSeries(DAY, 10_000);
-    private final List<CandleSeries> series = List.of(new CandleSeries(SECOND, 1_000), minutes, hours, days);
+    private final CandleSeries minutes;
+    private final CandleSeries hours;
+    private final CandleSeries days;
+    private final List<CandleSeries> series;
     /** The latest trades of one second, which enter the series when these are next used; null if there are none. */
     private Candle pending;
 
@@ -66,13 +66,24 @@ public final class Candles {
     }
 
     Candles() {
+        this(1_000, 15_000, 12_000, 10_000);
     }
 
-    List<List<Candle>> save() {
+    /** Keeps the given number of candles of each length. */
+    public Candles(final int secondCount, final int minuteCount, final int hourCount, final int dayCount) {
+        minutes = new CandleSeries(MINUTE, minuteCount);
+        hours = new CandleSeries(HOUR, hourCount);
+        days = new CandleSeries(DAY, dayCount);
+        series = List.of(new CandleSeries(SECOND, secondCount), minutes, hours, days);
+    }
+
+    /** {@return a copy of the candles of each length} */
+    public List<List<Candle>> save() {
         return series.stream().map(each -> List.copyOf(each.candles())).toList();
     }
 
-    void restore(final List<List<Candle>> saved) {
+    /** Adds the result of {@link #save}. */
+    public void restore(final List<List<Candle>> saved) {
         for (int i = 0; i < series.size(); i++) {
             series.get(i).candles().addAll(saved.get(i));
         }
@@ -88,10 +99,15 @@ public final class Candles {
         }
     }
 
+    /** Adds a candle of at most a second that is not earlier than any other. */
+    public void append(final Candle candle) {
+        series.forEach(each -> each.add(candle));
+    }
+
     /** Must precede any other use after {@link #add}. A checkpoint's thread may call it too. */
     synchronized Candles flush() {
         if (pending != null) {
-            series.forEach(each -> each.add(pending));
+            append(pending);
             pending = null;
         }
         return this;

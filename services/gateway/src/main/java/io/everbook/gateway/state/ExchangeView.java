@@ -53,7 +53,7 @@ public final class ExchangeView {
     private final CommandResultReader resultReader = new CommandResultReader(this);
     private final EventListener instruments = new Instruments();
     private final Map<Integer, SymbolName> names;
-    private final boolean listsPairNames;
+    private final SymbolStyle style;
     private final IntHashSet paused = new IntHashSet();
     /** The instruments that cached orders may refer to. Listing another one needs no pass over the caches. */
     private final IntHashSet withOrders = new IntHashSet();
@@ -98,13 +98,13 @@ public final class ExchangeView {
 
     /** Creates a view that is empty until {@link #begin} is called. */
     public ExchangeView(final Map<Integer, SymbolName> names, final int partition) {
-        this(names, partition, false);
+        this(names, partition, SymbolStyle.DEFAULT);
     }
 
-    /** Creates a view with a choice of {@link Symbols#listsPairNames}. */
-    public ExchangeView(final Map<Integer, SymbolName> names, final int partition, final boolean listsPairNames) {
+    /** Creates a view with a choice of how it lists symbols. */
+    public ExchangeView(final Map<Integer, SymbolName> names, final int partition, final SymbolStyle style) {
         this.names = names;
-        this.listsPairNames = listsPairNames;
+        this.style = style;
         markets = new Markets(partition, listeners);
         checkpointed(new StatePart<>("orders", State.class, this::capture, this::restore, this::salvage));
         checkpointed(new StatePart<>("promotions", Promotions.State.class, StatePart.atOnce(promotions::save),
@@ -131,7 +131,7 @@ public final class ExchangeView {
         engine = own;
         view = own.venue();
         shadow = new ShadowEngine(own);
-        symbols = new Symbols(names, view, this::isPerpetual, listsPairNames);
+        symbols = new Symbols(names, view, this::isPerpetual, style);
     }
 
     /** Registers state that is derived from records, so that checkpoints hold it. */

@@ -54,6 +54,16 @@ public record Order(
         return origin() != Origin.CUSTOMER;
     }
 
+    /** {@return its client id in the futures API, where programs recognise a forced order by a prefix} */
+    public String futuresName() {
+        return switch (origin()) {
+            case LIQUIDATION -> "autoclose-" + id;
+            case DELEVERAGING -> "adl_autoclose-" + id;
+            case SETTLEMENT -> "settlement_autoclose-" + id;
+            case CUSTOMER, EXTENSION -> terms.name();
+        };
+    }
+
     /** Whether it can still trade. */
     public boolean isLive() {
         return leaves > 0;

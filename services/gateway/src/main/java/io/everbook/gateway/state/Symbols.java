@@ -27,17 +27,17 @@ public final class Symbols {
     private final Map<Integer, SymbolName> names;
     private final VenueView engine;
     private final IntPredicate isPerpetual;
-    private final boolean listsPairNames;
+    private final SymbolStyle style;
     /** The symbols whose own name or pair has a spelling in capitals; null after a change of names. */
     private Map<String, Set<Symbol>> bySpelling;
 
     Symbols(
         final Map<Integer, SymbolName> names, final VenueView engine, final IntPredicate isPerpetual,
-        final boolean listsPairNames) {
+        final SymbolStyle style) {
         this.names = new TreeMap<>(names);
         this.engine = engine;
         this.isPerpetual = isPerpetual;
-        this.listsPairNames = listsPairNames;
+        this.style = style;
         names.forEach((id, name) -> {
             ids.put(name.base() + name.quote(), id);
             ids.put(name.base() + '/' + name.quote(), id);
@@ -84,7 +84,7 @@ public final class Symbols {
         }
         final Symbol own = of(symbol.id());
         final Symbol asPair = own.asPair();
-        return listsPairNames && perpetualsCalled(asPair.name()).equals(List.of(own)) ? asPair : own;
+        return style.listsPairNames() && perpetualsCalled(asPair.name()).equals(List.of(own)) ? asPair : own;
     }
 
     /** {@return the name of the {@link #listed} symbol, which another instrument's listing or removal can change} */
@@ -92,9 +92,9 @@ public final class Symbols {
         return listed(symbol).pair();
     }
 
-    /** Whether the futures API lists perpetuals as Binance does. */
-    public boolean listsPairNames() {
-        return listsPairNames;
+    /** {@return how the JSON API lists symbols} */
+    public SymbolStyle style() {
+        return style;
     }
 
     /** Stream names have no case, and many clients send every symbol in capitals. */

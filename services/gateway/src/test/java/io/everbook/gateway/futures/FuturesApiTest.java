@@ -21,8 +21,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -250,8 +253,10 @@ class FuturesApiTest extends FuturesFixture {
         mark(101);
 
         Stream.of(BID, STOP, "PUT v1/order", "DELETE v1/order", "DELETE v1/algoOrder", "DELETE v1/allOpenOrders",
-            "DELETE v1/algoOpenOrders", "POST v1/leverage", "POST v1/marginType", "POST v1/positionMargin")
+            "DELETE v1/algoOpenOrders", "POST v1/leverage", "POST v1/marginType", "POST v1/positionMargin",
+            "POST v1/batchOrders", "PUT v1/batchOrders", "DELETE v1/batchOrders")
             .forEach(request -> refused(request, "read-only"));
+        assertThat(ask(socket("/ws-fapi/v1"), "order.cancel", "orderId=1&")).contains("read-only");
         Stream.of("GET v2/positionRisk", "GET v1/income", "GET v1/forceOrders").forEach(query -> accepted(ANN, query));
     }
 
@@ -307,8 +312,10 @@ class FuturesApiTest extends FuturesFixture {
         accepted(ANN, STOP);
         refused(STOP, "-4045,'msg':'Reach max stop order limit.'");
         assertThat(get("/fapi/v1/exchangeInfo"))
-            .contains("'status':'PENDING_TRADING'", "'MAX_NUM_ALGO_ORDERS','limit':1}");
-        restart(gatewayConfig().jsonPairNames(false));
+            .contains("'status':'TRADING','state':'OPENING_AUCTION'", "'MAX_NUM_ALGO_ORDERS','limit':1}");
+        restart(gatewayConfig().jsonAuctionStatuses(true));
+        assertThat(values("status", get("/fapi/v1/exchangeInfo"))).containsExactly("PENDING_TRADING");
+        restart(gatewayConfig().jsonAuctionStatuses(true).jsonPairNames(false));
         assertThat(values("status", get("/fapi/v1/exchangeInfo"))).containsExactly("AUCTION_MATCH");
     }
 
@@ -321,6 +328,77 @@ class FuturesApiTest extends FuturesFixture {
         accepted(ANN, "DELETE v1/order origClientOrderId=a");
         accepted(ANN, "DELETE v1/allOpenOrders");
         assertThat(accepted(ANN, "GET v1/openOrders")).isEqualTo("200 []");
+    }
+
+    @Test
+    void shouldCarryOutEachPartOfABatchInItsOrderAndOnce() {
+        final String first = bid("a", 99);
+
+        assertThat(values("(?:status|code)", batch("POST", first, bid("b", 9_000), first, "{}", bid("c", 98))))
+            .containsExactly("NEW", "-2019", "-2010", "NEW", "-1102", "NEW");
+        assertThat(values("price", batch("PUT", bid("a", 97).replace("newClient", "origClient")
+            .replace("'type':'LIMIT',", "")))).containsExactly("97.00");
+        assertThat(values("(?:status|code)", futures(ANN, "DELETE v1/batchOrders origClientOrderIdList="
+            + encode("['c','b']")))).containsExactly("CANCELED", "-2011");
+        assertThat(values("clientOrderId", futures(ANN, "GET v1/openOrders"))).containsExactly("a");
+    }
+
+    @Test
+    void shouldRefuseAWholeBatchThatIsMalformedOrBeyondALimit() {
+        restart(gatewayConfig().jsonLimits(0, 2));
+        final String order = bid("a", 99);
+
+        assertThat(batch("POST", order, order, order, order, order, order)).contains("has 6 elements");
+        assertThat(batch("POST", order, order, order)).contains("Too many new orders");
+        restart(gatewayConfig());
+        assertThat(batch("POST", order, "7")).contains("must be an array of objects");
+        assertThat(batch("POST", order, "{")).contains("is not valid JSON");
+        assertThat(batch("POST", order.replace("}", ",'price':1}"))).contains("'price' was sent twice");
+        refused("DELETE v1/batchOrders", "Either 'orderIdList'");
+        assertThat(futures(ANN, "GET v1/allOrders")).isEqualTo("200 []");
+    }
+
+    @Test
+    void shouldTradeOverTheWebSocketApi() {
+        final JsonClient line = socket("/ws-fapi/v1");
+
+        assertThat(ask(line, "order.place", "newClientOrderId=a&price=99&quantity=1&side=BUY&type=LIMIT&"))
+            .contains("'status':'NEW'", "'symbol':'BTCUSDC'");
+        assertThat(ask(line, "order.cancel", "origClientOrderId=a&")).contains("'status':'CANCELED'");
+        assertThat(ask(line, "orderList.place", "")).contains("-1020");
+    }
+
+    @Test
+    void shouldKeepCandlesOfTheMarkThatOpenAtThePreviousClose() {
+        IntStream.of(104, 97, 101).forEach(this::mark);
+        setClockError(Duration.ofDays(62));
+        mark(102);
+
+        for (final String gateway : List.of("gateway", "other")) {
+            restart(gatewayConfig().directory(directory.resolve(gateway)));
+            assertThat(get("/fapi/v1/markPriceKlines?interval=1M&symbol=" + PAIR)).contains("'104.00','97.00'",
+                "'101.00','101.00','101.00','101.00'", "'101.00','102.00','101.00','102.00'");
+        }
+    }
+
+    private static String bid(final String name, final int price) {
+        return "{'symbol':'BTCUSDC','side':'BUY','type':'LIMIT','quantity':1,'price':'" + price
+            + "','newClientOrderId':'" + name + "'}";
+    }
+
+    private String batch(final String method, final String... orders) {
+        return call(ANN, method, "/fapi/v1/batchOrders", "batchOrders=" + encode('[' + String.join(",", orders) + ']'));
+    }
+
+    private static String encode(final String json) {
+        return URLEncoder.encode(json.replace('\'', '"'), StandardCharsets.UTF_8);
+    }
+
+    private String ask(final JsonClient line, final String method, final String more) {
+        final String params = Stream.of((more + "apiKey=" + ANN + ".api&recvWindow=60000&symbol=" + PAIR + "&timestamp="
+            + System.currentTimeMillis()).split("&")).sorted().collect(Collectors.joining("&"));
+        line.send(JsonClient.request("1", method, params + "&signature=" + signers.get(ANN).sign(params)), true);
+        return next(line);
     }
 
     private JsonClient userStream() {

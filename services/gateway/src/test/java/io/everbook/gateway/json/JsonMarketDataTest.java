@@ -9,6 +9,8 @@ import io.everbook.api.SetOrderLimits;
 import io.everbook.gateway.sandbox.JsonClient;
 import io.everbook.protocol.InstrumentState;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -49,11 +51,16 @@ class JsonMarketDataTest extends JsonRig {
             "has 101 symbols").forEach((path, error) -> assertThat(get(path)).startsWith("400").contains(error));
     }
 
-    @Test
-    void shouldShowTradingOnlyWhileOrdersCanTrade() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldShowTradingWhileOrdersAreAcceptedUnlessAuctionsHaveStatuses(final boolean hasStatuses) {
+        if (hasStatuses) {
+            restart(gatewayConfig().jsonAuctionStatuses(true));
+        }
         for (final String step : List.of("POST_ONLY PRE_TRADING", "LIMIT_ONLY TRADING", "CLOSED BREAK",
             "PRE_OPEN PRE_TRADING", "OPENING_AUCTION AUCTION_MATCH", "CONTINUOUS TRADING")) {
-            final String[] words = step.split(" ");
+            final String[] words =
+                (hasStatuses ? step : step.replaceFirst("PRE_TRADING|AUCTION_MATCH", "TRADING")).split(" ");
             served.administer(new ChangeInstrumentState().instrument(1).state(InstrumentState.valueOf(words[0])));
             // The response comes after the gateway has read the change.
             order(ANN, "side=BUY&type=LIMIT&timeInForce=IOC&price=1&quantity=1");

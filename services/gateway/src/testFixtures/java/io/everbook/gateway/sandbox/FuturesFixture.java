@@ -86,7 +86,7 @@ public abstract class FuturesFixture extends GatewayFixture {
     /** Sets the mark price, and returns once the gateway knows it. */
     protected void mark(final long price) {
         final Command<?> prices = PerpetualCommands.setPrices(0,
-            new PriceEntry(INSTRUMENT, price * 100, 0, TimeUnit.MILLISECONDS.toNanos(++observedMs)));
+            new PriceEntry(INSTRUMENT, price * 100, 0, TimeUnit.MILLISECONDS.toNanos(++observedMs) + clockErrorNs()));
         SandboxMarket.require(prices, served.exchange().submitter(FEED).submit(prices).join().reason());
         await(() -> get("/fapi/v1/premiumIndex"), "'markPrice':'" + price + ".00'");
     }

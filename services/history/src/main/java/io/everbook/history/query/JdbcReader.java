@@ -41,6 +41,7 @@ final class JdbcReader implements HistoryReader {
     private static final String OWN_ORDER = "session + 0 = ? AND order_id = ?";
     /** The orders that extensions request belong to session 1. */
     private static final String REQUESTED = "session + 0 = 1 AND profit IS NULL AND account = ? AND participant = ?";
+    private static final String FORCED = "origin IS NOT NULL AND account = ? AND participant = ?";
     private static final String FROM_ID = " AND order_id + 0 >= ? AND time_ns + 0 BETWEEN ? AND ?";
     private static final String IN_TIME = " AND time_ns BETWEEN ? AND ?";
     private static final String BY_TIME = "time_ns, sequence, ordinal";
@@ -82,7 +83,9 @@ final class JdbcReader implements HistoryReader {
     }
 
     @Override
-    public List<OrderRow> orders(final int session, final Symbol symbol, final OrderFilter filter, final Page page) {
+    public List<OrderRow> orders(
+        final int session, final PerpetualHistory.Holder holder, final Symbol symbol, final OrderFilter filter,
+        final Page page) {
         final String selected = "session = ? AND instrument = ?" + switch (filter) {
             case ALL -> "";
             case WORKING -> " AND is_working";
@@ -90,13 +93,29 @@ final class JdbcReader implements HistoryReader {
         };
         final ReadConnection.Mapper<OrderRow> mapper = row -> RowMappers.order(row, symbol);
         final Predicate<Partition> during = sources().during(page.startNs(), page.endNs());
-        final List<OrderRow> rows = page.isById()
+        final List<OrderRow> rows = new ArrayList<>(page.isById()
             ? sources().page(new Selection(Table.ORDERS, during.and(Sources.withOrders(page.fromId(), Long.MAX_VALUE)),
                 selected + FROM_ID, session, symbol.id(), page.fromId(), page.startNs(), page.endNs()),
                 Sources.BY_ORDER_ID, true, page.limit(), mapper)
             : sources().page(new Selection(Table.ORDERS, during, selected + IN_TIME,
-                session, symbol.id(), page.startNs(), page.endNs()), BY_TIME, page.isForward(), page.limit(), mapper);
-        return complete(page, rows, row -> row.order().enteredNs());
+                session, symbol.id(), page.startNs(), page.endNs()), BY_TIME, page.isForward(), page.limit(), mapper));
+        if (session != 1 && filter != OrderFilter.CONDITIONAL) {
+            // The ids of forced orders rise with time, so one index serves both kinds of page.
+            rows.addAll(sql.page(mutableOrders() + " WHERE " + FORCED + " AND instrument + 0 = ? AND order_id + 0 >= ?"
+                + " AND CAST(executed_quantity AS REAL) > 0" + IN_TIME, BY_TIME, page.isForward(), mapper,
+                holder.account(), holder.participant(), symbol.id(), page.fromId(), page.startNs(), page.endNs(),
+                page.limit()));
+            rows.sort(Comparator.comparingLong(row -> page.isById() ? row.order().id() : row.order().enteredNs()));
+        }
+        return complete(page, page.slice(rows), row -> row.order().enteredNs());
+    }
+
+    @Override
+    public OrderRow forcedOrder(final PerpetualHistory.Holder holder, final Map<Integer, Symbol> among, final long id) {
+        return sql.first(mutableOrders() + " WHERE order_id = ? AND account + 0 = ? AND participant = ?"
+            + " AND origin IS NOT NULL AND " + IN_INSTRUMENTS,
+            row -> RowMappers.order(row, among.get(row.getInt("instrument"))),
+            id, holder.account(), holder.participant(), instruments(among.keySet()));
     }
 
     @Override

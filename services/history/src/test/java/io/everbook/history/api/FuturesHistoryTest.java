@@ -17,17 +17,20 @@ import io.everbook.gateway.HistorySettings;
 import io.everbook.gateway.sandbox.FuturesFixture;
 import io.everbook.gateway.sandbox.PerpetualScript;
 import io.everbook.gateway.sandbox.SandboxMarket;
+import io.everbook.gateway.state.SessionOrderCache;
 import io.everbook.history.HistoryConfig;
 import io.everbook.history.HistoryDatabase;
 import io.everbook.history.HistoryWriter;
 import io.everbook.protocol.Audience;
 import io.everbook.protocol.Reason;
 import io.everbook.protocol.Side;
+import io.everbook.protocol.TimeInForce;
 import org.junit.jupiter.api.Test;
 
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -109,13 +112,36 @@ class FuturesHistoryTest extends FuturesFixture {
             .containsExactly("91");
         assertThat(futures(ANN, "GET v1/forceOrders autoCloseType=ADL")).isEqualTo("200 []");
         assertThat(values("fundingRate", get("/fapi/v1/fundingRate?limit=1"))).containsExactly("0.0000100000");
-        assertThat(values("type", futures(ANN, "GET v1/allOrders limit=1"))).containsExactly("MARKET");
+        final String forced = values("orderId", futures(ANN, "GET v1/forceOrders")).get(0);
+        assertThat(values("clientOrderId", futures(ANN, "GET v1/allOrders"))).hasSize(2)
+            .endsWith("autoclose-" + forced);
+        assertThat(values("status", futures(ANN, "GET v1/order origClientOrderId=autoclose-" + forced)))
+            .containsExactly("FILLED");
+        assertThat(futures(BOB, "GET v1/order orderId=" + forced)).contains("-2013");
+        assertThat(futures(ANN, "GET v1/order origClientOrderId=adl_autoclose-" + forced)).contains("-2013");
         final List<String> pages = pages(endTime);
 
         restart(gatewayConfig());
         assertThat(pages(endTime)).isEqualTo(pages);
 
         withDatabase(() -> assertThat(pages(endTime)).isEqualTo(pages));
+    }
+
+    @Test
+    void shouldFindAForcedOrderInTheDatabaseOnceMemoryHasLostIt() {
+        payFundingAndLiquidate();
+        final String forced = values("orderId", futures(ANN, "GET v1/forceOrders")).get(0);
+        final String order = accepted(ANN, "GET v1/order orderId=" + forced);
+        final Submitter ann = served.exchange().submitter(ANN);
+        IntStream.rangeClosed(0, SessionOrderCache.KEPT).mapToObj(i -> ann.submit(new NewOrder().instrument(1)
+            .clientOrderId("n" + i).side(Side.BUY).limit(1).quantity(1_000).timeInForce(TimeInForce.IOC))).toList()
+            .forEach(CompletableFuture::join);
+
+        withDatabase(() -> {
+            assertThat(futures(ANN, "GET v1/order orderId=" + forced)).isEqualTo(order);
+            assertThat(futures(ANN, "GET v1/order origClientOrderId=autoclose-" + forced)).isEqualTo(order);
+            assertThat(futures(BOB, "GET v1/order orderId=" + forced)).contains("-2013");
+        });
     }
 
     @Test
@@ -214,7 +240,8 @@ class FuturesHistoryTest extends FuturesFixture {
 
     private List<String> pages(final String endTime) {
         final Stream<String> own = Stream.of("income", "userTrades", "forceOrders", "allOrders", "allAlgoOrders",
-            "forceOrders page=2").map(route -> accepted(ANN, "GET v1/" + route));
+            "forceOrders page=2", "allOrders limit=1", "allOrders orderId=1&limit=1", "allOrders startTime=1")
+            .map(route -> accepted(ANN, "GET v1/" + route));
         return Stream.concat(own, Stream.of("", "&limit=1&page=2", "&limit=1&page=2&startTime=0")
             .map(more -> get("/fapi/v1/fundingRate?endTime=" + endTime + more))).toList();
     }

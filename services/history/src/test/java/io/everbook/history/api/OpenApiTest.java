@@ -78,19 +78,18 @@ class OpenApiTest extends FuturesFixture {
     @ValueSource(booleans = {true, false})
     void shouldDescribeEveryOperation(final boolean usesHttp) throws IOException {
         served.administer(SandboxMarket.key(ANN, "hmac", key));
-        final JsonClient socket = socket("/ws-api/v3");
+        final JsonClient spot = socket("/ws-api/v3");
+        final JsonClient futures = socket("/ws-fapi/v1");
         try (HistoryWriter writer = HistoryWriter.launch(new HistoryConfig().directory(directory.resolve("writer"))
             .database(HistoryDatabase.of(database())), served.exchange())) {
             assertThat(writer.awaitSequence(1, Duration.ofMinutes(1))).isTrue();
             // The response follows the key's record, so the gateway knows the key afterwards.
             call(BOB, "DELETE", "openOrders", "symbol=BTCUSDT&recvWindow=60000");
-            if (usesHttp) {
-                payFundingAndLiquidate();
-            }
-            final List<Example> examples =
-                examples().stream().filter(each -> usesHttp || !isFutures(each.operation())).toList();
+            payFundingAndLiquidate();
+            final List<Example> examples = examples();
             for (final Example example : examples) {
                 final boolean hasMethod = example.operation().text("x-websocket-method") != null;
+                final JsonClient socket = isFutures(example.operation()) ? futures : spot;
                 final JsonElement body = usesHttp || !hasMethod ? http(example) : webSocket(socket, example);
                 assertThat(api.mismatches(example.operation(), 200, body)).as("%s", body).isEmpty();
                 if (body instanceof JsonObject object) {

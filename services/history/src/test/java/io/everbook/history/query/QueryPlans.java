@@ -69,10 +69,11 @@ final class QueryPlans {
                 assertThat(reader.order(2, Map.of(1, SYMBOL), list.id(), null)).isNotNull()
                     .isEqualTo(reader.order(2, Map.of(1, SYMBOL), 0, list.legs().get(0).name()));
                 assertThat(reader.order(3, Map.of(1, SYMBOL), list.id(), null)).isNull();
-                for (final OrderFilter filter : OrderFilter.values()) {
-                    reader.orders(2, SYMBOL, filter, page);
-                }
                 final PerpetualHistory.Holder holder = new PerpetualHistory.Holder(2, 2);
+                for (final OrderFilter filter : OrderFilter.values()) {
+                    reader.orders(2, holder, SYMBOL, filter, page);
+                }
+                assertThat(reader.forcedOrder(holder, Map.of(1, SYMBOL), list.id())).isNull();
                 reader.fills(2, holder, SYMBOL, 0, page);
                 reader.fills(2, holder, SYMBOL, list.id(), page);
                 reader.amendments(2, SYMBOL, list.id(), page);

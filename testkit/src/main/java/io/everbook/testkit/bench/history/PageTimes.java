@@ -90,8 +90,8 @@ final class PageTimes {
             case FILLS_BY_ID -> reader.fills(customer, holder, SYMBOL, 0, page(order / 2, Page.NONE));
             case FILLS_BY_TIME -> reader.fills(customer, holder, SYMBOL, 0, byTime);
             case LATEST_FILLS -> reader.fills(customer, holder, SYMBOL, 0, page(Page.NONE, Page.NONE));
-            case ORDERS_BY_ID -> reader.orders(customer, SYMBOL, OrderFilter.ALL, page(order, Page.NONE));
-            case ORDERS_BY_TIME -> reader.orders(customer, SYMBOL, OrderFilter.ALL, byTime);
+            case ORDERS_BY_ID -> reader.orders(customer, holder, SYMBOL, OrderFilter.ALL, page(order, Page.NONE));
+            case ORDERS_BY_TIME -> reader.orders(customer, holder, SYMBOL, OrderFilter.ALL, byTime);
             case TRADES_BY_ID -> reader.trades(SYMBOL, page(order / 2, Page.NONE));
         };
         reader.end();

@@ -90,6 +90,28 @@ async function trade(symbol, type) {
     console.log(`${symbol}: the bot's books equal the exchange's`);
 }
 
+async function quote(symbol) {
+    const bot = await connect({ apiKey, secret }, 'swap');
+    const statuses = orders => orders.map(order => order.status);
+    const bid = price => ({ symbol, type: 'limit', side: 'buy', amount: 1, price });
+
+    const bids = await bot.createOrders([bid(49000), { ...bid(49000), amount: 2000 }, bid(48000)]);
+    const [open, rejected] = ['open', 'rejected'].map(status => bids.filter(order => order.status === status));
+    assert.deepEqual([open.length, rejected.length], [2, 1]);
+    assert.deepEqual(statuses(await bot.cancelOrders(open.map(order => order.id), symbol)), ['canceled', 'canceled']);
+
+    const { id } = await bot.createOrderWs(symbol, 'limit', 'buy', 1, 49000);
+    assert.equal((await bot.editOrderWs(id, symbol, 'limit', 'buy', 1, 48000)).price, 48000);
+    assert.deepEqual(statuses([await bot.fetchOrderWs(id, symbol), await bot.cancelOrderWs(id, symbol)]), ['open', 'canceled']);
+
+    const [, , high, low] = (await bot.fetchMarkOHLCV(symbol, '1h')).at(-1);
+    assert.ok(49900 < low && low <= high && high < 50100, `the mark is from ${low} to ${high}`);
+    assert.equal(typeof (await bot.fetchTradingFees())[symbol].taker, 'number');
+    assert.deepEqual([...await bot.fetchOpenOrders(symbol), ...failures], []);
+    console.log(`${symbol}: batches, the WebSocket API, mark candles and fees work`);
+}
+
 await trade('BTC/USDT', 'spot');
 await trade('BTC/USDT:USDT', 'swap');
+await quote('BTC/USDT:USDT');
 process.stdout.write('', () => process.exit(0));
