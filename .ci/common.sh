@@ -79,6 +79,7 @@ install_tools() {
     [[ -x /usr/sbin/nginx && -e /usr/lib/nginx/modules/ngx_stream_module.so ]] || packages+=(nginx-light libnginx-mod-stream)
     compgen -G "/usr/lib/postgresql/*/bin/initdb" >/dev/null || packages+=(postgresql)
     [[ -x /usr/sbin/pgbouncer ]] || packages+=(pgbouncer)
+    command -v unzip >/dev/null || packages+=(unzip)
     command -v jq >/dev/null || packages+=(jq)
     command -v npm >/dev/null || packages+=(npm)
     command -v mkfs.ext4 >/dev/null || [[ -x /sbin/mkfs.ext4 ]] || packages+=(e2fsprogs)

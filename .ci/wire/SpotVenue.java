@@ -12,8 +12,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
 /**
- * An exchange with a gateway, in the API of the first release that had one. It is compiled against a release, and so
- * runs at that release's logic version on any jar. It takes the operator's commands on its standard input.
+ * An exchange with a gateway, in the API of the first release that had one. It is compiled against a release, and
+ * run on that release and on this build. It takes the operator's commands on its standard input.
  *
  * <p>Market N is the instrument CN/USD with the traders 10 N and 10 N + 1. The argument is a directory.
  */

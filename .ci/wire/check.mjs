@@ -10,11 +10,12 @@ const linesOf = name => readFileSync(new URL(name, import.meta.url), 'utf8').rep
   .filter(line => line && !line.startsWith('#'));
 const api = operations(new URL('../../docs/reference/openapi.yaml', import.meta.url));
 const fieldsOf = dictionary(jar);
-const [samples, ...conversations] = linesOf('corpus.txt').join('\n').split(/^== /m).map(text => text.trim().split('\n'));
+const [samples, ...templates] = linesOf('corpus.txt').join('\n').split(/^== /m).map(text => text.trim().split('\n'));
+const conversations = templates.flatMap(([title, ...steps]) => (title.split(': ')[1] ?? '').split(' ').map(value =>
+  ({ name: `${title.split(': ')[0]} ${value}`.trim(), steps: steps.map(step => step.replaceAll('$each', value)) })));
 const sample = Object.fromEntries(samples.join(' ').split(' ').map(word => word.split('=')));
 const corrections = linesOf('corrections.txt').map(line => line.match(/^(\S+) \/(.*)\/ \S/))
   .filter(([, releases]) => releases.split(',').includes(release)).map(([, , pattern]) => ({ pattern: new RegExp(pattern), uses: 0 }));
-const unvaried = new Set(api.keys());
 const unexpected = new Map();
 let market = 0, instance = 0, compared = 0, added = 0;
 
@@ -32,7 +33,6 @@ function jsonVariants(who, method, path, given) {
     ...given.map(word => word.split('='))]) };
   const text = params => Object.entries(params).map(([name, value]) => ` ${name}=${symbolOf(value)}`).join('');
   const socket = path.startsWith('/fapi') ? '/ws-fapi/v1' : '/ws-api/v3';
-  unvaried.delete(`${method} ${path}`);
   return [...new Set([
     `${who} ${method} ${path}${text(base)}`,
     ...socketMethod ? [`${who} ws ${socket} ${socketMethod}${text(base)}${isSigned ? ' signed=true' : ''}`] : [],
@@ -52,11 +52,15 @@ function fixVariants(who, service, type, given) {
     .map(fields => [who, service, type, ...fields].join(' '));
 }
 
+function routesOf(step) {
+  const [, , method, path] = step.split(' ');
+  return [...api.keys()].filter(route => new RegExp(`^${method} ${path}$`).test(route));
+}
+
 function variants(step) {
-  const [who, kind, target, ...given] = step.slice(2).split(' ');
+  const [, who, kind, target, ...given] = step.split(' ');
   return kind !== kind.toUpperCase() ? fixVariants(who, kind, target, given)
-    : [...api.keys()].filter(route => new RegExp(`^${kind} ${target}$`).test(route))
-      .flatMap(route => jsonVariants(who, ...route.split(' '), given));
+    : routesOf(step).flatMap(route => jsonVariants(who, ...route.split(' '), given));
 }
 
 // Returns whether the venues still have the same state.
@@ -64,7 +68,6 @@ async function play(venues, name, step) {
   const text = step.replace(/\$(symbol|perpetual|pair|stream|n)\b/g, (all, word) => ({
     symbol: `C${market}USD`, perpetual: `C${market}USD-PERP`, pair: `C${market}/USD`, stream: `c${market}usd`, n: instance })[word]);
   const old = await venues[0].play(text, market), response = await venues[1].play(text, market, old);
-  const isQuery = / (GET|data) /.test(step);
   if (process.env.WIRE_TRACE) console.log(text, JSON.stringify(old), JSON.stringify(response));
   compared++;
   added += isRefusal(old) && !isRefusal(response) ? 1 : 0;
@@ -74,20 +77,24 @@ async function play(venues, name, step) {
     if (correction) correction.uses++;
     else unexpected.set(kind, [...unexpected.get(kind) ?? [], `${name}: ${step}`]);
   }
-  return isQuery || isRefusal(old) === isRefusal(response) && !(step.startsWith('operator') && isRefusal(old));
+  return step.startsWith('operator') ? !isRefusal(old) : isRefusal(old) === isRefusal(response) || / (GET|data) /.test(step);
 }
 
 async function playAll(venues, name, steps) {
   instance++;
   for (const step of steps) {
-    if (!await play(venues, name, step)) return false;
+    if (step.startsWith('? ')) {
+      for (const variant of variants(step)) await play(venues, name, variant);
+    } else if (!await play(venues, name, step)) {
+      return false;
+    }
   }
   return true;
 }
 
 async function converse(venues, name, steps) {
   const at = steps.findIndex(step => step.startsWith('+ ')), varied = steps.findIndex(step => step.startsWith('* '));
-  const expanded = steps.flatMap(step => step.startsWith('? ') ? variants(step) : [step.replace(/^\+ /, '')]);
+  const expanded = steps.map(step => step.replace(/^\+ /, ''));
   const repeated = varied < 0 ? [] : variants(steps[varied]), first = at < 0 ? varied : at;
   market++;
   if (await playAll(venues, name, ['operator open', ...varied < 0 ? expanded : expanded.slice(0, first)])) {
@@ -106,18 +113,15 @@ async function converse(venues, name, steps) {
 const main = existsSync(`${classes}/FuturesVenue.class`) ? 'FuturesVenue' : 'SpotVenue';
 const venues = await Promise.all([releasedJar, jar].map((each, i) =>
   new Venue().start([...java, '-cp', `${each}:${classes}`, main], `${directory}/${i}`, api)));
-for (const [title, ...steps] of conversations) {
-  const [name, list] = title.split(': ');
-  for (const value of list?.split(' ') ?? ['']) {
-    await converse(venues, `${name} ${value}`.trim(), steps.map(step => step.replaceAll('$each', value)));
-  }
-}
+for (const { name, steps } of conversations) await converse(venues, name, steps);
 await Promise.all(venues.map(venue => venue.stop()));
 
 const unused = corrections.filter(({ uses }) => uses === 0);
+const covered = conversations.flatMap(({ steps }) => steps.filter(step => /^[?*] /.test(step)).flatMap(routesOf));
+const uncovered = [...api.keys()].filter(route => !covered.includes(route));
 unexpected.forEach((steps, difference) => console.log(`DIFFERENT ${difference}\n  in ${steps.length} steps, such as ${steps[0]}`));
 unused.forEach(({ pattern }) => console.log(`UNUSED correction ${pattern}`));
-unvaried.forEach(route => console.log(`UNCOVERED route ${route}`));
+uncovered.forEach(route => console.log(`UNCOVERED route ${route}`));
 console.log(`${release}: ${compared} steps; ${added} newly accepted; ${corrections.reduce((sum, { uses }) => sum + uses, 0)}`
   + ` listed corrections; ${unexpected.size} other differences`);
-process.exit(unexpected.size + unused.length + unvaried.size === 0 ? 0 : 1);
+process.exit(unexpected.size + unused.length + uncovered.length === 0 ? 0 : 1);
