@@ -51,6 +51,8 @@ final class ProtectionMessages {
     static Command<?> command(final RequestFields fields, final Memo memo) {
         final ProtectMarketMaker command = new ProtectMarketMaker().instrument(fields.symbol().id());
         final boolean hasTerms = fields.has(LIMIT) || fields.has(WINDOW);
+        require(!fields.has(Tags.ACCOUNT) || !hasTerms && !fields.has(RESET), RequestRefusal.UNSUPPORTED,
+            "tag 1 is not supported, because a protection covers all accounts of the session");
         if (fields.has(RESET)) {
             require("Y".equals(fields.text(RESET)) && !hasTerms, OTHER,
                 "ProtectionReset (9102) must be Y, without tags 9100 and 9101");

@@ -96,7 +96,7 @@ class FuturesMarketStreamsTest extends FuturesFixture {
     @Test
     void shouldNotServeSpotMethodsAtTheFuturesAddress() {
         final JsonClient client = socket("/ws-fapi/v1");
-        client.send(JsonClient.request("1", "depth", "symbol=BTCUSDC"), true);
+        client.send(JsonClient.request("1", "avgPrice", "symbol=BTCUSDC"), true);
 
         assertThat(next(client)).contains("-1020");
     }

@@ -135,7 +135,7 @@ class ListenKeysTest extends JsonRig {
 
         line.send("{\"id\":1,\"method\":\"userDataStream.start\"}", true);
         assertThat(keyIn(next(line))).isEqualTo(listenKey(ANN, FUTURES));
-        assertThat(ask(line, "order.place " + BTC + BID)).contains("-1020");
+        assertThat(ask(line, "order.place " + BTC + BID)).contains("-1121", "It is a spot symbol");
     }
 
     /** The order's response comes through the log, so the gateway has then seen the key. */
