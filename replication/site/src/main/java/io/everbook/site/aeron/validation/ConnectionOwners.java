@@ -74,13 +74,13 @@ public final class ConnectionOwners {
             this.image = image;
         }
 
-        /** Whether it comes from an earlier term, and no image has claimed it yet. */
-        boolean isInherited() {
-            return address != null && !hasReceived;
+        /** Whether no image has claimed the connection yet, and this sender may. */
+        boolean isOpenTo(final InetAddress source, final long token) {
+            return !hasReceived && (isAt(source) || routes.find(alias) != null) && accepts(token);
         }
 
         boolean is(final int session, final InetAddress source, final long token) {
-            if (!hasReceived && (isAt(source) || routes.find(alias) != null) && accepts(token)) {
+            if (isOpenTo(source, token)) {
                 hasReceived = true;
                 image = session;
             }
@@ -192,7 +192,7 @@ public final class ConnectionOwners {
             return Verdict.OWN;
         }
         final Owner owner = known.get(connection);
-        if (owner == null || owner.isInherited() && termId != term) {
+        if (owner == null || termId != term && owner.address != null && owner.isOpenTo(source, token)) {
             return Verdict.NOBODYS;
         }
         return owner.is(image, source, token) ? Verdict.OWN : Verdict.FOREIGN;
