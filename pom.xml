@@ -497,7 +497,7 @@
               <arg>-Werror</arg>
               <arg>-Xdoclint:all/protected</arg>
               <!-- Generated code, examples and internal packages do not need complete Javadoc tags. -->
-              <arg>-Xdoclint/package:-io.everbook.protocol,-io.everbook.api.internal,-io.everbook.examples,-io.everbook.engine.command,-io.everbook.engine.policy,-io.everbook.engine.partition,-io.everbook.engine.event,-io.everbook.engine.trade,-io.everbook.engine.order,-io.everbook.engine.gate,-io.everbook.engine.phase,-io.everbook.engine.custody,-io.everbook.engine.directory,-io.everbook.engine.money,-io.everbook.engine.extension,-io.everbook.engine.host,-io.everbook.engine.store,-io.everbook.perpetuals.*,-io.everbook.engine.admin,-io.everbook.engine.snapshot,-io.everbook.engine.access,-io.everbook.engine.rules,-io.everbook.site.*,-io.everbook.client.*,-io.everbook.gateway.*,-io.everbook.history.*</arg>
+              <arg>-Xdoclint/package:-io.everbook.protocol,-io.everbook.api.internal,-io.everbook.examples,-io.everbook.engine.*,-io.everbook.perpetuals.*,-io.everbook.site.*,-io.everbook.client.*,-io.everbook.gateway.*,-io.everbook.history.*</arg>
             </compilerArgs>
             <testCompilerArgument>-Xdoclint:none</testCompilerArgument>
           </configuration>

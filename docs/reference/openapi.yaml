@@ -2266,6 +2266,25 @@ paths:
             application/json:
               schema: {type: array, items: {$ref: '#/components/schemas/SymbolConfig'}}
         default: {$ref: '#/components/responses/Error'}
+  /fapi/v1/adlQuantile:
+    get:
+      operationId: futuresAdlQuantile
+      summary: List the places in the queue for auto-deleveraging
+      tags: [Futures]
+      x-weight: 5
+      security: [{apiKey: []}]
+      parameters:
+        - $ref: '#/components/parameters/symbol'
+        - $ref: '#/components/parameters/timestamp'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/signature'
+      responses:
+        '200':
+          description: Success
+          content:
+            application/json:
+              schema: {type: array, items: {$ref: '#/components/schemas/AdlQuantile'}}
+        default: {$ref: '#/components/responses/Error'}
   /fapi/v1/positionSide/dual:
     get:
       operationId: futuresPositionMode
@@ -3240,6 +3259,7 @@ components:
         maxTrailingBelowDelta: {type: integer}
         maxNumOrders: {type: integer}
         maxNumAlgoOrders: {type: integer}
+        maxNumIcebergOrders: {type: integer}
     Symbol:
       type: object
       required: [symbol, state, baseAsset, quoteAsset, status, baseAssetPrecision, quotePrecision,
@@ -3270,6 +3290,8 @@ components:
         pegInstructionsAllowed: {type: boolean}
         isSpotTradingAllowed: {type: boolean}
         isMarginTradingAllowed: {type: boolean}
+        closingOnly: {type: boolean}
+        maxNumPeggedOrders: {type: integer}
         permissions: {type: array, maxItems: 0}
         permissionSets: {type: array, items: {type: array, items: {type: string}}}
         defaultSelfTradePreventionMode: {$ref: '#/components/schemas/Prevention'}
@@ -3282,7 +3304,7 @@ components:
         timezone: {type: string}
         serverTime: {$ref: '#/components/schemas/Time'}
         rateLimits: {type: array, items: {$ref: '#/components/schemas/RateLimit'}}
-        exchangeFilters: {type: array, maxItems: 0}
+        exchangeFilters: {type: array, items: {$ref: '#/components/schemas/Filter'}}
         symbols: {type: array, items: {$ref: '#/components/schemas/Symbol'}}
     ExecutionRules:
       type: object
@@ -3645,7 +3667,7 @@ components:
       type: object
       required: [exchangeFilters, assetFilters, symbolFilters]
       properties:
-        exchangeFilters: {type: array, maxItems: 0}
+        exchangeFilters: {type: array, items: {$ref: '#/components/schemas/Filter'}}
         assetFilters: {type: array, maxItems: 0}
         symbolFilters: {type: array, items: {$ref: '#/components/schemas/Filter'}}
     TradeFee:
@@ -3705,6 +3727,7 @@ components:
         rateLimits: {type: array, items: {$ref: '#/components/schemas/RateLimit'}}
         symbols: {type: array, items: {$ref: '#/components/schemas/Perpetual'}}
         exchangeFilters: {type: array, maxItems: 0}
+        maxNumOrders: {type: integer}
     Perpetual:
       type: object
       required: [symbol, pair, contractType, deliveryDate, status, state, baseAsset, quoteAsset, marginAsset,
@@ -3715,6 +3738,7 @@ components:
         symbol: {type: string}
         pair: {type: string}
         contractType: {type: string, enum: [PERPETUAL]}
+        closingOnly: {type: boolean}
         deliveryDate: {$ref: '#/components/schemas/Time'}
         status:
           type: string
@@ -3938,6 +3962,20 @@ components:
         multiAssetsMargin: {type: boolean}
         tradeGroupId: {type: integer}
         updateTime: {$ref: '#/components/schemas/Time'}
+    AdlQuantile:
+      type: object
+      required: [symbol, ahead, behind, adlQuantile]
+      properties:
+        symbol: {type: string}
+        ahead: {type: integer}
+        behind: {type: integer}
+        adlQuantile:
+          type: object
+          required: [LONG, SHORT, BOTH]
+          properties:
+            LONG: {type: integer}
+            SHORT: {type: integer}
+            BOTH: {type: integer}
     SymbolConfig:
       type: object
       required: [symbol, marginType, isAutoAddMargin, leverage, maxNotionalValue]

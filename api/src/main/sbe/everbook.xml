@@ -36,7 +36,7 @@
   generates docs/reference/messages.md from both.
 -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe" package="io.everbook.protocol" id="17730" version="2"
-                   semanticVersion="1.3" description="Everbook" byteOrder="littleEndian">
+                   semanticVersion="1.4" description="Everbook" byteOrder="littleEndian">
   <types>
     <composite name="messageHeader" description="The header of every message.">
       <type name="blockLength" primitiveType="uint16"/>
@@ -415,6 +415,15 @@
     <type name="zoneTransitions" primitiveType="int32" length="32"/>
     <type name="zoneRules" primitiveType="int32" length="10"/>
     <type name="holidayDates" primitiveType="int32" length="112"/>
+    <enum name="SettingKey" encodingType="uint8" description="A setting that ChangeSetting changes (SET-1).">
+      <validValue name="ORDER_LIMITS" description="An instrument's OrderLimitOptions, as bits.">1</validValue>
+      <validValue name="MAX_ICEBERG_PARTS" description="The most parts of an iceberg in an instrument (ICE-3).">2</validValue>
+      <validValue name="MAX_PARKED_ORDERS" description="The most parked orders of an account in an instrument (STP-5).">3</validValue>
+      <validValue name="MAX_PEGGED_ORDERS" description="The most repricing pegs of an account in an instrument (SHR-1).">4</validValue>
+      <validValue name="MAX_LIVE_ORDERS" description="The most live orders of an account in all instruments (SHR-1).">5</validValue>
+      <validValue name="MAX_ICEBERG_ORDERS" description="The most icebergs of an account in all instruments (SHR-1).">6</validValue>
+      <validValue name="CLOSING_ONLY" description="1 admits only closing orders in an instrument or for an account. 2 exempts an account from that state of instruments (CLO-1).">7</validValue>
+    </enum>
     <enum name="Steering" encodingType="uint8" description="An operator's intervention in a reopening plan (REO-3).">
       <validValue name="HOLD" description="Holds the current step until further notice.">1</validValue>
       <validValue name="RESUME" description="Restarts the current step and continues the plan.">2</validValue>
@@ -1272,6 +1281,15 @@
     <?everbook logicVersion=8 generateClass response=CommandAccepted?>
     <field name="header" id="1" type="commandHeader"/>
     <field name="timeoutNs" id="2" type="count64" description="The timeout in nanoseconds of engine time, measured from this command; 0 clears the countdown."/>
+  </sbe:message>
+  <sbe:message name="ChangeSetting" id="97" semanticType="MARKET_OPS" sinceVersion="2" description="Changes one setting of the header's instrument, of an account or, if it names neither, of all accounts (SET-1).">
+    <?everbook logicVersion=9 generateClass response=CommandAccepted?>
+    <field name="header" id="1" type="commandHeader"/>
+    <field name="value" id="2" type="count64" description="The new value; 0 restores the default."/>
+    <field name="account" id="3" type="id32" description="The account id, or 0."/>
+    <field name="key" id="4" type="SettingKey" description="The setting."/>
+    <field name="pad1" id="5" type="pad8"/>
+    <field name="pad2" id="6" type="pad16"/>
   </sbe:message>
   <sbe:message name="CommandBatch" id="46" semanticType="ANY" sinceVersion="2" description="Carries several commands in one message, in the layout of CommandBatchWriter. A site unpacks it; the engine itself does not accept it.">
     <?everbook logicVersion=1 outsideEngine?>

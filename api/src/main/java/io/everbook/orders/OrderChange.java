@@ -179,9 +179,9 @@ public final class OrderChange {
         return losesPriority;
     }
 
-    /** {@return whether the remainder of a triggered order waits for its trigger again (TPS-6)} */
+    /** {@return whether the remainder of an order that is not pegged waits for its trigger again (TPS-6)} */
     public boolean isParkedAgain() {
-        return losesPriority && commandNumber == 0 && price == NONE;
+        return losesPriority && commandNumber == 0;
     }
 
     /** {@return whether the event is the last of its order} */

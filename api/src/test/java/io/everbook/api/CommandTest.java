@@ -52,7 +52,7 @@ class CommandTest {
             new SetClientIdWindow(), new ChangeInstrumentTerms().decimals(2, 8, 8, 6).tickFrom(100, 5),
             new Reopen().instruments(1, 9).step(InstrumentState.CONTINUOUS, 0), new SteerReopening(),
             new Remark(), new RaiseLimits(), new DefineAsset(), new SetOrderLimits(), new SetBustWindow(),
-            new ProtectMarketMaker(), new SetCancelCountdown(),
+            new ProtectMarketMaker(), new SetCancelCountdown(), new ChangeSetting(),
             new CloseAccount(), new SetSafety(), new AwaitSafe(), new DefineChannel(), new QueryChannel(),
             new ResumeChannel(), new Deposit(), new ReverseDeposit(), new RequestWithdrawal(), new CancelWithdrawal(),
             new CommitWithdrawal(), new ClaimWithdrawal(), new SettleWithdrawal(), new SetWithdrawalLimit(),

@@ -7,6 +7,7 @@ import io.everbook.engine.admin.InstrumentCommands;
 import io.everbook.engine.admin.LedgerCommands;
 import io.everbook.engine.admin.LimitCommands;
 import io.everbook.engine.admin.PolicyCommands;
+import io.everbook.engine.admin.SettingCommands;
 import io.everbook.engine.admin.SiteCommands;
 import io.everbook.engine.event.BalancePublisher;
 import io.everbook.engine.event.EnrolmentPublisher;
@@ -57,6 +58,7 @@ final class Assembly extends TradingAssembly {
     final PolicyCommands policies;
     final SiteCommands siteCommands;
     final LimitCommands limits;
+    final SettingCommands settings;
     final MoneyCommands money;
     final ExtensionCommands extensionCommands;
     final ExtensionWork extensionWork;
@@ -85,6 +87,7 @@ final class Assembly extends TradingAssembly {
         policies = new PolicyCommands(state, scheduler, bulkCancels, transitions, reserves, marketEvents, extensions);
         siteCommands = new SiteCommands(state, definitionEvents, transitions);
         limits = new LimitCommands(state, accessEvents);
+        settings = new SettingCommands(state, bulkCancels, accessEvents);
 
         // money: deposits, withdrawals and the safe mark.
         money = new MoneyCommands(state, frame, bulkCancels, instruments::isKnownAsset, extensions);

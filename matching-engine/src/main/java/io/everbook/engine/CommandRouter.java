@@ -7,6 +7,7 @@ import io.everbook.engine.admin.InstrumentCommands;
 import io.everbook.engine.admin.LedgerCommands;
 import io.everbook.engine.admin.LimitCommands;
 import io.everbook.engine.admin.PolicyCommands;
+import io.everbook.engine.admin.SettingCommands;
 import io.everbook.engine.admin.SiteCommands;
 import io.everbook.engine.command.IncomingCommand;
 import io.everbook.engine.command.Templates;
@@ -45,6 +46,7 @@ import io.everbook.protocol.ChangeInstrumentTermsDecoder;
 import io.everbook.protocol.ChangeLogicVersionDecoder;
 import io.everbook.protocol.ChangePolicyDecoder;
 import io.everbook.protocol.ChangeSessionDecoder;
+import io.everbook.protocol.ChangeSettingDecoder;
 import io.everbook.protocol.CloseAccountDecoder;
 import io.everbook.protocol.DefineAccountDecoder;
 import io.everbook.protocol.DefineAssetDecoder;
@@ -115,6 +117,7 @@ final class CommandRouter {
     private final PolicyCommands policies;
     private final SiteCommands siteCommands;
     private final LimitCommands limits;
+    private final SettingCommands settings;
     private final ExtensionCommands extensions;
     private final MoneyCommands money;
 
@@ -145,6 +148,7 @@ final class CommandRouter {
         policies = parts.policies;
         siteCommands = parts.siteCommands;
         limits = parts.limits;
+        settings = parts.settings;
         extensions = parts.extensionCommands;
         money = parts.money;
     }
@@ -220,7 +224,8 @@ final class CommandRouter {
             case ChangeSessionDecoder.TEMPLATE_ID -> accounts.changeSession(command);
             case AdjustBalanceDecoder.TEMPLATE_ID -> ledger.adjustBalance(command);
             case DefineAssetDecoder.TEMPLATE_ID -> instruments.defineAsset(command);
-            case SetOrderLimitsDecoder.TEMPLATE_ID -> limits.setOrderLimits(command);
+            case SetOrderLimitsDecoder.TEMPLATE_ID -> settings.setOrderLimits(command);
+            case ChangeSettingDecoder.TEMPLATE_ID -> settings.change(command);
             case SetBustWindowDecoder.TEMPLATE_ID -> limits.setBustWindow(command);
             case SetFeesDecoder.TEMPLATE_ID -> ledger.setFees(command);
             case BustTradeDecoder.TEMPLATE_ID -> ledger.bustTrade(command);

@@ -5,9 +5,9 @@ import io.everbook.api.ParticipantKey;
 import io.everbook.api.Quota;
 import io.everbook.api.extension.InstrumentSection;
 import io.everbook.api.internal.Internal;
-import io.everbook.engine.book.CountLimits;
 import io.everbook.engine.book.Instrument;
 import io.everbook.engine.book.InstrumentRules;
+import io.everbook.engine.book.KeyedSetting;
 import io.everbook.engine.custody.Channel;
 import io.everbook.engine.directory.Calendar;
 import io.everbook.engine.partition.EngineState;
@@ -20,7 +20,6 @@ import io.everbook.engine.state.Words;
 import io.everbook.protocol.ChannelState;
 import io.everbook.protocol.DisconnectPolicy;
 import io.everbook.protocol.NameKind;
-
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
@@ -36,8 +35,8 @@ import java.util.List;
  */
 @Internal
 public final class DefinitionPage {
-    /** Changes with the layout of any row, and so with each instrument setting after the first 15. */
-    public static final int FORMAT = 1 + InstrumentRules.SETTINGS.rows().size() - 15;
+    /** The layout of the rows. A new setting has a key, and so does not change it. */
+    public static final int FORMAT = 1;
 
     /** A page ends after the index that reaches this length. The largest is a firm's keys, with under 4,000 words. */
     private static final int FULL_WORDS = 3_000;
@@ -80,7 +79,11 @@ public final class DefinitionPage {
         /** By the instrument's slot. A reader ignores those of instruments that it has not seen. */
         EXTENSION_SETTINGS,
         /** Those that have a section, in the order of registration. */
-        EXTENSIONS
+        EXTENSIONS,
+        /** The keyed settings that have a value, by the instrument's slot. */
+        INSTRUMENT_SETTINGS,
+        /** The same by the account's key, where 0 is the exchange. */
+        ACCOUNT_SETTINGS
     }
 
     /**
@@ -136,10 +139,11 @@ public final class DefinitionPage {
             case CHANNELS -> state.ledger().custody().channels().size();
             case SESSIONS -> state.sessions().count();
             case FEES, ACCOUNTS -> state.accounts().count() + 1;
-            case INSTRUMENTS -> state.instruments().count();
+            case INSTRUMENTS, INSTRUMENT_SETTINGS -> state.instruments().count();
             case CALENDARS -> DefineCalendar.MAX_ID + 1;
             case EXTENSION_SETTINGS -> extensions.registered().isEmpty() ? 0 : state.instruments().count();
             case EXTENSIONS -> extensions.registered().size();
+            case ACCOUNT_SETTINGS -> state.settings().accountLimit();
             default -> 1;
         };
     }
@@ -184,6 +188,8 @@ public final class DefinitionPage {
             case ASSETS -> asset(index);
             case EXTENSION_SETTINGS -> extensionSettings(state.instruments().at(index));
             case EXTENSIONS -> extension(extensions.registered().get(index));
+            case INSTRUMENT_SETTINGS -> instrumentSettings(state.instruments().at(index));
+            case ACCOUNT_SETTINGS -> accountSettings(index);
             default -> exchange(state.limits());
         }
         return true;
@@ -194,7 +200,8 @@ public final class DefinitionPage {
         return switch (section) {
             case KEYS, FIRMS -> state.participants().at(index);
             case SESSIONS -> state.sessions().at(index).participant();
-            case FEES, ACCOUNTS -> state.accounts().idOf(index) == 0 ? 0 : state.accounts().participant(index);
+            case FEES, ACCOUNTS, ACCOUNT_SETTINGS ->
+                state.accounts().idOf(index) == 0 ? 0 : state.accounts().participant(index);
             default -> 0;
         };
     }
@@ -256,10 +263,28 @@ public final class DefinitionPage {
         instrument.terms().write(page::putLong);
         InstrumentRules.SETTINGS.write(instrument.rules(), page::putLong);
         // The count limits are the upper halves of two words. Release 0.2.0 writes 0 there and ignores what it reads.
-        final CountLimits counts = state.orderLimits().counts(instrument);
-        page.putInt(counts.icebergParts()).putInt(state.orderLimits().of(instrument))
-            .putInt(counts.parkedOrders()).putInt(view.calendarOf(instrument.id()));
+        page.putInt((int) instrument.setting(KeyedSetting.MAX_ICEBERG_PARTS))
+            .putInt((int) instrument.setting(KeyedSetting.ORDER_LIMITS))
+            .putInt((int) instrument.setting(KeyedSetting.MAX_PARKED_ORDERS)).putInt(view.calendarOf(instrument.id()));
         put(instrument.isRemoved() ? 1 : 0);
+    }
+
+    private void instrumentSettings(final Instrument instrument) {
+        for (final KeyedSetting setting : KeyedSetting.ALL) {
+            if (!setting.isOrderLimit() && instrument.setting(setting) != setting.usual()) {
+                start(Section.INSTRUMENT_SETTINGS, instrument.id(), null);
+                put(setting.key().value(), instrument.setting(setting));
+            }
+        }
+    }
+
+    private void accountSettings(final int key) {
+        for (final KeyedSetting setting : KeyedSetting.ALL) {
+            if (state.settings().own(setting, key) != 0) {
+                start(Section.ACCOUNT_SETTINGS, state.accounts().idOf(key), null);
+                put(setting.key().value(), state.settings().own(setting, key));
+            }
+        }
     }
 
     private void calendar(final Calendar calendar) {

@@ -13,10 +13,12 @@ import io.everbook.api.internal.Internal;
  * @param icebergParts   the limit on the parts of an iceberg (ICE-3).
  * @param parkedOrders   the limit on an account's parked orders (STP-5).
  * @param lastTradeId    the id of the last trade, which is also the number of trades.
+ * @param peggedOrders the most repricing pegs of an account.
+ * @param isClosingOnly whether it admits only closing orders.
  * @hidden
  */
 @Internal
 public record ListingDetails(
     long lastPrice, long referencePrice, int entryBand, int executionBand, int maxOpenOrders, int icebergParts,
-    int parkedOrders, long lastTradeId) {
+    int parkedOrders, long lastTradeId, int peggedOrders, boolean isClosingOnly) {
 }

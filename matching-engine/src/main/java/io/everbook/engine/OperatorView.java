@@ -4,12 +4,12 @@ import io.everbook.api.EverbookException;
 import io.everbook.api.InstrumentDecimals;
 import io.everbook.api.Queries;
 import io.everbook.api.internal.Internal;
+import io.everbook.engine.book.KeyedSetting;
 import io.everbook.engine.partition.EngineState;
 import io.everbook.engine.risk.Accounts;
 import io.everbook.engine.risk.BalanceTable;
 import io.everbook.protocol.NameKind;
 import io.everbook.protocol.Side;
-
 import java.util.List;
 
 /**
@@ -109,7 +109,8 @@ public final class OperatorView {
                 .put("maxPrice", listing.maxPrice()).put("extension", engine.extensions().ownerOf(id))
                 .put("priceDecimals", decimals.price()).put("quantityDecimals", decimals.quantity())
                 .put("base", listing.base().id()).put("baseDecimals", listing.base().decimals())
-                .put("quote", listing.quote().id()).put("quoteDecimals", listing.quote().decimals());
+                .put("quote", listing.quote().id()).put("quoteDecimals", listing.quote().decimals())
+                .put("closingOnly", state.instruments().find(id).setting(KeyedSetting.CLOSING_ONLY));
         }
         return 0;
     }
@@ -149,7 +150,8 @@ public final class OperatorView {
         final int key = state.accounts().keyOf(id);
         if (key != Accounts.NONE) {
             named(NameKind.ACCOUNT, id).put("participant", state.accounts().participant(key))
-                .put("enabled", state.accounts().isEnabled(key));
+                .put("enabled", state.accounts().isEnabled(key))
+                .put("closingOnly", state.settings().own(KeyedSetting.CLOSING_ONLY, key));
         }
         return 0;
     }

@@ -30,7 +30,7 @@ public record TradingTerms(
         final long rates = state.ledger().rates().of(account, instrument);
         return new TradingTerms(account == 0 || state.accounts().isEnabled(found.account()), FeeRates.maker(rates),
             FeeRates.taker(rates), listed != null && OrderRates.isInBase(
-                OrderRates.of(state.ledger(), state.orderLimits(), account, listed, Side.BUY.value())),
+                OrderRates.of(state.ledger(), account, listed, Side.BUY.value())),
             SelfTradePrevention.get((short) found.selfTradePrevention()));
     }
 }

@@ -7,13 +7,15 @@ import io.everbook.api.ParticipantKey;
 import io.everbook.api.PositionTie;
 import io.everbook.api.StopTrigger;
 import io.everbook.api.TradingCalendar;
+import io.everbook.api.internal.Feature;
 import io.everbook.api.internal.Internal;
-import io.everbook.engine.book.CountLimits;
 import io.everbook.engine.book.Instrument;
+import io.everbook.engine.book.KeyedSetting;
 import io.everbook.engine.book.OrderId;
 import io.everbook.engine.book.OrderLimits;
 import io.everbook.engine.book.OrderSlab;
 import io.everbook.engine.book.Ratio;
+import io.everbook.engine.book.Settings;
 import io.everbook.engine.book.SpecialTerms;
 import io.everbook.engine.directory.Calendar;
 import io.everbook.engine.directory.Names;
@@ -29,7 +31,6 @@ import io.everbook.protocol.PegPrice;
 import io.everbook.protocol.SelfTradePrevention;
 import io.everbook.protocol.Side;
 import io.everbook.protocol.TimeInForce;
-
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -230,10 +231,49 @@ public final class VenueView {
         if (found == null) {
             return null;
         }
-        final CountLimits counts = state.orderLimits().counts(found);
         return new ListingDetails(found.lastPrice(), found.reference(), found.rules().entryBand(),
-            found.rules().executionBand(), found.rules().maxOpenOrders(), counts.icebergParts(),
-            counts.parkedOrders() == CountLimits.NONE.parkedOrders() ? 0 : counts.parkedOrders(), found.lastTradeId());
+            found.rules().executionBand(), found.rules().maxOpenOrders(),
+            (int) found.setting(KeyedSetting.MAX_ICEBERG_PARTS), limit(KeyedSetting.MAX_PARKED_ORDERS, found),
+            found.lastTradeId(), limit(KeyedSetting.MAX_PEGGED_ORDERS, found),
+            found.setting(KeyedSetting.CLOSING_ONLY) != 0);
+    }
+
+    private int limit(final KeyedSetting setting, final Instrument instrument) {
+        return setting.since().isIn(state.logicVersion()) && instrument.setting(setting) < Integer.MAX_VALUE
+            ? (int) instrument.setting(setting) : 0;
+    }
+
+    /**
+     * Looks up the most live orders of an account (SHR-1).
+     *
+     * @param session the session whose default account is meant, or 0 for an account without a limit of its own.
+     * @return the limit, or 0 if there is none.
+     * @hidden
+     */
+    @Internal
+    public int liveOrderLimit(final int session) {
+        return limit(state.settings().liveOrders(accountKeyOf(session), state.limits().orders()));
+    }
+
+    /**
+     * Looks up the most icebergs of an account (SHR-1).
+     *
+     * @param session the session whose default account is meant, or 0 for an account without a limit of its own.
+     * @return the limit, or 0 if there is none.
+     * @hidden
+     */
+    @Internal
+    public int icebergLimit(final int session) {
+        final KeyedSetting setting = KeyedSetting.MAX_ICEBERG_ORDERS;
+        return limit(state.settings().of(setting, accountKeyOf(session), setting.usual()));
+    }
+
+    private int accountKeyOf(final int session) {
+        return session == 0 ? Settings.EXCHANGE : state.sessions().find(session).account();
+    }
+
+    private int limit(final long share) {
+        return state.has(Feature.ACCOUNT_SHARES) && share < Integer.MAX_VALUE ? (int) share : 0;
     }
 
     /**
@@ -402,7 +442,7 @@ public final class VenueView {
      */
     @Internal
     public int unlimitedInstruments() {
-        return state.orderLimits().unlimited();
+        return state.settings().unlimited();
     }
 
     private static Asset asset(final int id, final Ratio ratio, final Instrument of) {
@@ -417,7 +457,7 @@ public final class VenueView {
      */
     public boolean hasMinimumsOnMarket(final int instrument) {
         final Instrument found = state.instruments().find(instrument);
-        return found != null && state.orderLimits().has(found, OrderLimits.MINIMUMS_ON_MARKET);
+        return found != null && OrderLimits.has(found, OrderLimits.MINIMUMS_ON_MARKET);
     }
 
     /**

@@ -11,10 +11,10 @@ import io.everbook.api.KeyRight;
 import io.everbook.api.ParticipantKey;
 import io.everbook.api.RaiseLimits;
 import io.everbook.api.SetOrderLimits;
-import io.everbook.engine.book.CountLimits;
 import io.everbook.engine.book.Instrument.Filters;
 import io.everbook.engine.book.InstrumentRules;
 import io.everbook.engine.book.InstrumentTerms;
+import io.everbook.engine.book.KeyedSetting;
 import io.everbook.engine.book.OrderLimits;
 import io.everbook.engine.partition.Limits;
 import io.everbook.engine.session.Role;
@@ -22,7 +22,7 @@ import io.everbook.protocol.ChangeInstrumentRulesEncoder;
 import io.everbook.protocol.InstrumentState;
 import io.everbook.venue.VenueState.Session;
 import io.everbook.venue.VenueState.SessionSettings;
-
+import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 
 /** Builds the commands that have many fields from the values of a {@link VenueState}. */
@@ -60,13 +60,15 @@ final class Commands {
         return command;
     }
 
-    static SetOrderLimits orderLimits(final int bits, final CountLimits counts) {
+    static SetOrderLimits orderLimits(final ToIntFunction<KeyedSetting> values) {
+        final int bits = values.applyAsInt(KeyedSetting.ORDER_LIMITS);
         return new SetOrderLimits().minimumsOnMarket((bits & OrderLimits.MINIMUMS_ON_MARKET) != 0)
             .minNotionalOnAmend((bits & OrderLimits.MIN_NOTIONAL_ON_AMEND) != 0)
             .closeBelowMinimums((bits & OrderLimits.CLOSE_BELOW_MINIMUMS) != 0)
             .feeWithinAmount((bits & OrderLimits.FEE_WITHIN_AMOUNT) != 0)
             .feeInReceivedAsset((bits & OrderLimits.FEE_IN_RECEIVED_ASSET) != 0)
-            .maxIcebergParts(counts.icebergParts()).maxParkedOrders(counts.parkedOrders());
+            .maxIcebergParts(values.applyAsInt(KeyedSetting.MAX_ICEBERG_PARTS))
+            .maxParkedOrders(values.applyAsInt(KeyedSetting.MAX_PARKED_ORDERS));
     }
 
     static DefineSession session(final Session session) {

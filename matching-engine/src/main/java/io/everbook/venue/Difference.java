@@ -19,12 +19,12 @@ import io.everbook.api.SetQuota;
 import io.everbook.api.SetWithdrawalLimit;
 import io.everbook.engine.book.Instrument.Filters;
 import io.everbook.venue.Step.Stage;
+import io.everbook.venue.Subject.Kind;
 import io.everbook.venue.VenueState.Asset;
 import io.everbook.venue.VenueState.Calendar;
 import io.everbook.venue.VenueState.Listing;
 import io.everbook.venue.VenueState.Session;
 import io.everbook.venue.VenueState.SessionSettings;
-
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -63,6 +63,9 @@ final class Difference {
     private void compare(final Subject subject) {
         final int id = subject.id();
         name(subject);
+        if (subject.kind() == Kind.INSTRUMENT || subject.kind() == Kind.ACCOUNT || subject.kind() == Kind.LIMITS) {
+            KeyedSettings.compare(live, wanted, subject, (stage, command) -> add(stage, subject, command));
+        }
         switch (subject.kind()) {
             case LIMITS -> change(Stage.LIMITS, subject, live.limits, wanted.limits, Commands::limits);
             case EXTENSION -> change(Stage.ACTIVATIONS, subject, live.has(subject), true,
@@ -123,9 +126,6 @@ final class Difference {
         }
         change(Stage.TERMS, subject, from.terms(), to.terms(), next -> Commands.terms(next).instrument(id));
         change(Stage.RULES, subject, from.rules(), to.rules(), next -> Commands.rules(next).instrument(id));
-        if (from.orderLimits() != to.orderLimits() || !live.counts(id).equals(to.counts())) {
-            add(Stage.ORDER_LIMITS, subject, Commands.orderLimits(to.orderLimits(), to.counts()).instrument(id));
-        }
         change(Stage.CALENDAR_ASSIGNMENTS, subject, from.calendar(), to.calendar(),
             next -> new AssignCalendar().calendar(next).instrument(id));
         if (!Objects.equals(live.sections.get(id), wanted.sections.get(id))) {

@@ -2,7 +2,6 @@ package io.everbook.venue;
 
 import io.everbook.api.ParticipantKey;
 import io.everbook.api.Quota;
-import io.everbook.engine.book.CountLimits;
 import io.everbook.engine.book.Instrument.Filters;
 import io.everbook.engine.book.InstrumentRules;
 import io.everbook.engine.book.InstrumentTerms;
@@ -99,20 +98,13 @@ final class EntryWriter {
         fees(0, subject.id());
         new SettingValues(scale).write(InstrumentRules.SETTINGS, rules, settings);
         new SettingValues(scale).write(InstrumentTerms.SETTINGS, listing.terms(), settings);
-        put("order-limits", Notation.words(listing.orderLimits(), Notation.ORDER_LIMITS), List.of());
-        final Map<String, Object> initial = counts(CountLimits.initial(state.logicVersion));
-        counts(listing.counts()).forEach((name, value) -> put(name, value, initial.get(name)));
+        settings.putAll(KeyedSettings.write(state, subject, false));
         final VenueState.Section section = state.sections.get(subject.id());
         if (section != null) {
             final VenueState.Extension extension = state.extensions.get(section.extension());
             put(extension.key(),
                 new SectionValues(scale).write(extension.code().get().settings(), section.values().iterator()));
         }
-    }
-
-    static Map<String, Object> counts(final CountLimits limits) {
-        return map(InstrumentReader.ICEBERG_PARTS, limits.icebergParts(), InstrumentReader.PARKED_ORDERS,
-            limits.parkedOrders() == CountLimits.NONE.parkedOrders() ? Notation.NONE : limits.parkedOrders());
     }
 
     private Object assetName(final int id) {
@@ -165,6 +157,7 @@ final class EntryWriter {
             }
         });
         put("instrument-fees", byInstrument, Map.of());
+        settings.putAll(KeyedSettings.write(state, Kind.ACCOUNT.of(id), false));
     }
 
     private void fees(final int account, final int instrument) {

@@ -78,7 +78,8 @@ final class FirmReader {
     }
 
     private int account(final int firm, final Rates ofFirm, final Value key, final Value value) {
-        final Fields fields = new Fields(value, "name", "trade-group", "fees", "instrument-fees");
+        final Fields fields =
+            new Fields(value, KeyedSettings.names(Kind.ACCOUNT, "name", "trade-group", "fees", "instrument-fees"));
         final int id = declare(Kind.ACCOUNT, key, fields);
         final Account live = target.live.accounts.get(id);
         final int group = fields.get("trade-group", Value::count, live == null ? 0 : live.tradeGroup());
@@ -87,6 +88,7 @@ final class FirmReader {
             Target.requireUnchanged(fields.at("trade-group"), "the trade group", live.tradeGroup(), group);
         }
         target.wanted.accounts.put(id, new Account(firm, group));
+        KeyedSettings.read(target, Kind.ACCOUNT.of(id), fields);
         fees.set(id, 0, fields.get("fees", fees::rates, ofFirm));
         for (final Value.Entry entry : fields.entries("instrument-fees")) {
             fees.set(id, target.resolve(Kind.INSTRUMENT, entry.key()), fees.rates(entry.value()));

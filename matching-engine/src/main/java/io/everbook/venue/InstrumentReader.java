@@ -2,9 +2,7 @@ package io.everbook.venue;
 
 import io.everbook.api.InstrumentDecimals;
 import io.everbook.api.NameSyntax;
-import io.everbook.api.internal.Feature;
 import io.everbook.engine.book.Breaker;
-import io.everbook.engine.book.CountLimits;
 import io.everbook.engine.book.Instrument.Filters;
 import io.everbook.engine.book.InstrumentRules;
 import io.everbook.engine.book.InstrumentTerms;
@@ -28,8 +26,6 @@ import java.util.TreeSet;
 
 /** Reads the section {@code instruments}, and converts decimal prices and quantities to each instrument's units. */
 final class InstrumentReader {
-    static final String ICEBERG_PARTS = "max-iceberg-parts";
-    static final String PARKED_ORDERS = "max-parked-orders";
     static final List<String> SETTINGS = settings();
     private static final int USUAL_QUANTITY_DECIMALS = 8;
 
@@ -57,7 +53,7 @@ final class InstrumentReader {
             "fees"));
         InstrumentRules.SETTINGS.rows().forEach(row -> names.add(row.name()));
         InstrumentTerms.SETTINGS.rows().forEach(row -> names.add(names.indexOf("allocation"), row.name()));
-        names.addAll(List.of("order-limits", ICEBERG_PARTS, PARKED_ORDERS));
+        names.addAll(List.of(KeyedSettings.names(Kind.INSTRUMENT)));
         return names.stream().distinct().toList();
     }
 
@@ -77,6 +73,7 @@ final class InstrumentReader {
         final int id = target.declare(Kind.INSTRUMENT, known == 0 ? draftFor(listing) : known, key);
         drafts.remove(id);
         target.wanted.instruments.put(id, listing);
+        KeyedSettings.read(target, Kind.INSTRUMENT.of(id), fields);
         fees.set(0, id, fields.get("fees", fees::rates, null));
         sections.read(id, fields);
     }
@@ -126,23 +123,7 @@ final class InstrumentReader {
         final InstrumentState initial = fields.get("initial-state", given -> given.choice(InstrumentState.values()),
             calendar == 0 ? InstrumentState.CONTINUOUS : InstrumentState.CLOSED);
         return new Listing(live == null ? initial : live.state(), filters, terms, rules(fields, scale, base, quote),
-            fields.get("order-limits", given -> given.bits(Notation.ORDER_LIMITS), 0), counts(fields, id), calendar);
-    }
-
-    /** An omitted limit is kept, so that a file from before these limits changes nothing. */
-    private CountLimits counts(final Fields fields, final int id) {
-        final CountLimits live = target.live.counts(id);
-        return new CountLimits(
-            fields.get(ICEBERG_PARTS, given -> limit(given, CountLimits.NONE.icebergParts()), live.icebergParts()),
-            fields.get(PARKED_ORDERS, given -> limit(given, CountLimits.NONE.parkedOrders()), live.parkedOrders()));
-    }
-
-    private int limit(final Value given, final int max) {
-        final int limit = given.limit(max);
-        given.require(limit == max || Feature.ORDER_COUNT_LIMITS.isIn(target.live.logicVersion),
-            "this limit needs logic version " + Feature.ORDER_COUNT_LIMITS.since() + ", but the exchange runs version "
-                + target.live.logicVersion + "; raise the version first");
-        return limit;
+            calendar);
     }
 
     private int asset(final Fields fields, final String side, final String inSymbol, final int live) {
@@ -268,8 +249,8 @@ final class InstrumentReader {
         }));
     }
 
-    private long value(final Row<?> row, final Fields fields, final Scale scale) {
-        return new SettingValues(scale).read(row, fields, target.live.logicVersion);
+    private static long value(final Row<?> row, final Fields fields, final Scale scale) {
+        return new SettingValues(scale).read(row, fields);
     }
 
     private static long units(

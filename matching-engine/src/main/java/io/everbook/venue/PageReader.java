@@ -6,10 +6,10 @@ import io.everbook.api.Quota;
 import io.everbook.api.TradingCalendar;
 import io.everbook.api.extension.InstrumentSection;
 import io.everbook.engine.DefinitionPage;
-import io.everbook.engine.book.CountLimits;
 import io.everbook.engine.book.Instrument.Filters;
 import io.everbook.engine.book.InstrumentRules;
 import io.everbook.engine.book.InstrumentTerms;
+import io.everbook.engine.book.KeyedSetting;
 import io.everbook.engine.book.Ratio;
 import io.everbook.engine.partition.Limits;
 import io.everbook.engine.risk.Assets;
@@ -26,7 +26,6 @@ import io.everbook.venue.VenueState.Listing;
 import io.everbook.venue.VenueState.Rates;
 import io.everbook.venue.VenueState.Session;
 import io.everbook.venue.VenueState.SessionSettings;
-
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.List;
@@ -89,12 +88,22 @@ final class PageReader {
             case EXTENSION_SETTINGS -> state.sections.put(id,
                 new VenueState.Section(number(), IntStream.range(0, number()).mapToObj(i -> word()).toList()));
             case EXTENSIONS -> extension(id, name);
+            case INSTRUMENT_SETTINGS -> setting(Kind.INSTRUMENT.of(id), KeyedSetting.of(word()), word());
+            case ACCOUNT_SETTINGS ->
+                setting(id == 0 ? Subject.LIMITS : Kind.ACCOUNT.of(id), KeyedSetting.of(word()), word());
             default -> {
                 state.logicVersion = number();
                 state.hasKeys = word() == 1;
                 state.limits = new Limits(number(), number(), number(), number(), number(), number());
                 state.controlled.addAll(list());
             }
+        }
+    }
+
+    /** Skips the setting of a later release. */
+    private void setting(final Subject subject, final KeyedSetting setting, final long value) {
+        if (setting != null) {
+            state.setting(subject, setting, value);
         }
     }
 
@@ -122,11 +131,13 @@ final class PageReader {
         final Filters filters = new Filters(word(), word(), word(), word(), word(), word());
         final InstrumentTerms terms = InstrumentTerms.read(this::word);
         final InstrumentRules rules = InstrumentRules.read(this::word);
-        final int parts = page.getInt();
-        final int options = page.getInt();
-        final int parked = page.getInt();
-        final Listing listing = new Listing(now, filters, terms, rules, options,
-            parts == 0 ? CountLimits.NONE : new CountLimits(parts, parked), page.getInt());
+        for (final KeyedSetting setting
+            : List.of(KeyedSetting.MAX_ICEBERG_PARTS, KeyedSetting.ORDER_LIMITS, KeyedSetting.MAX_PARKED_ORDERS)) {
+            final int value = page.getInt();
+            // Release 0.2.0 has no count limits, and writes 0.
+            state.setting(Kind.INSTRUMENT.of(id), setting, value == 0 ? setting.initial(1) : value);
+        }
+        final Listing listing = new Listing(now, filters, terms, rules, page.getInt());
         imply(listing.rules().baseAsset(), listing.terms().base());
         imply(listing.rules().quoteAsset(), listing.terms().quote());
         if (word() == 1) {

@@ -67,8 +67,8 @@ final class PlanWriter {
         final Map<String, Object> settings = EntryWriter.settings(state, subject);
         settings.remove("id");
         settings.remove("initial-state");
-        if (subject.kind() == Kind.INSTRUMENT) {
-            settings.putAll(EntryWriter.counts(state.counts(subject.id())));
+        if (subject.kind() == Kind.INSTRUMENT || subject.kind() == Kind.LIMITS) {
+            settings.putAll(KeyedSettings.write(state, subject, true));
         }
         for (final VenueState.Extension extension : state.extensions.values()) {
             if (subject.kind() == Kind.INSTRUMENT && settings.remove(extension.key()) instanceof Map<?, ?> section) {

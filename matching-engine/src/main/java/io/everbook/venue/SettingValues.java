@@ -14,15 +14,12 @@ record SettingValues(Scale scale) {
 
     private static final int BAND_DECIMALS = 2;
 
-    long read(final Row<?> row, final Fields fields, final int logicVersion) {
+    long read(final Row<?> row, final Fields fields) {
         final Type type = row.type();
         if (!fields.has(row.name())) {
             return type.min();
         }
         final Value given = fields.get(row.name());
-        if (row.since() != null) {
-            given.require(row.since().isIn(logicVersion), "the setting needs logic version " + row.since().since());
-        }
         final long value = switch (type.kind()) {
             case NUMBER -> given.integer((int) type.min(), (int) type.max());
             case CHOICE -> type.min() + given.index(Notation.words(type.choices()));

@@ -32,6 +32,7 @@ record Step(Subject subject, Command<?> command) {
         NAMES(Role.MARKET_OPS | Role.SYSTEM),
         RULES(Role.MARKET_OPS),
         ORDER_LIMITS(Role.MARKET_OPS),
+        SETTINGS(Role.MARKET_OPS),
         FEES(Role.MARKET_OPS),
         CALENDAR_ASSIGNMENTS(Role.MARKET_OPS),
         FILTERS_BEFORE_SECTIONS(Role.MARKET_OPS),

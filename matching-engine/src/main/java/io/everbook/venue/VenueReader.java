@@ -30,8 +30,8 @@ final class VenueReader {
 
     /** Stops after a group of sections with errors, because every reference to a faulty entry would fail too. */
     void read(final VenueFile file) {
-        final Fields root = new Fields(
-            file.root(), "assets", "calendars", "fees", "instruments", "firms", "gateway-key", "channels", "templates");
+        final Fields root = new Fields(file.root(),
+            "assets", "calendars", "fees", "instruments", "firms", "gateway-key", "channels", "templates", "limits");
         final FeeReader fees = new FeeReader(target);
         target.each(Kind.ASSET, root.entries("assets"), this::asset);
         target.each(Kind.CALENDAR, root.entries("calendars"), new CalendarReader(target)::read);
@@ -49,6 +49,10 @@ final class VenueReader {
         target.throwErrors();
         if (root.has("gateway-key")) {
             keys.readGatewayKey(root.get("gateway-key"));
+        }
+        if (root.has("limits")) {
+            KeyedSettings.read(
+                target, Subject.LIMITS, new Fields(root.get("limits"), KeyedSettings.names(Kind.LIMITS)));
         }
         raiseLimits(file.root());
         checkFixedLimits(file.root());

@@ -5,18 +5,18 @@ import io.everbook.api.ParticipantKey;
 import io.everbook.api.Quota;
 import io.everbook.api.TradingHours;
 import io.everbook.api.extension.InstrumentSection;
-import io.everbook.engine.book.CountLimits;
 import io.everbook.engine.book.Instrument.Filters;
 import io.everbook.engine.book.InstrumentRules;
 import io.everbook.engine.book.InstrumentTerms;
+import io.everbook.engine.book.KeyedSetting;
 import io.everbook.engine.partition.Limits;
 import io.everbook.engine.risk.Assets;
 import io.everbook.protocol.DisconnectPolicy;
 import io.everbook.protocol.InstrumentState;
 import io.everbook.protocol.SelfTradePrevention;
 import io.everbook.venue.Subject.Kind;
-
 import java.time.LocalDate;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -39,6 +39,8 @@ final class VenueState {
     final Map<Integer, Channel> channels = new TreeMap<>();
     final NavigableMap<Long, Rates> fees = new TreeMap<>();
     final Map<Subject, String> names = new HashMap<>();
+    /** The keyed settings that instruments, accounts and {@link Subject#LIMITS} have themselves. */
+    final Map<Subject, Map<KeyedSetting, Long>> settings = new HashMap<>();
     /** The registered extensions that have a section, by id. */
     final Map<Integer, Extension> extensions = new TreeMap<>();
     final Set<Integer> activeExtensions = new HashSet<>();
@@ -65,8 +67,7 @@ final class VenueState {
      * a trading state.
      */
     record Listing(
-        InstrumentState state, Filters filters, InstrumentTerms terms, InstrumentRules rules, int orderLimits,
-        CountLimits counts, int calendar) {
+        InstrumentState state, Filters filters, InstrumentTerms terms, InstrumentRules rules, int calendar) {
 
         Scale scale() {
             return new Scale(terms.base(), terms.quote());
@@ -76,7 +77,7 @@ final class VenueState {
         Listing draft() {
             final long max = Long.MAX_VALUE;
             return new Listing(state, new Filters(filters.tickSize(), 2 * filters.lotSize(), max, max, max, max),
-                InstrumentTerms.NONE, InstrumentRules.NONE, 0, CountLimits.NONE, 0);
+                InstrumentTerms.NONE, InstrumentRules.NONE, 0);
         }
 
         /** Returns a draft's second filters, with the real lot and highest price, which an extension depends on. */
@@ -138,10 +139,18 @@ final class VenueState {
         return key == 0 ? Subject.DEFAULT_FEES : Kind.INSTRUMENT.of((int) key);
     }
 
-    /** Returns the count limits that an instrument has, or would have if it were defined now. */
-    CountLimits counts(final int instrument) {
-        return instruments.containsKey(instrument) ? instruments.get(instrument).counts()
-            : CountLimits.initial(logicVersion);
+    /** Returns the value that an entry has, or would have if it were defined now. */
+    long setting(final Subject subject, final KeyedSetting setting) {
+        return settings.getOrDefault(subject, Map.of()).getOrDefault(setting, initial(subject, setting));
+    }
+
+    void setting(final Subject subject, final KeyedSetting setting, final long value) {
+        settings.computeIfAbsent(subject, none -> new EnumMap<>(KeyedSetting.class)).put(setting, value);
+    }
+
+    /** Only an instrument has a value from the start. */
+    long initial(final Subject subject, final KeyedSetting setting) {
+        return subject.kind() == Kind.INSTRUMENT ? setting.initial(logicVersion) : 0;
     }
 
     VenueState copy() {
@@ -158,6 +167,7 @@ final class VenueState {
         copy.channels.putAll(channels);
         copy.fees.putAll(fees);
         copy.names.putAll(names);
+        settings.forEach((subject, values) -> copy.settings.put(subject, new EnumMap<>(values)));
         copy.extensions.putAll(extensions);
         copy.activeExtensions.addAll(activeExtensions);
         copy.sections.putAll(sections);

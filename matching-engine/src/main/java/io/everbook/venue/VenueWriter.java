@@ -24,6 +24,10 @@ final class VenueWriter {
         if (state.has(Subject.DEFAULT_FEES)) {
             section("", "fees", List.of(Subject.DEFAULT_FEES));
         }
+        final Map<String, Object> limits = KeyedSettings.write(state, Subject.LIMITS, false);
+        if (!limits.isEmpty()) {
+            entry("", "limits", limits);
+        }
         section("instruments", Kind.INSTRUMENT);
         firms();
         section("channels", Kind.CHANNEL);

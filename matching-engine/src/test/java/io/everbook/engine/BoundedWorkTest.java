@@ -5,6 +5,7 @@ import io.everbook.api.ChangeAccount;
 import io.everbook.api.ChangeInstrumentRules;
 import io.everbook.api.ChangePolicy;
 import io.everbook.api.ChangeSession;
+import io.everbook.api.ChangeSetting;
 import io.everbook.api.Command;
 import io.everbook.api.Epoch;
 import io.everbook.api.MassQuote;
@@ -22,13 +23,13 @@ import io.everbook.protocol.Allocation;
 import io.everbook.protocol.InstrumentState;
 import io.everbook.protocol.Reason;
 import io.everbook.protocol.SelfTradePrevention;
+import io.everbook.protocol.SettingKey;
 import io.everbook.protocol.Steering;
 import io.everbook.protocol.TimeInForce;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 
 import static io.everbook.engine.EngineRig.OPERATOR;
 import static io.everbook.engine.EngineRig.cancel;
@@ -218,6 +219,7 @@ class BoundedWorkTest {
     @Test
     @Rule("WRK-3")
     void shouldRefuseAnOrderWhoseCheckWouldReadTooMuchOfTheBook() {
+        rig.send(OPERATOR, new ChangeSetting().key(SettingKey.MAX_LIVE_ORDERS).value(100_000));
         for (int level = 1; level <= 65_537; level++) {
             rig.send(SELLER, limit(++ids, SELL, 5L * level, 10));
         }

@@ -3,6 +3,7 @@ package io.everbook.engine;
 import io.everbook.api.AdjustBalance;
 import io.everbook.api.Balances;
 import io.everbook.api.Bytes32;
+import io.everbook.api.ChangeLogicVersion;
 import io.everbook.api.ChangeSession;
 import io.everbook.api.DefineChannel;
 import io.everbook.api.DefineSession;
@@ -12,8 +13,11 @@ import io.everbook.api.Withdrawal;
 import io.everbook.engine.rules.Rule;
 import io.everbook.protocol.Side;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.util.UUID;
+import java.util.stream.IntStream;
 
 import static io.everbook.engine.EngineRig.OPERATOR;
 import static io.everbook.engine.MoneyRig.ALICE;
@@ -163,5 +167,26 @@ class DepositTest {
 
     private static ReverseDeposit reversal(final long entry, final long amount) {
         return new ReverseDeposit().channel(1).entry(entry).deposit(1).account(ALICE).asset(QUOTE).amount(amount);
+    }
+
+    /** Alice's transfers would push Bob's out of a single window, so that his retry would be booked again. */
+    @ParameterizedTest
+    @CsvSource({"8, BOOKED", "9, BOOKED before"})
+    @Rule("SHR-3")
+    void shouldRememberATransferWhateverAnotherAccountSends(final int logicVersion, final String retry) {
+        IntStream.range(0, 3).forEach(member -> rig.log.report(MoneyRig.SITES, member, logicVersion));
+        IntStream.rangeClosed(8, logicVersion)
+            .forEach(version -> rig.accept(OPERATOR, new ChangeLogicVersion().logicVersion(version)));
+        rig.accept(WALLET, deposit(1, ALICE, 100_000));
+        rig.accept(WALLET, deposit(2, BOB, 1));
+        final Transfer ofBob =
+            new Transfer().requestId(new UUID(0, 1)).fromAccount(BOB).toAccount(ALICE).asset(QUOTE).amount(1);
+        rig.accept(OPERATOR, ofBob);
+        final Transfer ofAlice = new Transfer().fromAccount(ALICE).toAccount(BOB).asset(QUOTE).amount(1);
+        IntStream.rangeClosed(1, 70_000).forEach(id -> rig.log.send(OPERATOR, ofAlice.requestId(new UUID(0, id))));
+
+        assertThat(rig.send(OPERATOR, ofBob)).endsWith(retry);
+        assertThat(rig.send(OPERATOR, ofAlice.requestId(new UUID(0, 5_000)))).containsExactly("BOOKED before");
+        assertThat(rig.send(OPERATOR, ofAlice.requestId(new UUID(0, 2_000)))).endsWith("BOOKED");
     }
 }

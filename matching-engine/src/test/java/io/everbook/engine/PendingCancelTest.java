@@ -19,6 +19,8 @@ import io.everbook.protocol.InstrumentState;
 import io.everbook.protocol.TimeInForce;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -256,5 +258,31 @@ class PendingCancelTest {
             .replaceAll(".* DONE .*", "DONE").replaceAll("(NOT CANCELLED) #0", "$1")
             .replaceAll(".* MASS_CANCELLED #\\d+ ", "").replaceAll(".* CANCELLED #\\d+ \\S+ (\\S+) .* ", "$1 "))
             .toList();
+    }
+
+    /** The buyer could still cancel its stop, which would make the seller's pending cancel a free option. */
+    @ParameterizedTest
+    @CsvSource({"8, 2100", "9, 2000"})
+    @Rule("WRK-2")
+    void shouldCancelBeforeAStopOfTheSameWorkIsActivated(final int logicVersion, final long bought) {
+        open(logicVersion);
+        send(BUYER, special(1).side(BUY).quantity(100).stopLimit(100, 200));
+        send(BUYER, market(2, BUY, 2_000));
+
+        assertThat(outline(send(SELLER, cancel(3)))).containsExactly("DONE");
+
+        assertThat(outline(finish())).containsExactly("c3 REQUESTED");
+        assertThat(ledger.funds(5, BASE)).isEqualTo(bought + "/0");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"8, c1 REQUESTED", "9, DONE"})
+    @Rule("WRK-2")
+    void shouldBindATakerThatMakesACancelWait(final int logicVersion, final String response) {
+        open(logicVersion);
+        send(BUYER, market(1, BUY, 2_000));
+        send(SELLER, cancel(2));
+
+        assertThat(outline(send(BUYER, cancel(1)))).containsExactly(response);
     }
 }

@@ -8,6 +8,7 @@ import io.everbook.api.CancelWithdrawal;
 import io.everbook.api.ChangeInstrumentTerms;
 import io.everbook.api.ChangeLogicVersion;
 import io.everbook.api.ChangePolicy;
+import io.everbook.api.ChangeSetting;
 import io.everbook.api.ClaimWithdrawal;
 import io.everbook.api.CloseAccount;
 import io.everbook.api.Command;
@@ -47,9 +48,9 @@ import io.everbook.protocol.InstrumentState;
 import io.everbook.protocol.NameKind;
 import io.everbook.protocol.PolicyKind;
 import io.everbook.protocol.SafetyLevel;
+import io.everbook.protocol.SettingKey;
 import io.everbook.protocol.Side;
 import io.everbook.protocol.Steering;
-
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -124,6 +125,7 @@ final class Reach {
             case "SetOrderLimits" -> passes(new SetOrderLimits().instrument(SentCommands.INSTRUMENT)) ? ALL : NOBODY;
             case "CloseAccount" -> passes(new CloseAccount().account(STRANGER.account())) ? ALL : NOBODY;
             case "SetBustWindow" -> passes(new SetBustWindow()) ? ALL : NOBODY;
+            case "ChangeSetting" -> passes(new ChangeSetting().key(SettingKey.MAX_LIVE_ORDERS)) ? ALL : NOBODY;
             case "SetName" -> passes(new SetName().kind(NameKind.ACCOUNT).id(STRANGER.account())) ? ALL : NOBODY;
             case "DefineCalendar" -> passes(CalendarTest.tradingDay()) ? ALL : NOBODY;
             case "SetHolidays" -> {

@@ -2,11 +2,10 @@ package io.everbook.venue;
 
 import io.everbook.engine.book.InstrumentRules;
 import io.everbook.engine.book.InstrumentTerms;
+import io.everbook.engine.book.KeyedSetting;
 import io.everbook.engine.book.SettingTable;
 import io.everbook.engine.book.SettingTable.Row;
 import io.everbook.engine.book.SettingTable.Type;
-import org.junit.jupiter.api.Test;
-
 import java.io.IOException;
 import java.lang.reflect.RecordComponent;
 import java.nio.file.Files;
@@ -16,6 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -31,7 +31,7 @@ class InstrumentSettingsPageTest {
         assertThat(page).contains(MARKER);
         final String expected = page.substring(0, page.indexOf(MARKER)) + MARKER
             + section("Trading rules", InstrumentRules.class, InstrumentRules.SETTINGS)
-            + section("Auction price options", InstrumentTerms.class, InstrumentTerms.SETTINGS);
+            + section("Auction price options", InstrumentTerms.class, InstrumentTerms.SETTINGS) + keyed();
         final Path generated = Files.writeString(Path.of("target/instrument-settings.md").toAbsolutePath(), expected);
 
         assertThat(PAGE).as("to update the page: cp %s %s", generated, PAGE).hasSameTextualContentAs(generated);
@@ -56,11 +56,26 @@ class InstrumentSettingsPageTest {
             .collect(Collectors.joining());
     }
 
+    private static String keyed() {
+        return "\n## Settings with a key\n\n`ChangeSetting` [changes](rules/shares.md#settings-with-a-key-set-1) these."
+            + " In the venue file, `none` is the highest value, and `default` restores the default.\n\n"
+            + "| Setting | Set for | Default | Highest | Logic version | Meaning |\n|---|---|--:|--:|--:|---|\n"
+            + KeyedSetting.ALL.stream().filter(setting -> setting != KeyedSetting.CLOSING_ONLY)
+            .map(setting -> String.format(Locale.ROOT, "| `%s` | %s | %,d | %s | %d | %s |\n", Notation.word(setting),
+                Notation.word(setting.scope()).replace('-', ' '), setting.usual(), highest(setting),
+                setting.since().since(), setting.description())).collect(Collectors.joining());
+    }
+
+    private static String highest(final KeyedSetting setting) {
+        return setting == KeyedSetting.ORDER_LIMITS ? "All"
+            : setting.max() == Integer.MAX_VALUE ? "No limit" : String.format(Locale.ROOT, "%,d", setting.max());
+    }
+
     private static String line(final Row<?> row, final String field) {
         final boolean isAsset = SettingValues.ASSETS.contains(row.name());
         return Stream.of("`" + row.name() + "`", "`" + field + "`",
             isAsset ? "An asset, or `none`" : values(row.type()), isAsset ? "From the symbol" : usual(row.type()),
-            row.description() + (row.since() == null ? "" : " It needs logic version " + row.since().since() + "."))
+            row.description())
             .collect(Collectors.joining(" | ", "| ", " |\n"));
     }
 

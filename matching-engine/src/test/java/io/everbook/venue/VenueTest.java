@@ -138,6 +138,17 @@ class VenueTest {
     }
 
     @Test
+    void shouldKeepAShareUntilTheFileRestoresItsDefault() {
+        apply(FULL);
+
+        assertThat(plan(FULL.replace(", max-live-orders: none", "")).commands()).isZero();
+        apply(FULL.replace("max-live-orders: none", "max-live-orders: default"));
+        assertThat(venue.export()).containsOnlyOnce("max-live-orders");
+        assertThatThrownBy(() -> plan(FULL.replace("pegged-orders: 5", "pegged-orders: 1001")))
+            .hasMessageContaining("max-pegged-orders");
+    }
+
+    @Test
     void shouldLeaveEmergencyMeasuresInForce() {
         apply(FULL);
         administer(new ChangeInstrumentState().instrument(3).state(InstrumentState.HALTED),

@@ -11,6 +11,7 @@ calendars:
     holidays: [2030-07-04, 2030-12-25]
 fees:
   default: {maker: 0.02%, taker: 0.05%}
+limits: {max-live-orders: 9000}
 instruments:
   BTC/USD:
     id: 1
@@ -42,6 +43,7 @@ instruments:
     order-limits: [minimums-on-market, fee-within-amount]
     max-iceberg-parts: 10
     max-parked-orders: none
+    max-pegged-orders: 5
   ACME:
     id: 2
     base: ACME
@@ -78,6 +80,7 @@ firms:
         trade-group: 3
         fees: {maker: 0.02%, taker: 0.05%}
         instrument-fees: {ACME: {maker: -0.01%, taker: 0.03%}}
+        max-live-orders: none
     sessions:
       70: {roles: [trader], account: 70, cancel-on-disconnect: 5s}
       72:

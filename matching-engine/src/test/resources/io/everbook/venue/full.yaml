@@ -15,6 +15,7 @@ calendars:
 fees:
   default: {maker: 0.02%, taker: 5bps}
   vip: {maker: -0.01%, taker: 0.03%}
+limits: {max-live-orders: 9000}
 instruments:
   BTC/USD:
     tick: 0.5
@@ -44,6 +45,7 @@ instruments:
     order-limits: [minimums-on-market, fee-within-amount]
     max-iceberg-parts: 10
     max-parked-orders: none
+    max-pegged-orders: 5
   ACME: {quote: USD, tick: 0.01, lot: 1, quantity-decimals: 0, calendar: New York}
   FUT-Z30:
     base: none
@@ -62,7 +64,7 @@ firms:
     quota: {connections: 4, messages: 5000, queries: 100}
     accounts:
       70:
-      71: {name: Hedge, trade-group: 3, fees: default, instrument-fees: {ACME: vip}}
+      71: {name: Hedge, trade-group: 3, fees: default, instrument-fees: {ACME: vip}, max-live-orders: none}
     sessions:
       70: {cancel-on-disconnect: 5s}
       72:

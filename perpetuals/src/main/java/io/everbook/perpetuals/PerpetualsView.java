@@ -49,6 +49,17 @@ public interface PerpetualsView {
     PositionStatus position(int account, int instrument);
 
     /**
+     * Finds a position's place in the queue for auto-deleveraging. It reads at most 1,024 other positions.
+     *
+     * @param account the account id.
+     * @param instrument the instrument id.
+     * @return the place, or null without a position.
+     */
+    default QueuePlace queuePlace(final int account, final int instrument) {
+        return null;
+    }
+
+    /**
      * Lists an account's open positions.
      *
      * @param account the account id.

@@ -1,5 +1,6 @@
 package io.everbook.perpetuals;
 
+import io.everbook.perpetuals.liquidation.DeleveragingQueue;
 import io.everbook.perpetuals.liquidation.FinalSettlement;
 import io.everbook.perpetuals.liquidation.InsuranceFund;
 import io.everbook.perpetuals.liquidation.Sweeps;
@@ -14,7 +15,6 @@ import io.everbook.perpetuals.state.Market;
 import io.everbook.perpetuals.state.Markets;
 import io.everbook.perpetuals.state.Store;
 import io.everbook.perpetuals.wire.Ids;
-
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
@@ -30,6 +30,7 @@ final class StoreView implements PerpetualsView {
     private final FundingRates rates;
     private final FundingPayments funding;
     private final InsuranceFund fund;
+    private final DeleveragingQueue queue;
     private final Unit unit;
 
     StoreView(final Store store, final Sweeps sweeps) {
@@ -40,6 +41,7 @@ final class StoreView implements PerpetualsView {
         rates = new FundingRates(store);
         funding = new FundingPayments(store);
         fund = new InsuranceFund(store);
+        queue = new DeleveragingQueue(store);
         unit = new Unit(store);
     }
 
@@ -101,6 +103,13 @@ final class StoreView implements PerpetualsView {
             Margins.position(market, size, leverage), margins.maintenance(market, size), (int) leverage,
             holdings.isIsolated(holding) ? MarginMode.ISOLATED : MarginMode.CROSS, holdings.wallet(holding),
             unit.load(account, market).liquidationPrice(market, size));
+    }
+
+    @Override
+    public QueuePlace queuePlace(final int account, final int instrument) {
+        final Market market = markets.find(instrument);
+        return market == null || holdings.size(holdings.find(account, market)) == 0
+            ? null : queue.find(market, holdings.find(account, market), QueuePlace::new);
     }
 
     @Override

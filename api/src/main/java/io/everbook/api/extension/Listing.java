@@ -14,6 +14,16 @@ public interface Listing {
     /** {@return whether it has unfinished work, so that orders and trades cannot be requested now (rule WRK-2)} */
     boolean isBusy();
 
+    /**
+     * Tells whether the stops have yet to be tested against the last mark and index (rule WRK-4). An extension that
+     * closes positions by force should wait for that, so that the customers' own stops come first.
+     *
+     * @return the engine time from which the test can run, or {@link ExtensionHost#NEVER} if none is due.
+     */
+    default long priceTestNs() {
+        return ExtensionHost.NEVER;
+    }
+
     /** {@return the id of the base asset, or 0} */
     int baseAsset();
 

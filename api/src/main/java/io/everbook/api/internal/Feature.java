@@ -101,10 +101,20 @@ public enum Feature {
     /** Market-maker protection can cover limit orders, and a session can have a countdown in each instrument. */
     MAKER_PROTECTIONS(8),
     /** Under position risk, a trade that overflows disables an account instead of halting the instrument. */
-    CONTAINED_OVERFLOWS(8);
+    CONTAINED_OVERFLOWS(8),
+    /** Settings have keys, and an instrument or an account can be closing-only. */
+    KEYED_SETTINGS(9),
+    /** An account has a bounded share of the order table, of the pegs and of the memory of requests. */
+    ACCOUNT_SHARES(9),
+    /** An instrument takes orders between two passes over its stops, and tests them when it reopens. */
+    PACED_PRICES(9),
+    /** A reduce-only stop that cannot fill waits in a queue. */
+    WAITING_STOPS(9),
+    /** A pending cancel takes effect before the next order is activated. */
+    EARLY_CANCELS(9);
 
     /** The newest logic version that this build supports. */
-    public static final int NEWEST_VERSION = 8;
+    public static final int NEWEST_VERSION = 9;
 
     private final int since;
 

@@ -16,6 +16,7 @@ import io.everbook.protocol.ChangeAccountDecoder;
 import io.everbook.protocol.ChangeSessionDecoder;
 import io.everbook.protocol.CloseAccountDecoder;
 import io.everbook.protocol.DefineAccountDecoder;
+import io.everbook.protocol.EndReason;
 import io.everbook.protocol.NameKind;
 import io.everbook.protocol.Reason;
 
@@ -97,6 +98,7 @@ public final class AccountCommands {
         if (state.open() != null) {
             state.open().removeAccount(id);
         }
+        state.settings().clear(key);
         state.accounts().close(key, state.ledger().trades().count());
         responses.accepted(command);
         directory.freeName(command, NameKind.ACCOUNT, id);
@@ -121,7 +123,7 @@ public final class AccountCommands {
     }
 
     private void cancelOrders(final IncomingCommand command, final int account) {
-        bulkCancels.sweepAccount(account);
+        bulkCancels.sweepAccount(account, EndReason.KILL_SWITCH);
         final int cancelled = bulkCancels.notifyOwners();
         publisher.changed(command, change, cancelled, bulkCancels.unnotified());
     }

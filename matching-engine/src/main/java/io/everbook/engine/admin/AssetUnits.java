@@ -73,7 +73,7 @@ final class AssetUnits {
         keepDecimals(instrument.rules().quoteAsset());
         count(instrument, -1);
         countRemoved(instrument);
-        state.orderLimits().beforeRemoval(instrument);
+        state.settings().beforeRemoval(instrument);
         instrument.remove();
     }
 

@@ -1,6 +1,5 @@
 package io.everbook.engine.admin;
 
-import io.everbook.engine.book.CountLimits;
 import io.everbook.engine.book.Instrument;
 import io.everbook.engine.command.IncomingCommand;
 import io.everbook.engine.event.DefinitionPublisher;
@@ -62,7 +61,7 @@ public final class Definitions {
         final Reason reason = instrumentFault(command.instrument(), filters);
         if (reason == Reason.NONE) {
             final Instrument added = state.instruments().add(command.instrument(), filters, instrument.state());
-            state.orderLimits().counts(added, CountLimits.initial(state.logicVersion()));
+            state.settings().initialise(added, state.logicVersion());
             publisher.instrumentDefined(command, added);
         }
         return reason;

@@ -110,7 +110,7 @@ public final class InstrumentCommands {
     /** Changes the bands, circuit breaker, auction timing and allocation, and clears the breaker's window. */
     public Reason changeRules(final IncomingCommand command) {
         final InstrumentRules changed = InstrumentRules.decode(command.buffer(),
-            command.bodyOffset() + ChangeInstrumentRulesDecoder.staticPriceEncodingOffset(), state::has);
+            command.bodyOffset() + ChangeInstrumentRulesDecoder.staticPriceEncodingOffset());
         final Instrument instrument = state.instruments().find(command.instrument());
         if (instrument == null) {
             return Reason.UNKNOWN_INSTRUMENT;

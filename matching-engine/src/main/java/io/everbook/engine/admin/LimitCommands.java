@@ -2,10 +2,6 @@ package io.everbook.engine.admin;
 
 import io.everbook.api.SetBustWindow;
 import io.everbook.api.internal.Feature;
-import io.everbook.api.internal.NamedFields;
-import io.everbook.engine.book.CountLimits;
-import io.everbook.engine.book.Instrument;
-import io.everbook.engine.book.OrderLimits;
 import io.everbook.engine.command.IncomingCommand;
 import io.everbook.engine.event.AccessPublisher;
 import io.everbook.engine.partition.EngineState;
@@ -13,16 +9,14 @@ import io.everbook.engine.partition.Limits;
 import io.everbook.protocol.RaiseLimitsDecoder;
 import io.everbook.protocol.Reason;
 import io.everbook.protocol.SetBustWindowDecoder;
-import io.everbook.protocol.SetOrderLimitsDecoder;
 
 /**
- * Changes the engine's capacity limits (CAP-1, BST-2) and the order limits (SIZ-2 to SIZ-5, ICE-3, STP-5).
+ * Changes the engine's capacity limits (CAP-1, BST-2).
  */
 public final class LimitCommands {
     private final EngineState state;
     private final AccessPublisher publisher;
     private final RaiseLimitsDecoder raise = new RaiseLimitsDecoder();
-    private final SetOrderLimitsDecoder orderLimits = new SetOrderLimitsDecoder();
     private final SetBustWindowDecoder bustWindow = new SetBustWindowDecoder();
 
     /** Creates the handler. */
@@ -46,23 +40,6 @@ public final class LimitCommands {
         return Reason.NONE;
     }
 
-    /** Replaces the order limit options of an instrument, and those of its count limits that are not 0. */
-    public Reason setOrderLimits(final IncomingCommand command) {
-        orderLimits.wrap(command.buffer(), command.bodyOffset(), SetOrderLimitsDecoder.BLOCK_LENGTH, command.version());
-        final Instrument instrument = state.instruments().find(command.instrument());
-        if (instrument == null) {
-            return Reason.UNKNOWN_INSTRUMENT;
-        }
-        final CountLimits counts = wanted(state.orderLimits().counts(instrument));
-        if (orderLimits.options().getRaw() > OrderLimits.ALL || !counts.isValid()) {
-            return Reason.INVALID_FIELD;
-        }
-        state.orderLimits().set(instrument, orderLimits.options().getRaw());
-        state.orderLimits().counts(instrument, counts);
-        publisher.accepted(command);
-        return Reason.NONE;
-    }
-
     /** Sets how many trades can be busted. */
     public Reason setBustWindow(final IncomingCommand command) {
         bustWindow.wrap(command.buffer(), command.bodyOffset(), SetBustWindowDecoder.BLOCK_LENGTH, command.version());
@@ -72,15 +49,6 @@ public final class LimitCommands {
         state.ledger().trades().window(bustWindow.trades());
         publisher.accepted(command);
         return Reason.NONE;
-    }
-
-    private CountLimits wanted(final CountLimits now) {
-        if (!state.has(Feature.ORDER_COUNT_LIMITS)) {
-            return now;
-        }
-        final int parts = or(NamedFields.maxIcebergParts(orderLimits), now.icebergParts());
-        return new CountLimits(parts == Character.MAX_VALUE ? CountLimits.NONE.icebergParts() : parts,
-            or(NamedFields.maxParkedOrders(orderLimits), now.parkedOrders()));
     }
 
     private Limits wanted(final Limits now) {

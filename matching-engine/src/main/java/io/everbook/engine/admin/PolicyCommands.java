@@ -16,6 +16,7 @@ import io.everbook.engine.trade.StateTransitions;
 import io.everbook.engine.work.Frame;
 import io.everbook.engine.work.Step;
 import io.everbook.protocol.ChangePolicyDecoder;
+import io.everbook.protocol.EndReason;
 import io.everbook.protocol.InstrumentState;
 import io.everbook.protocol.PolicyKind;
 import io.everbook.protocol.Reason;
@@ -123,7 +124,7 @@ public final class PolicyCommands {
         for (int place = 0; place < faults.overflows(); place++) {
             final int account = faults.overflowingAccount(place);
             if (state.accounts().isEnabled(account)) {
-                bulkCancels.sweepAccount(account);
+                bulkCancels.sweepAccount(account, EndReason.KILL_SWITCH);
                 bulkCancels.notifyOwners();
             }
             state.accounts().switchOff(account, true);

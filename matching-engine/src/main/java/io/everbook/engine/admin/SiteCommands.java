@@ -4,6 +4,7 @@ import io.everbook.api.EverbookException;
 import io.everbook.api.EverbookException.Category;
 import io.everbook.api.internal.Feature;
 import io.everbook.api.internal.NamedFields;
+import io.everbook.engine.book.Settings;
 import io.everbook.engine.command.IncomingCommand;
 import io.everbook.engine.event.DefinitionPublisher;
 import io.everbook.engine.partition.EngineState;
@@ -81,6 +82,11 @@ public final class SiteCommands {
         state.logicVersion(version);
         if (version == Feature.BOUNDED_AUCTIONS.since()) {
             transitions.boundOldAuctions();
+        }
+        for (int slot = 0; version == Feature.ACCOUNT_SHARES.since() && slot < state.instruments().count(); slot++) {
+            if (Settings.isUnlimited(state.instruments().at(slot))) {
+                state.settings().initialise(state.instruments().at(slot), version);
+            }
         }
         publisher.logicVersionChanged(command, version);
         return Reason.NONE;

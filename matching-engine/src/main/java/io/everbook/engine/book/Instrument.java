@@ -18,6 +18,7 @@ public final class Instrument {
     private final PeggedOrders pegged;
     private final Breaker breaker = new Breaker();
     private final AuctionBounds auctionBounds = new AuctionBounds();
+    private final long[] settings = new long[KeyedSetting.ALL.size()];
     private Filters filters;
     private Grid ticks;
     private Grid lots;
@@ -26,6 +27,7 @@ public final class Instrument {
     private Ownership ownership;
     private boolean cleared;
     private boolean hasTerms;
+    private boolean checksEntry;
     private InstrumentState state;
     private boolean collecting;
     private boolean removed;
@@ -115,6 +117,27 @@ public final class Instrument {
      */
     public void rules(final InstrumentRules changed) {
         rules = changed;
+        deriveChecks();
+    }
+
+    /** {@return the value of a keyed setting, or its default} */
+    public long setting(final KeyedSetting setting) {
+        final long value = settings[setting.ordinal()];
+        return value != 0 ? value : setting.usual();
+    }
+
+    void setting(final KeyedSetting setting, final long value) {
+        settings[setting.ordinal()] = value;
+        deriveChecks();
+    }
+
+    /** {@return whether any setting has a value that a plain limit order must be checked against} */
+    public boolean checksEntry() {
+        return checksEntry;
+    }
+
+    private void deriveChecks() {
+        checksEntry = InstrumentRules.SETTINGS.affectsEntry(rules) || Settings.affectEntry(settings);
     }
 
     /** {@return the scale, the tick table and the auction price options} */

@@ -1,16 +1,13 @@
 package io.everbook.engine.book;
 
 import io.everbook.api.extension.Setting.Kind;
-import io.everbook.api.internal.Feature;
 import io.everbook.engine.book.SettingTable.Row;
 import io.everbook.engine.book.SettingTable.Type;
 import io.everbook.protocol.Allocation;
 import io.everbook.protocol.InstrumentRulesStateDecoder;
-import org.agrona.DirectBuffer;
-
 import java.util.List;
 import java.util.function.LongSupplier;
-import java.util.function.Predicate;
+import org.agrona.DirectBuffer;
 
 /**
  * An instrument's trading rules other than its filters. Bands are in basis points of their reference price, and 0
@@ -52,11 +49,11 @@ public record InstrumentRules(
     public static final long NO_PRICE = Long.MIN_VALUE;
     /** The settings. The command and the event have the same layout as the snapshot, from their first rule on. */
     public static final SettingTable<InstrumentRules> SETTINGS = new SettingTable<>(List.of(
-        Row.of("min-notional", Type.MONEY, InstrumentRulesStateDecoder.minNotionalEncodingOffset(),
+        Row.ofEntry("min-notional", Type.MONEY, InstrumentRulesStateDecoder.minNotionalEncodingOffset(),
             InstrumentRules::minNotional, "The smallest value of an order; 0 means no minimum."),
         Row.of("reference-price", Type.PRICE, InstrumentRulesStateDecoder.staticPriceEncodingOffset(),
             InstrumentRules::staticPrice, "The reference price before the first trade (BND-1)."),
-        Row.of("entry-band", Type.BAND, InstrumentRulesStateDecoder.entryBandEncodingOffset(),
+        Row.ofEntry("entry-band", Type.BAND, InstrumentRulesStateDecoder.entryBandEncodingOffset(),
             InstrumentRules::entryBand, "The price band for new limit prices; 0 means no band (BND-1)."),
         Row.of("execution-band", Type.BAND, InstrumentRulesStateDecoder.executionBandEncodingOffset(),
             InstrumentRules::executionBand, "The price band for trades; 0 means no band (BND-1)."),
@@ -75,7 +72,7 @@ public record InstrumentRules(
             rules -> rules.allocation.value(), "How the orders at one price share a trade (ALC-1)."),
         Row.of("min-allocation", Type.QUANTITY, InstrumentRulesStateDecoder.minAllocationEncodingOffset(),
             InstrumentRules::minAllocation, "The smallest pro rata share (ALC-2)."),
-        Row.of("max-open-orders", Type.NUMBER, InstrumentRulesStateDecoder.maxOpenOrdersEncodingOffset(),
+        Row.ofEntry("max-open-orders", Type.NUMBER, InstrumentRulesStateDecoder.maxOpenOrdersEncodingOffset(),
             InstrumentRules::maxOpenOrders, "The limit of live orders per account; 0 means no limit."),
         Row.of("max-triggered-stops", new Type(Kind.NUMBER, Integer.BYTES, 0, 10_000),
             InstrumentRulesStateDecoder.maxElectionsEncodingOffset(),
@@ -96,10 +93,9 @@ public record InstrumentRules(
      *
      * @param buffer holds the message, whose enum values must be known.
      * @param offset the position of the first rule.
-     * @param known the features in force. The settings of the others are 0, because older builds ignore them.
      */
-    public static InstrumentRules decode(final DirectBuffer buffer, final int offset, final Predicate<Feature> known) {
-        return read(SETTINGS.decode(buffer, offset, known));
+    public static InstrumentRules decode(final DirectBuffer buffer, final int offset) {
+        return read(SETTINGS.decode(buffer, offset));
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.everbook.engine.book;
 
+import io.everbook.engine.state.IntTable;
 import java.util.Arrays;
 
 /**
@@ -11,6 +12,8 @@ public final class Orders {
     private final SpecialTerms specials;
     private final ClientOrderIndex byClientId;
     private final OwnerIndex byOwner;
+    /** By account key. Unlike the index by owner, it is always up to date, because every new order needs it. */
+    private final IntTable held = new IntTable();
     private int reservedSlots;
     /** The ids that {@link #placesOf} has listed last, by session. */
     private long[][] listed = {};
@@ -127,6 +130,7 @@ public final class Orders {
         }
         byClientId.add(nameHash, order);
         byOwner.entered(session, order);
+        held.add(slab.account(order), 1);
     }
 
     /** Tables by slot grow with the slab, so that their first use on a large book allocates nothing. */
@@ -163,6 +167,7 @@ public final class Orders {
     public void end(final int order) {
         byClientId.remove(order);
         byOwner.ended(order);
+        held.add(slab.account(order), -1);
         if (slab.isAnyOf(order, OrderSlab.SPECIAL)) {
             specials.detach(order);
         }
@@ -237,6 +242,11 @@ public final class Orders {
      */
     public int countOpen(final int session, final int accountKey, final int instrument) {
         return byOwner.countOpen(session, accountKey, instrument);
+    }
+
+    /** {@return how many rows of the table an account holds, including those of withdrawn orders} */
+    public int heldBy(final int accountKey) {
+        return held.get(accountKey);
     }
 
     /**

@@ -16,6 +16,7 @@ public final class Ownership {
     private final boolean clears;
     /** The mark and the index in force, and then the offered ones. */
     private final long[] prices = {NONE, NONE, NONE, NONE};
+    private final PriceTests tests = new PriceTests();
 
     /**
      * Creates it without prices.
@@ -35,6 +36,11 @@ public final class Ownership {
 
     boolean clears() {
         return clears;
+    }
+
+    /** {@return when the prices are tested against the stops} */
+    public PriceTests tests() {
+        return tests;
     }
 
     long price(final int trigger) {
@@ -66,7 +72,7 @@ public final class Ownership {
         return prices[0] == prices[OFFERED] && prices[1] == prices[OFFERED + 1];
     }
 
-    private static int place(final int trigger) {
+    static int place(final int trigger) {
         return trigger == SpecialTerms.ON_MARK ? 0 : 1;
     }
 

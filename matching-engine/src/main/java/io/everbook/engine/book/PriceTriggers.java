@@ -4,13 +4,20 @@ package io.everbook.engine.book;
 final class PriceTriggers extends SlotTrees {
     private final SpecialTerms specials;
     private final boolean rising;
+    private final int word;
     private int root = NONE;
     private int first = NONE;
 
     PriceTriggers(final SpecialTerms specials, final boolean rising) {
+        this(specials, rising, SpecialTerms.STOP_PRICE);
+    }
+
+    /** Sorts by another word than the stop price. */
+    PriceTriggers(final SpecialTerms specials, final boolean rising, final int word) {
         super(specials.stopNodes().rows());
         this.specials = specials;
         this.rising = rising;
+        this.word = word;
     }
 
     void addStop(final int order) {
@@ -30,7 +37,7 @@ final class PriceTriggers extends SlotTrees {
 
     @Override
     long key(final int node) {
-        return keyOf(specials.getOfRow(node, SpecialTerms.STOP_PRICE));
+        return keyOf(specials.getOfRow(node, word));
     }
 
     @Override

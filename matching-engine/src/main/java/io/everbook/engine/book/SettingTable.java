@@ -1,19 +1,16 @@
 package io.everbook.engine.book;
 
 import io.everbook.api.extension.Setting.Kind;
-import io.everbook.api.internal.Feature;
 import io.everbook.engine.state.Hasher;
-import org.agrona.DirectBuffer;
-import org.agrona.MutableDirectBuffer;
-
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
-import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
+import org.agrona.DirectBuffer;
+import org.agrona.MutableDirectBuffer;
 
 /**
  * An immutable table of an instrument's single-valued settings. Messages, snapshots, the state hash, definition pages,
@@ -52,14 +49,19 @@ public final class SettingTable<T> {
      * @param offset the position of the field in the schema.
      * @param value reads the value from the record.
      * @param description a sentence for the manual.
-     * @param since the feature that put it in place of padding, or null if every logic version has it.
+     * @param affectsEntry whether a plain limit order needs the full entry check unless the value is the lowest.
      */
     public record Row<T>(
-        String name, Type type, int offset, ToLongFunction<T> value, String description, Feature since) {
+        String name, Type type, int offset, ToLongFunction<T> value, String description, boolean affectsEntry) {
 
         static <T> Row<T> of(
             final String name, final Type type, final int offset, final ToLongFunction<T> value, final String text) {
-            return new Row<>(name, type, offset, value, text, null);
+            return new Row<>(name, type, offset, value, text, false);
+        }
+
+        static <T> Row<T> ofEntry(
+            final String name, final Type type, final int offset, final ToLongFunction<T> value, final String text) {
+            return new Row<>(name, type, offset, value, text, true);
         }
     }
 
@@ -84,10 +86,10 @@ public final class SettingTable<T> {
         return () -> source.applyAsLong(remaining.next());
     }
 
-    LongSupplier decode(final DirectBuffer buffer, final int offset, final Predicate<Feature> inForce) {
+    LongSupplier decode(final DirectBuffer buffer, final int offset) {
         return words(row -> {
             long value = 0;
-            for (int i = 0; i < row.type.bytes && (row.since == null || inForce.test(row.since)); i++) {
+            for (int i = 0; i < row.type.bytes; i++) {
                 value |= Byte.toUnsignedLong(buffer.getByte(offset + row.offset + i)) << i * Byte.SIZE;
             }
             return value;
@@ -121,22 +123,20 @@ public final class SettingTable<T> {
         }
     }
 
-    /**
-     * Hashes the settings. One of a later feature is skipped while it is 0, so that stored hashes remain valid.
-     *
-     * @param values the record.
-     * @param hasher receives the words.
-     */
+    /** Hashes the settings. */
     public void addTo(final T values, final Hasher hasher) {
         for (int i = 0; i < byOffset.size(); i++) {
-            final Row<T> row = byOffset.get(i);
-            final long value = row.value.applyAsLong(values);
-            if (row.since == null) {
-                hasher.add(value);
-            } else if (value != 0) {
-                hasher.add(row.offset).add(value);
-            }
+            hasher.add(byOffset.get(i).value.applyAsLong(values));
         }
+    }
+
+    boolean affectsEntry(final T values) {
+        boolean affects = false;
+        for (int i = 0; i < rows.size(); i++) {
+            final Row<T> row = rows.get(i);
+            affects |= row.affectsEntry && row.value.applyAsLong(values) != row.type.min;
+        }
+        return affects;
     }
 
     boolean isValid(final T values) {

@@ -75,10 +75,14 @@ public final class SpecialTerms {
     public static final int ON_MARK = 1 << 6;
     /** Flag: the same for the index price. */
     public static final int ON_INDEX = 1 << 7;
-    /** Flag: a whole order was entered as a take-profit, which its type no longer shows once it has triggered. */
+    /** Flag: a reduce-only stop is a take-profit, which its type no longer shows once it has triggered. */
     public static final int TAKES_PROFIT = 1 << 8;
     /** Flag: the position of a tied order has ended, and the order is about to be cancelled. */
     public static final int ORPHANED = 1 << 9;
+    /** Flag: a reduce-only stop has been triggered, and has not rested as a limit order (TPS-6). */
+    public static final int TRIGGERED = 1 << 10;
+    /** Flag: such a stop has been parked again, and waits for its turn (TPS-7). */
+    public static final int WAITS = 1 << 11;
     /** The flags that replace the last trade as the trigger. */
     public static final int TRIGGERS = ON_MARK | ON_INDEX;
 
@@ -89,6 +93,7 @@ public final class SpecialTerms {
     private final SlotRows rowOf = new SlotRows(1);
     private final LongTable rows = new LongTable();
     private final IntTable freeRows = new IntTable();
+    private final IntTable icebergs = new IntTable();
     private final StopNodes stopNodes = new StopNodes();
     private final TrailingStops trailingBuys = new TrailingStops(this, stopNodes, false);
     private final TrailingStops trailingSells = new TrailingStops(this, stopNodes, true);
@@ -117,6 +122,7 @@ public final class SpecialTerms {
     }
 
     void detach(final int order) {
+        set(order, DISPLAY, NONE);
         freeRows.set(free++, row(order));
     }
 
@@ -166,7 +172,15 @@ public final class SpecialTerms {
      * @param value the value to write.
      */
     public void set(final int order, final int word, final long value) {
+        if (word == DISPLAY && value > 0 != get(order, DISPLAY) > 0) {
+            icebergs.add(orders.account(order), value > 0 ? 1 : -1);
+        }
         setOfRow(row(order), word, value);
+    }
+
+    /** {@return how many orders of an account have a display quantity above 0} */
+    public int icebergsOf(final int accountKey) {
+        return icebergs.get(accountKey);
     }
 
     /**

@@ -24,6 +24,9 @@ public final class Stops {
     /** Trailing stops that wait for their activation price. One that has none waits for a rise to the lowest price. */
     private final PriceTriggers startOnRise;
     private final PriceTriggers startOnFall;
+    /** The stops of all triggers that have been parked again, by entry number (TPS-7). */
+    private final PriceTriggers waitingBuys;
+    private final PriceTriggers waitingSells;
     private Stops onMark;
     private Stops onIndex;
     private int trailingBuys = SlotTrees.NONE;
@@ -37,6 +40,8 @@ public final class Stops {
         falling = new PriceTriggers(specials, false);
         startOnRise = new PriceTriggers(specials, true);
         startOnFall = new PriceTriggers(specials, false);
+        waitingBuys = new PriceTriggers(specials, true, SpecialTerms.ENTRY);
+        waitingSells = new PriceTriggers(specials, true, SpecialTerms.ENTRY);
     }
 
     /**
@@ -71,7 +76,7 @@ public final class Stops {
      * @param order the order's slot.
      */
     public void add(final int order) {
-        final Stops index = on(specials.trigger(order));
+        final Stops index = indexOf(order);
         index.count++;
         orders.set(order, OrderSlab.ARMED);
         if (isTrailing(type(order))) {
@@ -103,8 +108,41 @@ public final class Stops {
      */
     public void remove(final int order) {
         if (orders.isAnyOf(order, OrderSlab.ARMED)) {
-            on(specials.trigger(order)).take(order);
+            indexOf(order).take(order);
         }
+    }
+
+    private Stops indexOf(final int order) {
+        return waits(order) ? this : on(specials.trigger(order));
+    }
+
+    private boolean waits(final int order) {
+        return specials.has(order, SpecialTerms.WAITS);
+    }
+
+    /** {@return the oldest waiting stop of the given sides, or NONE} */
+    public int oldestWaiting(final boolean buys, final boolean sells) {
+        final int buy = buys ? waitingBuys.firstReachedBy(Long.MAX_VALUE) : OrderSlab.NONE;
+        final int sell = sells ? waitingSells.firstReachedBy(Long.MAX_VALUE) : OrderSlab.NONE;
+        return buy == OrderSlab.NONE || sell != OrderSlab.NONE && specials.isEnteredBefore(sell, buy) ? sell : buy;
+    }
+
+    /** {@return whether a new mark or index can trigger anything} */
+    public boolean dependOn(final int trigger) {
+        return !on(trigger).isEmpty() || trigger == SpecialTerms.ON_MARK && oldestWaiting(true, true) != OrderSlab.NONE;
+    }
+
+    /** Disarms a waiting stop if a price, which may be NONE, still triggers it. Otherwise arms it as usual. */
+    public boolean endWait(final int order, final long price) {
+        take(order);
+        specials.unflag(order, SpecialTerms.WAITS);
+        final boolean fires = price != NONE && (isTrailing(type(order))
+            ? specials.trailing(isSell(order)).fires(order, price)
+            : fires(type(order), orders.side(order), stopPrice(order), price));
+        if (!fires) {
+            add(order);
+        }
+        return fires;
     }
 
     /**
@@ -197,6 +235,9 @@ public final class Stops {
     }
 
     private PriceTriggers triggers(final int order) {
+        if (waits(order)) {
+            return isSell(order) ? waitingSells : waitingBuys;
+        }
         if (!isTrailing(type(order))) {
             return isRising(type(order), orders.side(order)) ? rising : falling;
         }
@@ -239,7 +280,8 @@ public final class Stops {
     }
 
     private boolean hasStarted(final int order) {
-        return isTrailing(type(order)) && specials.getOfRow(specials.row(order), SpecialTerms.EXTREME) != NONE;
+        return isTrailing(type(order)) && !waits(order)
+            && specials.getOfRow(specials.row(order), SpecialTerms.EXTREME) != NONE;
     }
 
     private static boolean isRising(final int type, final int side) {

@@ -72,6 +72,11 @@ final class TrailingStops extends SlotTrees {
         return NONE;
     }
 
+    /** Whether a price triggers a stop that is in no tree. */
+    boolean fires(final int order, final long price) {
+        return sign * price <= trigger(sign * stored(specials.row(order)), specials.get(order, SpecialTerms.TRAILING));
+    }
+
     /** Returns a node's extreme without changing the tree. */
     long extreme(final int node) {
         long extreme = stored(node);

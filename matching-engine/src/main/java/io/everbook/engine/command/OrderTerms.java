@@ -2,6 +2,7 @@ package io.everbook.engine.command;
 
 import io.everbook.api.PositionTie;
 import io.everbook.api.internal.NamedFields;
+import io.everbook.engine.book.Instrument;
 import io.everbook.engine.book.OrderSlab;
 import io.everbook.engine.book.SpecialTerms;
 import io.everbook.protocol.MassQuoteDecoder;
@@ -256,6 +257,12 @@ public final class OrderTerms {
     /** Whether the time in force is GTC, DAY or GTD. */
     public boolean isLasting() {
         return isLasting(timeInForce);
+    }
+
+    /** {@return whether the order can neither rest nor be parked} */
+    public boolean endsAtOnce(final Instrument instrument) {
+        return !waits && !isStop() && !instrument.isCollecting()
+            && (type == MARKET ? !restsAtProtection() : !isLasting());
     }
 
     /** Whether the type is a fixed or trailing stop. */

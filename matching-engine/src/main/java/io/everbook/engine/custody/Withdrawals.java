@@ -33,19 +33,24 @@ public final class Withdrawals {
     private static final int MAX_OPEN = 1 << 18;
     private static final int MAX_OPEN_PER_ACCOUNT = 1 << 10;
     private static final int REMEMBERED = 1 << 16;
+    private static final int REMEMBERED_PER_ACCOUNT = 1 << 10;
     private static final int KEY_WORDS = Column.ASSET.ordinal();
     private static final long WORDS = Column.values().length;
     private static final int ENDED = -1;
     private static final int TRANSFERS = -2;
-    private static final int FREE = -3;
+    /** Added to one of those keys, gives the list of the rows beyond their account's share. */
+    private static final int EXCESS = -2;
+    private static final int FREE = -5;
 
     private final LongTable words = new LongTable();
-    /** Open withdrawals by channel in the order of their ids, and the three lists with negative keys. */
+    /** Open withdrawals by channel in the order of their ids, and the lists with negative keys. */
     private final Groups lists = new Groups();
     private final Groups byRequest = new Groups();
     private final Groups byPayer = new Groups();
     private final LongIndex byId = new LongIndex();
     private final LongIndex byClaim = new LongIndex();
+    /** The number of rows in ENDED and in TRANSFERS, by account and list. */
+    private final LongIndex shares = new LongIndex();
     private final DueTimes expiries = new DueTimes();
     /** The ids of committed withdrawals, ordered by the sequence that each waits for. */
     private final DueTimes commits = new DueTimes();
@@ -54,6 +59,7 @@ public final class Withdrawals {
     private final Hasher hasher = new Hasher();
     private int lastRow;
     private long lastId;
+    private boolean hasShares;
 
     Withdrawals() {
     }
@@ -175,10 +181,10 @@ public final class Withdrawals {
     /** Adds the draft with the next id, and returns its row. */
     public int addDraft(final WithdrawalState state) {
         set(DRAFT, Column.ID, ++lastId).set(DRAFT, Column.STATE, state.value());
-        return insertDraft();
+        return insertDraft(false);
     }
 
-    private int insertDraft() {
+    private int insertDraft(final boolean isRestored) {
         int row = lists.first(FREE);
         if (row == NONE) {
             row = ++lastRow;
@@ -194,7 +200,9 @@ public final class Withdrawals {
             byPayer.add(get(row, Column.PAYER), row);
             byId.put(get(row, Column.ID), row);
         }
-        indexState(row);
+        if (isOpen(row) || !isRestored) {
+            indexState(row);
+        }
         return row;
     }
 
@@ -227,7 +235,7 @@ public final class Withdrawals {
     private void indexState(final int row) {
         final WithdrawalState state = state(row);
         if (!isOpen(row)) {
-            remember(get(row, Column.KIND) == TRANSFER ? TRANSFERS : ENDED, row);
+            remember(row, hasShares && shares.find(shareKey(row)) >= REMEMBERED_PER_ACCOUNT);
             return;
         }
         openCounts[state.value()]++;
@@ -240,16 +248,38 @@ public final class Withdrawals {
         }
     }
 
-    private void remember(final int list, final int row) {
+    /** The rows beyond an account's share displace only other such rows (SHR-3). */
+    private void remember(final int row, final boolean isExcess) {
+        final int list = (get(row, Column.KIND) == TRANSFER ? TRANSFERS : ENDED) + (isExcess ? EXCESS : 0);
         if (endedCounts[-list] == REMEMBERED) {
             final int oldest = lists.first(list);
             lists.remove(list, oldest);
             byRequest.remove(requestKey(oldest), oldest);
+            addToShare(oldest, isExcess ? 0 : -1);
             lists.add(FREE, oldest);
         } else {
             endedCounts[-list]++;
         }
         lists.add(list, row);
+        addToShare(row, isExcess ? 0 : 1);
+    }
+
+    private void addToShare(final int row, final int change) {
+        final int count = Math.max(0, shares.find(shareKey(row))) + change;
+        if (count > 0) {
+            shares.put(shareKey(row), count);
+        } else if (change != 0) {
+            shares.remove(shareKey(row));
+        }
+    }
+
+    private long shareKey(final int row) {
+        return 2 * get(row, Column.ACCOUNT) + (get(row, Column.KIND) == TRANSFER ? 1 : 0);
+    }
+
+    /** Sets whether each account has a share of the remembered rows. */
+    public void hasShares(final boolean areInForce) {
+        hasShares = areInForce;
     }
 
     /** {@return whether an account, or the exchange, has as many open withdrawals as it may request} */
@@ -336,13 +366,41 @@ public final class Withdrawals {
 
     void read(final LongSupplier in) {
         lastId = in.getAsLong();
+        readRows(in, false);
+    }
+
+    /** {@return whether any row is beyond its account's share} */
+    public boolean hasExcess() {
+        return excess() > 0;
+    }
+
+    private int excess() {
+        return endedCounts[-ENDED - EXCESS] + endedCounts[-TRANSFERS - EXCESS];
+    }
+
+    /** Writes the rows beyond their account's share. */
+    public void writeExcess(final LongConsumer out) {
+        out.accept(excess());
+        writeList(ENDED + EXCESS, out);
+        writeList(TRANSFERS + EXCESS, out);
+    }
+
+    /** Reads what {@link #writeExcess} wrote. */
+    public void readExcess(final LongSupplier in) {
+        readRows(in, true);
+    }
+
+    private void readRows(final LongSupplier in, final boolean isExcess) {
         for (long left = in.getAsLong(); left > 0; left--) {
             for (int word = 0; word < WORDS; word++) {
                 words.set(word, in.getAsLong());
             }
             Invariant.that(!isOpen(DRAFT) || get(DRAFT, Column.CHANNEL) > 0, "a withdrawal's channel",
                 get(DRAFT, Column.CHANNEL));
-            insertDraft();
+            final int row = insertDraft(true);
+            if (!isOpen(row)) {
+                remember(row, isExcess);
+            }
         }
     }
 }

@@ -1,6 +1,9 @@
 package io.everbook.engine.extension;
 
+import io.everbook.api.internal.Feature;
 import io.everbook.engine.book.Instrument;
+import io.everbook.engine.book.Ownership;
+import io.everbook.engine.book.PriceTests;
 import io.everbook.engine.book.SpecialTerms;
 import io.everbook.engine.host.Host;
 import io.everbook.engine.host.Request;
@@ -17,8 +20,11 @@ import io.everbook.protocol.EndReason;
 
 /** Carries out the requests of a committed call in order (EXT-7, EXT-8). */
 public final class RequestRunner {
-    /** The variable of the step that applies prices: the trigger that was applied last, or 0. */
+    /** The variables of the step that applies prices: the trigger that was tested last, or 0. */
     private static final int APPLIED = 0;
+    /** Whether the index was applied together with the mark, and the index before that. */
+    private static final int IS_PAIR = 1;
+    private static final int PREVIOUS_INDEX = 2;
 
     private final EngineState state;
     private final Requests requests;
@@ -79,25 +85,37 @@ public final class RequestRunner {
     }
 
     private void setPrices(final Instrument instrument, final long mark, final long index) {
+        final PriceTests tests = instrument.ownership().tests();
         instrument.ownership().offer(mark, index);
-        if (instrument.isFrozen()) {
-            state.work().taskOf(instrument).append(Step.APPLY_PRICES);
+        if (!instrument.isFrozen() && !tests.rests(state.timeNs())) {
+            scheduler.applyPrices(instrument);
+        } else if (state.has(Feature.PACED_PRICES)) {
+            tests.due(true);
+            state.setPriceTimer(instrument);
         } else {
-            state.work().task().push(Step.APPLY_PRICES);
-            scheduler.run(instrument);
+            state.work().taskOf(instrument).append(Step.APPLY_PRICES);
         }
     }
 
-    /** Applies the mark, then the index, and starts again if newer prices arrived while their stops were running. */
+    /** Tests the mark, then the index. Before WRK-4, it starts again if newer prices have arrived meanwhile. */
     private void applyNextPrice(final Instrument instrument, final Frame frame) {
-        if (frame.get(APPLIED) == SpecialTerms.ON_INDEX && instrument.ownership().isUpToDate()) {
+        final Ownership prices = instrument.ownership();
+        if (frame.get(APPLIED) == SpecialTerms.ON_INDEX && (frame.is(IS_PAIR) || prices.isUpToDate())) {
             state.work().task().pop();
             return;
         }
         final int trigger = frame.get(APPLIED) == SpecialTerms.ON_MARK ? SpecialTerms.ON_INDEX : SpecialTerms.ON_MARK;
-        final long previous = instrument.triggerPrice(trigger);
         frame.set(APPLIED, trigger);
-        instrument.ownership().apply(trigger);
+        if (frame.is(IS_PAIR)) {
+            activations.pushPrice(instrument, trigger, frame.get(PREVIOUS_INDEX));
+            return;
+        }
+        final long previous = instrument.triggerPrice(trigger);
+        prices.apply(trigger);
+        if (trigger == SpecialTerms.ON_MARK && state.has(Feature.PACED_PRICES)) {
+            frame.set(IS_PAIR, true).set(PREVIOUS_INDEX, instrument.triggerPrice(SpecialTerms.ON_INDEX));
+            prices.apply(SpecialTerms.ON_INDEX);
+        }
         activations.pushPrice(instrument, trigger, previous);
     }
 }

@@ -1,6 +1,7 @@
 package io.everbook.engine.host;
 
 import io.everbook.api.extension.BookCursor;
+import io.everbook.api.extension.ExtensionHost;
 import io.everbook.api.extension.Listing;
 import io.everbook.engine.book.BookSide;
 import io.everbook.engine.book.Instrument;
@@ -42,6 +43,11 @@ final class ListingView implements Listing {
     @Override
     public boolean isBusy() {
         return instrument.isFrozen();
+    }
+
+    @Override
+    public long priceTestNs() {
+        return instrument.ownership() == null ? ExtensionHost.NEVER : instrument.ownership().tests().dueNs();
     }
 
     @Override

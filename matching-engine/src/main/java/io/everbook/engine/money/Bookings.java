@@ -15,6 +15,7 @@ import io.everbook.engine.session.Session;
 import io.everbook.engine.state.WideSums;
 import io.everbook.engine.trade.BulkCancellations;
 import io.everbook.protocol.BalanceChange;
+import io.everbook.protocol.EndReason;
 import io.everbook.protocol.Reason;
 import io.everbook.protocol.WithdrawalState;
 
@@ -141,7 +142,7 @@ final class Bookings {
             if (balances.balance(account, asset) < rows.held(account, asset)) {
                 state.accounts().switchOff(key, true);
             }
-            cancellations.sweepAccount(key);
+            cancellations.sweepAccount(key, EndReason.KILL_SWITCH);
             cancellations.notifyOwners();
         }
     }

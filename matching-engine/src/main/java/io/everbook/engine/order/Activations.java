@@ -3,12 +3,14 @@ package io.everbook.engine.order;
 import io.everbook.api.internal.Feature;
 import io.everbook.engine.book.Instrument;
 import io.everbook.engine.book.OrderSlab;
+import io.everbook.engine.book.PriceTests;
 import io.everbook.engine.book.SpecialTerms;
 import io.everbook.engine.book.Stops;
 import io.everbook.engine.command.OrderTerms;
 import io.everbook.engine.event.SpecialPublisher;
 import io.everbook.engine.partition.EngineState;
 import io.everbook.engine.state.Budget;
+import io.everbook.engine.trade.ClosingOnly;
 import io.everbook.engine.trade.OrderCloser;
 import io.everbook.engine.trade.OrderLists;
 import io.everbook.engine.trade.OrderRun;
@@ -41,6 +43,13 @@ public final class Activations {
     private static final int IS_CASCADE = 1;
     /** What the oldest untested price is: a mark, an index, or 0 for a trade. */
     private static final int TRIGGER = 2;
+    /** Whether the waiting stops take their turns, the one whose turn it was last, and how many have failed again. */
+    private static final int RETRIES = 3;
+    private static final int RETRIED = 4;
+    private static final int FAILURES = 5;
+
+    /** Bounds the work that one price or one trade spends on stops that still cannot fill (TPS-7). */
+    private static final int MAX_FAILURES = 100;
 
     private final EngineState state;
     private final OrderSlab slab;
@@ -55,6 +64,7 @@ public final class Activations {
     private final ReduceOnlyOrders reductions;
     private final TiedOrders ties;
     private final QuoteProtection protection;
+    private final ClosingOnly closing;
 
     /** Creates the component, which runs triggered orders like any other. */
     public Activations(
@@ -79,6 +89,7 @@ public final class Activations {
         this.riskCheck = riskCheck;
         this.reductions = reductions;
         this.protection = protection;
+        this.closing = new ClosingOnly(state);
         this.ties = closer.ties();
         scheduler.on(Step.ACTIVATE, this::advance);
     }
@@ -99,9 +110,15 @@ public final class Activations {
 
     /** Adds a step to the current task that triggers the stops on a new mark or index (EXT-8). */
     public void pushPrice(final Instrument instrument, final int trigger, final long previousPrice) {
-        if (instrument.isMatching() && !instrument.stops().on(trigger).isEmpty()) {
+        final PriceTests tests = instrument.ownership().tests();
+        if (!instrument.isMatching()) {
+            tests.skip(trigger, state.has(Feature.PACED_PRICES) ? previousPrice : NONE);
+            return;
+        }
+        final long tested = tests.takeTested(trigger, previousPrice);
+        if (instrument.stops().dependOn(trigger)) {
             work.moved(instrument);
-            work.task().elections().traded(previousPrice, instrument.triggerPrice(trigger));
+            work.task().elections().traded(tested, instrument.triggerPrice(trigger));
             work.task().push(Step.ACTIVATE).set(TRIGGER, trigger);
         }
     }
@@ -111,14 +128,43 @@ public final class Activations {
         if (protection.cancelNext(instrument) || reductions.trimNext(instrument)) {
             return;
         }
-        if (triggered.hasUntested()) {
+        if (mayCancelPending()) {
+            work.task().push(Step.SWEEP_DEFERRED);
+        } else if (triggered.hasUntested()) {
+            frame.set(RETRIES, state.has(Feature.WAITING_STOPS));
             testTrade(instrument.stops().on(frame.getInt(TRIGGER)), frame, triggered);
+        } else if (frame.is(RETRIES) && retryNext(instrument, frame)) {
+            state.budget().spend(Budget.EVENT);
         } else if (triggered.hasNext()) {
             activateNext(instrument, frame, triggered);
         } else {
             triggered.reset();
             work.task().pop();
         }
+    }
+
+    /** A stop can be cancelled until it is activated, so no earlier cancel may wait for that activation (WRK-2). */
+    private boolean mayCancelPending() {
+        return work.nextDeferred() != 0 && state.has(Feature.EARLY_CANCELS)
+            && work.task().hasOnly(PendingCancels.INDEPENDENT_STEPS);
+    }
+
+    /** Gives the oldest waiting stop that has anything to trade with its turn, and returns whether there is one. */
+    private boolean retryNext(final Instrument instrument, final Frame frame) {
+        final int last = frame.is(RETRIED) ? state.findOrder(frame.get(RETRIED)) : OrderSlab.NONE;
+        final boolean hasFailed = last != OrderSlab.NONE && specials.has(last, SpecialTerms.WAITS);
+        frame.set(RETRIED, 0).set(FAILURES, frame.get(FAILURES) + (hasFailed ? 1 : 0));
+        final int order = instrument.stops()
+            .oldestWaiting(instrument.book().opposite(BUY).depth() > 0, instrument.book().side(BUY).depth() > 0);
+        if (order == OrderSlab.NONE || frame.get(FAILURES) >= MAX_FAILURES || !instrument.isMatching()) {
+            return false;
+        }
+        final long price = instrument.triggerPrice(specials.trigger(order));
+        if (instrument.stops().endWait(order, price)) {
+            frame.set(RETRIED, state.orderId(order));
+            activateWithinLimit(instrument, frame, order, price);
+        }
+        return true;
     }
 
     /** Starts one trailing stop, or triggers one stop, or finds that the oldest untested trade does neither. */
@@ -150,6 +196,7 @@ public final class Activations {
             return;
         }
         if (isParkedAgain) {
+            frame.set(RETRIES, false);
             instrument.stops().add(order);
         } else if (price == NONE && closer.lists().role(order) != OrderLists.PENDING) {
             grow(instrument, order);
@@ -238,7 +285,9 @@ public final class Activations {
             events.triggered(order, price);
             closer.endPartner(order);
             convert(instrument, order);
-            if (riskCheck.admits(instrument, order, price)) {
+            if (closing.refuses(instrument, order)) {
+                closer.cancel(order, EndReason.WRONG_STATE);
+            } else if (riskCheck.admits(instrument, order, price)) {
                 run.rest(instrument, order);
                 reductions.trim();
             } else {
@@ -249,12 +298,13 @@ public final class Activations {
 
     /** Unparks an order and converts it to its active type. */
     private void convert(final Instrument instrument, final int order) {
+        ties.triggered(order);
         instrument.book().unpark(order);
         specials.set(order, SpecialTerms.TYPE, slab.isMarket(order) ? OrderTerms.MARKET : OrderTerms.LIMIT);
     }
 
     private void enter(final Instrument instrument, final int order, final long trigger) {
-        if (!instrument.isCollecting() && isRefused(instrument, order)) {
+        if (!instrument.isCollecting() && isRefused(instrument, order) || closing.refuses(instrument, order)) {
             closer.refuse(order, EndReason.WRONG_STATE);
         } else if (!riskCheck.admits(instrument, order, trigger)) {
             closer.refuse(order, riskCheck.refusal(instrument));

@@ -67,11 +67,11 @@ public final class AmountQuantity {
 
     /** The largest notional that the amount pays for, together with its fee where that is included (SIZ-5). */
     private long spendable(final Instrument instrument, final OrderTerms terms) {
-        if (terms.side != Side.BUY.value() || !state.orderLimits().has(instrument, OrderLimits.FEE_WITHIN_AMOUNT)) {
+        if (terms.side != Side.BUY.value() || !OrderLimits.has(instrument, OrderLimits.FEE_WITHIN_AMOUNT)) {
             return terms.quoteAmount;
         }
         final int account = state.accounts().idOf(terms.accountKey);
-        final long rates = OrderRates.of(state.ledger(), state.orderLimits(), account, instrument, terms.side);
+        final long rates = OrderRates.of(state.ledger(), account, instrument, terms.side);
         if (OrderRates.isInBase(rates)) {
             return terms.quoteAmount;
         }

@@ -17,6 +17,7 @@ import io.everbook.engine.risk.Quote;
 import io.everbook.engine.session.DiskShortage;
 import io.everbook.engine.session.Session;
 import io.everbook.engine.trade.ClientIds;
+import io.everbook.engine.trade.ClosingOnly;
 import io.everbook.engine.trade.QuoteProtection;
 import io.everbook.engine.trade.ReduceOnlyOrders;
 import io.everbook.protocol.InstrumentState;
@@ -37,6 +38,7 @@ public final class EntryCheck {
     private final PreTradeRiskCheck riskCheck;
     private final SizeCheck sizes;
     private final CountCheck counts;
+    private final ClosingOnly closing;
     private final ReduceOnlyOrders reductions;
     private final ClientIds clientIds;
     private final PegPrices pegs;
@@ -58,6 +60,7 @@ public final class EntryCheck {
         this.riskCheck = riskCheck;
         this.sizes = new SizeCheck(state, riskCheck.amounts());
         this.counts = new CountCheck(state);
+        this.closing = new ClosingOnly(state);
         this.reductions = reductions;
         this.clientIds = clientIds;
         this.pegs = new PegPrices(orders);
@@ -80,9 +83,8 @@ public final class EntryCheck {
 
     /** Whether a NewOrder is a valid limit order that needs no other check than {@link #fundsFault}. */
     boolean passesAtOnce(final Session session, final Instrument instrument, final OrderTerms terms) {
-        final InstrumentRules rules = instrument.rules();
         return !hasPositions && !instrument.isCleared() && terms.type == OrderTerms.LIMIT && terms.price != NONE
-            && (terms.execInst | rules.entryBand() | rules.maxOpenOrders() | rules.minNotional()) == 0
+            && terms.execInst == 0 && !instrument.checksEntry()
             && instrument.state() == InstrumentState.CONTINUOUS && !InstrumentStates.isForAuction(terms)
             && session.clientIds() == null && !session.isThrottled() && !state.work().blocks(instrument)
             && instrument.quantityFault(terms.quantity) == Reason.NONE
@@ -91,7 +93,7 @@ public final class EntryCheck {
             && instrument.tickFault(terms.price) == Reason.NONE
             && instrument.notionalFault(terms.price, terms.quantity) == Reason.NONE
             && accountFault(session, terms) == Reason.NONE
-            && clientIdFault(session, instrument, terms) == Reason.NONE && hasRoomFor(1)
+            && clientIdFault(session, instrument, terms) == Reason.NONE && counts.passesAtOnce(terms.accountKey)
             && !disks.refusesOrders() && !QuoteProtection.rejects(state, session, instrument, terms);
     }
 
@@ -303,18 +305,13 @@ public final class EntryCheck {
         if (reason == Reason.NONE) {
             reason = sizes.entryFault(session, instrument, terms);
         }
-        if (reason == Reason.NONE && instrument.rules().maxOpenOrders() > 0) {
-            reason = openOrdersFault(session, instrument, terms);
+        if (reason == Reason.NONE) {
+            reason = closing.fault(instrument, terms);
         }
-        return reason == Reason.NONE && terms.isSpecial() ? counts.entryFault(session, instrument, terms) : reason;
-    }
-
-    /** Counts the account's orders in all sessions, or the session's orders that have no account. */
-    private Reason openOrdersFault(final Session session, final Instrument instrument, final OrderTerms terms) {
-        int open = terms.ahead - (terms.isQuote() ? replacedOrders(session, instrument, terms) : 0);
-        open -= terms.replaced != OrderSlab.NONE && slab.account(terms.replaced) == terms.accountKey ? 1 : 0;
-        open += orders.countOpen(session.slot(), terms.accountKey, instrument.slot());
-        return open < instrument.rules().maxOpenOrders() ? Reason.NONE : Reason.TOO_MANY_OPEN_ORDERS;
+        final int replaced =
+            terms.isQuote() ? replacedOrders(session, instrument, terms) : counts.replacesOwn(terms) ? 1 : 0;
+        return reason == Reason.NONE
+            ? counts.entryFault(session, instrument, terms, 1 + terms.ahead - replaced) : reason;
     }
 
     private int replacedOrders(final Session session, final Instrument instrument, final OrderTerms terms) {

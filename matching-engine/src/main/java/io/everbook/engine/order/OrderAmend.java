@@ -136,6 +136,7 @@ public final class OrderAmend {
         slab.set(order, to.price == OrderTerms.NONE ? OrderSlab.MARKET : 0);
         instrument.book().change(order, to.price, to.quantity);
         if (to.stopChanges) {
+            specials.unflag(order, SpecialTerms.WAITS);
             specials.set(order, SpecialTerms.ENTRY, state.takeEntryNumber());
             instrument.book().unpark(order);
             instrument.book().park(order);

@@ -3,6 +3,7 @@ package io.everbook.engine.order;
 import io.everbook.api.internal.Feature;
 import io.everbook.engine.book.Instrument;
 import io.everbook.engine.book.OrderSlab;
+import io.everbook.engine.book.SpecialTerms;
 import io.everbook.engine.partition.EngineState;
 import io.everbook.engine.trade.BulkCancellations;
 import io.everbook.engine.trade.OrderCloser;
@@ -18,7 +19,7 @@ import io.everbook.protocol.EndReason;
  */
 public final class PendingCancels {
     /** The steps that keep no position in the book, and nothing that they have computed from it. */
-    private static final long INDEPENDENT_STEPS = Task.setOf(Step.MATCH, Step.ACTIVATE, Step.APPLY_PRICES,
+    static final long INDEPENDENT_STEPS = Task.setOf(Step.MATCH, Step.ACTIVATE, Step.APPLY_PRICES,
         Step.SWEEP_DEFERRED, Step.NOTIFY, Step.HALT_FOR_OUTAGE, Step.HALT_FOR_POLICY);
 
     private final EngineState state;
@@ -71,8 +72,14 @@ public final class PendingCancels {
         }
         final int taker = task.taker() == 0 ? OrderSlab.NONE : state.findOrder(task.taker());
         return taker != OrderSlab.NONE && !slab.isAnyOf(taker, OrderSlab.WITHDRAWN)
-            && (work.isFrozen(taker) || slab.isMarket(taker))
+            && (work.mustFill(taker) || slab.isMarket(taker) && isComputed(instrument, taker))
             && (order == taker || closer.hasDependants(order) || isInReach(instrument, order, taker, task.top()));
+    }
+
+    /** An extension reserves no cost, and checks each match. */
+    private boolean isComputed(final Instrument instrument, final int taker) {
+        return !instrument.isCleared() || !state.has(Feature.EARLY_CANCELS) || slab.isAnyOf(taker, OrderSlab.SPECIAL)
+            && state.orders().specials().get(taker, SpecialTerms.QUOTE_AMOUNT) != SpecialTerms.NONE;
     }
 
     private boolean isInReach(final Instrument instrument, final int order, final int taker, final Frame run) {

@@ -104,7 +104,7 @@ public final class PreTradeRiskCheck {
 
     private Reason checkEntry(final Session session, final Instrument instrument, final OrderTerms terms) {
         final int account = state.accounts().idOf(terms.accountKey);
-        final long rates = OrderRates.of(state.ledger(), state.orderLimits(), account, instrument, terms.side);
+        final long rates = OrderRates.of(state.ledger(), account, instrument, terms.side);
         checkedRates = rates;
         final long quantity = terms.isByAmount() ? amounts.quantity(session, instrument, terms) : terms.quantity;
         final long worst = terms.price != NONE ? terms.price : Reserves.worstPrice(
@@ -224,7 +224,7 @@ public final class PreTradeRiskCheck {
         if (policy == null) {
             return Reason.NONE;
         }
-        final long rates = paysFees ? OrderRates.of(state.ledger(), state.orderLimits(), account, instrument, side) : 0;
+        final long rates = paysFees ? OrderRates.of(state.ledger(), account, instrument, side) : 0;
         final Reason reason = policy.judge(exposure.of(account, instrument, side, quantity).at(price, rates));
         return reason == Reason.NONE ? availableFault(0, 0) : reason;
     }

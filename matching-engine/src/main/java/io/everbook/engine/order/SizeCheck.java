@@ -27,7 +27,6 @@ final class SizeCheck {
     private final EngineState state;
     private final OrderSlab slab;
     private final SpecialTerms specials;
-    private final OrderLimits options;
     private final Positions positions;
     private final AmountQuantity amounts;
 
@@ -36,7 +35,6 @@ final class SizeCheck {
         this.amounts = amounts;
         slab = state.slab();
         specials = state.orders().specials();
-        options = state.orderLimits();
         positions = state.ledger().positions();
     }
 
@@ -62,7 +60,7 @@ final class SizeCheck {
 
     /** An amount that affords no lot is accepted and expires, unless it is below the minimum notional. */
     private Reason amountFault(final Session session, final Instrument instrument, final OrderTerms terms) {
-        final boolean hasMinimums = options.has(instrument, OrderLimits.MINIMUMS_ON_MARKET);
+        final boolean hasMinimums = OrderLimits.has(instrument, OrderLimits.MINIMUMS_ON_MARKET);
         if (hasMinimums && terms.quoteAmount < instrument.rules().minNotional()) {
             return Reason.NOTIONAL_BELOW_MINIMUM;
         }
@@ -110,7 +108,7 @@ final class SizeCheck {
     }
 
     private boolean hasMinimum(final Instrument instrument, final int order, final long quantity) {
-        return instrument.rules().minNotional() > 0 && options.has(instrument, OrderLimits.MIN_NOTIONAL_ON_AMEND)
+        return instrument.rules().minNotional() > 0 && OrderLimits.has(instrument, OrderLimits.MIN_NOTIONAL_ON_AMEND)
             && quantity > slab.executed(order) && !closes(instrument, order, quantity)
             && !specials.has(order, SpecialTerms.WHOLE | SpecialTerms.EXIT);
     }
@@ -128,7 +126,7 @@ final class SizeCheck {
     /** Returns the price at which the minimum notional is checked, or NONE if it is not checked. */
     private long valuation(
         final Instrument instrument, final int side, final int type, final long limit, final long stopPrice) {
-        if (limit != NONE || !options.has(instrument, OrderLimits.MINIMUMS_ON_MARKET)) {
+        if (limit != NONE || !OrderLimits.has(instrument, OrderLimits.MINIMUMS_ON_MARKET)) {
             return limit;
         }
         if (OrderTerms.isStop(type) && !Stops.isTrailing(type)) {
@@ -148,7 +146,7 @@ final class SizeCheck {
             state.ledger().allPositions().quantity(state.accounts().idOf(accountKey), instrument.id());
         final long lot = instrument.filters().lotSize();
         final long closable = (side == BUY ? -position : position) / lot * lot;
-        return options.has(instrument, OrderLimits.CLOSE_BELOW_MINIMUMS) && closable > 0 && open >= closable;
+        return OrderLimits.has(instrument, OrderLimits.CLOSE_BELOW_MINIMUMS) && closable > 0 && open >= closable;
     }
 
     /** What an integrator's policy will post is unknown, so the balance is checked under the engine's own only. */

@@ -6,9 +6,9 @@ import io.everbook.engine.access.Access;
 import io.everbook.engine.book.Instrument;
 import io.everbook.engine.book.Instruments;
 import io.everbook.engine.book.OrderId;
-import io.everbook.engine.book.OrderLimits;
 import io.everbook.engine.book.OrderSlab;
 import io.everbook.engine.book.Orders;
+import io.everbook.engine.book.Settings;
 import io.everbook.engine.directory.Directory;
 import io.everbook.engine.policy.Policies;
 import io.everbook.engine.policy.PolicyFaults;
@@ -47,7 +47,7 @@ public class EngineState extends EngineCounters {
     private final Instruments instruments;
     private final Accounts accounts;
     private final Quotes quotes = new Quotes();
-    private final OrderLimits orderLimits = new OrderLimits();
+    private final Settings settings = new Settings();
     private final Ledger ledger;
     private final Policies policies;
     private final OpenQuantities open;
@@ -183,9 +183,9 @@ public class EngineState extends EngineCounters {
         return directory;
     }
 
-    /** {@return the order limit options of the instruments} */
-    public OrderLimits orderLimits() {
-        return orderLimits;
+    /** {@return the keyed settings} */
+    public Settings settings() {
+        return settings;
     }
 
     /** {@return the policies in force and their failures} */
@@ -268,6 +268,14 @@ public class EngineState extends EngineCounters {
         return timers;
     }
 
+    /** Sets the timer of an instrument's next test of prices, which waits while the instrument is frozen. */
+    public void setPriceTimer(final Instrument instrument) {
+        if (instrument.ownership() != null) {
+            timers.set(Timer.PRICES.of(instrument.id()),
+                instrument.isFrozen() ? DueTimes.NEVER : instrument.ownership().tests().dueNs());
+        }
+    }
+
     /** The same for indicative prices, which may be late. */
     public DueTimes indicatives() {
         return indicatives;
@@ -330,8 +338,10 @@ public class EngineState extends EngineCounters {
     public final void logicVersion(final int version) {
         logicVersion = version;
         budget.limit(has(Feature.BOUNDED_WORK));
+        work.bindsTakers(has(Feature.EARLY_CANCELS));
         policies.faults().logicVersion(version);
         ledger.checkAmounts(has(Feature.CHECKED_AMOUNTS));
+        ledger.shareRequestMemory(has(Feature.ACCOUNT_SHARES));
         if (has(Feature.RISING_ORDER_IDS) && orders.slab().nextNumber() == 0) {
             final long first = OrderId.of(0, orders.slab().used(), 1);
             orders.slab().numberFrom(first, first);

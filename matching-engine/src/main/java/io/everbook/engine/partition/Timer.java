@@ -22,7 +22,9 @@ public enum Timer {
     WITHDRAWAL,
 
     /** An instrument moves towards the state of its calendar (CAL-3). */
-    CALENDAR;
+    CALENDAR,
+    /** The stops of an instrument are tested against its extension's prices (WRK-4). */
+    PRICES;
 
     private static final Timer[] ALL = values();
 

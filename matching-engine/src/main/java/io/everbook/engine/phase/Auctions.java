@@ -201,6 +201,13 @@ public final class Auctions {
     }
 
     private boolean electOne(final Instrument instrument, final Frame frame) {
+        final int waiting = instrument.stops().oldestWaiting(true, true);
+        if (waiting != OrderSlab.NONE) {
+            state.budget().spend(Budget.EVENT);
+            instrument.stops().endWait(waiting, NO_PRICE);
+            frame.set(IS_ELECTING, true);
+            return true;
+        }
         final int order = instrument.stops().takeFixed(frame.get(PRICE));
         frame.set(IS_ELECTING, order != OrderSlab.NONE);
         if (order != OrderSlab.NONE) {

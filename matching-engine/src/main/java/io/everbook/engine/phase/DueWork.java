@@ -147,6 +147,7 @@ public final class DueWork {
             case REOPENING -> steps.onDue(state.instruments().ofId(id));
             case WITHDRAWAL -> money.onExpiry();
             case CALENDAR -> calendars.onDue(state.instruments().ofId(id));
+            case PRICES -> scheduler.applyPrices(state.instruments().ofId(id));
             default -> throw new IllegalStateException("no such timer: " + key);
         }
     }

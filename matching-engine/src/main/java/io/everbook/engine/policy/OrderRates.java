@@ -18,10 +18,9 @@ public final class OrderRates {
 
     /** Returns the rates of a new order. Where the engine keeps positions, a buyer receives no asset to pay in. */
     public static long of(
-        final Ledger ledger, final OrderLimits options, final int account, final Instrument instrument,
-        final int side) {
+        final Ledger ledger, final int account, final Instrument instrument, final int side) {
         final long rates = ledger.rates().of(account, instrument.id());
-        return rates != 0 && options.has(instrument, OrderLimits.FEE_IN_RECEIVED_ASSET) && side == Side.BUY.value()
+        return rates != 0 && OrderLimits.has(instrument, OrderLimits.FEE_IN_RECEIVED_ASSET) && side == Side.BUY.value()
             && instrument.rules().baseAsset() != 0 && ledger.positions() == null && !instrument.isCleared()
             ? rates ^ IN_BASE : rates;
     }

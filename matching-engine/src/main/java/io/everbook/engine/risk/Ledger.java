@@ -75,6 +75,11 @@ public final class Ledger {
         balances.check(checked);
     }
 
+    /** Sets whether each account has a share of the remembered withdrawals and transfers (SHR-3). */
+    public void shareRequestMemory(final boolean hasShares) {
+        custody().withdrawals().hasShares(hasShares);
+    }
+
     /**
      * What orders are charged.
      *

@@ -3,11 +3,10 @@ package io.everbook.engine.snapshot;
 import io.everbook.api.ParticipantKey;
 import io.everbook.api.internal.Feature;
 import io.everbook.engine.book.Book;
-import io.everbook.engine.book.CountLimits;
 import io.everbook.engine.book.Instrument;
 import io.everbook.engine.book.InstrumentTerms;
-import io.everbook.engine.book.OrderLimits;
 import io.everbook.engine.book.OrderSlab;
+import io.everbook.engine.book.Ownership;
 import io.everbook.engine.book.SpecialTerms;
 import io.everbook.engine.book.Stops;
 import io.everbook.engine.partition.EngineState;
@@ -20,7 +19,6 @@ import io.everbook.engine.session.Sessions;
 import io.everbook.engine.state.Invariant;
 import io.everbook.engine.state.Words;
 import io.everbook.protocol.Side;
-
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
@@ -39,7 +37,6 @@ final class Extras {
     private static final int SUCCESSION = 7;
     private static final int WORK = 8;
     private static final int ASSET = 9;
-    private static final int ORDER_LIMITS = 10;
     private static final int DIRECTORY = 11;
     private static final int OVERDUE_KEY = 15;
     private static final int TIED_SWITCH = 16;
@@ -48,13 +45,14 @@ final class Extras {
     private static final int REVOKED_KEYS = 19;
     private static final int EXTENSIONS = 20;
     private static final int EXTENSION_POSITIONS = 21;
-    private static final int COUNT_LIMITS = 25;
     private static final int AUCTION_BOUNDS = 27;
     private static final int DISK_SHORTAGE = 30;
     private static final int KEY_RECOVERY = 31;
     private static final int ORDER_TAG = 40;
     private static final int ORDER_REPORTS = 41;
     private static final int ORDER_NUMBERS = 42;
+    private static final int PRICE_TESTS = 43;
+    private static final int EXCESS_REQUESTS = 44;
     private static final int ANY_FLAG = -1;
     private static final int BUY = Side.BUY.value();
     private static final int SELL = Side.SELL.value();
@@ -63,12 +61,14 @@ final class Extras {
     private final OrderSlab slab;
     private final SpecialTerms specials;
     private final OrderFunds funds;
+    private final SettingExtras settings;
 
     Extras(final EngineState state) {
         this.state = state;
         slab = state.slab();
         specials = state.orders().specials();
         funds = state.ledger().funds();
+        settings = new SettingExtras(state);
     }
 
     boolean areThere() {
@@ -118,6 +118,11 @@ final class Extras {
             out.accept(CUSTODY);
             state.ledger().custody().write(out);
         }
+        if (state.ledger().custody().withdrawals().hasExcess()) {
+            out.accept(EXCESS_REQUESTS);
+            state.ledger().custody().withdrawals().writeExcess(out);
+        }
+        settings.writeAccounts(out);
         if (state.extensions().count() > 0) {
             writeExtensions(out);
         }
@@ -135,13 +140,9 @@ final class Extras {
         if (instrument.hasTerms()) {
             instrument.terms().write(begin(TERMS, instrument.slot(), out));
         }
-        if (state.orderLimits().of(instrument) != 0) {
-            begin(ORDER_LIMITS, instrument.slot(), out).accept(state.orderLimits().of(instrument));
-        }
-        final CountLimits counts = state.orderLimits().counts(instrument);
-        if (!counts.equals(CountLimits.initial(state.logicVersion()))) {
-            begin(COUNT_LIMITS, instrument.slot(), out).accept(counts.icebergParts());
-            out.accept(counts.parkedOrders());
+        settings.write(instrument, out);
+        if (instrument.ownership() != null && instrument.ownership().tests().isUsed()) {
+            instrument.ownership().tests().write(begin(PRICE_TESTS, instrument.slot(), out));
         }
         if (instrument.auctionBounds().isUsed()) {
             instrument.auctionBounds().write(begin(AUCTION_BOUNDS, instrument.slot(), out));
@@ -224,7 +225,7 @@ final class Extras {
         state.timers().set(Timer.KEY.of(id), key.expireTimeNs());
     }
 
-    private static LongConsumer begin(final int kind, final int slot, final LongConsumer out) {
+    static LongConsumer begin(final int kind, final int slot, final LongConsumer out) {
         out.accept(kind);
         out.accept(slot);
         return out;
@@ -246,9 +247,11 @@ final class Extras {
                 case REVOKED_KEYS -> state.access().revoked().read(in);
                 case WORK -> state.work().read(in, state.expiries());
                 case ASSET -> state.ledger().assets().read(in);
-                case ORDER_LIMITS ->
-                    state.orderLimits().set(instrument(in), Words.within("order limits", in, 1, OrderLimits.ALL));
-                case COUNT_LIMITS -> state.orderLimits().counts(instrument(in), CountLimits.read(in));
+                case SettingExtras.ORDER_LIMITS, SettingExtras.COUNT_LIMITS, SettingExtras.OF_INSTRUMENT ->
+                    settings.read(kind, instrument(in), in);
+                case SettingExtras.OF_ACCOUNT -> settings.readAccount(in);
+                case PRICE_TESTS -> readPriceTests(instrument(in).ownership(), in);
+                case EXCESS_REQUESTS -> state.ledger().custody().withdrawals().readExcess(in);
                 case DIRECTORY -> state.directory().read(in);
                 case OVERDUE_KEY -> readOverdueKey((int) in.getAsLong());
                 case CLIENT_IDS -> readClientIds(in);
@@ -269,6 +272,11 @@ final class Extras {
     private void readCustody(final LongSupplier in) {
         state.ledger().custody().read(in);
         state.timers().set(Timer.WITHDRAWAL.of(0), state.ledger().custody().withdrawals().nextExpiryNs());
+    }
+
+    private static void readPriceTests(final Ownership ownership, final LongSupplier in) {
+        Invariant.that(ownership != null, "an instrument without an owner has prices", 0);
+        ownership.tests().read(in);
     }
 
     private static int kind(final LongSupplier in) {

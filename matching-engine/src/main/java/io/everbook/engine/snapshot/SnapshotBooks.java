@@ -3,7 +3,6 @@ package io.everbook.engine.snapshot;
 import io.everbook.api.internal.Feature;
 import io.everbook.api.internal.NamedFields;
 import io.everbook.engine.book.Breaker;
-import io.everbook.engine.book.CountLimits;
 import io.everbook.engine.book.Instrument;
 import io.everbook.engine.book.InstrumentRules;
 import io.everbook.engine.book.OrderId;
@@ -25,7 +24,6 @@ import io.everbook.protocol.OrderStateDecoder;
 import io.everbook.protocol.Side;
 import io.everbook.protocol.SpecialOrderStateDecoder;
 import io.everbook.protocol.WithdrawnStateDecoder;
-
 import java.util.Arrays;
 
 /**
@@ -96,7 +94,7 @@ final class SnapshotBooks {
         cursor.check(filters.isValid(), "its filters are out of range");
         cursor.check(FieldCheck.isState(instrument.stateRaw()), "its state is unknown");
         final Instrument added = state.instruments().add(instrument.instrument(), filters, instrument.state());
-        state.orderLimits().counts(added, CountLimits.initial(state.logicVersion()));
+        state.settings().initialise(added, state.logicVersion());
         restore(added);
         final int bids = instrument.bids();
         final int asks = instrument.asks();
@@ -109,7 +107,7 @@ final class SnapshotBooks {
         readOrders(added, marketOrders, OrderSlab.RESTING | OrderSlab.MARKET, 0);
         readOrders(added, parked, OrderSlab.PARKED, 0);
         if (removed) {
-            state.orderLimits().beforeRemoval(added);
+            state.settings().beforeRemoval(added);
             added.remove();
         }
     }
@@ -134,7 +132,7 @@ final class SnapshotBooks {
         rules.wrap(
             cursor.buffer(), cursor.blockOffset(), InstrumentRulesStateDecoder.BLOCK_LENGTH, SCHEMA_VERSION);
         cursor.check(FieldCheck.isAllocation(rules.allocationRaw()), "its allocation is unknown");
-        final InstrumentRules read = InstrumentRules.decode(cursor.buffer(), cursor.blockOffset(), feature -> true);
+        final InstrumentRules read = InstrumentRules.decode(cursor.buffer(), cursor.blockOffset());
         cursor.check(read.isValid(), "its rules are out of range");
         added.rules(read);
         for (int i = 0; i < (read.breakerBand() > 0 ? Breaker.MAX_BUCKETS : 0); i++) {

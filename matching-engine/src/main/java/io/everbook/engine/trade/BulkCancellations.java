@@ -48,6 +48,7 @@ public final class BulkCancellations {
     private final OrderCloser closer;
     private final Reserves reserves;
     private final IntPredicate resting;
+    private final ClosingOnly closing;
     private long notifiedAt;
     private int notifiedInRecord;
 
@@ -62,6 +63,7 @@ public final class BulkCancellations {
         this.scheduler = scheduler;
         this.closer = closer;
         this.reserves = reserves;
+        closing = new ClosingOnly(state);
         resting = order -> slab.isAnyOf(order, OrderSlab.RESTING);
         scheduler.on(Step.SWEEP_BOOK, this::sweepBook);
         scheduler.on(Step.SWEEP_DEFERRED, (instrument, frame) -> sweepDeferred(instrument));
@@ -144,9 +146,9 @@ public final class BulkCancellations {
         }
     }
 
-    /** Deactivates all orders of an account, session by session. */
-    public void sweepAccount(final int accountKey) {
-        startJob(Step.SWEEP_ACCOUNT, accountKey, EndReason.KILL_SWITCH);
+    /** Deactivates an account's orders, session by session. WRONG_STATE ends only those that CLO-1 forbids. */
+    public void sweepAccount(final int accountKey, final EndReason reason) {
+        startJob(Step.SWEEP_ACCOUNT, accountKey, reason);
     }
 
     /**
@@ -204,7 +206,10 @@ public final class BulkCancellations {
         if (order == NONE) {
             work.endJob();
         } else {
-            add(order, EndReason.get((short) job.get(REASON)));
+            final EndReason reason = EndReason.get((short) job.get(REASON));
+            if (reason != EndReason.WRONG_STATE || closing.ends(order)) {
+                add(order, reason);
+            }
             job.set(IS_STARTED, true).set(ORDER, order);
         }
     }
@@ -230,7 +235,8 @@ public final class BulkCancellations {
         while (order != NONE && !budget.isSpent()) {
             final int next = BookWalk.after(instrument.book(), slab, order);
             budget.spend(1);
-            if (SweepRules.ends(reason, instrument, orders, order)) {
+            if (reason == EndReason.WRONG_STATE
+                ? closing.ends(order) : SweepRules.ends(reason, instrument, orders, order)) {
                 add(order, reason);
             }
             order = next;
@@ -242,7 +248,7 @@ public final class BulkCancellations {
     }
 
     /**
-     * Parks the whole market orders again (TPS-6) before any order is deactivated. Owners are notified after a pause,
+     * Parks the protective stops again (TPS-6) before any order is deactivated. Owners are notified after a pause,
      * so the sequence of events would otherwise depend on where the sweep pauses (WRK-1).
      */
     private void parkNext(final Instrument instrument, final Frame frame) {
@@ -252,7 +258,7 @@ public final class BulkCancellations {
         } else {
             budget.spend(1);
             frame.set(IS_STARTED, true).set(ORDER, BookWalk.after(instrument.book(), slab, order));
-            closer.ties().parkAgain(order);
+            closer.ties().parkAgain(order, EndReason.AUCTION_REMAINDER);
         }
     }
 
@@ -309,15 +315,11 @@ public final class BulkCancellations {
         final int order = state.findOrder(work.nextDeferred());
         final EndReason reason = EndReason.get((short) work.takeDeferred());
         budget.spend(1);
-        if (order != NONE && isOfCancel(reason)) {
+        // A command waits for the event of a cancel, which therefore does not queue behind a bulk cancellation.
+        if (order != NONE && PendingWork.isOfCancel(reason.value())) {
             closer.cancel(order, reason);
         } else if (order != NONE) {
             add(order, reason);
         }
-    }
-
-    /** A command waits for such an order's event, which therefore does not queue behind a bulk cancellation. */
-    private static boolean isOfCancel(final EndReason reason) {
-        return reason == EndReason.REQUESTED || reason == EndReason.MASS_CANCEL || reason == EndReason.REPLACED;
     }
 }

@@ -87,15 +87,15 @@ public final class OrderCloser {
         leave(order, reason);
     }
 
-    /** Cancels a live order that may not trade now, unless it is a whole market order, which waits again (TPS-6). */
+    /** Cancels a live order that may not trade now, unless it is a protective stop, which waits again (TPS-6). */
     public void refuse(final int order, final EndReason reason) {
-        if (!ties.parkAgain(order)) {
+        if (!ties.parkAgain(order, reason)) {
             cancel(order, reason);
         }
     }
 
     void expire(final int order, final EndReason reason) {
-        if (!ties.parkAgain(order)) {
+        if (!ties.parkAgain(order, reason)) {
             publisher.expired(order, reason);
             leave(order, reason);
         }

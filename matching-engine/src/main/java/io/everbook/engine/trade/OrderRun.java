@@ -167,6 +167,7 @@ public final class OrderRun {
             return;
         }
         specials.set(order, SpecialTerms.MIN_QUANTITY, 0);
+        specials.unflag(order, slab.isMarket(order) ? 0 : SpecialTerms.TRIGGERED);
         final boolean hidden = specials.get(order, SpecialTerms.DISPLAY) == 0;
         if (hidden) {
             slab.set(order, OrderSlab.HIDDEN);

@@ -113,7 +113,7 @@ public final class Reserves {
         if (ledger.isKept()) {
             final int account = state.accounts().idOf(slab.account(order));
             funds.enter(order,
-                OrderRates.of(ledger, state.orderLimits(), account, instrument(order), slab.side(order)));
+                OrderRates.of(ledger, account, instrument(order), slab.side(order)));
             price(order);
             enterPosition(order);
         }

@@ -1,5 +1,6 @@
 package io.everbook.engine.trade;
 
+import io.everbook.api.internal.Feature;
 import io.everbook.engine.book.Instrument;
 import io.everbook.engine.event.WorkPublisher;
 import io.everbook.engine.partition.EngineState;
@@ -60,11 +61,23 @@ public final class Scheduler {
         budget.refund(Budget.EVENT);
         run(instrument);
         budget.spend(Budget.EVENT);
+        final long frozenNs = state.timeNs() - state.taskTimeNs();
         work.endResume();
         if (!instrument.isFrozen()) {
+            if (instrument.ownership() != null && state.has(Feature.PACED_PRICES)) {
+                instrument.ownership().tests().rest(state.timeNs(), frozenNs);
+            }
             setTimers(instrument);
             work.moved(instrument);
         }
+    }
+
+    /** Runs a task that applies an instrument's newest prices, and tests its stops against them. */
+    public void applyPrices(final Instrument instrument) {
+        instrument.ownership().tests().due(false);
+        state.setPriceTimer(instrument);
+        work.task().push(Step.APPLY_PRICES);
+        run(instrument);
     }
 
     /** Runs the queued jobs and returns whether all are done. */
@@ -83,6 +96,7 @@ public final class Scheduler {
         setTimer(state.indicatives(), Timer.INDICATIVE, instrument, orNever(instrument.indicativeNs()));
         setTimer(state.timers(), Timer.REOPENING, instrument, reopening == null ? DueTimes.NEVER : reopening.dueNs());
         state.directory().calendars().setTimer(instrument);
+        state.setPriceTimer(instrument);
     }
 
     private static void setTimer(final DueTimes times, final Timer timer, final Instrument of, final long dueNs) {

@@ -153,7 +153,19 @@ public final class StateTransitions {
         final boolean resumes = next == InstrumentState.CONTINUOUS;
         schedule(instrument, resumes ? keptNs : 0, resumes ? kept : InstrumentState.NULL_VAL);
         planIndicative(instrument);
+        planPriceTest(instrument);
         extensions.onStateChange(instrument);
+    }
+
+    /** The stops that the mark has passed meanwhile go live before the extension can liquidate (WRK-4). */
+    private void planPriceTest(final Instrument instrument) {
+        if (instrument.ownership() != null && instrument.isMatching() && state.has(Feature.PACED_PRICES)
+            && instrument.triggerPrice(SpecialTerms.ON_MARK) != InstrumentRules.NO_PRICE
+            && (instrument.stops().dependOn(SpecialTerms.ON_MARK)
+            || instrument.stops().dependOn(SpecialTerms.ON_INDEX))) {
+            instrument.ownership().tests().due(true);
+            state.setPriceTimer(instrument);
+        }
     }
 
     /** Schedules a state transition, replacing any earlier schedule. A time of 0 clears it. */

@@ -1,5 +1,6 @@
 package io.everbook.engine.trade;
 
+import io.everbook.api.internal.Feature;
 import io.everbook.engine.book.Instrument;
 import io.everbook.engine.book.OrderSlab;
 import io.everbook.engine.book.SpecialTerms;
@@ -152,15 +153,43 @@ public final class TiedOrders {
         return true;
     }
 
-    /** Parks an order that cannot trade any further if it is a whole market order, and returns whether it is. */
-    boolean parkAgain(final int order) {
-        if (!isActive(order, SpecialTerms.WHOLE) || !slab.isMarket(order)) {
+    /** Marks a stop that is about to be converted, if it protects a position (TPS-6). */
+    public void triggered(final int order) {
+        final int type = (int) specials.get(order, SpecialTerms.TYPE);
+        if (OrderTerms.isStop(type) && specials.has(order, SpecialTerms.REDUCES) && state.has(Feature.WAITING_STOPS)) {
+            specials.unflag(order, SpecialTerms.TAKES_PROFIT);
+            specials.flag(order, SpecialTerms.TRIGGERED | (Stops.takesProfit(type) ? SpecialTerms.TAKES_PROFIT : 0));
+        }
+    }
+
+    /** An order with a limit of its own is parked again only for a state that passes. */
+    private boolean outlasts(final int order, final EndReason reason) {
+        return slab.isMarket(order)
+            ? isActive(order, SpecialTerms.WHOLE | SpecialTerms.TRIGGERED) && reason != EndReason.PROTECTION
+            : isActive(order, SpecialTerms.TRIGGERED)
+                && (reason == EndReason.WRONG_STATE || reason == EndReason.NO_REFERENCE);
+    }
+
+    private OrderType stopType(final int order) {
+        final boolean isMarket = slab.isMarket(order);
+        if (specials.get(order, SpecialTerms.TRAILING) > 0) {
+            return isMarket ? OrderType.TRAILING_STOP : OrderType.TRAILING_STOP_LIMIT;
+        }
+        if (specials.has(order, SpecialTerms.TAKES_PROFIT)) {
+            return isMarket ? OrderType.MARKET_IF_TOUCHED : OrderType.LIMIT_IF_TOUCHED;
+        }
+        return isMarket ? OrderType.STOP : OrderType.STOP_LIMIT;
+    }
+
+    /** Parks an order that cannot trade any further if it outlasts the reason, and returns whether it does. */
+    boolean parkAgain(final int order, final EndReason reason) {
+        if (!outlasts(order, reason)) {
             return false;
         }
-        final OrderType type = specials.get(order, SpecialTerms.TRAILING) > 0 ? OrderType.TRAILING_STOP
-            : specials.has(order, SpecialTerms.TAKES_PROFIT) ? OrderType.MARKET_IF_TOUCHED : OrderType.STOP;
         closer.takeOut(order);
-        specials.set(order, SpecialTerms.TYPE, type.value());
+        specials.unflag(order, SpecialTerms.TRIGGERED);
+        specials.flag(order, state.has(Feature.WAITING_STOPS) ? SpecialTerms.WAITS : 0);
+        specials.set(order, SpecialTerms.TYPE, stopType(order).value());
         specials.set(order, SpecialTerms.ENTRY, state.takeEntryNumber());
         state.instrumentOf(order).book().park(order);
         reserves.reprice(order);

@@ -45,6 +45,7 @@ public final class PendingWork {
     private long lastPauseNs;
     private int pending;
     private boolean isBehind;
+    private boolean bindsTakers;
 
     /**
      * Creates it with nothing pending.
@@ -100,7 +101,17 @@ public final class PendingWork {
         }
         final Task task = paused[slab.instrument(order)];
         final boolean isTaker = OrderId.hasNumber(task.taker(), slab.number(order));
-        return !isTaker || slab.leaves(order) > task.top().get(Task.MUST_FILL_TO);
+        return !isTaker || mustFill(order) || bindsTakers && task.pendingCancels() > 0;
+    }
+
+    /** {@return whether an interrupted taker is fill-or-kill or below its minimum} */
+    public boolean mustFill(final int taker) {
+        return slab.leaves(taker) > paused[slab.instrument(taker)].top().get(Task.MUST_FILL_TO);
+    }
+
+    /** Sets whether a taker that makes a cancel wait must wait too, so that it has no free option (WRK-2). */
+    public void bindsTakers(final boolean binds) {
+        bindsTakers = binds;
     }
 
     /** {@return the task that is running; an empty one between commands} */
@@ -188,13 +199,25 @@ public final class PendingWork {
      * @param reason the end reason, as a raw schema value.
      */
     public void defer(final Instrument instrument, final long orderId, final int reason) {
-        if (!isDeferred(orderId)) {
-            deferred.put(orderId, reason);
-            taskOf(instrument).deferred().add(orderId);
-            taskOf(instrument).append(Step.SWEEP_DEFERRED);
-        } else if (reason == REQUESTED) {
-            deferred.put(orderId, reason);
+        final Task task = taskOf(instrument);
+        final int earlier = deferred.find(orderId);
+        if (earlier == LongIndex.MISSING) {
+            task.deferred().add(orderId);
+            task.append(Step.SWEEP_DEFERRED);
         }
+        if (earlier == LongIndex.MISSING || reason == REQUESTED) {
+            deferred.put(orderId, reason);
+            task.countCancels(cancels(reason) - cancels(earlier));
+        }
+    }
+
+    /** {@return whether an end reason is that of a command, which waits for the order's event} */
+    public static boolean isOfCancel(final int reason) {
+        return reason == REQUESTED || reason == EndReason.MASS_CANCEL.value() || reason == EndReason.REPLACED.value();
+    }
+
+    private static int cancels(final int reason) {
+        return isOfCancel(reason) ? 1 : 0;
     }
 
     /**
@@ -224,10 +247,6 @@ public final class PendingWork {
         return deferred.find(orderId) == REQUESTED;
     }
 
-    private boolean isDeferred(final long orderId) {
-        return deferred.find(orderId) != LongIndex.MISSING;
-    }
-
     /** {@return the id of the running task's next deferred order, a negative filter, or 0} */
     public long nextDeferred() {
         return current.deferred().isEmpty() ? 0 : current.deferred().get(0);
@@ -239,7 +258,9 @@ public final class PendingWork {
      * @return the reason why it ends.
      */
     public int takeDeferred() {
-        return deferred.remove(current.deferred().take());
+        final int reason = deferred.remove(current.deferred().take());
+        current.countCancels(-cancels(reason));
+        return reason;
     }
 
     /**
@@ -363,7 +384,9 @@ public final class PendingWork {
         current.read(in, instrument);
         for (long place = 0; place < current.deferred().size(); place++) {
             if (current.deferred().get(place) >= 0) {
-                deferred.put(current.deferred().get(place), Words.within("an end reason", in, 1, Byte.MAX_VALUE));
+                final int reason = Words.within("an end reason", in, 1, Byte.MAX_VALUE);
+                deferred.put(current.deferred().get(place), reason);
+                current.countCancels(cancels(reason));
                 expiries.remove(current.deferred().get(place));
             }
         }

@@ -30,6 +30,7 @@ public final class Task {
     private final LongQueue deferred = new LongQueue();
     private final AuctionPrice price;
     private int depth;
+    private int pendingCancels;
 
     Task(final OrderSlab slab) {
         Arrays.setAll(frames, place -> new Frame());
@@ -153,6 +154,15 @@ public final class Task {
     /** The ids of the orders that end when the task is done. */
     LongQueue deferred() {
         return deferred;
+    }
+
+    /** How many of those orders a command has cancelled. */
+    int pendingCancels() {
+        return pendingCancels;
+    }
+
+    void countCancels(final int change) {
+        pendingCancels += change;
     }
 
     void write(final LongConsumer out) {

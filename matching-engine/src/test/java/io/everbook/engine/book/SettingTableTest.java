@@ -1,19 +1,12 @@
 package io.everbook.engine.book;
 
-import io.everbook.api.internal.Feature;
 import io.everbook.engine.book.SettingTable.Row;
 import io.everbook.engine.book.SettingTable.Type;
-import io.everbook.engine.state.Hasher;
 import io.everbook.protocol.Allocation;
 import io.everbook.protocol.ChangeInstrumentRulesDecoder;
 import io.everbook.protocol.InstrumentRulesChangedDecoder;
 import io.everbook.protocol.InstrumentRulesStateDecoder;
-import org.agrona.DirectBuffer;
-import org.agrona.concurrent.UnsafeBuffer;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-
+import io.everbook.protocol.SettingKey;
 import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
@@ -21,7 +14,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.LongSupplier;
+import java.util.stream.Stream;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -32,10 +30,6 @@ class SettingTableTest {
     /** Every number is different, and is its own position in the schema plus 100. */
     private static final InstrumentRules RULES = InstrumentRules.read(InstrumentRules.SETTINGS.words(
         row -> row.type().choices().length > 0 ? row.type().max() : 100 + row.offset()));
-    private static final SettingTable<long[]> GROWN = new SettingTable<>(List.of(
-        Row.of("first", Type.NUMBER, 0, values -> values[0], ""),
-        new Row<>("second", Type.NUMBER, 4, values -> values[1], "", Feature.VENUE_FILES),
-        new Row<>("third", Type.NUMBER, 8, values -> values[2], "", Feature.VENUE_FILES)));
 
     @ParameterizedTest
     @ValueSource(classes = {
@@ -68,56 +62,39 @@ class SettingTableTest {
                 .hasToString(COMPONENTS.get(i).getAccessor().invoke(RULES).toString());
         }
         assertThat(fields.values()).allMatch(name -> name.matches("header|commandNumber|instrument|pad\\d"));
-        assertThat(InstrumentRules.decode(buffer, first, feature -> true)).isEqualTo(RULES);
+        assertThat(InstrumentRules.decode(buffer, first)).isEqualTo(RULES);
     }
 
     /** Definition pages and the hashes in stored snapshots have this order. */
     @Test
-    void shouldKeepTheReleasedWordsAndAddOnlySettingsThatStartAsPadding() {
+    void shouldKeepTheReleasedWords() {
         final List<Long> words = new ArrayList<>();
         InstrumentRules.SETTINGS.write(RULES, words::add);
 
-        assertThat(words).startsWith(RULES.staticPrice(), RULES.minNotional(), RULES.breakerBucketNs(), RULES.callNs(),
+        assertThat(words).containsExactly(
+            RULES.staticPrice(), RULES.minNotional(), RULES.breakerBucketNs(), RULES.callNs(),
             RULES.indicativeIntervalNs(), RULES.minAllocation(), (long) RULES.entryBand(), (long) RULES.executionBand(),
             (long) RULES.breakerBand(), (long) RULES.breakerBuckets(), (long) RULES.maxOpenOrders(),
             (long) RULES.maxElections(), (long) RULES.baseAsset(), (long) RULES.quoteAsset(),
             (long) Allocation.TOP_PRO_RATA.value());
-        assertThat(InstrumentRules.SETTINGS.rows().stream().filter(row -> row.since() == null)).hasSize(15);
-        assertThat(InstrumentRules.SETTINGS.rows()).noneMatch(row -> row.since() != null && row.type().min() != 0);
-    }
-
-    @Test
-    void shouldIgnoreASettingUntilItsFeatureIsInForce() {
-        final UnsafeBuffer buffer = new UnsafeBuffer(new byte[12]);
-        GROWN.encode(new long[] {1, 2, 3}, buffer, 0);
-
-        assertThat(three(GROWN.decode(buffer, 0, feature -> false))).containsExactly(1, 0, 0);
-        assertThat(three(GROWN.decode(buffer, 0, feature -> true))).containsExactly(1, 2, 3);
-    }
-
-    @Test
-    void shouldChangeTheHashOnlyWhenAnAddedSettingIsUsed() {
-        assertThat(hash(7, 0, 0)).isEqualTo(new Hasher().begin(0).add(7).value());
-        assertThat(List.of(hash(7, 0, 0), hash(7, 1, 0), hash(7, 0, 1), hash(7, 0, 2))).doesNotHaveDuplicates();
     }
 
     @Test
     void shouldWriteTheWordsInOrderOfTheirOffsets() {
         final List<Long> words = new ArrayList<>();
         final Row<long[]> later = Row.of("later", Type.NUMBER, 4, values -> values[1], "");
+        final Row<long[]> first = Row.of("first", Type.NUMBER, 0, values -> values[0], "");
 
-        new SettingTable<>(List.of(later, GROWN.rows().get(0))).write(new long[] {1, 2}, words::add);
+        new SettingTable<>(List.of(later, first)).write(new long[] {1, 2}, words::add);
 
         assertThat(words).containsExactly(1L, 2L);
     }
 
-    private static long[] three(final LongSupplier words) {
-        return new long[] {words.getAsLong(), words.getAsLong(), words.getAsLong()};
-    }
-
-    private static long hash(final long... values) {
-        final Hasher hasher = new Hasher().begin(0);
-        GROWN.addTo(values, hasher);
-        return hasher.value();
+    @Test
+    void shouldListTheKeyedSettingsInTheOrderOfTheSchemasKeys() {
+        assertThat(KeyedSetting.ALL).allMatch(setting -> KeyedSetting.of(setting.key().value()) == setting)
+            .extracting(KeyedSetting::name).containsExactlyElementsOf(
+                Stream.of(SettingKey.values()).map(SettingKey::name).takeWhile(name -> !name.matches("NULL.*|SBE.*"))
+                    .toList());
     }
 }

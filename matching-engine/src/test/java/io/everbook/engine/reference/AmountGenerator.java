@@ -67,6 +67,9 @@ final class AmountGenerator {
                 : CommandBytes.of(CommandBytes.CHANGE_ACCOUNT, sender.id, 0, until).putI32(48, trader.account)
                     .putU8(52, 1);
         }
+        if (state.logicVersion >= 9 && chance.percent(30)) {
+            return setting(sender, instrument, until);
+        }
         if (chance.percent(15)) {
             return filters(sender, until);
         }
@@ -87,6 +90,24 @@ final class AmountGenerator {
                 .putU16(50, chance.oneOf(0, 0, 0, 2, 3, 5, 100, 1_000, 0xFFFF, 0xFFFF, 0xFFFF, 1_001))
                 .putI32(52, chance.oneOf(0, 0, 0, 1, 2, 3, 200, 200, Integer.MAX_VALUE, Integer.MAX_VALUE, -1));
         };
+    }
+
+    /** Mostly ends a closing-only state if there is one, because it stops much of the flow. */
+    private CommandBytes setting(final ReferenceSession sender, final int instrument, final long until) {
+        final int closed = state.instruments.values().stream().filter(each -> each.isClosingOnly)
+            .mapToInt(each -> each.id).findFirst().orElse(0);
+        final int account = state.accounts.values().stream().filter(each -> each.settings[7] == 1)
+            .mapToInt(each -> each.id).findFirst().orElse(0);
+        if (closed + account > 0 && chance.percent(85)) {
+            return CommandBytes.of(CommandBytes.CHANGE_SETTING, sender.id, closed, until)
+                .putI32(56, closed == 0 ? account : 0).putU8(60, 7);
+        }
+        final int key = chance.oneOf(0, 1, 2, 3, 4, 4, 5, 5, 6, 6, 7, 7, 7, 7, 8);
+        final boolean isOfInstrument = chance.percent(key == 5 || key == 6 ? 5 : 50);
+        return CommandBytes.of(CommandBytes.CHANGE_SETTING, sender.id, isOfInstrument ? instrument : 0, until)
+            .putI64(48, key == 7 ? chance.oneOf(0, 1, 1, 1, 1, 2, 3)
+                : chance.oneOf(-1, 0, 0, 0, 1, 1, 2, 5, 30, 1_000, 1_001, Integer.MAX_VALUE))
+            .putI32(56, chance.percent(isOfInstrument ? 5 : 85) ? chance.oneOf(11, 12, 21, 31, 99) : 0).putU8(60, key);
     }
 
     /** Closes an account, defines a closed one again, or busts a trade of a closed one. */

@@ -81,6 +81,7 @@ public final class CommandBytes {
     static final int SET_BUST_WINDOW = 67;
     static final int PROTECT_MARKET_MAKER = 95;
     static final int SET_CANCEL_COUNTDOWN = 96;
+    static final int CHANGE_SETTING = 97;
     static final int CLOSE_ACCOUNT = 70;
     static final int GATEWAY_REMARK = 71;
     static final int SET_SAFETY = 72;

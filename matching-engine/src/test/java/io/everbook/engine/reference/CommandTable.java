@@ -61,6 +61,7 @@ enum CommandTable {
     RAISE_LIMITS(CommandBytes.RAISE_LIMITS, "RaiseLimits", 72, SYSTEM),
     DEFINE_ASSET(CommandBytes.DEFINE_ASSET, "DefineAsset", 56, MARKET_OPS | SYSTEM),
     SET_ORDER_LIMITS(CommandBytes.SET_ORDER_LIMITS, "SetOrderLimits", 56, MARKET_OPS),
+    CHANGE_SETTING(CommandBytes.CHANGE_SETTING, "ChangeSetting", 64, MARKET_OPS),
     SET_BUST_WINDOW(CommandBytes.SET_BUST_WINDOW, "SetBustWindow", 56, SYSTEM),
     CLOSE_ACCOUNT(CommandBytes.CLOSE_ACCOUNT, "CloseAccount", 56, SYSTEM),
     GATEWAY_REMARK(CommandBytes.GATEWAY_REMARK, "GatewayRemark", 80, 0),

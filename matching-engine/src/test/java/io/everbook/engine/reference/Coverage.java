@@ -134,7 +134,8 @@ final class Coverage {
             expected.addAll(List.of("done DefineAsset", "done SetOrderLimits", "done SetBustWindow", "rule SIZ-1",
                 "rule SIZ-2", "rule SIZ-3", "rule SIZ-4", "rule SIZ-5", "rule AST-2", "rule AST-3 at entry",
                 "rule AST-3 in a correction", "rule AST-3 above 2^62", "done CloseAccount", "rule FEE-2",
-                "rule AST-3 disables", "rule ICE-3 in an amend"));
+                "rule AST-3 disables", "rule ICE-3 in an amend", "done ChangeSetting", "rule SHR-1 rows",
+                "rule CLO-1 at entry", "rule CLO-1 cancels"));
         }
         if (families.contains(Family.CUSTODY)) {
             expected.addAll(CustodyCoverage.expected());

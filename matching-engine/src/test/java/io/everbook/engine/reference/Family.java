@@ -37,7 +37,7 @@ enum Family {
     /** What comes with logic version 6: limits that grow. */
     LIMITS("RaiseLimits", "", ""),
     /** What comes with logic version 7: assets, checked amounts, order limits, the bust window, closed accounts. */
-    AMOUNTS("DefineAsset SetOrderLimits SetBustWindow CloseAccount GatewayRemark", "SettlementFailed",
+    AMOUNTS("DefineAsset SetOrderLimits SetBustWindow CloseAccount GatewayRemark ChangeSetting", "SettlementFailed",
         "AMOUNT_OVERFLOW OPEN_POSITIONS ACCOUNT_IN_USE ACCOUNT_NOT_EMPTY ACCOUNT_CLOSED "
         + "TOO_MANY_ICEBERG_PARTS TOO_MANY_PARKED_ORDERS"),
     /** Deposits, withdrawals, transfers, the safe mark, and the promotions that affect them. */

@@ -31,9 +31,10 @@ class RecordedResultsTest {
 
     @ParameterizedTest
     @CsvFileSource(resources = "/recorded-results.csv")
-    void shouldDecideAsRecorded(final long seed, final long expected) {
+    void shouldDecideAsRecorded(final int logicVersion, final long seed, final long expected) {
         final Limits limits = CommandGenerator.limitsOf(seed);
         final ReferenceEngine reference = new ReferenceEngine(limits);
+        reference.state.newestVersion = logicVersion;
         final Player player = new Player(reference.state);
         final CommandGenerator generator = new CommandGenerator(seed, reference, player);
         final byte[] tick = CommandBytes.of(CommandBytes.TIME_ADVANCED, 0, 0, 0)
@@ -51,6 +52,7 @@ class RecordedResultsTest {
             apply(step.timeNs, step.connection, command);
         }
 
+        assertThat(reference.state.logicVersion).isLessThanOrEqualTo(logicVersion);
         assertThat(digest).as("the digest of seed %d", seed).isEqualTo(expected);
     }
 

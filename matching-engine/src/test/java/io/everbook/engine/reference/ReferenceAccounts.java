@@ -41,6 +41,7 @@ final class ReferenceAccounts {
             return Outcome.rejected(reason);
         }
         state.accounts.put(account.id, account);
+        state.hasHadAccounts = true;
         state.answer("AccountDefined").with("account", account.id).with("participant", account.participant)
             .with("tradeGroup", account.tradeGroup);
         return Outcome.accepted(0);

@@ -129,6 +129,7 @@ final class ReferenceAmend {
 
     /** Makes the order what it is to be. */
     void make(final long entryNumber) {
+        order.waits &= keepsPriority();
         order.entryNumber = keepsPriority() ? order.entryNumber : entryNumber;
         if (order.has(ReferenceOrder.FOLLOWS) && !keepsPriority()) {
             order.instrument.followed = null;

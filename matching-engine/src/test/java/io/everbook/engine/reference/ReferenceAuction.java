@@ -51,6 +51,7 @@ final class ReferenceAuction {
                 cancelOutsideBand(instrument, call.price() > instrument.reference());
                 continue;
             }
+            instrument.parked.forEach(order -> order.waits &= order.sleeps || call.price() == NULL);
             final List<ReferenceOrder> fired = call.price() == NULL ? List.of() : instrument.parked.stream()
                 .filter(order -> !order.pending && !order.sleeps && !Kinds.TRAILING.contains(order.type))
                 .filter(order -> Trigger.fires(order, call.price()))
@@ -91,7 +92,9 @@ final class ReferenceAuction {
         events.triggered(order, price);
         endings.endPartner(order);
         parts.ties.triggered(order);
-        if (isCovered && money.canGoLive(order)) {
+        if (ReferenceSettings.refusesActivation(state, order)) {
+            endings.cancel(order, EndReason.WRONG_STATE);
+        } else if (isCovered && money.canGoLive(order)) {
             order.instrument.parked.remove(order);
             books.join(order);
             parts.positions.trim(order.instrument);
@@ -148,7 +151,8 @@ final class ReferenceAuction {
 
     /** Ends what was meant for auctions alone: market orders, and those of the given times in force. */
     void expireRest(final ReferenceInstrument i, final Set<TimeInForce> ended) {
-        Stream.of(i.marketBids, i.marketAsks).flatMap(List::stream).toList().forEach(parts.ties::parkAgain);
+        Stream.of(i.marketBids, i.marketAsks).flatMap(List::stream).toList()
+            .forEach(order -> parts.ties.parkAgain(order, EndReason.AUCTION_REMAINDER));
         endings.expireAll(Stream.of(i.bids, i.asks, i.marketBids, i.marketAsks).flatMap(List::stream)
             .filter(order -> order.isMarket() || ended.contains(order.timeInForce)).toList(),
             EndReason.AUCTION_REMAINDER);

@@ -21,6 +21,7 @@ class ReferenceBooks {
     final void rest(final ReferenceOrder order) {
         order.tip = shown(order);
         order.minQuantity = 0;
+        order.protects = false;
         rank(order);
         insert(order);
         if (order.isSpecial() && order.tip > 0) {

@@ -84,8 +84,11 @@ final class ReferenceChecks {
             () -> slide(order),
             () -> ReferenceFilters.ofNew(order),
             () -> sizes.ofNew(order),
+            () -> ReferenceSettings.closingReason(state, order),
             () -> when(before + openOrders(order) >= maxOpenOrders(order), Reason.TOO_MANY_OPEN_ORDERS),
-            () -> ReferenceCounts.ofNew(orders.subList(0, before + 1)),
+            () -> ReferenceCounts.ofNew(state, orders.subList(0, before + 1)),
+            () -> ReferenceSettings.shareReason(
+                state, order, before, other -> isReplaced(other, order) || other == order.replaced),
             () -> when(!order.isMarket() && ReferenceBands.refuses(order.instrument, order.price),
                 Reason.PRICE_OUTSIDE_BAND),
             () -> when(before == 0 && !order.quote && ReferenceAccounts.isThrottled(order.session, state.timeNs),

@@ -54,6 +54,7 @@ final class ReferenceCommands {
             case CommandBytes.CHANGE_LOGIC_VERSION -> definitions.logicVersion(c, parts.phases);
             case CommandBytes.DEFINE_ASSET -> parts.assets.define(c);
             case CommandBytes.SET_ORDER_LIMITS -> parts.sizes.set(c);
+            case CommandBytes.CHANGE_SETTING -> new ReferenceSettings(parts).change(c);
             case CommandBytes.CLOSE_ACCOUNT -> closeAccount(c);
             case CommandBytes.SET_BUST_WINDOW -> parts.balances.setWindow(c);
             case CommandBytes.SET_NAME -> parts.directory.setName(c);

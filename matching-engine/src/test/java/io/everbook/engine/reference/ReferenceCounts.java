@@ -52,7 +52,7 @@ final class ReferenceCounts {
     }
 
     /** The list holds the orders of the command up to the one that is checked, which is its last. */
-    static Reason ofNew(final List<ReferenceOrder> orders) {
+    static Reason ofNew(final ReferenceState state, final List<ReferenceOrder> orders) {
         final ReferenceOrder order = orders.get(orders.size() - 1);
         final List<ReferenceOrder> held = order.instrument.parked.stream()
             .filter(other -> other.account == order.account && (order.account != 0 || other.session == order.session))
@@ -61,7 +61,9 @@ final class ReferenceCounts {
         return first(
             () -> when(hasMoreParts(order, order.instrument.mostParts), Reason.TOO_MANY_ICEBERG_PARTS),
             () -> when(parks(order) && held.stream().noneMatch(other -> other == order.replaced)
-                && held.size() + added > order.instrument.mostParked, Reason.TOO_MANY_PARKED_ORDERS));
+                && held.size() + added
+                > ReferenceSettings.of(state, order, ReferenceSettings.PARKED, order.instrument.mostParked),
+                Reason.TOO_MANY_PARKED_ORDERS));
     }
 
     private static boolean parks(final ReferenceOrder order) {

@@ -49,6 +49,7 @@ final class ReferenceDecode {
     CommandTable rowOf(final CommandBytes c) {
         return c.template() >= CommandBytes.CANCEL_REPLACE && !state.hasVenueRules()
             || c.template() >= CommandBytes.PROTECT_MARKET_MAKER && state.logicVersion < 8
+            || c.template() == CommandBytes.CHANGE_SETTING && state.logicVersion < 9
             || c.template() == CommandBytes.RAISE_LIMITS && !state.canRaiseLimits()
             || c.template() > CommandBytes.RAISE_LIMITS && !state.isBounded() ? null : CommandTable.of(c.template());
     }

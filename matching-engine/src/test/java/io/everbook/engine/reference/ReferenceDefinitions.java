@@ -86,6 +86,9 @@ final class ReferenceDefinitions {
         if (version == 8) {
             phases.endOldCalls();
         }
+        state.instruments.values().stream()
+            .filter(i -> version == 9 && i.mostParts == ReferenceCounts.MOST_PARTS && i.mostParked == Integer.MAX_VALUE)
+            .forEach(i -> ReferenceCounts.begin(state, i));
         state.answer("LogicVersionChanged").with("logicVersion", version);
         return Outcome.accepted(0);
     }

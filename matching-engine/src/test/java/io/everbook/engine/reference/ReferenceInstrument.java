@@ -40,6 +40,8 @@ final class ReferenceInstrument {
     int limitOptions;
     int mostParts = ReferenceCounts.MOST_PARTS;
     int mostParked = Integer.MAX_VALUE;
+    int mostPegs = 20;
+    boolean isClosingOnly;
     /** For the generator, which corrects it. */
     long lastUnsettledTrade;
     int lastDisabledAccount;

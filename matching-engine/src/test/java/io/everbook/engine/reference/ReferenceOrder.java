@@ -66,6 +66,10 @@ final class ReferenceOrder implements Cloneable {
     long toProtect;
     /** Has been parked again, and ignores the trades of the current queue. */
     boolean sleeps;
+    /** Is a reduce-only stop that has been triggered, and has not rested with a limit. */
+    boolean protects;
+    /** Has been parked again, and is tested only in its turn. */
+    boolean waits;
     long entryNumber;
     /** What shows of it while it rests; 0: it is hidden. */
     long tip;

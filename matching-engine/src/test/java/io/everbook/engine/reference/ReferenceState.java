@@ -1,7 +1,7 @@
 package io.everbook.engine.reference;
 
+import io.everbook.engine.MatchingEngine;
 import io.everbook.protocol.Reason;
-
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -47,8 +47,13 @@ final class ReferenceState {
     final TreeMap<Integer, Integer> siteVersions = new TreeMap<>();
     final Set<Integer> shortOfSpace = new HashSet<>();
     boolean refusesOrders;
+    boolean hasHadAccounts;
     int voting;
     int logicVersion = 1;
+    /** The version to which a generated world is raised. */
+    int newestVersion = MatchingEngine.LOGIC_VERSION;
+    /** The settings of all accounts, by key. */
+    final long[] settings = new long[ReferenceSettings.KEYS];
     long entries;
     long refreshes;
     /** Whose numbered command is being decided, and its number; null between commands and while due work is done. */

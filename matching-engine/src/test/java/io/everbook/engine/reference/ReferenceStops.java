@@ -16,6 +16,7 @@ import static io.everbook.engine.reference.CommandBytes.NULL;
  */
 final class ReferenceStops {
     private static final int USUAL_CAP = 1_000;
+    private static final int MOST_FAILURES = 100;
 
     private final ReferenceState state;
     private final ReferencePositions positions;
@@ -42,7 +43,7 @@ final class ReferenceStops {
     void afterRun(final ReferenceInstrument instrument, final List<ReferenceTrade> trades) {
         final List<Activation> queue = new ArrayList<>();
         trades.forEach(trade -> elect(instrument, trade, queue));
-        workOff(instrument, queue);
+        workOff(instrument, queue, !trades.isEmpty());
     }
 
     /** The trades of an uncross elect no stops: those that its price fires were part of it. */
@@ -52,12 +53,13 @@ final class ReferenceStops {
             elect(instrument, new ReferenceTrade(trades.get(0).price(), trades.get(0).previous(), List.of()), queue);
         }
         trades.forEach(trade -> releaseLegs(trade, queue));
-        workOff(instrument, queue);
+        workOff(instrument, queue, !trades.isEmpty());
     }
 
     private void elect(
         final ReferenceInstrument instrument, final ReferenceTrade trade, final List<Activation> queue) {
         final List<ReferenceOrder> waiting = instrument.parked.stream().filter(order -> !order.pending && !order.sleeps
+            && !order.waits
             && queue.stream().noneMatch(queued -> queued.order == order && queued.price != NULL)).toList();
         waiting.forEach(order -> order.extreme = Trigger.moved(order, trade.price()));
         waiting.stream().filter(order -> Trigger.elects(order, trade.price(), state.hasVenueRules()))
@@ -71,11 +73,13 @@ final class ReferenceStops {
         trade.released().forEach(leg -> queue.add(new Activation(leg, NULL)));
     }
 
-    private void workOff(final ReferenceInstrument instrument, final List<Activation> queue) {
+    private void workOff(final ReferenceInstrument instrument, final List<Activation> queue, final boolean hasTraded) {
         final int usualCap = state.logicVersion >= 8 ? Integer.MAX_VALUE : USUAL_CAP;
         final int cap = instrument.rules.maxElections() == 0 ? usualCap : instrument.rules.maxElections();
+        boolean retries = hasTraded;
+        int failures = 0;
         positions.trim(instrument);
-        for (int done = 0; hasNext(queue); done++) {
+        for (int done = 0; retries && failures < MOST_FAILURES && retry(instrument, queue) || hasNext(queue); done++) {
             if (done >= cap && instrument.matches() && !instrument.restsAt(state.timeNs)) {
                 phases.openCall(instrument, StateReason.STOP_CASCADE);
                 queue.removeIf(left -> left.price != NULL);
@@ -84,10 +88,27 @@ final class ReferenceStops {
                 }
             }
             final Activation next = queue.remove(0);
-            activate(next).forEach(trade -> elect(instrument, trade, queue));
+            final List<ReferenceTrade> trades = activate(next);
+            trades.forEach(trade -> elect(instrument, trade, queue));
             positions.trim(instrument);
+            retries |= !trades.isEmpty();
+            failures += next.isRetry && next.order.live && next.order.waits ? 1 : 0;
         }
         ReferenceTies.wake(instrument);
+    }
+
+    /** Puts the oldest waiting stop that the last price triggers at the head of the queue (TPS-7). */
+    private boolean retry(final ReferenceInstrument instrument, final List<Activation> queue) {
+        for (final ReferenceOrder order : instrument.parked.stream()
+            .filter(any -> any.waits && !any.sleeps && instrument.matches() && !instrument.opposite(any.side).isEmpty())
+            .sorted(Comparator.comparingLong(any -> any.entryNumber)).toList()) {
+            order.waits = false;
+            if (state.meets("TPS-7", Trigger.elects(order, instrument.reference(), true))) {
+                queue.add(0, new Activation(order, instrument.reference(), true));
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Works off the head of the queue up to the next activation. Exits that are parked already only grow. */
@@ -159,7 +180,11 @@ final class ReferenceStops {
         return List.of();
     }
 
-    private static boolean isRefused(final ReferenceOrder order) {
+    private boolean isRefused(final ReferenceOrder order) {
+        return isRefusedByState(order) || ReferenceSettings.refusesActivation(state, order);
+    }
+
+    private static boolean isRefusedByState(final ReferenceOrder order) {
         final InstrumentState state = order.instrument.state;
         if (order.instrument.collects()) {
             return false;
@@ -177,6 +202,9 @@ final class ReferenceStops {
     /**
      * An order that is to go live, and the price of the trade that elected it; null for a pending leg.
      */
-    private record Activation(ReferenceOrder order, long price) {
+    private record Activation(ReferenceOrder order, long price, boolean isRetry) {
+        Activation(final ReferenceOrder order, final long price) {
+            this(order, price, false);
+        }
     }
 }

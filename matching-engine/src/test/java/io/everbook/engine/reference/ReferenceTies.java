@@ -21,7 +21,7 @@ final class ReferenceTies {
     /** What a long random run must reach. */
     static final List<String> CASES = List.of("end POSITION_CLOSED", "list BRACKET", "rule TPS-2 replaced",
         "rule TPS-2 resized", "rule TPS-5 grown", "rule TPS-5 other exit", "rule TPS-6 after a run",
-        "rule TPS-6 after an auction");
+        "rule TPS-6 after an auction", "rule TPS-7");
 
     private final ReferenceParts parts;
 
@@ -132,6 +132,7 @@ final class ReferenceTies {
     }
 
     void triggered(final ReferenceOrder order) {
+        order.protects = parts.state.logicVersion >= 9 && order.has(ReferenceOrder.REDUCE_ONLY);
         if (order.exit) {
             order.exit = false;
             parts.state.meets("TPS-5 other exit", !order.list.exits().isEmpty());
@@ -144,21 +145,28 @@ final class ReferenceTies {
     }
 
     void refuse(final ReferenceOrder order, final EndReason reason) {
-        if (!parkAgain(order)) {
+        if (!parkAgain(order, reason)) {
             parts.endings.cancel(order, reason);
         }
     }
 
     void expire(final ReferenceOrder order, final EndReason reason) {
-        if (!parts.state.meets("TPS-6 after a run", parkAgain(order))) {
+        if (!parts.state.meets("TPS-6 after a run", parkAgain(order, reason))) {
             parts.endings.expire(order, reason);
         }
     }
 
-    boolean parkAgain(final ReferenceOrder order) {
-        if (order.tie != WHOLE || !order.isMarket()) {
+    boolean parkAgain(final ReferenceOrder order, final EndReason reason) {
+        if (order.isMarket() ? order.tie != WHOLE && !order.protects
+            : !parts.state.meets("TPS-6 with a limit", order.protects && reason == EndReason.WRONG_STATE)) {
             return false;
         }
+        if (!order.isMarket() && !Kinds.WITH_LIMIT.contains(order.type)) {
+            order.type = Kinds.TRAILING.contains(order.type) ? OrderType.TRAILING_STOP_LIMIT
+                : takesProfit(order) ? OrderType.LIMIT_IF_TOUCHED : OrderType.STOP_LIMIT;
+        }
+        order.protects = false;
+        order.waits = parts.state.logicVersion >= 9;
         parts.state.meets("TPS-6 after an auction", order.instrument.marketSide(order.side).contains(order));
         parts.books.remove(order);
         order.instrument.parked.add(order);

@@ -1,8 +1,6 @@
 package io.everbook.engine.reference;
 
-import io.everbook.engine.MatchingEngine;
 import io.everbook.protocol.OrderType;
-
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -31,7 +29,7 @@ final class VenueGenerator {
     Map<CommandBytes, Long> world(final boolean hasWallets) {
         final Map<CommandBytes, Long> world = new LinkedHashMap<>();
         if (state.limits.has(Family.VENUES) && (hasWallets || chance.percent(80))) {
-            final int newest = hasWallets || chance.percent(75) ? MatchingEngine.LOGIC_VERSION : chance.between(4, 7);
+            final int newest = hasWallets || chance.percent(75) ? state.newestVersion : chance.between(4, 7);
             world.put(CommandBytes.of(CommandBytes.SITE_REPORT, 0, 0, 0).putI32(84, 1).putI32(88, newest),
                 DefinitionGenerator.SITES_CONNECTION);
             IntStream.rangeClosed(2, newest).forEach(version ->

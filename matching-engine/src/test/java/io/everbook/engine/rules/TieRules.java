@@ -320,4 +320,32 @@ public abstract class TieRules extends Venue {
 
         assertThat(sell(5, 100)).isEqualTo("sell+b 5@100; new POSITION_CLOSED");
     }
+
+    @Test
+    @Rule({"TPS-6", "TPS-7"})
+    void shouldLetAnyReduceOnlyStopWaitForBidsInItsTurn() {
+        openAt(9);
+        buy(5, 100);
+        mine("second", ask(2).stop(80).reduceOnly());
+        mine("first", ask(2).stop(90).reduceOnly());
+        mine("late", ask(1).stop(70).reduceOnly());
+        assertThat(reach(80, 0)).endsWith("first now 2@market; triggered second by 80; second now 2@market");
+
+        assertThat(reach(79, 0)).as("nothing to trade with").isEqualTo("s+bid 1@79");
+        assertThat(reach(70, 4)).isEqualTo("s+bid 1@70; triggered first by 70; first+bid 2@70;"
+            + " triggered second by 70; second+bid 2@70; triggered late by 70; late now 1@market");
+    }
+
+    @Test
+    @Rule("TPS-7")
+    void shouldLetAWaitingStopRestIfThePriceHasRecovered() {
+        openAt(9);
+        buy(5, 100);
+        mine("loss", ask(5).stop(90).reduceOnly());
+        reach(90, 0);
+
+        assertThat(reach(91, 9)).isEqualTo("s+bid 1@91");
+        cancel(OTHER, "bid");
+        assertThat(reach(90, 5)).endsWith("triggered loss by 90; loss+bid 5@90");
+    }
 }

@@ -52,8 +52,12 @@ public final class Clearing {
     /** Books a trade. */
     public void book(final Market market, final TradeView trade) {
         final int tag = trade.tag(trade.takerSide());
-        // Computed first, so that it is the amount that the check has allowed.
+        // These amounts are computed first, so that they are those that the check has allowed.
         final long toFund = tag == Ids.LIQUIDATION ? liquidation.beforeFill(market, trade) : 0;
+        if (trade.kind() == TradeView.Kind.MATCH || trade.kind() == TradeView.Kind.AUCTION) {
+            drawMargin(market, trade, Side.BUY);
+            drawMargin(market, trade, Side.SELL);
+        }
         rates.catchUp(market);
         final int buyer = positions.fill(market, trade, Side.BUY);
         final int seller = positions.fill(market, trade, Side.SELL);
@@ -72,6 +76,15 @@ public final class Clearing {
         afterFill(market, buyer, trade.kind());
         if (seller != buyer) {
             afterFill(market, seller, trade.kind());
+        }
+    }
+
+    private void drawMargin(final Market market, final TradeView trade, final Side side) {
+        final long amount = trade.account(Side.BUY) == trade.account(Side.SELL) ? 0 : check.draw(market, trade, side);
+        if (amount > 0) {
+            final int holding = holdings.find(trade.account(side), market);
+            store.wallets().addMargin(market, holding, amount);
+            store.events().marginMoved(market, holding);
         }
     }
 

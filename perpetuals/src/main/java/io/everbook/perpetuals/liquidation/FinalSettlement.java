@@ -61,6 +61,7 @@ public final class FinalSettlement {
         store.ranges().record(market, price);
         market.set(Field.SETTLEMENT_PRICE, price);
         market.set(Field.MARK, price);
+        store.heldMarks().release(market);
         clock.afterChange(market);
         // Losses at this price are not known until every position has been closed.
         store.awaitSweep(market, true);

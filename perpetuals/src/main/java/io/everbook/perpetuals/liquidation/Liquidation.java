@@ -4,12 +4,14 @@ import io.everbook.api.extension.Listing;
 import io.everbook.api.extension.Table;
 import io.everbook.api.extension.TradeView;
 import io.everbook.api.extension.Verdict;
+import io.everbook.perpetuals.margin.Margins;
 import io.everbook.perpetuals.margin.Unit;
 import io.everbook.perpetuals.math.Exact;
 import io.everbook.perpetuals.state.Market;
 import io.everbook.perpetuals.state.Sides;
 import io.everbook.perpetuals.state.Store;
 import io.everbook.perpetuals.state.TableId;
+import io.everbook.perpetuals.state.Timer;
 import io.everbook.perpetuals.state.Variables;
 import io.everbook.perpetuals.wire.Ids;
 import io.everbook.perpetuals.wire.Setting;
@@ -40,10 +42,19 @@ final class Liquidation {
     }
 
     private static final Phase[] PHASES = Phase.values();
+    /** Only one unit is liquidated at a time, so a longer wait for stops would hold up all other instruments. */
+    private static final long MAX_WAIT_NS = 1_000_000_000;
+    /** How far a bankrupt position's limit reaches beyond its maintenance margin, as a multiple of the slippage. */
+    private static final long REACH = 4;
+
+    /** When the visit ends unless the stops have run, or 0. */
+    private enum Wait { END_NS }
 
     private final Exact exact = new Exact();
     private final Store store;
     private final Variables<Name> state;
+    private final Variables<Wait> wait;
+    private final Margins margins = new Margins();
     private final Unit unit;
     private final Budget budget;
     private final Watchlist watchlist;
@@ -54,6 +65,7 @@ final class Liquidation {
     Liquidation(final Store store) {
         this.store = store;
         state = new Variables<>(store.host(), TableId.VISIT, Name.values());
+        wait = new Variables<>(store.host(), TableId.LIQUIDATION_WAIT, Wait.values());
         unit = new Unit(store);
         budget = new Budget(store.host());
         watchlist = new Watchlist(store);
@@ -76,6 +88,10 @@ final class Liquidation {
         if (!visited.isUnsafe() || !visited.mayBeLiquidated()) {
             return;
         }
+        if (visited.awaited() != null) {
+            visited.awaited().requestSweep();
+            return;
+        }
         state.set(Name.UNIT, visited.key());
         state.set(Name.ORIGIN, origin.id());
         enter(Phase.CANCELLING);
@@ -88,12 +104,13 @@ final class Liquidation {
 
     void step() {
         final Market requested = store.markets().find((int) state.get(Name.REQUESTED));
-        if (requested != null && requested.listing().isBusy()) {
-            store.host().yieldRecord();
+        unit.load(state.get(Name.UNIT));
+        final Market awaited = requested != null && requested.listing().isBusy() ? requested : unit.awaited();
+        if (awaited != null && waitFor(awaited)) {
             return;
         }
-        unit.load(state.get(Name.UNIT));
-        final boolean continues = unit.mayBeLiquidated() && switch (phase()) {
+        wait.set(Wait.END_NS, 0);
+        final boolean continues = awaited == null && unit.mayBeLiquidated() && switch (phase()) {
             case CANCELLING -> unit.isUnsafe() && cancelNext(requested);
             case CLOSING -> unit.isUnsafe() && closeNext();
             default -> deleveraging.step(unit);
@@ -104,13 +121,29 @@ final class Liquidation {
         }
     }
 
+    /** Returns false once the visit has waited too long. The instrument's next sweep then finds the unit (LIQ-7). */
+    private boolean waitFor(final Market market) {
+        final long nowNs = store.host().timeNs();
+        if (market.hasCrashRules()) {
+            wait.set(Wait.END_NS, wait.get(Wait.END_NS) == 0 ? Exact.sum(nowNs, MAX_WAIT_NS) : wait.get(Wait.END_NS));
+            if (nowNs >= wait.get(Wait.END_NS)) {
+                market.requestSweep();
+                return false;
+            }
+            Timer.SWEEP.setNs(store.host(), 0, Math.min(market.stopsDueNs(), wait.get(Wait.END_NS)));
+        }
+        store.host().yieldRecord();
+        return true;
+    }
+
     /** Checks the liquidated side of a match. An order that resumes in a later record may have lost its cause. */
     Verdict check(final Market market, final TradeView trade) {
         final Side side = trade.takerSide();
         final int holding = store.holdings().find(trade.account(side), market);
         unit.load(trade.account(side), market, holding);
         final boolean resumes = state.get(Name.ORDER_SEQUENCE) != store.host().sequence();
-        if (!market.allowsLiquidation() || !unit.mayBeLiquidated() || resumes && !unit.isUnsafe()
+        final boolean isAbandoned = market.hasCrashRules() && (!isRunning() || state.get(Name.UNIT) != unit.key());
+        if (!market.allowsLiquidation() || !unit.mayBeLiquidated() || resumes && !unit.isUnsafe() || isAbandoned
             || budget.isSpent(Budget.Work.FILLS)
             || !Sides.reduces(store.holdings().size(holding), Sides.sign(side) * market.lots(trade.quantity()))) {
             return Verdict.REFUSED;
@@ -191,7 +224,7 @@ final class Liquidation {
     private Reason enterOrder(final Market market, final long size) {
         final Listing listing = market.listing();
         final Side side = size > 0 ? Side.SELL : Side.BUY;
-        final long slippage = slippage(market);
+        final long slippage = slippage(market, size);
         final long limit = listing.roundToTick(side, side == Side.SELL
             ? Math.max(listing.minPrice(), market.mark() - slippage)
             : Math.min(listing.maxPrice(), market.mark() + slippage));
@@ -207,12 +240,21 @@ final class Liquidation {
             .forceOrder(unit.account(), market.id(), side, limit, quantity, TimeInForce.IOC, Ids.LIQUIDATION);
     }
 
-    /** The limit's distance from the mark grows from 0 at the maintenance margin to the setting at bankruptcy. */
-    private long slippage(final Market market) {
-        final long most = exact.floor(market.mark(), market.get(Setting.SLIPPAGE), MILLION);
-        return market.hasSafeguards()
-            ? exact.floor(most, unit.maintenance() - Math.max(0, unit.equity()), unit.maintenance())
-            : most;
+    /** The limit's distance from the mark, which covers the position's maintenance margin and grows as equity falls. */
+    private long slippage(final Market market, final long size) {
+        final long setting = market.get(Setting.SLIPPAGE);
+        if (!market.hasCrashRules()) {
+            return market.hasSafeguards() ? scaled(market, setting) : exact.floor(market.mark(), setting, MILLION);
+        }
+        final long firstRate = Setting.rate(market.setting(Setting.termsIndex(0)));
+        return margins.maintenance(market, size) / market.value(1, Math.abs(size))
+            + scaled(market, Math.max(setting, REACH * Math.min(setting, firstRate)));
+    }
+
+    /** Grows from 0 at the maintenance margin to a rate of the mark at bankruptcy. */
+    private long scaled(final Market market, final long rate) {
+        return exact.floor(exact.floor(market.mark(), rate, MILLION),
+            unit.maintenance() - Math.max(0, unit.equity()), unit.maintenance());
     }
 
     private Phase phase() {

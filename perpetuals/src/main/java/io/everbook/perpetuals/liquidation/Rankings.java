@@ -147,7 +147,7 @@ final class Rankings {
         return ranking != Table.NONE;
     }
 
-    private long score(final Market market, final int holding, final long equity) {
+    long score(final Market market, final int holding, final long equity) {
         final long value = market.value(market.mark(), Math.abs(holdings.size(holding)));
         final long gain = exact.trunc(holdings.unrealised(market, holding), MILLION, Math.abs(holdings.cost(holding)));
         final long leverage = Math.max(1, exact.floor(value, MILLION, equity));

@@ -1,9 +1,11 @@
 package io.everbook.perpetuals.liquidation;
 
+import io.everbook.api.extension.ExtensionHost;
 import io.everbook.api.extension.Table;
 import io.everbook.perpetuals.margin.FundingPayments;
 import io.everbook.perpetuals.margin.Unit;
 import io.everbook.perpetuals.market.FundingRates;
+import io.everbook.perpetuals.math.Exact;
 import io.everbook.perpetuals.state.Field;
 import io.everbook.perpetuals.state.Market;
 import io.everbook.perpetuals.state.Store;
@@ -65,13 +67,26 @@ public final class Sweeps {
         for (int i = 0; i < BATCH && budget.allows(Budget.Work.UNITS) && budget.allows(Budget.Work.SKIPS); i++) {
             if (!visitNext()) {
                 rankings.dropAll();
-                Timer.SWEEP.setMs(store.host(), 0, watchlist.nextDueMs());
+                sleep();
                 return;
             }
             if (liquidation.isRunning()) {
                 liquidation.step();
                 return;
             }
+        }
+    }
+
+    /** Sets the timer for the watchlist, or for a sweep that waits for its instrument's stops (LIQ-7). */
+    private void sleep() {
+        long stopsDueNs = ExtensionHost.NEVER;
+        for (Market market = store.markets().first(); market != null; market = store.markets().next(market)) {
+            stopsDueNs = market.needsSweep() ? Math.min(stopsDueNs, market.stopsDueNs()) : stopsDueNs;
+        }
+        Timer.SWEEP.setNs(
+            store.host(), 0, Math.min(stopsDueNs, Exact.product(watchlist.nextDueMs(), Timer.NANOS_PER_MS)));
+        if (stopsDueNs <= store.host().timeNs()) {
+            store.host().yieldRecord();
         }
     }
 
@@ -90,7 +105,7 @@ public final class Sweeps {
     }
 
     private boolean hasWork(final Market market) {
-        return market == null ? watchlist.nextDueMs() <= store.nowMs() : market.needsSweep();
+        return market == null ? watchlist.nextDueMs() <= store.nowMs() : market.needsSweep() && !market.awaitsStops();
     }
 
     private boolean passTurn(final Market from) {

@@ -38,7 +38,7 @@ public final class Collateral {
             return Reason.POSITION_LIMIT;
         }
         holdings.leverage(holding, leverage);
-        if (leverage < before && unit.load(account, market).equity() < unit.initialMargin()) {
+        if (leverage < before && unit.load(account, market).usableEquity() < unit.initialMargin()) {
             return Reason.INSUFFICIENT_BALANCE;
         }
         store.events().marginSettingsChanged(market, holding);

@@ -54,7 +54,7 @@ public final class OrderCheck {
 
     /** Returns whether an account's orders may take part in an uncross. */
     public boolean mayJoinUncross(final Market market, final int account) {
-        return unit.load(account, market).equity() >= unit.initialMargin()
+        return unit.load(account, market).usableEquity() >= unit.initialMargin()
             && staysInRange(market, account, Side.BUY) && staysInRange(market, account, Side.SELL);
     }
 
@@ -87,7 +87,7 @@ public final class OrderCheck {
         final long addedMargin = Margins.initial(market, after, leverage) - Margins.initial(market, before, leverage);
         unit.load(account, market, holding);
         final long needed = Exact.sum(Exact.sum(unit.initialMargin(), addedMargin), costs);
-        final long shortfall = Math.max(0, Exact.sum(needed, -unit.equity()));
+        final long shortfall = Math.max(0, Exact.sum(needed, -unit.usableEquity()));
         if (shortfall > 0) {
             if (!holdings.isIsolated(holding) || unit.loadCross(account, market.asset()).withdrawable() < shortfall) {
                 return Reason.INSUFFICIENT_BALANCE;

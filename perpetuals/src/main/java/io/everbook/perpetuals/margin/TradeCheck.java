@@ -4,6 +4,7 @@ import io.everbook.api.extension.TradeView;
 import io.everbook.api.extension.Verdict;
 import io.everbook.perpetuals.math.Exact;
 import io.everbook.perpetuals.state.Field;
+import io.everbook.perpetuals.state.HeldMarks;
 import io.everbook.perpetuals.state.Holdings;
 import io.everbook.perpetuals.state.Market;
 import io.everbook.perpetuals.state.Sides;
@@ -16,16 +17,21 @@ import io.everbook.protocol.Side;
 
 /** Checks the customers in a match (MGN-7), and the limits that even a bust must keep (POS-4). Read-only. */
 public final class TradeCheck {
+    /** A fill draws at most the position's value divided by this from the cross unit. */
+    private static final long MAX_DRAW_DIVISOR = 100;
+
     private final Exact exact = new Exact();
     private final Margins margins = new Margins();
     private final Holdings holdings;
     private final Wallets wallets;
+    private final HeldMarks heldMarks;
     private final Unit unit;
 
     /** Creates the rules over a store. */
     public TradeCheck(final Store store) {
         holdings = store.holdings();
         wallets = store.wallets();
+        heldMarks = store.heldMarks();
         unit = new Unit(store);
     }
 
@@ -81,12 +87,37 @@ public final class TradeCheck {
             return isTaker ? Verdict.TAKER_OVER_LIMIT : Verdict.MAKER_OVER_LIMIT;
         }
         unit.load(account, market, holding);
-        final long gain = market.value(market.mark() - trade.price(), lots);
-        final long equity = Exact.sum(unit.equity(), gain - trade.fee(side));
-        if (reduces ? mayReduce(market, holding, lots, equity) : coversMargin(market, holding, lots, equity)) {
+        final long equity = equityAfter(market, trade, side, size);
+        if (reduces ? mayReduce(market, holding, lots, equity)
+            : equity >= marginAfter(market, holding, lots) || mayDraw(market, trade, side)) {
             return Verdict.TRADE;
         }
         return isTaker ? Verdict.TAKER_UNFUNDED : Verdict.MAKER_UNFUNDED;
+    }
+
+    private long equityAfter(final Market market, final TradeView trade, final Side side, final long size) {
+        final long lots = Sides.sign(side) * market.lots(trade.quantity());
+        final long gain = market.value(heldMarks.worse(market, size) - trade.price(), lots);
+        return Exact.sum(unit.usableEquity(), gain - trade.fee(side));
+    }
+
+    private boolean mayDraw(final Market market, final TradeView trade, final Side side) {
+        final long draw = draw(market, trade, side);
+        return draw > 0 && draw <= unit.loadCross(trade.account(side), market.asset()).withdrawable();
+    }
+
+    /** Returns the small shortfall that a customer's fill takes from the cross unit into an isolated one, or 0. */
+    public long draw(final Market market, final TradeView trade, final Side side) {
+        final int holding = holdings.find(trade.account(side), market);
+        final long size = holdings.size(holding);
+        final long lots = Sides.sign(side) * market.lots(trade.quantity());
+        if (!holdings.isIsolated(holding) || !market.hasCrashRules() || Sides.reduces(size, lots)) {
+            return 0;
+        }
+        unit.load(trade.account(side), market, holding);
+        final long shortfall = Exact.sum(marginAfter(market, holding, lots), -equityAfter(market, trade, side, size));
+        return shortfall > market.value(market.mark(), Math.abs(size + lots)) / MAX_DRAW_DIVISOR
+            ? 0 : Math.max(0, shortfall);
     }
 
     private boolean isTooLarge(final Market market, final int holding, final long lots) {
@@ -97,16 +128,19 @@ public final class TradeCheck {
     /** A fill far from the mark moves money to the other side, so it can spend only what a withdrawal could. */
     private boolean mayReduce(final Market market, final int holding, final long lots, final long equity) {
         final long maintenance = maintenanceAfter(market, holdings.size(holding), lots);
-        return equity >= 0 && exact.isProductAtLeast(equity, unit.maintenance(), unit.equity(), maintenance)
-            || (market.hasSafeguards() ? coversMargin(market, holding, lots, equity) : equity >= maintenance);
+        if (equity >= 0 && exact.isProductAtLeast(equity, unit.maintenance(), unit.usableEquity(), maintenance)) {
+            return true;
+        }
+        return (market.isPriced() || !market.hasCrashRules())
+            && equity >= (market.hasSafeguards() ? marginAfter(market, holding, lots) : maintenance);
     }
 
-    private boolean coversMargin(final Market market, final int holding, final long lots, final long equity) {
+    private long marginAfter(final Market market, final int holding, final long lots) {
         final long size = holdings.size(holding);
         final long leverage = holdings.leverage(holding);
         // Before version 8, a position can drift into a tier in which it needs more maintenance than initial margin.
-        return equity >= maintenanceAfter(market, size, lots) && equity >= unit.positionMargin()
-            - Margins.position(market, size, leverage) + Margins.position(market, size + lots, leverage);
+        return Math.max(maintenanceAfter(market, size, lots), unit.positionMargin()
+            - Margins.position(market, size, leverage) + Margins.position(market, size + lots, leverage));
     }
 
     private long maintenanceAfter(final Market market, final long size, final long lots) {
@@ -120,7 +154,7 @@ public final class TradeCheck {
         }
         unit.load(trade.account(Side.BUY), market);
         final long needed = Math.max(unit.positionMargin(), unit.maintenance());
-        if (Exact.sum(unit.equity(), -trade.fee(Side.BUY) - trade.fee(Side.SELL)) < needed) {
+        if (Exact.sum(unit.usableEquity(), -trade.fee(Side.BUY) - trade.fee(Side.SELL)) < needed) {
             return Verdict.TAKER_UNFUNDED;
         }
         return market.isPriced() ? Verdict.TRADE : Verdict.UNPRICED;

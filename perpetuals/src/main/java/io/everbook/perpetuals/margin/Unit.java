@@ -130,6 +130,18 @@ public final class Unit {
         return Exact.sum(wallet, unrealised - owed);
     }
 
+    /** Returns E at the worse of each mark and the one that is held back, which is what a customer can use (PRC-7). */
+    public long usableEquity() {
+        long equity = equity();
+        final int start = store.heldMarks().isEmpty() ? Table.NONE : first;
+        for (int holding = start; holding != Table.NONE; holding = holdings.next(holding)) {
+            final Market market = holdings.market(holding);
+            final long size = holdings.size(holding);
+            equity = Exact.sum(equity, market.value(store.heldMarks().worse(market, size) - market.mark(), size));
+        }
+        return equity;
+    }
+
     /** Returns MM. */
     public long maintenance() {
         return maintenance;
@@ -204,6 +216,17 @@ public final class Unit {
             }
         }
         return !waits || closes && Store.hasSafeguards(store.host());
+    }
+
+    /** Returns an instrument in which the unit has a position and stops have yet to run, or null (LIQ-7). */
+    public Market awaited() {
+        for (int holding = first; holding != Table.NONE; holding = holdings.next(holding)) {
+            if (holdings.size(holding) != 0 && holdings.market(holding).allowsLiquidation()
+                && holdings.market(holding).awaitsStops()) {
+                return holdings.market(holding);
+            }
+        }
+        return null;
     }
 
     /** Finds the highest unsafe mark of a long position or the lowest of a short one, or returns 0 (LIQ-1). */

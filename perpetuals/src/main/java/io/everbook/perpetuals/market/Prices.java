@@ -70,9 +70,11 @@ public final class Prices {
             store.ranges().record(market, index);
             market.set(Field.PRICED_UNTIL_MS, untilMs);
             market.set(Field.WATCHES_GAP, true);
+            store.heldMarks().release(market);
             reprice(market, index);
         } else {
             market.set(Field.PRICED_UNTIL_MS, Math.min(market.get(Field.PRICED_UNTIL_MS), store.nowMs() - 1));
+            store.heldMarks().hold(market, inRange(market, index + market.mark() - market.get(Field.INDEX)));
         }
         clock.afterChange(market);
     }

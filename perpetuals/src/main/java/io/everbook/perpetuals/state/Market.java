@@ -180,6 +180,21 @@ public final class Market {
         return Store.hasSafeguards(host);
     }
 
+    /** Returns whether the third version of the rules is in force. */
+    public boolean hasCrashRules() {
+        return host.logicVersion() >= Store.CRASH_RULES;
+    }
+
+    /** Returns when stops that come before a liquidation can next run, or NEVER if there are none (LIQ-7). */
+    public long stopsDueNs() {
+        return hasCrashRules() && listing.isBusy() ? host.timeNs() : listing.priceTestNs();
+    }
+
+    /** Returns whether there are such stops. */
+    public boolean awaitsStops() {
+        return stopsDueNs() != ExtensionHost.NEVER;
+    }
+
     /** Returns whether final settlement has begun, or the instrument has been removed. */
     public boolean hasEnded() {
         return is(Field.SETTLEMENT_PRICE) || listing.isRemoved();

@@ -7,7 +7,7 @@ import io.everbook.api.extension.Table;
 public enum TableId {
     DIRECTORY, MARKETS, SOURCES, HOLDINGS, CROSS_UNITS, SLOTS, ASSETS, WATCHED, WATCH_QUEUE, BUDGET, TURN, VISIT,
     ATTEMPT, DELEVERAGING, RANKING_CLOCK, RANKINGS, RANKED, INDEX_RANGES, SPEED_LIMITS, HELD_GAINS, SHORTFALLS,
-    ORDER_MARGINS;
+    ORDER_MARGINS, HELD_MARKS, LIQUIDATION_WAIT;
 
     /** Opens the table. */
     public Table open(final ExtensionHost host, final int columns) {

@@ -33,11 +33,16 @@ public enum Timer {
 
     /** Sets the timer of a subject, or cancels it if the time is {@link ExtensionHost#NEVER}. */
     public void setMs(final ExtensionHost host, final int subject, final long timeMs) {
-        host.schedule(TableId.key(ordinal(), subject), Exact.product(timeMs, NANOS_PER_MS));
+        setNs(host, subject, Exact.product(timeMs, NANOS_PER_MS));
+    }
+
+    /** Does the same with an engine time. */
+    public void setNs(final ExtensionHost host, final int subject, final long timeNs) {
+        host.schedule(TableId.key(ordinal(), subject), timeNs);
     }
 
     /** Makes the timer of a subject due. */
     public void setNow(final ExtensionHost host, final int subject) {
-        host.schedule(TableId.key(ordinal(), subject), host.timeNs());
+        setNs(host, subject, host.timeNs());
     }
 }

@@ -88,7 +88,7 @@ final class AccountFlow {
                 reason = Reason.INVALID_FIELD;
             } else if (leverage > before && leverage > position.market.maxLeverage(position.exposure())) {
                 reason = Reason.POSITION_LIMIT;
-            } else if (leverage < before && position.unit.equity() < position.unit.initialMargin()) {
+            } else if (leverage < before && position.unit.usableEquity() < position.unit.initialMargin()) {
                 reason = Reason.INSUFFICIENT_BALANCE;
             }
             if (model.respond("leverage", reason)) {

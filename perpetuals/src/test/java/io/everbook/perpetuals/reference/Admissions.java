@@ -5,6 +5,7 @@ import static io.everbook.perpetuals.reference.Expect.require;
 import io.everbook.api.StopTrigger;
 import io.everbook.perpetuals.fixture.Event;
 import io.everbook.protocol.EndReason;
+import io.everbook.protocol.InstrumentState;
 import io.everbook.protocol.PegPrice;
 import io.everbook.protocol.Reason;
 import io.everbook.protocol.Side;
@@ -83,7 +84,9 @@ final class Admissions {
     /** The engine has trimmed a reduce-only order, or moved a peg. */
     void onAmended(final Event.Amended event) {
         final Order order = model.orders.get(event.orderId());
-        if (event.priorityKept()) {
+        if (!event.priorityKept() && order.peg == null) {
+            model.parkAgain(order);
+        } else if (event.priorityKept()) {
             order.lots = order.position.market.lots(event.leavesQuantity());
             order.shown = Math.min(order.shown, order.lots);
             model.tally.add("RED-1", "trimmed");
@@ -100,9 +103,13 @@ final class Admissions {
         final Order order = model.orders.get(event.orderId());
         model.tally.add("trigger", order.isPending ? "leg" : order.trigger);
         require(order.isPending || order.trigger == StopTrigger.LAST || order.isDueOnMarkOrIndex(), "PRC-5", order);
+        order.protects = !order.isPending && order.isReduceOnly && order.position.market.hasCrashRules
+            ? order.trigger : null;
         order.trigger = order.isPending ? order.trigger : null;
         order.isPending = false;
-        if (!new Event.Ended(order.id, EndReason.WRONG_STATE).equals(model.peek())) {
+        final boolean isRefused = order.position.market.state != InstrumentState.CONTINUOUS && order.protects != null
+            && model.peek() instanceof Event.Amended again && !again.priorityKept() && again.orderId() == order.id;
+        if (!isRefused && !new Event.Ended(order.id, EndReason.WRONG_STATE).equals(model.peek())) {
             model.remove(order);
             goLive("activation", order, null);
         }

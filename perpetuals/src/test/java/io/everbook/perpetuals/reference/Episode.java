@@ -23,15 +23,17 @@ final class Episode {
     private final PriceFlow prices;
     private final OperatorFlow operator;
     private final boolean isRaised;
+    private final int newest;
     private int played;
 
     /** The trace may be null. */
-    Episode(final long seed, final int accountCount, final Tally tally, final List<String> trace) {
+    Episode(final long seed, final int accountCount, final int newest, final Tally tally, final List<String> trace) {
+        this.newest = newest;
         dice = new Dice(~seed);
         model = new Model(accountCount, tally);
         // One episode in eight stays at logic version 7, and one in four is raised from it.
         isRaised = Math.floorMod(seed, 4) == 1;
-        final int version = isRaised || Math.floorMod(seed, 8) == 4 ? 7 : MatchingEngine.LOGIC_VERSION;
+        final int version = isRaised || Math.floorMod(seed, 8) == 4 ? 7 : newest;
         driver = new Driver(model, dice, SCALES[Math.floorMod(seed, SCALES.length)], version, trace);
         accounts = new AccountFlow(driver);
         orders = new OrderFlow(driver);
@@ -131,7 +133,7 @@ final class Episode {
             driver.tick();
         } else if (kind == 260 && dice.oneIn(2)) {
             driver.restart("at random");
-        } else if (kind == 262 && isRaised && !market.hasSafeguards && dice.oneIn(2)) {
+        } else if (kind == 262 && isRaised && driver.exchange.engine().logicVersion() < newest && dice.oneIn(2)) {
             operator.raiseVersion();
         } else if (market.isSettling) {
             return;

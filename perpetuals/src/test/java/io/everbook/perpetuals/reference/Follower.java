@@ -189,7 +189,7 @@ final class Follower {
     }
 
     private static boolean mayJoinUncross(final Position position) {
-        return position.unit.equity() >= position.unit.initialMargin()
+        return position.unit.usableEquity() >= position.unit.initialMargin()
             && Math.max(position.reach(1), position.reach(-1)) <= position.market.contract.capacity();
     }
 

@@ -30,8 +30,12 @@ final class LiquidationRules {
         final long tick = market.contract.tick();
         final Unit unit = position.unit;
         final long missing = unit.maintenance() - (market.hasSafeguards ? Math.max(0, unit.equity()) : 0);
-        final long most = floor(product(market.mark, market.settings.slippage()), MILLION);
-        final long distance = floor(product(most, missing), unit.maintenance());
+        final long slippage = market.settings.slippage();
+        final long firstRate = market.settings.tiers().get(0).maintenanceRate();
+        final long rate = market.hasCrashRules ? Math.max(slippage, Math.min(4 * slippage, 4 * firstRate)) : slippage;
+        final long own = market.hasCrashRules ? position.maintenance() / market.value(1, Math.abs(position.size)) : 0;
+        final long most = floor(product(market.mark, rate), MILLION);
+        final long distance = own + floor(product(most, missing), unit.maintenance());
         final long ticks =
             position.size > 0 ? ceil(big(market.mark - distance), tick) : (market.mark + distance) / tick;
         return Math.min(Math.max(ticks, Long.signum(position.size)) * tick, market.contract.maxPrice());

@@ -53,7 +53,7 @@ final class MarginRules {
         }
         final long margin = position.unit.initialMargin() - position.initialMargin() + position.margin(exposure);
         final long fee = ceil(product(order.value(), order.takerRate), MILLION);
-        final long shortfall = margin + openLoss(order) + fee - position.unit.equity();
+        final long shortfall = margin + openLoss(order) + fee - position.unit.usableEquity();
         if (!needsMargin || shortfall <= 0) {
             return new Admission(Reason.NONE, 0, needsMargin);
         }
@@ -114,7 +114,21 @@ final class MarginRules {
 
     /** MM can exceed PM in a tier that the position has drifted into, and F4 must hold there too. */
     private static boolean coversPositions(final Unit unit, final long fees) {
-        return unit.equity() - fees >= Math.max(unit.sum(Position::positionMargin), unit.maintenance());
+        return unit.usableEquity() - fees >= Math.max(unit.sum(Position::positionMargin), unit.maintenance());
+    }
+
+    /** MGN-7: what a fill that opens lots needs from the cross unit, if that is little enough. Otherwise 0. */
+    static long draw(final Position position, final long lots, final long price, final long fee) {
+        if (!position.market.hasCrashRules || position.unit == position.cross || onlyReduces(position, lots)) {
+            return 0;
+        }
+        final Runnable undo = position.save();
+        position.settleFunding();
+        position.fill(lots, price, fee);
+        final long shortfall = Math.max(position.positionMargin(), position.maintenance()) - position.unit.equity();
+        final boolean isSmall = shortfall > 0 && shortfall <= Math.abs(position.value()) / 100;
+        undo.run();
+        return isSmall ? shortfall : 0;
     }
 
     static boolean onlyReduces(final Position position, final long lots) {
@@ -125,15 +139,22 @@ final class MarginRules {
     private static boolean affords(final Position position, final long lots, final long price, final long fee) {
         final Unit unit = position.unit;
         final boolean onlyReduces = onlyReduces(position, lots);
-        final long equity = unit.equity();
+        final long equity = unit.usableEquity();
         final long margin = unit.maintenance();
+        final long draw = draw(position, lots, price, fee);
+        if (draw > 0) {
+            return draw <= position.cross.withdrawable();
+        }
         final Runnable undo = position.save();
         position.settleFunding();
         position.fill(lots, price, fee);
-        final long after = unit.equity();
-        final boolean isAllowed = coversPositions(unit, 0) || onlyReduces && (
-            !position.market.hasSafeguards && !unit.isUnsafe()
-                || after >= 0 && product(after, margin).compareTo(product(equity, unit.maintenance())) >= 0);
+        final long after = unit.usableEquity();
+        final boolean keepsRatio = after >= 0
+            && product(after, margin).compareTo(product(equity, unit.maintenance())) >= 0;
+        final boolean isAllowed = onlyReduces && position.market.hasCrashRules && !position.market.isPriced()
+            ? keepsRatio
+            : coversPositions(unit, 0)
+                || onlyReduces && (!position.market.hasSafeguards && !unit.isUnsafe() || keepsRatio);
         undo.run();
         return isAllowed;
     }

@@ -45,6 +45,10 @@ final class Market {
     long arrivals;
     /** Whether logic version 8 is in force. */
     boolean hasSafeguards;
+    /** Whether logic version 9 is. */
+    boolean hasCrashRules;
+    /** PRC-7: the mark that the speed limit holds back, or 0. */
+    long heldMark;
     boolean isPaused;
     boolean hasPausedForGap;
     boolean isFrozen;

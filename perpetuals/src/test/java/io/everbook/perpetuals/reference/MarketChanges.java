@@ -100,6 +100,7 @@ final class MarketChanges {
             market.isSettling = true;
             market.awaitsSweep = true;
             market.mark = price;
+            market.heldMark = 0;
         }
     }
 
@@ -183,11 +184,14 @@ final class MarketChanges {
         if (!market.history.offer(market.prices.medianIndex())) {
             market.pricedUntilMs = Math.min(market.pricedUntilMs, market.nowMs - 1);
             market.published = market.update();
+            market.heldMark = !market.hasCrashRules ? 0 : Math.max(1,
+                Math.min(market.prices.medianIndex() + market.mark - market.index, market.contract.maxPrice()));
             model.tally.add("PRC-6", "held back");
             return false;
         }
         market.pricedUntilMs = market.prices.quorumEndMs();
         market.hasPausedForGap = false;
+        market.heldMark = 0;
         market.prices.computeIndex();
         market.published = market.update();
         if (market.mark != before) {

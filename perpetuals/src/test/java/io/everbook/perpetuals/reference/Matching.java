@@ -84,8 +84,13 @@ final class Matching {
             } else {
                 for (final Order side : List.of(taker, maker)) {
                     undo.push(side.position.save());
+                    final long fee = side.fill(side == maker, lots, maker.price);
+                    final long draw = taker.position == maker.position
+                        ? 0 : MarginRules.draw(side.position, side.sign * lots, maker.price, fee);
+                    side.position.cross.wallet -= draw;
+                    side.position.unit.wallet += draw;
                     side.position.settleFunding();
-                    side.position.fill(side.sign * lots, maker.price, side.fill(side == maker, lots, maker.price));
+                    side.position.fill(side.sign * lots, maker.price, fee);
                 }
                 taker.metValue += market.value(maker.price, lots);
                 bands = bands.withTrade(maker.price, market.nowMs);
@@ -124,6 +129,9 @@ final class Matching {
             final long lots = Math.min(taker.lots, maker.available());
             final Verdict verdict = MarginRules.judge(taker, maker, lots);
             model.tally.add(taker.tag == 0 ? "MGN-7" : "LIQ-4", verdict);
+            if (taker.tag == 0 && taker.position.unit.usableEquity() < taker.position.unit.equity()) {
+                model.tally.add("PRC-7", verdict);
+            }
             if (verdict != Verdict.TRADE) {
                 model.end("verdict", verdict.cancelsMaker() ? maker : taker, verdict.reason());
                 if (!verdict.cancelsMaker()) {

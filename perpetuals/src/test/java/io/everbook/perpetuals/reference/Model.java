@@ -12,6 +12,7 @@ import io.everbook.protocol.Reason;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +20,11 @@ import java.util.Set;
 
 /** The state of the model, and the events of the current record that it has not explained yet. */
 final class Model {
+    /** What a protective market order outlasts (TPS-6). */
+    private static final Set<EndReason> OBSTACLES = EnumSet.of(
+        EndReason.MARKET_REMAINDER, EndReason.EXECUTION_BAND, EndReason.CIRCUIT_BREAKER, EndReason.NO_REFERENCE,
+        EndReason.INSUFFICIENT_BALANCE, EndReason.POSITION_LIMIT, EndReason.EXTENSION);
+
     final List<Asset> assets = List.of(new Asset(EngineFixture.USD), new Asset(2));
     /** By instrument id, from 1. */
     final List<Market> markets = new ArrayList<>();
@@ -92,7 +98,22 @@ final class Model {
         order.position.market.book(order.sign).remove(order);
     }
 
+    /** TPS-6. */
+    void parkAgain(final Order order) {
+        require(order.protects != null, "TPS-6 another order was parked again", order);
+        order.trigger = order.protects;
+        order.protects = null;
+        order.waits = true;
+        tally.add("TPS-6", order.isMarket ? "market" : "limit");
+    }
+
     void end(final String rule, final Order order, final EndReason reason) {
+        if (order.protects != null
+            && (order.isMarket ? OBSTACLES.contains(reason) : reason == EndReason.NO_REFERENCE)) {
+            equal(rule, order.id, take(Event.Amended.class).orderId());
+            parkAgain(order);
+            return;
+        }
         expect(rule, new Event.Ended(order.id, reason));
         tally.add(rule, reason);
         order.position.orderMargin.isDue = true;

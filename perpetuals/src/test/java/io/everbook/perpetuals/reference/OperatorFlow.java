@@ -14,7 +14,6 @@ import io.everbook.api.Reopen;
 import io.everbook.api.SetFees;
 import io.everbook.api.SetOrderLimits;
 import io.everbook.api.SteerReopening;
-import io.everbook.engine.MatchingEngine;
 import io.everbook.perpetuals.MarkMode;
 import io.everbook.perpetuals.PerpetualCommands;
 import io.everbook.perpetuals.PerpetualSettings;
@@ -59,6 +58,7 @@ final class OperatorFlow {
         market.bands = new Bands(0, 0, 0, 0, 0, 0);
         driver.exchange.accept(OPERATOR, rules(market, market.bands));
         market.hasSafeguards = driver.exchange.engine().logicVersion() >= 8;
+        market.hasCrashRules = driver.exchange.engine().logicVersion() >= 9;
         model.markets.add(market);
         asset.markets.add(market);
         for (int account = 1; account <= model.accounts; account++) {
@@ -101,9 +101,11 @@ final class OperatorFlow {
     }
 
     void raiseVersion() {
-        send(new ChangeLogicVersion().logicVersion(MatchingEngine.LOGIC_VERSION), () -> {
+        final int version = driver.exchange.engine().logicVersion() + 1;
+        send(new ChangeLogicVersion().logicVersion(version), () -> {
             model.respond("raise", Reason.NONE);
             model.markets.forEach(market -> market.hasSafeguards = true);
+            model.markets.forEach(market -> market.hasCrashRules = version >= 9);
         });
     }
 

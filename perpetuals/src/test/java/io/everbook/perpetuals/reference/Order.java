@@ -39,11 +39,15 @@ final class Order implements Cloneable {
     int takerRate;
     TimeInForce timeInForce = TimeInForce.GTC;
     StopTrigger trigger;
+    /** What has triggered a reduce-only stop that has not rested with a limit (TPS-6), or null. */
+    StopTrigger protects;
     PegPrice peg;
     boolean isMarket;
     boolean isReduceOnly;
     boolean isPending;
     boolean isLeg;
+    /** Has been parked again, and need not be triggered by each price (TPS-7). */
+    boolean waits;
     private long made;
     private long taken;
 
@@ -115,6 +119,7 @@ final class Order implements Cloneable {
     void queueIn(final Set<Order> book) {
         book.remove(this);
         arrival = ++position.market.arrivals;
+        protects = isMarket ? protects : null;
         shown = Math.min(peak, lots);
         if (lots > 0 && !isMarket) {
             book.add(this);

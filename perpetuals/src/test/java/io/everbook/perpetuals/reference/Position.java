@@ -103,11 +103,13 @@ final class Position {
         final long oldSize = size;
         final long oldCost = cost;
         final long oldWallet = unit.wallet;
+        final long oldCross = cross.wallet;
         final long oldPool = market.funding.pool;
         final BigInteger oldCheckpoint = checkpoint;
         return () -> {
             size = oldSize;
             cost = oldCost;
+            cross.wallet = oldCross;
             unit.wallet = oldWallet;
             market.funding.pool = oldPool;
             checkpoint = oldCheckpoint;

@@ -71,7 +71,7 @@ final class PriceFlow {
         }
         for (final Order order : driver.model.orders.values()) {
             final Market market = order.position.market;
-            require(!(order.isDueOnMarkOrIndex() && market.isMatching() && repriced.contains(market)),
+            require(!(order.isDueOnMarkOrIndex() && market.isMatching() && repriced.contains(market)) || order.waits,
                 "PRC-5 a stop was not triggered", order);
         }
     }

@@ -2,6 +2,7 @@ package io.everbook.perpetuals.reference;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.everbook.engine.MatchingEngine;
 import io.everbook.testing.Suite;
 import java.util.List;
 import java.util.Map;
@@ -52,6 +53,8 @@ class ReferenceModelTest {
         ISOLATED: TRADE, LIQUIDATION, DELEVERAGING, FINAL_SETTLEMENT, BUST, CORRECTION
         MGN-5: isolated wallet funded, market order in a call
         MGN-7: TAKER_UNFUNDED, MAKER_UNFUNDED, TAKER_OVER_LIMIT, UNPRICED, FILL_OR_KILL, MINIMUM_QUANTITY
+        MGN-7: shortfall drawn
+        TPS-6: market
         MGN-8: cancelled, refused
         MGN-9: wallet, margin, part
         PRC-6: held back, caught up by the timer
@@ -88,9 +91,12 @@ class ReferenceModelTest {
         ADL-3: limited by equity, no counterparty
         ADL-1: index bound, distance limited
         ADL-4: fundLimit reached
+        PRC-7: TRADE, TAKER_UNFUNDED
+        TPS-6: limit
         """;
 
     private final Map<String, Long> reached = new TreeMap<>();
+    private int newest = MatchingEngine.LOGIC_VERSION;
 
     @Test
     @Timeout(1_800)
@@ -115,7 +121,7 @@ class ReferenceModelTest {
         assertReached("restart: during a sweep, during a run\nF7: many payments");
     }
 
-    /** Each episode has a coincidence that random runs rarely reach. */
+    /** Each episode has a coincidence that random runs rarely reach, and was found at logic version 8. */
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
         a view before a due visit | 5161649274996 | 4200 | 5 | ADL-5: suspended until an overdue visit
@@ -132,6 +138,7 @@ class ReferenceModelTest {
         """)
     void shouldAgreeWithTheModelInRareEpisodes(
         final String name, final long seed, final int length, final int accounts, final String paths) {
+        newest = 8;
         play(seed, 1, length, accounts);
 
         assertReached(paths);
@@ -151,11 +158,11 @@ class ReferenceModelTest {
             final int accounts = accountCounts[Math.floorMod(seed, accountCounts.length)];
             final List<Long> steps = new SplittableRandom(seed).longs(length).boxed().toList();
             final Tally tally = new Tally();
-            final Episode episode = new Episode(seed, accounts, tally, null);
+            final Episode episode = new Episode(seed, accounts, newest, tally, null);
             try {
                 commands.addAndGet(episode.play(steps));
             } catch (final AssertionError | RuntimeException e) {
-                return () -> new Shrinker(seed, accounts).explain(steps.subList(0, episode.played()), e);
+                return () -> new Shrinker(seed, accounts, newest).explain(steps.subList(0, episode.played()), e);
             }
             count(tally);
             return null;

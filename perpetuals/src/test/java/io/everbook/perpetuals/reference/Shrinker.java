@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Removes steps from a failed episode for as long as it breaks the same rule. */
-record Shrinker(long seed, int accounts) {
+record Shrinker(long seed, int accounts, int newest) {
     /** Bounds the search, in steps times accounts. */
     private static final long EFFORT = 2_000_000;
     private static final int TRACE_LINES = 400;
@@ -30,7 +30,7 @@ record Shrinker(long seed, int accounts) {
 
     private Throwable play(final List<Long> steps, final List<String> trace) {
         try {
-            new Episode(seed, accounts, new Tally(), trace).play(steps);
+            new Episode(seed, accounts, newest, new Tally(), trace).play(steps);
             return null;
         } catch (final AssertionError | RuntimeException e) {
             return e;

@@ -39,10 +39,22 @@ final class Trades {
         final Party other = execute(
             second, liquidity == Liquidity.TAKER ? Liquidity.MAKER : liquidity, price, lots, first.allowsRebate());
         final Trade trade = new Trade(id, price, lots, first.sign > 0 ? one : other, first.sign > 0 ? other : one);
+        if (liquidity != Liquidity.OFF_BOOK && one.position != other.position) {
+            draw(trade.buyer, lots, price);
+            draw(trade.seller, -lots, price);
+        }
         settle(trade, cause(first.sign > 0 ? first : second), cause(first.sign > 0 ? second : first));
         all.add(trade);
         model.tally.add("trade", one.position == other.position ? "with oneself" : liquidity);
         return id;
+    }
+
+    private void draw(final Party party, final long lots, final long price) {
+        final long amount = MarginRules.draw(party.position, lots, price, party.fee);
+        if (amount > 0) {
+            model.moveMargin(party.position, amount);
+            model.tally.add("MGN-7", "shortfall drawn");
+        }
     }
 
     /** Busts the trade if the price is 0. */

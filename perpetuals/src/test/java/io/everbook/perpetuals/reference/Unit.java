@@ -45,6 +45,12 @@ final class Unit {
         return wallet + sum(position -> position.unrealised() - position.owed());
     }
 
+    /** PRC-7. */
+    long usableEquity() {
+        return equity() + sum(any -> any.market.heldMark == 0 ? 0
+            : Math.min(0, any.market.value(any.market.heldMark - any.market.mark, any.size)));
+    }
+
     /** ADL-5: the wallet less the net unrealised loss. */
     long cash() {
         return wallet + Math.min(0, sum(Position::unrealised));

@@ -37,7 +37,7 @@ class FundSafeguardsTest extends UpgradedVenue {
     private static final int SPOT = 9;
 
     @ParameterizedTest
-    @CsvSource({"7, 900, 879, 855", "8, 947, 904, 855"})
+    @CsvSource({"7, 900, 879, 855", "8, 947, 904, 855", "9, 899, 794, 675"})
     @Rule("LIQ-3")
     void shouldWidenTheLimitAsEquityFalls(final int version, final long unsafe, final long half, final long bankrupt) {
         use(version);

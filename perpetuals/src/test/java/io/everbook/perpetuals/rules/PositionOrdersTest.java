@@ -1,14 +1,15 @@
 package io.everbook.perpetuals.rules;
 
+import io.everbook.api.ChangeSetting;
 import io.everbook.api.NewSpecialOrder;
 import io.everbook.api.StopTrigger;
 import io.everbook.perpetuals.fixture.Event;
 import io.everbook.protocol.EndReason;
 import io.everbook.protocol.Liquidity;
-import org.junit.jupiter.api.Test;
-
+import io.everbook.protocol.SettingKey;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -124,6 +125,7 @@ class PositionOrdersTest extends Venue {
         account(BOB, 1L << 40);
         final long loss = stopLoss(980);
         rest(ALICE, -1, 1_000);
+        operator(new ChangeSetting().account(MAKER).key(SettingKey.MAX_LIVE_ORDERS).value(6_000));
         IntStream.range(0, 6_000).forEach(i -> rest(MAKER, -1, 1_001));
 
         final List<Event> first = trader(order(BOB, 6_001, 1_001));

@@ -14,8 +14,8 @@ abstract class UpgradedVenue extends Venue {
 
     /** Continues at a logic version, with a new report of the same index. */
     final void use(final int version) {
-        if (version > exchange.engine().logicVersion()) {
-            operator(new ChangeLogicVersion().logicVersion(version));
+        while (version > exchange.engine().logicVersion()) {
+            operator(new ChangeLogicVersion().logicVersion(exchange.engine().logicVersion() + 1));
         }
         mark(market().index());
     }

@@ -32,20 +32,20 @@ import static io.everbook.perpetuals.fixture.EngineFixture.OPERATOR;
 import static io.everbook.perpetuals.fixture.EngineFixture.TRADER;
 import static io.everbook.perpetuals.fixture.EngineFixture.USD;
 
-/** Plays moves on a new exchange with two perpetuals, whose only customers are the colluding accounts. */
+/** Plays moves on a new exchange with two perpetuals, for the colluding accounts. */
 final class Group {
     static final int ACCOUNTS = 3;
     static final long DOLLAR = 1_000_000;
 
     private static final long DEPOSIT = 5_000 * DOLLAR;
     private static final long FIRST_PRICE = 500_000;
-    private static final long LOT_VALUE = 100;
-    private static final List<Integer> INSTRUMENTS = List.of(1, 2);
+    static final long LOT_VALUE = 100;
+    static final List<Integer> INSTRUMENTS = List.of(1, 2);
 
     /** What was sent and accepted. */
     final List<String> log = new ArrayList<>();
     private final EngineFixture exchange;
-    private final Map<Integer, FundBound> bounds = new HashMap<>();
+    final Map<Integer, FundBound> bounds = new HashMap<>();
     private final Map<Integer, Event.Accepted> lastOrders = new HashMap<>();
     private long withdrawn;
     private long paidOnTheBook;
@@ -66,8 +66,8 @@ final class Group {
     record Outcome(long gain, long paid, long paidOnTheBook, long excess, long lowestCover, boolean hasAuctionLoss) {
     }
 
-    Group(final int logicVersion, final PerpetualSettings settings) {
-        exchange = new EngineFixture(new Perpetuals(), logicVersion);
+    Group(final EngineFixture exchange, final PerpetualSettings settings) {
+        this.exchange = exchange;
         exchange.accept(OPERATOR, new SetFees().rates(-100, 500));
         for (int account = 1; account <= ACCOUNTS; account++) {
             exchange.account(account, DEPOSIT);
@@ -92,6 +92,11 @@ final class Group {
             units().stream().filter(unit -> unit.maintenanceMargin() > 0).forEach(
                 unit -> lowestCover = Math.min(lowestCover, 1_000 * unit.equity() / unit.maintenanceMargin()));
         }
+        return finish();
+    }
+
+    /** Lets the markets trade for a while, and adds up the result. */
+    Outcome finish() {
         INSTRUMENTS.forEach(this::resume);
         // An index that is held back, an extended auction and a pause can follow one another.
         for (int wait = 0; wait < 4; wait++) {
@@ -103,7 +108,7 @@ final class Group {
             bounds.values().stream().mapToLong(FundBound::excess).sum(), lowestCover, hasAuctionLoss);
     }
 
-    private void make(final Move move) {
+    void make(final Move move) {
         final int account = move.account();
         final int instrument = move.instrument();
         final long money = Math.max(1, view().crossUnit(account, USD).withdrawable() * Math.abs(move.share()) / 1_000);
@@ -173,7 +178,7 @@ final class Group {
             move.account() + " adds " + amount + " to its margin in " + move.instrument());
     }
 
-    private void resume(final int instrument) {
+    void resume(final int instrument) {
         if (exchange.engine().venue().instrument(instrument).state() == InstrumentState.HALTED) {
             enter(instrument, InstrumentState.OPENING_AUCTION);
         }
@@ -216,7 +221,7 @@ final class Group {
         return isAccepted;
     }
 
-    private void observe(final List<Event> events) {
+    void observe(final List<Event> events) {
         for (final Event event : events) {
             final Object decoded = event instanceof Event.Published published ? published.decode() : event;
             if (decoded instanceof Event.Accepted accepted && accepted.tag() == 0) {
@@ -231,7 +236,7 @@ final class Group {
         }
     }
 
-    private List<UnitStatus> units() {
+    List<UnitStatus> units() {
         final List<UnitStatus> units = new ArrayList<>();
         for (int account = 1; account <= ACCOUNTS; account++) {
             units.addAll(view().units(account));
@@ -243,7 +248,7 @@ final class Group {
         return view().market(move.instrument());
     }
 
-    private PerpetualsView view() {
+    PerpetualsView view() {
         return Perpetuals.view(exchange.engine().extensions().find(Perpetuals.ID));
     }
 }

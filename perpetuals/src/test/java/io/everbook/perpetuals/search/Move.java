@@ -17,7 +17,8 @@ import java.util.SplittableRandom;
  */
 record Move(Kind kind, int account, int instrument, int share, int offset, boolean reduces, long waitMs) {
     enum Kind {
-        ORDER, TRADE, AMEND, CANCEL, TRANSFER, WITHDRAW, LEVERAGE, MODE, MARGIN, WAIT, AUCTION, HALT, RESUME, GAP
+        ORDER, TRADE, AMEND, CANCEL, TRANSFER, WITHDRAW, LEVERAGE, MODE, MARGIN, WAIT, AUCTION, HALT, RESUME, GAP,
+        DUST, ICEBERGS, PEGS, STOPS, EXPIRIES, SWEEP, CROWD
     }
 
     private static final List<Integer> SHARES = List.of(1_000, 1_000, 970, 970, 500, 100, 40, 1);

@@ -2,15 +2,17 @@ package io.everbook.perpetuals.search;
 
 import io.everbook.engine.MatchingEngine;
 import io.everbook.perpetuals.PerpetualSettings;
+import io.everbook.perpetuals.Perpetuals;
+import io.everbook.perpetuals.fixture.EngineFixture;
 import io.everbook.perpetuals.search.Group.Outcome;
 import io.everbook.perpetuals.search.Move.Kind;
 import io.everbook.testing.Suite;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 import static io.everbook.perpetuals.search.Group.DOLLAR;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -60,19 +62,28 @@ class ProfitSearchTest {
 
     private static Outcome assertNever(
         final PerpetualSettings.Builder settings, final List<Kind> kinds, final Predicate<Outcome> fault) {
-        final Search.Play play =
-            new Search(MatchingEngine.LOGIC_VERSION, settings.build(), kinds, Suite.seed()).run(PLAYS, fault);
+        final Search.Play<Outcome> play = search(MatchingEngine.LOGIC_VERSION, settings, kinds).run(PLAYS, fault);
         assertThat(play.outcome()).as(String.join("\n", play.log())).matches(fault.negate());
         return play.outcome();
     }
 
     private static void assertFinds(final List<Kind> kinds, final Predicate<Outcome> goal) {
-        assertThat(new Search(7, releasedDefaults().build(), kinds, Suite.seed()).run(ATTEMPTS, goal).outcome())
-            .matches(goal);
+        assertThat(search(7, releasedDefaults(), kinds).run(ATTEMPTS, goal).outcome()).matches(goal);
+    }
+
+    /** Prefers the plays that gained most, or else came closest to a bankruptcy. */
+    private static Search<Outcome> search(
+        final int logicVersion, final PerpetualSettings.Builder settings, final List<Kind> kinds) {
+        return new Search<>(logicVersion, moves -> {
+            final Group group = new Group(new EngineFixture(new Perpetuals(), logicVersion), settings.build());
+            return new Search.Play<>(moves, group.play(moves), group.log);
+        }, Comparator.<Outcome>comparingLong(outcome -> -Math.max(0, outcome.gain()))
+            .thenComparingLong(outcome -> -outcome.paid()).thenComparingLong(Outcome::lowestCover),
+            kinds, Suite.seed());
     }
 
     /** The manual's perpetual. One source with a long maxAgeMs saves commands, and gives the group nothing. */
-    private static PerpetualSettings.Builder defaults() {
+    static PerpetualSettings.Builder defaults() {
         return PerpetualSettings.builder().tier(0, 5_000, 50).tier(250_000 * DOLLAR, 25_000, 20).maxPosition(500_000)
             .intervalMs(28_800_000).quorum(1).maxAgeMs(30_000_000);
     }

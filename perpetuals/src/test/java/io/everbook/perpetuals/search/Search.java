@@ -1,45 +1,42 @@
 package io.everbook.perpetuals.search;
 
-import io.everbook.perpetuals.PerpetualSettings;
-import io.everbook.perpetuals.search.Group.Outcome;
-
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Evolves sequences of moves: it mutates those that gained most, or else came closest to a bankruptcy. */
-record Search(int logicVersion, PerpetualSettings settings, List<Move.Kind> kinds, long seed) {
+/** Evolves sequences of moves, by mutating those with the best outcomes. */
+record Search<O>(
+    int logicVersion, Function<List<Move>, Play<O>> player, Comparator<O> bestFirst, List<Move.Kind> kinds, long seed) {
     private static final int POPULATION = 16;
     private static final int FIRST_MOVES = 12;
     private static final int MAX_MOVES = 40;
-    private static final Comparator<Play> BEST_FIRST = Comparator
-        .<Play>comparingLong(play -> -Math.max(0, play.outcome.gain())).thenComparingLong(play -> -play.outcome.paid())
-        .thenComparingLong(play -> play.outcome.lowestCover());
 
-    record Play(List<Move> moves, Outcome outcome, List<String> log) {
+    record Play<O>(List<Move> moves, O outcome, List<String> log) {
     }
 
     /** Returns the first play that reaches the goal, or else the best one. Either is shrunk and printed. */
-    Play run(final int plays, final Predicate<Outcome> goal) {
+    Play<O> run(final int plays, final Predicate<O> goal) {
         final SplittableRandom random = new SplittableRandom(seed);
-        final List<Play> best = new ArrayList<>();
+        final List<Play<O>> best = new ArrayList<>();
         for (int count = 1; count <= plays; count++) {
-            final Play play = play(best.size() < POPULATION || random.nextInt(5) == 0
+            final Play<O> play = player.apply(best.size() < POPULATION || random.nextInt(5) == 0
                 ? Stream.generate(() -> Move.random(random, kinds)).limit(FIRST_MOVES).toList()
                 : mutate(Move.pick(random, best).moves, Move.pick(random, best).moves, random));
             if (goal.test(play.outcome)) {
                 return report(count, shrink(play, fewer -> goal.test(fewer.outcome)));
             }
             // An equal play replaces the older one, so that the population drifts and stays varied.
-            best.removeIf(other -> BEST_FIRST.compare(other, play) == 0);
+            best.removeIf(other -> bestFirst.compare(other.outcome, play.outcome) == 0);
             best.add(play);
-            best.sort(BEST_FIRST);
+            best.sort(Comparator.comparing(Play::outcome, bestFirst));
             best.subList(Math.min(POPULATION, best.size()), best.size()).clear();
         }
-        return report(plays, shrink(best.get(0), fewer -> BEST_FIRST.compare(fewer, best.get(0)) <= 0));
+        final Play<O> first = best.get(0);
+        return report(plays, shrink(first, fewer -> bestFirst.compare(fewer.outcome, first.outcome) <= 0));
     }
 
     private List<Move> mutate(final List<Move> parent, final List<Move> other, final SplittableRandom random) {
@@ -57,23 +54,18 @@ record Search(int logicVersion, PerpetualSettings settings, List<Move.Kind> kind
         return moves.subList(0, Math.min(MAX_MOVES, moves.size()));
     }
 
-    private Play shrink(final Play found, final Predicate<Play> isAsGood) {
-        Play play = found;
+    private Play<O> shrink(final Play<O> found, final Predicate<Play<O>> isAsGood) {
+        Play<O> play = found;
         for (int at = found.moves.size() - 1; at >= 0; at--) {
             final List<Move> moves = new ArrayList<>(play.moves);
             moves.remove(at);
-            final Play fewer = play(moves);
+            final Play<O> fewer = player.apply(moves);
             play = isAsGood.test(fewer) ? fewer : play;
         }
         return play;
     }
 
-    private Play play(final List<Move> moves) {
-        final Group group = new Group(logicVersion, settings);
-        return new Play(moves, group.play(moves), group.log);
-    }
-
-    private Play report(final int plays, final Play play) {
+    private Play<O> report(final int plays, final Play<O> play) {
         System.out.println("-Deverbook.seed=" + seed + ", logic version " + logicVersion + ", " + plays + " plays: "
             + play.outcome + "\n  " + String.join("\n  ", play.log));
         return play;

@@ -17,6 +17,7 @@ import io.everbook.cli.cluster.StatusCommand;
 import io.everbook.cli.cluster.SwitchoverCommand;
 import io.everbook.cli.daily.CancelCommand;
 import io.everbook.cli.daily.ChannelCommand;
+import io.everbook.cli.daily.ClosingOnlyCommand;
 import io.everbook.cli.daily.DepositCommand;
 import io.everbook.cli.daily.ExtensionsCommand;
 import io.everbook.cli.daily.HaltCommand;
@@ -50,13 +51,6 @@ import io.everbook.cli.support.ExitCode;
 import io.everbook.cli.tunnel.NetworkCommand;
 import io.everbook.logging.Log;
 import io.everbook.site.state.BuildVersion;
-import picocli.CommandLine;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.ScopeType;
-import picocli.CommandLine.Spec;
-
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -65,6 +59,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.ServiceLoader;
 import java.util.stream.Stream;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ScopeType;
+import picocli.CommandLine.Spec;
 
 /**
  * The main class of the {@code everbook} command. It registers the operator commands and those that
@@ -85,7 +85,7 @@ import java.util.stream.Stream;
 public final class Everbook implements Runnable {
     private static final List<Class<?>> OPERATORS = List.of(
         HaltCommand.class, ResumeCommand.class, CancelCommand.class, KillSwitchCommand.class, TradeCommand.class,
-        ProtectionCommand.class,
+        ClosingOnlyCommand.class, ProtectionCommand.class,
         DepositCommand.class, TransferCommand.class, ChannelCommand.class, ShowCommand.class, CompletionCommand.class,
         AuditCommand.class, DropCopyCommand.class, JournalCommand.class, KeyCommand.class, MarketDataCommand.class,
         NetworkCommand.class, ParticipantsCommand.class, QuarantineCommand.class, ReadersCommand.class,

@@ -105,4 +105,30 @@ class ExtensionPriceTest extends ExtensionFixture {
     private List<String> triggered() {
         return only("OrderTriggered", "low", "price");
     }
+
+    /** The work takes 1,000 ns, and so the next test waits as long. */
+    @Test
+    @Rule("WRK-4")
+    void shouldTakeOrdersForAsLongAsItWasFrozenBeforeItTestsTheNextPrice() {
+        open(config().conclude(), 4);
+        call(() -> host.setPrices(FUTURE, 50, 50));
+        accept(CAROL, stop(10).triggerOn(StopTrigger.MARK));
+        IntStream.range(0, 8).forEach(i -> accept(BOB, limit(SELL, 100, 10)));
+        accept(ALICE, limit(BUY, 100, 80));
+        final long startNs = engine().timeNs();
+        call(() -> host.setPrices(FUTURE, 150, 150));
+        for (int i = 0; i < 15; i++) {
+            advanceTo(startNs + 1_000);
+            seen.addAll(triggered());
+        }
+
+        assertThat(seen).isEmpty();
+        assertThat(engine().nextDueNs()).isEqualTo(startNs + 2_000);
+        accept(BOB, limit(SELL, 150, 10));
+        for (int i = 0; i < 3; i++) {
+            advanceTo(startNs + 2_000);
+            seen.addAll(triggered());
+        }
+        assertThat(seen).containsExactly("10 150");
+    }
 }

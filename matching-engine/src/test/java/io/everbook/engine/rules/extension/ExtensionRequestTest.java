@@ -91,7 +91,7 @@ class ExtensionRequestTest extends ExtensionFixture {
     @Rule("EXT-7")
     void shouldKeepRoomForRequestsWhenCustomersHaveUsedAllOrders() {
         open(config().maxOrders(8).conclude(), Budget.EVENTS_PER_RECORD);
-        IntStream.range(0, 6).forEach(i -> accept(BOB, limit(BUY, 100, 20)));
+        IntStream.range(0, 6).forEach(i -> accept(i < 3 ? BOB : CAROL, limit(BUY, 100, 20)));
 
         assertThat(send(BOB, limit(BUY, 100, 10).instrument(SPOT))).isEqualTo(Reason.TOO_MANY);
         assertThat(decide(() -> host.forceOrder(ALICE, FUTURE, BUY, 95, 10, TimeInForce.GTC, 1)))

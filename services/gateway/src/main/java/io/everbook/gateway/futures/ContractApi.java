@@ -43,9 +43,11 @@ final class ContractApi {
             .map(exchange.symbols()::listed);
     }
 
+    /** Clients expect strings in exchangeFilters, so the limit of an account is a field of its own. */
     JsonElement exchangeInfo() {
         return Json.object("timezone", "UTC", "serverTime", Json.now(), "rateLimits", rateLimits,
-            "exchangeFilters", new JsonArray(), "symbols", Json.array(symbols(exchange).map(this::describe)));
+            "exchangeFilters", new JsonArray(), "maxNumOrders", exchange.view().liveOrderLimit(0),
+            "symbols", Json.array(symbols(exchange).map(this::describe)));
     }
 
     private JsonObject describe(final Symbol symbol) {
@@ -54,6 +56,7 @@ final class ContractApi {
         return Json.object("symbol", symbol.pair(), "pair", symbol.asPair().name(),
             "name", exchange.symbols().of(symbol.id()).pair(), "contractType", "PERPETUAL",
             "deliveryDate", Json.timeMs(NO_DELIVERY_MS), "status", status(symbol), "state", state.name(),
+            "closingOnly", exchange.view().listingDetails(symbol.id()).isClosingOnly(),
             "onboardDate", 0, "underlyingType", "COIN", "underlyingSubType", new JsonArray(), "triggerProtect", "0",
             "maintMarginPercent", FuturesJson.fraction(first.maintenanceRate()).movePointRight(2),
             "requiredMarginPercent",

@@ -97,6 +97,7 @@ public final class FuturesRoutes {
         query("GET /fapi/v3/positionRisk", 5, call -> positions.positions(call, false));
         query("GET /fapi/v1/accountConfig", 5, positions::configuration);
         query("GET /fapi/v1/symbolConfig", 5, positions::settings);
+        query("GET /fapi/v1/adlQuantile", 5, positions::adlQuantiles);
         query("GET /fapi/v1/positionSide/dual", 1, call -> Json.object("dualSidePosition", false));
         query("POST /fapi/v1/positionSide/dual", 1, MarginApi::setPositionMode);
         query("GET /fapi/v1/multiAssetsMargin", 1, call -> Json.object("multiAssetsMargin", false));

@@ -144,4 +144,13 @@ final class PositionApi {
                 "maxNotionalValue", new Brackets(exchange, symbol).maxNotional(position.leverage()));
         }));
     }
+
+    /** LONG and SHORT belong to hedge mode, and are always 0. */
+    JsonElement adlQuantiles(final ApiRequest call) {
+        final int account = accountOf(exchange, call);
+        return Json.array(call.params.symbolOrAll(exchange).stream()
+            .flatMap(symbol -> Stream.ofNullable(exchange.perpetuals().queuePlace(account, symbol.id()))
+                .map(place -> Json.object("symbol", symbol.pair(), "ahead", place.ahead(), "behind", place.behind(),
+                    "adlQuantile", Json.object("LONG", 0, "SHORT", 0, "BOTH", place.quantile())))));
+    }
 }

@@ -29,7 +29,7 @@ final class ExchangeInfoApi {
     /** All that a symbol's description depends on. */
     private record Rules(
         VenueView.Listing listing, boolean hasMinimumsOnMarket, int entryBand, int maxOpenOrders, int icebergParts,
-        int parkedOrders) {
+        int parkedOrders, int peggedOrders, boolean isClosingOnly) {
     }
 
     ExchangeInfoApi(final ExchangeView exchange, final JsonArray limits) {
@@ -42,7 +42,7 @@ final class ExchangeInfoApi {
         final boolean wantsSpot = MarketParams.list(params.text("permissions", "SPOT")).contains("SPOT");
         final SymbolCache cache = showsPermissions ? withPermissions : withoutPermissions;
         return Json.object("timezone", "UTC", "serverTime", Json.now(), "rateLimits", limits,
-            "exchangeFilters", Json.array(),
+            "exchangeFilters", exchangeFilters(exchange.view(), 0),
             "symbols", Json.array(MarketParams.symbols(params, exchange).stream().filter(symbol -> wantsSpot)
                 .map(symbol -> {
                     final Rules rules = rules(exchange.view(), symbol.id());
@@ -50,17 +50,32 @@ final class ExchangeInfoApi {
                 })));
     }
 
+    /** Lists the shares of a session's account, or the default ones for the session 0. */
+    static JsonArray exchangeFilters(final VenueView view, final int session) {
+        final JsonArray filters = Json.array();
+        if (view.liveOrderLimit(session) != 0) {
+            filters.add(
+                Json.object("filterType", "EXCHANGE_MAX_NUM_ORDERS", "maxNumOrders", view.liveOrderLimit(session)));
+        }
+        if (view.icebergLimit(session) != 0) {
+            filters.add(Json.object(
+                "filterType", "EXCHANGE_MAX_NUM_ICEBERG_ORDERS", "maxNumIcebergOrders", view.icebergLimit(session)));
+        }
+        return filters;
+    }
+
     private static Rules rules(final VenueView view, final int instrument) {
         final ListingDetails details = view.listingDetails(instrument);
         return new Rules(view.instrument(instrument), view.hasMinimumsOnMarket(instrument), details.entryBand(),
-            details.maxOpenOrders(), details.icebergParts(), details.parkedOrders());
+            details.maxOpenOrders(), details.icebergParts(), details.parkedOrders(), details.peggedOrders(),
+            details.isClosingOnly());
     }
 
     private JsonObject describe(final Symbol symbol, final Rules rules, final boolean showsPermissions) {
         final InstrumentState state = rules.listing().state();
         final int quotePlaces = symbol.quoteUnits().places();
         return Json.object("symbol", symbol.pair(), "status", MarketParams.status(exchange, symbol),
-            "state", state.name(),
+            "state", state.name(), "closingOnly", rules.isClosingOnly(), "maxNumPeggedOrders", rules.peggedOrders(),
             "baseAsset", symbol.base(), "baseAssetPrecision", symbol.quantity().places(), "quoteAsset", symbol.quote(),
             "quotePrecision", quotePlaces, "quoteAssetPrecision", quotePlaces,
             "baseCommissionPrecision", symbol.baseUnits().places(), "quoteCommissionPrecision", quotePlaces,

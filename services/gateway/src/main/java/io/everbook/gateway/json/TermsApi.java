@@ -55,7 +55,8 @@ final class TermsApi {
 
     JsonElement filters(final ApiRequest call) {
         final JsonArray filters = ExchangeInfoApi.filters(exchange, call.params.symbol(exchange));
-        return Json.object("exchangeFilters", Json.array(), "symbolFilters", filters, "assetFilters", Json.array());
+        return Json.object("exchangeFilters", ExchangeInfoApi.exchangeFilters(exchange.view(), call.session()),
+            "symbolFilters", filters, "assetFilters", Json.array());
     }
 
     /** Lists the assets, none of which can be deposited or withdrawn through a gateway. */

@@ -183,7 +183,7 @@ final class Executions extends OrderTracker {
             terms = retyped(terms).renamed(terms.clientId().equals(clientId) ? terms.name() : memo.nameOf(clientId),
                 clientId, memo.attributes(terms.attributes()));
         }
-        final Order.Stage stage = change.isParkedAgain() ? Order.Stage.AWAITING_TRIGGER : order.stage();
+        final Order.Stage stage = change.isParkedAgain() ? Order.Stage.of(terms.type()) : order.stage();
         return order.with(terms, change.leavesOr(0), stage, change.header().timeNs());
     }
 

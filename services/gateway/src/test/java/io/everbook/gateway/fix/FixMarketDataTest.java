@@ -1,6 +1,7 @@
 package io.everbook.gateway.fix;
 
 import io.everbook.api.ChangeInstrumentState;
+import io.everbook.api.ChangeSetting;
 import io.everbook.api.NewOrder;
 import io.everbook.embedded.Submitter;
 import io.everbook.gateway.sandbox.FixClient;
@@ -8,6 +9,7 @@ import io.everbook.gateway.sandbox.GatewayFixture;
 import io.everbook.gateway.sandbox.SandboxMarket;
 import io.everbook.protocol.InstrumentState;
 import io.everbook.protocol.Reason;
+import io.everbook.protocol.SettingKey;
 import io.everbook.protocol.Side;
 import org.junit.jupiter.api.Test;
 
@@ -105,6 +107,7 @@ class FixMarketDataTest extends GatewayFixture {
         final FixClient line = subscriber();
         final Map<String, Set<String>> books = new HashMap<>();
         IntStream.range(0, 4).forEach(i -> subscribe(line, "early" + i + BOOK));
+        served.administer(new ChangeSetting().account(ANN).key(SettingKey.MAX_LIVE_ORDERS).value(2 * DEEP));
         bid(ann, 1, DEEP);
         IntStream.range(0, 4).forEach(i -> line.send("V", "262=late" + i + BOOK));
         int snapshots = 0;

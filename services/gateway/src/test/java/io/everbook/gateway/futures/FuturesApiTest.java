@@ -83,6 +83,8 @@ class FuturesApiTest extends FuturesFixture {
         assertThat(call(ANN, "GET", "/fapi/v3/balance", "")).contains("'walletBalance':'1000.000000'",
             "'marginBalance':'1020.000000'", "'availableBalance':'1009.000000','maxWithdrawAmount':'1000.000000'");
         assertThat(values("cum", futures(ANN, "GET v1/leverageBracket"))).containsExactly("0", "125");
+        assertThat(accepted(ANN, "GET v1/adlQuantile"))
+            .contains("'ahead':0,'behind':0,'adlQuantile':{'LONG':0,'SHORT':0,'BOTH':4}");
     }
 
     @Test

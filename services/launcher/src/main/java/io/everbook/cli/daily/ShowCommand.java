@@ -41,9 +41,11 @@ public final class ShowCommand {
         @Mixin final QueryOptions query) {
         return query.run((lookup, report) -> {
             final Row found = lookup.find("account", account);
-            new ResultTable("account", "name", "participant", "killSwitch").row(found.integer("id"), found.text("name"),
+            new ResultTable("account", "name", "participant", "killSwitch", "closingOnly").row(
+                found.integer("id"), found.text("name"),
                 Lookup.label(lookup.find("participant", found.text("participant"))),
-                Boolean.parseBoolean(found.text("enabled")) ? "off" : "on").printOne(report);
+                Boolean.parseBoolean(found.text("enabled")) ? "off" : "on", ClosingOnlyCommand.stateOf(found))
+                .printOne(report);
             report.line("");
             balances(lookup, lookup.rows("balances", found.text("id"))).print(report, "balances");
             final ResultTable positions = new ResultTable("instrument", ">position");
@@ -106,10 +108,10 @@ public final class ShowCommand {
     @Command(name = "instruments", description = "List the instruments with their states.")
     int instruments(@Mixin final QueryOptions query) {
         return query.run((lookup, report) -> {
-            final ResultTable table = new ResultTable(">id", "symbol", "state", ">tick", ">lot");
+            final ResultTable table = new ResultTable(">id", "symbol", "state", ">tick", ">lot", "closingOnly");
             lookup.rows("instruments", "").forEach(row -> table.row(row.integer("id"), row.text("name"),
                 row.text("state"), DecimalText.price(row, row.number("tick")),
-                DecimalText.quantity(row, row.number("lot"))));
+                DecimalText.quantity(row, row.number("lot")), ClosingOnlyCommand.stateOf(row)));
             table.print(report, "instruments");
         });
     }

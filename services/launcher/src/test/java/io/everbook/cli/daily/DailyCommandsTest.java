@@ -131,6 +131,13 @@ class DailyCommandsTest {
         assertThat(as("bob", "cancel --account 80 --reason asked")).contains("AWAITS_APPROVAL");
         assertThat(change("cancel --account 80 --json")).contains("\"cancelled\":1,");
         assertThat(as("alice", "show orders --participant 1")).contains(" bid ").doesNotContain(" ask ");
+        assertThat(change("closing-only on")).contains("either --instrument or --account").endsWith("exit 2");
+        assertThat(change("closing-only exempt --instrument BTC/USDT")).contains("only an account").endsWith("exit 2");
+        assertThat(change("closing-only exempt --account carol")).endsWith("exit 0");
+        assertThat(change("closing-only on --instrument BTC/USDT")).endsWith("exit 0");
+        assertThat(as("alice", "show instruments")).contains("BTC/USDT CONTINUOUS 0.01 0.0001 on");
+        assertThat(as("alice", "show account 70 --json")).contains("\"closingOnly\":\"exempt\"");
+        assertThat(change("closing-only off --instrument BTC/USDT")).endsWith("exit 0");
         assertThat(change("kill-switch on carol")).endsWith("exit 0");
         assertThat(as("alice", "show account 70 --json"))
             .contains("\"killSwitch\":\"on\"", "\"balance\":\"1000.000000\",\"available\":\"1000.000000\"");

@@ -68,7 +68,7 @@ class JournalDumpTest {
 
     @ParameterizedTest
     @CsvSource({
-        "--from 4 --to 6, 4 5 6", "--from 111, 111 112", "--from 199,", "--to 0,", "--order 281474976710657, 15 17",
+        "--from 4 --to 6, 4 5 6", "--from 112, 112 113", "--from 199,", "--to 0,", "--order 281474976710657, 15 17",
         "--session 12 --to 16, 6 14", "--instrument 7 --to 15, 7 8 9 10 15",
         "--instrument 7 --session 1 --to 9, 7 8 9", "--from-time 1772357400029000000ns --to 32, 30 31 32",
         "--to-time 2026-03-01T09:30:00.001Z, 1 2",

@@ -6,6 +6,7 @@ import io.everbook.api.CancelReplace;
 import io.everbook.api.ChangeInstrumentState;
 import io.everbook.api.ChangeInstrumentTerms;
 import io.everbook.api.ChangeLogicVersion;
+import io.everbook.api.ChangeSetting;
 import io.everbook.api.CloseAccount;
 import io.everbook.api.Command;
 import io.everbook.api.DefineAsset;
@@ -70,6 +71,7 @@ import io.everbook.protocol.PolicyKind;
 import io.everbook.protocol.Reason;
 import io.everbook.protocol.RecordHeaderEncoder;
 import io.everbook.protocol.SessionRestatedEncoder;
+import io.everbook.protocol.SettingKey;
 import io.everbook.protocol.SettlementFailedEncoder;
 import io.everbook.protocol.Side;
 import io.everbook.protocol.SiteReportEncoder;
@@ -162,6 +164,7 @@ final class EveryMessage implements AutoCloseable {
             day.appendAccepted(
                 new ProtectMarketMaker().instrument(INSTRUMENT).targetSession(SELLER).quantityLimit(50).windowNs(100));
             day.appendAccepted(new SetCancelCountdown().instrument(INSTRUMENT).timeoutNs(100));
+            day.appendAccepted(new ChangeSetting().instrument(INSTRUMENT).key(SettingKey.MAX_PEGGED_ORDERS).value(5));
         }
         return directory.resolve("journal");
     }
