@@ -34,6 +34,7 @@
     <module>bom</module>
     <module>testkit/support</module>
     <module>api</module>
+    <module>matching-engine/engine</module>
     <module>matching-engine</module>
     <module>perpetuals</module>
     <module>replication</module>
@@ -141,6 +142,11 @@
       <dependency>
         <groupId>io.everbook</groupId>
         <artifactId>everbook-api</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.everbook</groupId>
+        <artifactId>everbook-engine</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -448,7 +454,7 @@
               <version>${pitest-junit5.version}</version>
             </dependency>
           </dependencies>
-          <!-- `.ci/nightly mutation` runs the executions `engine` (matching-engine) and `failover` (testkit). -->
+          <!-- `.ci/nightly mutation` runs the executions `engine` (matching-engine/engine) and `failover` (testkit). -->
           <configuration>
             <skip>true</skip>
             <jvmArgs>

@@ -9,7 +9,7 @@
   </parent>
   <artifactId>everbook-matching-engine</artifactId>
   <name>Everbook Matching Engine</name>
-  <description>The deterministic matching engine, its journal and feeds, and the embedded exchange.</description>
+  <description>The embedded exchange: the engine with its journal, feeds and venue file.</description>
 
   <properties>
     <module.name>io.everbook.engine</module.name>
@@ -22,6 +22,10 @@
     <dependency>
       <groupId>io.everbook</groupId>
       <artifactId>everbook-api</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.everbook</groupId>
+      <artifactId>everbook-engine</artifactId>
     </dependency>
     <dependency>
       <groupId>org.agrona</groupId>
@@ -123,6 +127,7 @@
             <configuration>
               <sources>
                 <source>src/testFixtures/java</source>
+                <source>engine/src/testFixtures/java</source>
               </sources>
             </configuration>
           </execution>
@@ -135,56 +140,6 @@
           <forkCount>2</forkCount>
           <runOrder>reversealphabetical</runOrder>
         </configuration>
-      </plugin>
-      <plugin>
-        <groupId>org.pitest</groupId>
-        <artifactId>pitest-maven</artifactId>
-        <executions>
-          <execution>
-            <id>engine</id>
-            <configuration>
-              <skip>false</skip>
-              <targetClasses>
-                <param>io.everbook.engine.book.*</param>
-                <param>io.everbook.engine.match.*</param>
-                <param>io.everbook.engine.risk.*</param>
-                <param>io.everbook.engine.phase.Auctions</param>
-                <param>io.everbook.engine.trade.StateTransitions</param>
-                <param>io.everbook.engine.trade.ReduceOnlyOrders</param>
-                <param>io.everbook.engine.trade.ClientIds</param>
-                <param>io.everbook.engine.order.Peg*</param>
-                <param>io.everbook.engine.order.OrderReplace</param>
-                <param>io.everbook.engine.admin.AssetUnits*</param>
-                <param>io.everbook.engine.session.ClientIdWindow</param>
-              </targetClasses>
-              <targetTests>
-                <param>io.everbook.engine.*Test</param>
-              </targetTests>
-              <!-- Each survivor runs all the tests that cover it, so slow tests that cover everything stay out. -->
-              <excludedTestClasses>
-                <param>io.everbook.engine.*.Hostile*Test</param>
-                <param>io.everbook.engine.OrderLookupCostTest</param>
-                <param>io.everbook.engine.Wallet*Test</param>
-                <param>io.everbook.engine.KeysTest</param>
-                <param>io.everbook.engine.AccessReplayTest</param>
-                <param>io.everbook.engine.reference.CustodyBoundsTest</param>
-                <param>io.everbook.engine.rules.reference.*</param>
-                <param>io.everbook.engine.rules.RuleTest</param>
-                <param>io.everbook.engine.rules.InjectedBugsTest</param>
-                <param>io.everbook.engine.reference.ReplicaTest</param>
-                <param>io.everbook.engine.reference.ShrinkerTest</param>
-                <param>io.everbook.engine.reference.LedgerTest</param>
-                <param>io.everbook.engine.fuzz.*</param>
-                <param>io.everbook.engine.EngineArchitectureTest</param>
-                <param>io.everbook.engine.RightsTest</param>
-                <param>io.everbook.engine.*AllocationTest</param>
-                <param>io.everbook.engine.MalformedCommandTest</param>
-                <param>io.everbook.engine.ChangedBytesTest</param>
-                <param>io.everbook.engine.SnapshotDamageTest</param>
-              </excludedTestClasses>
-            </configuration>
-          </execution>
-        </executions>
       </plugin>
     </plugins>
   </build>

@@ -114,6 +114,12 @@ class ModulesTest {
             "io.everbook.api..", "io.everbook.protocol..", "org.agrona..", "java..");
 
     @ArchTest
+    static final ArchRule THE_FEEDS_NEED_ONLY_THE_API = classes().that().resideInAPackage("io.everbook.feed..")
+        .should().onlyDependOnClassesThat().resideInAnyPackage(
+            "io.everbook.feed..", "io.everbook.files", "io.everbook.logging", "io.everbook.api..", "io.everbook.orders",
+            "io.everbook.protocol", "org.agrona..", "java..");
+
+    @ArchTest
     static final ArchRule ONLY_WHAT_TALKS_KNOWS_AERON = noClasses()
         .that(not(resideInAnyPackage(
             "io.everbook.site..", "io.everbook.publish..", "io.everbook.client..", "io.everbook.cli..", TEST_KIT,
@@ -184,9 +190,8 @@ class ModulesTest {
     /** The root packages are left out, because they hold the entry points. */
     @ArchTest
     void shouldHaveNoCyclesBetweenSubPackages(final JavaClasses all) {
-        for (final String root : List.of(
-            "io.everbook.gateway", "io.everbook.history", "io.everbook.cli", "io.everbook.testkit")) {
-            slices().matching(root + ".(**)").should().beFreeOfCycles().check(all);
+        for (final String root : List.of("engine", "gateway", "history", "cli", "testkit")) {
+            slices().matching("io.everbook." + root + ".(**)").should().beFreeOfCycles().check(all);
         }
     }
 

@@ -38,7 +38,7 @@ public interface EngineFactory {
         return new EngineFactory() {
             @Override
             public MatchingEngine genesis() {
-                return new MatchingEngine(config);
+                return MatchingEngine.forLog(config);
             }
 
             @Override

@@ -46,7 +46,7 @@ public final class EngineStart {
     public MatchingEngine earliest(final JournalReader reader) {
         final long first = reader.firstSequence();
         if (first <= 1) {
-            return new MatchingEngine(config);
+            return MatchingEngine.forLog(config);
         }
         final List<Path> files = usable(first - 1, Long.MAX_VALUE);
         Collections.reverse(files);
@@ -119,7 +119,7 @@ public final class EngineStart {
         if (reader.lastSequence() > 0) {
             reader.seek(1);
         }
-        return new MatchingEngine(config);
+        return MatchingEngine.forLog(config);
     }
 
     private MatchingEngine restore(final Path file, final JournalReader reader) {

@@ -57,7 +57,7 @@ public final class Recovery {
             }
         }
         if (engine == null || isForgotten()) {
-            engine = new MatchingEngine(config.engine());
+            engine = MatchingEngine.forLog(config.engine());
             chain = 0;
         }
         return new CommandPipeline(engine, chain, journal, config.stopPoints());

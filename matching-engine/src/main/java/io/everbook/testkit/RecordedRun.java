@@ -64,7 +64,7 @@ final class RecordedRun implements EventListener {
         this.subject = subject;
         this.config = config;
         this.seed = seed;
-        original = new MatchingEngine(config);
+        original = MatchingEngine.create(config);
         logCommands = new LogCommands(buffer, config.partition());
     }
 
@@ -124,7 +124,7 @@ final class RecordedRun implements EventListener {
         final String fault = subject.notDeterministic + ": a second engine differs from the first."
             + " Look for a clock, a random source, identity hash codes, or state that engines share";
         try {
-            CompletableFuture.runAsync(() -> compare(new MatchingEngine(config), steps.size(), fault),
+            CompletableFuture.runAsync(() -> compare(MatchingEngine.create(config), steps.size(), fault),
                 work -> new Thread(work, "determinism-check").start()).join();
         } catch (final CompletionException ex) {
             LangUtil.rethrowUnchecked(ex.getCause());
@@ -133,7 +133,7 @@ final class RecordedRun implements EventListener {
 
     /** Repeats the run with an engine that is often replaced by its own snapshot, to find short-lived state. */
     void repeatWithRestarts(final int restarts) {
-        MatchingEngine engine = new MatchingEngine(config);
+        MatchingEngine engine = MatchingEngine.create(config);
         while (engine.sequence() < steps.size()) {
             engine = continueFrom(engine.sequence(), new MemorySnapshot(engine), 1 + steps.size() / restarts);
         }

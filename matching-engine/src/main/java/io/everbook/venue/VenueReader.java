@@ -2,10 +2,10 @@ package io.everbook.venue;
 
 import io.everbook.api.extension.ExtensionHost;
 import io.everbook.engine.directory.Names;
-import io.everbook.engine.partition.Limits;
+import io.everbook.engine.extension.store.ExtensionStates;
 import io.everbook.engine.risk.Assets;
 import io.everbook.engine.session.Role;
-import io.everbook.engine.store.ExtensionStates;
+import io.everbook.engine.state.Limits;
 import io.everbook.venue.Subject.Kind;
 import io.everbook.venue.VenueState.Asset;
 import io.everbook.venue.VenueState.Channel;

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import java.nio.file.Path;
 import java.util.Map;
 
+import static io.everbook.engine.MatchingEngine.LOGIC_VERSION;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -95,6 +96,6 @@ class CommandPipelineTest {
     }
 
     private static MatchingEngine engine() {
-        return new MatchingEngine(EngineConfig.builder().maxOrders(1 << 10).conclude());
+        return MatchingEngine.create(EngineConfig.builder().logicVersion(LOGIC_VERSION).maxOrders(1 << 10).conclude());
     }
 }

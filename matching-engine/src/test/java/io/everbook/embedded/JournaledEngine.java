@@ -52,7 +52,7 @@ public final class JournaledEngine implements AutoCloseable {
      * @param settings  of the engine.
      */
     public JournaledEngine(final Path directory, final EngineConfig.Builder settings) {
-        engine = new MatchingEngine(settings.logicVersion(MatchingEngine.LOGIC_VERSION).conclude());
+        engine = MatchingEngine.create(settings.logicVersion(MatchingEngine.LOGIC_VERSION).conclude());
         writer = JournalWriter.open(JournalConfig.builder().directory(directory).blockSize(1 << 22).conclude());
         pipeline = new CommandPipeline(engine, 0, writer, StopPoints.NONE);
         logon(Genesis.OPERATOR_SESSION, Genesis.OPERATOR_PARTICIPANT);

@@ -22,15 +22,17 @@ import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
+import static io.everbook.engine.MatchingEngine.LOGIC_VERSION;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 /** Compares reading ahead with a plain reader of the same journal. */
 class ReadAheadTest {
-    private static final EngineConfig ENGINE = EngineConfig.builder().maxOrders(1 << 12).conclude();
+    private static final EngineConfig ENGINE =
+        EngineConfig.builder().logicVersion(LOGIC_VERSION).maxOrders(1 << 12).conclude();
 
-    private final Lookahead lookahead = new MatchingEngine(ENGINE).lookahead();
+    private final Lookahead lookahead = MatchingEngine.create(ENGINE).lookahead();
     private final RecordView expected = new RecordView();
     private final RecordView actual = new RecordView();
     @TempDir

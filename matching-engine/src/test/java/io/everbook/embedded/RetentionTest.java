@@ -29,6 +29,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
+import static io.everbook.engine.MatchingEngine.LOGIC_VERSION;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -102,7 +103,8 @@ class RetentionTest {
     private static void writeOneRecordPerFile(final Path journal, final int files) {
         final LogCommands commands = new LogCommands(new UnsafeBuffer(new byte[256]), 1);
         try (JournalWriter writer = openWriter(journal); CommandPipeline pipeline =
-            new CommandPipeline(new MatchingEngine(EngineConfig.defaults()), 0, writer, StopPoints.NONE)) {
+            new CommandPipeline(MatchingEngine.create(EngineConfig.defaults()
+                .beginningWith(LOGIC_VERSION)), 0, writer, StopPoints.NONE)) {
             for (int minute = 1; minute <= files; minute++) {
                 pipeline.process(TimeUnit.MINUTES.toNanos(minute), 0, 0, commands.buffer(), 0, commands.timeAdvanced());
             }
@@ -243,7 +245,7 @@ class RetentionTest {
 
     private EmbeddedExchange open(final Retention retention) {
         final EmbeddedConfig config = EmbeddedConfig.builder().directory(directory)
-            .engine(EngineConfig.builder().maxOrders(1 << 12).conclude())
+            .engine(EngineConfig.builder().logicVersion(LOGIC_VERSION).maxOrders(1 << 12).conclude())
             .cycle(JournalCycle.HOURLY).blockSize(1 << 20).clock(() -> nowNs)
             .retention(retention).messages(messages::add).conclude();
         final EmbeddedExchange exchange = EmbeddedExchange.open(config);

@@ -20,8 +20,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  * never broken.
  */
 final class UninterruptedRun {
-    private final MatchingEngine engine = new MatchingEngine(CrashWriter.ENGINE);
-    private final MatchingEngine unbroken = new MatchingEngine(CrashWriter.ENGINE);
+    private final MatchingEngine engine = MatchingEngine.create(CrashWriter.ENGINE);
+    private final MatchingEngine unbroken = MatchingEngine.create(CrashWriter.ENGINE);
     private final EventBuffer events = new EventBuffer();
     private final ExpandableArrayBuffer command = new ExpandableArrayBuffer();
     private final CommandHeaderDecoder header = new CommandHeaderDecoder();

@@ -49,8 +49,8 @@ class OldRepeatTest {
                  .directory(config.journal()).blockSize(1 << 22).conclude());
              OutcomeStore store = new OutcomeStore(config);
              OutcomeReader reader = OutcomeReader.open(config.directory())) {
-            final MatchingEngine engine = new MatchingEngine(
-                EngineConfig.builder().maxOrders(1 << 16).conclude());
+            final MatchingEngine engine = MatchingEngine.create(
+                EngineConfig.builder().logicVersion(1).maxOrders(1 << 16).conclude());
             final CommandPipeline pipeline = new CommandPipeline(engine, 0, journal, StopPoints.NONE);
             pipeline.replay();
             for (int number = 1; number <= WINDOW + 1; number++) {

@@ -49,7 +49,7 @@ final class CommandPathEngine {
     }
 
     CommandPathEngine(final EngineConfig.Builder config, final int traders, final int window, final int instruments) {
-        engine = new MatchingEngine(config.conclude());
+        engine = MatchingEngine.create(config.conclude());
         open(OPERATORS, Genesis.OPERATOR_PARTICIPANT);
         logon(OPERATORS, Genesis.OPERATOR_SESSION);
         for (int instrument = 0; instrument < instruments; instrument++) {

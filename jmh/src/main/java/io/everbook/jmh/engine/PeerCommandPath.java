@@ -2,10 +2,10 @@ package io.everbook.jmh.engine;
 
 import io.everbook.api.CommandDigest;
 import io.everbook.api.EventDispatcher;
-import io.everbook.engine.partition.Timer;
 import io.everbook.engine.session.Session;
 import io.everbook.engine.session.Sessions;
-import io.everbook.engine.state.DueTimes;
+import io.everbook.engine.state.Timer;
+import io.everbook.engine.table.DueTimes;
 import io.everbook.protocol.AmendOrderDecoder;
 import io.everbook.protocol.CancelOrderDecoder;
 import io.everbook.protocol.CommandHeaderDecoder;

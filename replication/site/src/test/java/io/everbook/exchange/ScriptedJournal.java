@@ -16,7 +16,7 @@ import java.nio.file.Path;
 
 /** An engine with its journal, whose log the test writes. */
 final class ScriptedJournal implements AutoCloseable {
-    final MatchingEngine engine = new MatchingEngine(
+    final MatchingEngine engine = MatchingEngine.forLog(
         EngineConfig.builder().maxOrders(4096).logicVersion(MatchingEngine.LOGIC_VERSION).conclude());
     final LogCommands commands = new LogCommands(new UnsafeBuffer(new byte[256]), 1);
     final JournalReader reader;

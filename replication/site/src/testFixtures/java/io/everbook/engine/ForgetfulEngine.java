@@ -4,8 +4,8 @@ import io.everbook.engine.book.OrderId;
 import io.everbook.engine.command.IncomingCommand;
 import io.everbook.engine.event.EventPublisher;
 import io.everbook.engine.gate.CommandGate;
-import io.everbook.engine.partition.EngineState;
 import io.everbook.engine.session.Session;
+import io.everbook.engine.state.EngineState;
 
 /**
  * An engine broken on purpose: it decides a command again that it has decided before.

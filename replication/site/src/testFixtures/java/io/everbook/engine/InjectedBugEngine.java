@@ -3,7 +3,7 @@ package io.everbook.engine;
 import io.everbook.engine.book.OrderId;
 import io.everbook.engine.command.IncomingCommand;
 import io.everbook.engine.event.EventPublisher;
-import io.everbook.engine.partition.EngineState;
+import io.everbook.engine.state.EngineState;
 import io.everbook.protocol.NewOrderDecoder;
 import io.everbook.protocol.Reason;
 

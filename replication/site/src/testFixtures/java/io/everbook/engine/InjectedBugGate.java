@@ -3,7 +3,7 @@ package io.everbook.engine;
 import io.everbook.engine.command.IncomingCommand;
 import io.everbook.engine.event.EventPublisher;
 import io.everbook.engine.gate.CommandGate;
-import io.everbook.engine.partition.EngineState;
+import io.everbook.engine.state.EngineState;
 
 /**
  * A gate without the short way, so that what is planted in its checks meets plain orders too.

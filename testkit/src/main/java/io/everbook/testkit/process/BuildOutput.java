@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  */
 public enum BuildOutput {
     /** The test classes of the matching engine. */
-    ENGINE("../../matching-engine/target/test-classes"),
+    ENGINE("../../matching-engine/engine/target/test-classes"),
     /** The test classes of the test kit, with this launcher's commands. */
     REPLICATION("../../testkit/target/test-classes"),
     /** The classes of the benchmarks. */

@@ -30,7 +30,7 @@ class TestingPageTest {
     private static final String MARKER =
         "<!-- TestingPageTest generates this table from the Javadoc of the scenarios. -->\n";
     private static final String FIRST_CELL = "(?m)^\\| `([a-z-]+)` \\|";
-    private static final String ENGINE_TESTS = "matching-engine/src/test/java/io/everbook/engine/";
+    private static final String ENGINE_TESTS = "matching-engine/engine/src/test/java/io/everbook/engine/";
     /** These sources name the invariants that are not constants of {@link Invariant}. */
     private static final List<String> OTHER_CHECKS = List.of(
         ENGINE_TESTS + "reference/DifferentialRun.java",

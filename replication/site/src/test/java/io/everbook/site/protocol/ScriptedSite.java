@@ -119,7 +119,7 @@ final class ScriptedSite implements Ports.Observer {
 
     ScriptedSite(final int self, final int logicVersion) {
         this.self = self;
-        engine = new MatchingEngine(EngineConfig.builder().partition(1).spotRisk().maxOrders(64).maxParticipants(4)
+        engine = MatchingEngine.forLog(EngineConfig.builder().partition(1).spotRisk().maxOrders(64).maxParticipants(4)
             .maxSessions(4).maxConnections(8).maxInstruments(1).maxAccounts(4).logicVersion(logicVersion).conclude()
             .amongSites());
     }

@@ -174,7 +174,7 @@ class SiteSnapshotsTest {
         final EngineConfig.Builder custom = version(7).risk("MINE", SpotRisk::new);
 
         assertThat(List.of(version(7).spotRisk(), version(6), custom))
-            .map(builder -> SnapshotSharing.allows(new MatchingEngine(builder.conclude())))
+            .map(builder -> SnapshotSharing.allows(MatchingEngine.create(builder.conclude())))
             .containsExactly(true, false, false);
     }
 

@@ -9,13 +9,14 @@ import org.junit.jupiter.api.Test;
 
 import java.util.concurrent.CompletableFuture;
 
+import static io.everbook.engine.MatchingEngine.LOGIC_VERSION;
 import static org.assertj.core.api.Assertions.assertThat;
 
 class EngineReadsTest {
     private static final int CAPACITY = 4;
     private static final long READ_NS = 1_000;
 
-    private final MatchingEngine engine = new MatchingEngine(EngineConfig.defaults());
+    private final MatchingEngine engine = MatchingEngine.create(EngineConfig.defaults().beginningWith(LOGIC_VERSION));
     private long nowNs;
     private int wakeUps;
     private final EngineReads reads = new EngineReads(CAPACITY, () -> nowNs, () -> wakeUps++);

@@ -249,7 +249,7 @@ public final class ClusterExchangeLink extends ExchangeLink implements ResumingJ
     @Override
     public void onBeginning(final Path copy) {
         if (copy == null) {
-            recovery.begin(new MatchingEngine(engine), engine);
+            recovery.begin(MatchingEngine.forLog(engine), engine);
             return;
         }
         final SnapshotFile snapshot = SnapshotFile.load(copy);

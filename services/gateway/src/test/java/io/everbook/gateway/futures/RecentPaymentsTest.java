@@ -24,7 +24,7 @@ class RecentPaymentsTest {
     @Test
     void shouldRefuseAPageThatReachesEvictedRowsEvenAfterARestore() {
         final ExchangeView exchange = new ExchangeView(Map.of(), 1);
-        exchange.begin(new MatchingEngine(SandboxMarket.engine()));
+        exchange.begin(MatchingEngine.forLog(SandboxMarket.engine()));
         final RecentPayments before = new RecentPayments(exchange, 2);
         for (long id = 1; id <= 3; id++) {
             before.onDecision(new Decision(id, 10 * id, List.of(), null, List.of(new ExtensionReport(

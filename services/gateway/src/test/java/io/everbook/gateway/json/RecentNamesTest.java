@@ -66,7 +66,7 @@ class RecentNamesTest implements ExchangeViewListener {
         }
         journal = JournalReader.open(directory.resolve("journal"));
         journal.seek(1);
-        venue.begin(new MatchingEngine(SandboxMarket.engine()));
+        venue.begin(MatchingEngine.forLog(SandboxMarket.engine()));
         venue.add(this);
     }
 

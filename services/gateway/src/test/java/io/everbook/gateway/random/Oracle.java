@@ -42,7 +42,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * no memo.
  */
 final class Oracle implements EventListener {
-    private final MatchingEngine engine = new MatchingEngine(SandboxMarket.engine());
+    private final MatchingEngine engine = MatchingEngine.forLog(SandboxMarket.engine());
     private final EventBuffer replayed = new EventBuffer();
     private final Map<Long, OrderState> orders = new HashMap<>();
     private final Map<Integer, Deque<Fact>> unreported = new HashMap<>();

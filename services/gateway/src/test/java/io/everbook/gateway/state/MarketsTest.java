@@ -32,7 +32,7 @@ class MarketsTest {
     void shouldKeepNoLevelsOfARemovedInstrument(@TempDir final Path directory) {
         final ExchangeView view = new ExchangeView(Map.of(), 1);
         final EmbeddedConfig config = EmbeddedConfig.builder().directory(directory).conclude();
-        view.begin(new MatchingEngine(config.engine()));
+        view.begin(MatchingEngine.forLog(config.engine()));
         try (EmbeddedExchange exchange = EmbeddedExchange.open(config);
              JournalReader journal = JournalReader.open(directory.resolve("journal"))) {
             final TradingSession operator = exchange.logon(1, new EventListener() { });

@@ -45,7 +45,7 @@ final class ScriptedSite implements AutoCloseable {
         this.clock = clock;
         journal = JournalWriter.open(JournalConfig.builder().directory(directory.resolve("journal")).conclude());
         EngineFile.record(directory, config);
-        engine = new MatchingEngine(config);
+        engine = MatchingEngine.forLog(config);
         pipeline = new CommandPipeline(engine, 0, journal, StopPoints.NONE);
         while (pipeline.isComparing()) {
             pipeline.replay();

@@ -49,7 +49,7 @@ class SandboxPerpetualTest {
         final EngineConfig plain = EngineConfig.ofCanonical("maxOrders=64\nrisk=SPOT").amongSites()
             .beginningWith(MatchingEngine.LOGIC_VERSION);
         try (JournalReader reader = JournalReader.open(directory.resolve("journal"))) {
-            final MatchingEngine replica = new MatchingEngine(plain);
+            final MatchingEngine replica = MatchingEngine.forLog(plain);
             final JournalReplay replay = new JournalReplay(replica, reader, sequence -> false);
             while (replica.sequence() < reader.lastSequence()) {
                 assertThat(replay.next(new RecordView())).isTrue();

@@ -110,8 +110,9 @@ final class EveryMessage implements AutoCloseable {
 
     private final UnsafeBuffer buffer = new UnsafeBuffer(ByteBuffer.allocateDirect(2048));
     private final MessageHeaderEncoder message = new MessageHeaderEncoder();
-    private final EngineConfig config = EngineConfig.builder().maxOrders(1 << 10).maxSessions(64).conclude();
-    private final MatchingEngine engine = new MatchingEngine(config);
+    private final EngineConfig config =
+        EngineConfig.builder().logicVersion(1).maxOrders(1 << 10).maxSessions(64).conclude();
+    private final MatchingEngine engine = MatchingEngine.create(config);
     private final Path directory;
     private final JournalWriter writer;
     private final CommandPipeline pipeline;

@@ -90,7 +90,7 @@ final class JournalBenchmarks {
 
     /** Returns the commands per second that the engine processes without a journal. */
     double engine() {
-        final MatchingEngine engine = new MatchingEngine(Script.ENGINE);
+        final MatchingEngine engine = MatchingEngine.create(Script.ENGINE);
         final EventBuffer events = new EventBuffer();
         final RepeatedBlock block = new RepeatedBlock();
         Script.begin((connection, command) -> apply(engine, connection, RepeatedBlock.offHeap(command), events));

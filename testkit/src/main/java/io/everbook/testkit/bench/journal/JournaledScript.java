@@ -41,7 +41,7 @@ final class JournaledScript implements AutoCloseable {
      */
     JournaledScript(final Path directory, final StopPoints stopPoints) {
         journal = JournalWriter.open(config(directory));
-        pipeline = new CommandPipeline(new MatchingEngine(Script.ENGINE), 0, journal, stopPoints);
+        pipeline = new CommandPipeline(MatchingEngine.create(Script.ENGINE), 0, journal, stopPoints);
         Script.begin((connection, command) -> process(connection, RepeatedBlock.offHeap(command)));
     }
 

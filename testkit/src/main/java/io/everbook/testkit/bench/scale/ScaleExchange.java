@@ -78,7 +78,7 @@ final class ScaleExchange implements AutoCloseable {
     static EngineConfig.Builder limits() {
         return EngineConfig.builder().maxOrders(EngineConfig.ORDERS_LIMIT).maxAccounts(1 << 20).maxSessions(1 << 20)
             .maxConnections(1 << 20).maxParticipants(1 << 20).maxInstruments(1 << 16)
-            .logicVersion(new MatchingEngine(EngineConfig.defaults()).maxLogicVersion());
+            .logicVersion(MatchingEngine.LOGIC_VERSION);
     }
 
     void open() {

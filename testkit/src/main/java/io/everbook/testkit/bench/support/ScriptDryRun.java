@@ -15,7 +15,7 @@ import java.util.List;
  */
 public final class ScriptDryRun {
     private static final int REPETITIONS = 2;
-    private final MatchingEngine engine = new MatchingEngine(Script.ENGINE);
+    private final MatchingEngine engine = MatchingEngine.create(Script.ENGINE);
     private final EventBuffer events = new EventBuffer();
     private final UnsafeBuffer command = new UnsafeBuffer(new byte[0]);
     private final ExchangeResponses responses = new ExchangeResponses();

@@ -58,7 +58,7 @@ final class CascadeAudit implements EventListener, PerpetualListener, AutoClosea
     CascadeAudit(final CascadeMarket market, final Path journal, final EngineConfig config, final long killedAt) {
         this.market = market;
         this.killedAt = killedAt;
-        engine = new MatchingEngine(config);
+        engine = MatchingEngine.forLog(config);
         reader = JournalReader.open(journal);
     }
 

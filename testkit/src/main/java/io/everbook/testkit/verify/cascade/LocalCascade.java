@@ -37,7 +37,7 @@ final class LocalCascade {
     /** Opens the positions. */
     LocalCascade(final CascadeMarket market, final ExtensionFactory perpetuals) {
         this.market = market;
-        engine = new MatchingEngine(EngineConfig.builder().spotRisk().maxAccounts(market.accounts())
+        engine = MatchingEngine.create(EngineConfig.builder().spotRisk().maxAccounts(market.accounts())
             .logicVersion(MatchingEngine.LOGIC_VERSION).extension(Perpetuals.NAME, perpetuals).conclude());
         send(CascadeMarket.OPERATOR, new ChangePolicy().extension(Perpetuals.NAME));
         market.define(this::send);

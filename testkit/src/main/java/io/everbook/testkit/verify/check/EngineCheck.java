@@ -37,7 +37,7 @@ final class EngineCheck {
     EngineCheck(final EngineConfig config, final Map<String, Path> snapshotsOfSite, final LongPredicate skipped,
         final Tally tally) {
         this.config = config;
-        this.genesis = new MatchingEngine(config);
+        this.genesis = MatchingEngine.forLog(config);
         this.skipped = skipped;
         this.tally = tally;
         snapshotsOfSite.forEach((site, directory) -> SnapshotFile.list(directory).forEach(file ->

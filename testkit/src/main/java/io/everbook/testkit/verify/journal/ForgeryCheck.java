@@ -95,7 +95,7 @@ final class ForgeryCheck {
         final RecordView record = new RecordView();
         try (JournalReader reader = JournalReader.open(journal); JournalWriter writer = open(forged);
             CommandPipeline pipeline =
-                new CommandPipeline(new MatchingEngine(CrashMarket.ENGINE), 0, writer, StopPoints.NONE)) {
+                new CommandPipeline(MatchingEngine.create(CrashMarket.ENGINE), 0, writer, StopPoints.NONE)) {
             while (reader.next(record)) {
                 copy.putBytes(0, record.buffer(), record.commandOffset(), record.commandLength());
                 if (edited == 0 && record.sequence() >= EDITED && editedOrder()) {
@@ -138,7 +138,7 @@ final class ForgeryCheck {
     private static long divergence(final Path forged) {
         try (JournalReader reader = JournalReader.open(forged)) {
             final JournalReplay replay =
-                new JournalReplay(new MatchingEngine(CrashMarket.ENGINE), reader, quarantined -> false);
+                new JournalReplay(MatchingEngine.create(CrashMarket.ENGINE), reader, quarantined -> false);
             final RecordView record = new RecordView();
             boolean more = true;
             while (more) {

@@ -21,7 +21,7 @@ import java.util.Arrays;
 final class JournalAudit {
     private final CrashTally tally;
     private final Acknowledged acknowledged;
-    private final MatchingEngine engine = new MatchingEngine(CrashMarket.ENGINE);
+    private final MatchingEngine engine = MatchingEngine.create(CrashMarket.ENGINE);
     private final GeneratedFlow[] flows = new GeneratedFlow[CrashMarket.SESSIONS];
     private final long[] numbers = new long[CrashMarket.SESSIONS];
     private final UnsafeBuffer made = new UnsafeBuffer(new byte[Command.MAX_ENCODED_LENGTH]);

@@ -39,7 +39,7 @@ final class ExchangeBooks implements EventListener, AutoCloseable {
     private final JournalReader reader;
 
     ExchangeBooks(final Path journal, final EngineConfig config) {
-        engine = new MatchingEngine(config);
+        engine = MatchingEngine.forLog(config);
         reader = JournalReader.open(journal);
         update();
     }

@@ -23,7 +23,7 @@ record MarketState(
     List<OutageView.SessionEnd> sessions, boolean isHalted, ChannelState channel) {
 
     static MarketState of(final Workspace workspace, final String site, final long sequence) {
-        final MatchingEngine engine = new MatchingEngine(SiteConfig.load(workspace.configuration(site)).engine());
+        final MatchingEngine engine = MatchingEngine.forLog(SiteConfig.load(workspace.configuration(site)).engine());
         final RecordView record = new RecordView();
         final EventBuffer events = new EventBuffer();
         try (JournalReader reader = JournalReader.open(workspace.journal(site))) {

@@ -26,7 +26,7 @@ final class ForgottenCommit {
         if (commits.isEmpty()) {
             return engine;
         }
-        final MatchingEngine rebuilt = new MatchingEngine(Market.ENGINE);
+        final MatchingEngine rebuilt = MatchingEngine.forLog(Market.ENGINE);
         for (final StoredRecord record : site.disk.journal.prefix(engine.sequence()).after(0)) {
             if (commits.contains(record.end().sequence())) {
                 rebuilt.quarantine(record.end().sequence(), record.timeNs(), record.connection(),

@@ -105,7 +105,7 @@ final class MoneyChecks {
 
     /** Derives the postings of the surviving history as a reader does, and compares them with both sets of books. */
     void compare(final SimulatedProcess leader) {
-        final MatchingEngine reader = new MatchingEngine(Market.ENGINE);
+        final MatchingEngine reader = MatchingEngine.forLog(Market.ENGINE);
         final Postings postings = reader.money().recordPostings();
         final Map<Holding, Long> sums = new HashMap<>();
         final Map<Holding, Long> external = new HashMap<>();

@@ -66,7 +66,7 @@ final class SimulatedBackup {
             return false;
         }
         final Chain<StoredRecord> kept = branch.records().prefix(branch.lastSequence() - omitted);
-        final MatchingEngine engine = new MatchingEngine(Market.ENGINE);
+        final MatchingEngine engine = MatchingEngine.forLog(Market.ENGINE);
         kept.after(0).forEach(record -> record.applyTo(engine, world.events));
         final List<History> known =
             Stream.concat(branches.stream().flatMap(each -> each.histories().stream()), restores.stream()).toList();

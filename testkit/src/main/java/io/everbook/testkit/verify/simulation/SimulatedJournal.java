@@ -214,7 +214,7 @@ final class SimulatedJournal implements Ports.Journal {
 
     private void restore(final Chain<StoredRecord> journal) {
         if (engine == null || engine.sequence() > journal.length) {
-            engine = new MatchingEngine(Market.ENGINE);
+            engine = MatchingEngine.forLog(Market.ENGINE);
         }
         for (final StoredRecord record : journal.after(engine.sequence())) {
             record.applyTo(engine, site.world.events);

@@ -1,0 +1,147 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>io.everbook</groupId>
+    <artifactId>everbook</artifactId>
+    <version>0.3.0</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+  <artifactId>everbook-engine</artifactId>
+  <name>Everbook Engine</name>
+  <description>The deterministic matching engine, without any input or output.</description>
+
+  <properties>
+    <!-- The name io.everbook.engine belongs to everbook-matching-engine, which was released with it. -->
+    <module.name>io.everbook.engine.core</module.name>
+    <unpublished>false</unpublished>
+    <argLine>${jvm.engine.tests}</argLine>
+  </properties>
+
+  <dependencies>
+    <dependency>
+      <groupId>io.everbook</groupId>
+      <artifactId>everbook-api</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.agrona</groupId>
+      <artifactId>agrona</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.everbook</groupId>
+      <artifactId>everbook-testing</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.junit.jupiter</groupId>
+      <artifactId>junit-jupiter</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.assertj</groupId>
+      <artifactId>assertj-core</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.tngtech.archunit</groupId>
+      <artifactId>archunit-junit5</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.code-intelligence</groupId>
+      <artifactId>jazzer-junit</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-simple</artifactId>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
+
+  <build>
+    <plugins>
+      <!-- Fixtures that the tests of everbook-matching-engine also use. -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>test-fixtures</id>
+            <phase>validate</phase>
+            <goals>
+              <goal>add-test-source</goal>
+            </goals>
+            <configuration>
+              <sources>
+                <source>src/testFixtures/java</source>
+              </sources>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <!-- No test starts a site, so every suite uses two JVMs. -->
+      <plugin>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <forkCount>2</forkCount>
+        </configuration>
+      </plugin>
+      <plugin>
+        <groupId>org.pitest</groupId>
+        <artifactId>pitest-maven</artifactId>
+        <executions>
+          <execution>
+            <id>engine</id>
+            <configuration>
+              <skip>false</skip>
+              <targetClasses>
+                <param>io.everbook.engine.book.*</param>
+                <param>io.everbook.engine.match.*</param>
+                <param>io.everbook.engine.risk.*</param>
+                <param>io.everbook.engine.phase.Auctions</param>
+                <param>io.everbook.engine.trade.StateTransitions</param>
+                <param>io.everbook.engine.trade.ReduceOnlyOrders</param>
+                <param>io.everbook.engine.trade.ClientIds</param>
+                <param>io.everbook.engine.order.Peg*</param>
+                <param>io.everbook.engine.order.OrderReplace</param>
+                <param>io.everbook.engine.admin.AssetUnits*</param>
+                <param>io.everbook.engine.session.ClientIdWindow</param>
+              </targetClasses>
+              <targetTests>
+                <param>io.everbook.engine.*Test</param>
+              </targetTests>
+              <!-- Each survivor runs all the tests that cover it, so slow tests that cover everything stay out. -->
+              <excludedTestClasses>
+                <param>io.everbook.engine.*.Hostile*Test</param>
+                <param>io.everbook.engine.OrderLookupCostTest</param>
+                <param>io.everbook.engine.Wallet*Test</param>
+                <param>io.everbook.engine.KeysTest</param>
+                <param>io.everbook.engine.AccessReplayTest</param>
+                <param>io.everbook.engine.reference.CustodyBoundsTest</param>
+                <param>io.everbook.engine.rules.RuleTest</param>
+                <param>io.everbook.engine.rules.InjectedBugsTest</param>
+                <param>io.everbook.engine.reference.ReplicaTest</param>
+                <param>io.everbook.engine.reference.ShrinkerTest</param>
+                <param>io.everbook.engine.reference.LedgerTest</param>
+                <param>io.everbook.engine.fuzz.*</param>
+                <param>io.everbook.engine.EngineArchitectureTest</param>
+                <param>io.everbook.engine.RightsTest</param>
+                <param>io.everbook.engine.*AllocationTest</param>
+                <param>io.everbook.engine.MalformedCommandTest</param>
+                <param>io.everbook.engine.ChangedBytesTest</param>
+                <param>io.everbook.engine.SnapshotDamageTest</param>
+              </excludedTestClasses>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
+</project>

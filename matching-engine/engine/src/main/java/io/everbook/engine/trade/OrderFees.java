@@ -1,0 +1,64 @@
+package io.everbook.engine.trade;
+
+import io.everbook.api.FeePolicy;
+import io.everbook.api.internal.Feature;
+import io.everbook.engine.book.Instrument;
+import io.everbook.engine.command.OrderTerms;
+import io.everbook.engine.policy.PolicyFaults;
+import io.everbook.engine.risk.FeeRates;
+import io.everbook.engine.risk.OrderFunds;
+import io.everbook.engine.state.EngineState;
+import io.everbook.engine.table.WideSums;
+
+/**
+ * Computes fees on an order's cumulative notional, so that it is rounded once and not for each fill (FEE-1). The
+ * notionals as maker and as taker are summed apart; an auction counts as taking.
+ */
+final class OrderFees {
+    private final EngineState state;
+    private final OrderFunds funds;
+    private final PolicyFaults faults;
+
+    OrderFees(final EngineState state) {
+        this.state = state;
+        funds = state.ledger().funds();
+        faults = state.policyFaults();
+    }
+
+    static int rate(final long rates, final boolean made) {
+        return made ? FeeRates.maker(rates) : FeeRates.taker(rates);
+    }
+
+    long notional(final int order, final boolean made) {
+        return funds.get(order, word(made));
+    }
+
+    /** Returns the fee on a notional that follows a sum, or 0 if the policy fails. */
+    long due(
+        final FeePolicy policy,
+        final Instrument instrument,
+        final int order,
+        final int rate,
+        final long sum,
+        final long notional) {
+        final long before = start(sum, notional);
+        final int raised = faults.raised();
+        final int account = state.accounts().idOf(state.slab().account(order));
+        final long due = policy.due(account, instrument.id(), rate, OrderTerms.sum(before, notional))
+            - policy.due(account, instrument.id(), rate, before);
+        return faults.raised() == raised ? due : 0;
+    }
+
+    void add(final int order, final boolean made, final long notional) {
+        funds.set(order, word(made), OrderTerms.sum(start(notional(order, made), notional), notional));
+    }
+
+    /** A sum that would overflow restarts at 0. If it saturated, further trades would pay no fee. */
+    private long start(final long sum, final long notional) {
+        return WideSums.fits(sum, notional) || !state.has(Feature.CHECKED_AMOUNTS) ? sum : 0;
+    }
+
+    private static int word(final boolean made) {
+        return made ? OrderFunds.MAKER_NOTIONAL : OrderFunds.TAKER_NOTIONAL;
+    }
+}
