@@ -269,7 +269,7 @@
                 <exclude>META-INF/maven/**/pom.xml</exclude>
                 <exclude>**/module-info.class</exclude>
                 <!-- Native libraries, except for Linux and macOS on x86-64 and aarch64. -->
-                <exclude>%regex[com/sun/jna/(?!(linux|darwin)-(x86-64|aarch64)/)[^/]+/(lib)?jnidispatch\..*]</exclude>
+                <exclude>%regex[com/sun/jna/(?!(linux|darwin)-(x86-64|aarch64)/)[^/]+/(lib)?jnidispatch[.].*]</exclude>
                 <exclude>%regex[jni/(?!(x86_64|aarch64)-Linux/|Darwin/).+/.+]</exclude>
                 <exclude>%regex[org/(sqlite/native|jline/nativ)/(?!(Linux|Linux-Musl|Mac)/(x86_64|aarch64|arm64)/).+/.+/.+]</exclude>
               </excludes>

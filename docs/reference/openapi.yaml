@@ -3304,7 +3304,9 @@ components:
         timezone: {type: string}
         serverTime: {$ref: '#/components/schemas/Time'}
         rateLimits: {type: array, items: {$ref: '#/components/schemas/RateLimit'}}
-        exchangeFilters: {type: array, items: {$ref: '#/components/schemas/Filter'}}
+        exchangeFilters: {type: array, maxItems: 0}
+        maxNumOrders: {type: integer}
+        maxNumIcebergOrders: {type: integer}
         symbols: {type: array, items: {$ref: '#/components/schemas/Symbol'}}
     ExecutionRules:
       type: object

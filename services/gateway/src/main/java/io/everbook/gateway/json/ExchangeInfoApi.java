@@ -42,7 +42,9 @@ final class ExchangeInfoApi {
         final boolean wantsSpot = MarketParams.list(params.text("permissions", "SPOT")).contains("SPOT");
         final SymbolCache cache = showsPermissions ? withPermissions : withoutPermissions;
         return Json.object("timezone", "UTC", "serverTime", Json.now(), "rateLimits", limits,
-            "exchangeFilters", exchangeFilters(exchange.view(), 0),
+            // XChange fails on an object in exchangeFilters, so the shares are fields of their own.
+            "exchangeFilters", Json.array(), "maxNumOrders", exchange.view().liveOrderLimit(0),
+            "maxNumIcebergOrders", exchange.view().icebergLimit(0),
             "symbols", Json.array(MarketParams.symbols(params, exchange).stream().filter(symbol -> wantsSpot)
                 .map(symbol -> {
                     final Rules rules = rules(exchange.view(), symbol.id());
@@ -50,7 +52,7 @@ final class ExchangeInfoApi {
                 })));
     }
 
-    /** Lists the shares of a session's account, or the default ones for the session 0. */
+    /** Lists the shares of a session's account. */
     static JsonArray exchangeFilters(final VenueView view, final int session) {
         final JsonArray filters = Json.array();
         if (view.liveOrderLimit(session) != 0) {

@@ -76,7 +76,7 @@ class JsonMarketDataTest extends JsonRig {
     void shouldDescribeTheRulesThatTheEngineEnforces() {
         assertThat(get("exchangeInfo")).contains("'permissionSets':[['SPOT']]", "'ICEBERG_PARTS','limit':100}",
                 "'MAX_NUM_ALGO_ORDERS','maxNumAlgoOrders':200}", "Delta':9999")
-            .doesNotContain("PERCENT_PRICE", "'MAX_NUM_ORDERS'");
+            .doesNotContain("PERCENT_PRICE", "MAX_NUM_ORDERS");
         served.administer(new ChangeInstrumentState().instrument(2).state(InstrumentState.HALTED));
         served.administer(new ChangeInstrumentRules().instrument(1).assets(1, 3).staticPrice(10_000).bands(500, 100)
             .maxOpenOrders(7));
@@ -186,13 +186,14 @@ class JsonMarketDataTest extends JsonRig {
 
     @Test
     void shouldPublishTheSharesAndTheClosingOnlyState() {
-        assertThat(get("exchangeInfo")).contains("'EXCHANGE_MAX_NUM_ORDERS','maxNumOrders':50000}",
-            "'maxNumIcebergOrders':2500}", "'closingOnly':false,'maxNumPeggedOrders':20");
+        assertThat(get("exchangeInfo")).contains(
+            "'exchangeFilters':[],'maxNumOrders':50000,'maxNumIcebergOrders':2500,",
+            "'closingOnly':false,'maxNumPeggedOrders':20");
         served.administer(new ChangeSetting().account(ANN).key(SettingKey.MAX_LIVE_ORDERS).value(7));
         served.administer(new ChangeSetting().instrument(1).key(SettingKey.CLOSING_ONLY).value(1));
 
         assertThat(order(ANN, BID)).startsWith("400");
-        assertThat(get("exchangeInfo?" + BTC)).contains("'maxNumOrders':50000}", "'closingOnly':true");
+        assertThat(get("exchangeInfo?" + BTC)).contains("'maxNumOrders':50000,", "'closingOnly':true");
         assertThat(call(ANN, "GET", "myFilters", BTC)).contains("'maxNumOrders':7}");
     }
 }
