@@ -97,8 +97,9 @@ public final class TradeCheck {
 
     private long equityAfter(final Market market, final TradeView trade, final Side side, final long size) {
         final long lots = Sides.sign(side) * market.lots(trade.quantity());
-        final long gain = market.value(heldMarks.worse(market, size) - trade.price(), lots);
-        return Exact.sum(unit.usableEquity(), gain - trade.fee(side));
+        final long gain = market.value(market.mark() - trade.price(), lots);
+        final long held = heldMarks.loss(market, size + lots) - heldMarks.loss(market, size);
+        return Exact.sum(unit.usableEquity(), Exact.sum(gain - trade.fee(side), -held));
     }
 
     private boolean mayDraw(final Market market, final TradeView trade, final Side side) {

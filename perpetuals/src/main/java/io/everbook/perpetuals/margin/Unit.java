@@ -135,9 +135,7 @@ public final class Unit {
         long equity = equity();
         final int start = store.heldMarks().isEmpty() ? Table.NONE : first;
         for (int holding = start; holding != Table.NONE; holding = holdings.next(holding)) {
-            final Market market = holdings.market(holding);
-            final long size = holdings.size(holding);
-            equity = Exact.sum(equity, market.value(store.heldMarks().worse(market, size) - market.mark(), size));
+            equity = Exact.sum(equity, -store.heldMarks().loss(holdings.market(holding), holdings.size(holding)));
         }
         return equity;
     }

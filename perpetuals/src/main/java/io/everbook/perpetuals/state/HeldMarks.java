@@ -33,10 +33,9 @@ public final class HeldMarks {
         }
     }
 
-    /** Returns the worse of the mark and the held one for a position. */
-    public long worse(final Market market, final long size) {
+    /** Returns what a position would lose if the held mark applied, or 0 if it would gain. */
+    public long loss(final Market market, final long size) {
         final int row = isEmpty() ? Table.NONE : table.find(market.id());
-        final long held = row == Table.NONE ? market.mark() : table.get(row, MARK);
-        return size > 0 ? Math.min(market.mark(), held) : Math.max(market.mark(), held);
+        return row == Table.NONE ? 0 : Math.max(0, market.value(market.mark() - table.get(row, MARK), size));
     }
 }

@@ -99,7 +99,7 @@ final class Follower {
         } else if (event instanceof Event.Ended ended) {
             onEnded(model.orders.get(ended.orderId()), ended.reason());
         } else if (event instanceof Event.Amended amended) {
-            if (!amended.priorityKept()) {
+            if (!amended.priorityKept() && model.orders.get(amended.orderId()).peg != null) {
                 liquidations.interrupt();
             }
             admissions.onAmended(model.take(Event.Amended.class));

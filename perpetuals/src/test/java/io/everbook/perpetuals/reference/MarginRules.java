@@ -125,7 +125,8 @@ final class MarginRules {
         final Runnable undo = position.save();
         position.settleFunding();
         position.fill(lots, price, fee);
-        final long shortfall = Math.max(position.positionMargin(), position.maintenance()) - position.unit.equity();
+        final long shortfall =
+            Math.max(position.positionMargin(), position.maintenance()) - position.unit.usableEquity();
         final boolean isSmall = shortfall > 0 && shortfall <= Math.abs(position.value()) / 100;
         undo.run();
         return isSmall ? shortfall : 0;
