@@ -312,7 +312,8 @@ final class Ledger {
     private void amended(final Event event) {
         final LedgerOrder order = order(event);
         final boolean kept = event.flag("priorityKept");
-        if (!kept && event.number("commandNumber") == 0 && order.isMarket()) {
+        final boolean isTriggeredLimit = order.isStop() && order.place == LedgerOrder.Place.TAKING;
+        if (!kept && event.number("commandNumber") == 0 && (order.isMarket() || isTriggeredLimit)) {
             require("I19 reasons", order.isStop() && order.place != LedgerOrder.Place.PARKED, "parked again", event);
             bookOf(order).remove(order);
             order.place = LedgerOrder.Place.PARKED;
