@@ -4,6 +4,7 @@ set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 
 data=${EVERBOOK_DATA:-$PWD/../shared/data}
+released_jar=${EVERBOOK_RELEASED:-$PWD/../shared/released/0c799e4/everbook.jar}
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 passed=0

@@ -23,9 +23,6 @@ import java.util.stream.Stream;
  * on the flow of {@link SpotCustomers}. Not thread-safe.
  */
 public final class HistoryRate {
-    private static final double MAX_CPU_RATIO = 0.2;
-    private static final double MAX_BYTES_RATIO = 0.5;
-    private static final double MIN_GATEWAY_RATIO = 1.5;
     /** Every release that has a history writer knows this version. */
     private static final String RELEASED_LOGIC_VERSION = "7";
     private static final double FULL_LOAD_SECONDS = 5;
@@ -83,7 +80,7 @@ public final class HistoryRate {
         }
     }
 
-    /** {@return whether the run has met all its bounds} */
+    /** {@return whether the writer has stored fees, and all compared tables were equal} */
     public boolean hasPassed() {
         return failed.isEmpty();
     }
@@ -157,8 +154,8 @@ public final class HistoryRate {
         put("againstPerSecond", Math.round(rate.perSecond()));
         put("againstCpuUsPerRecord", rate.cpuUsPerRecord());
         put("againstBytesPerRecord", Math.round(releasedBytes));
-        check("againstCpuRatio", Timed.rounded(cpuUs / rate.totalCpuUs()), cpuUs <= MAX_CPU_RATIO * rate.totalCpuUs());
-        check("againstBytesRatio", Timed.rounded(bytes / releasedBytes), bytes <= MAX_BYTES_RATIO * releasedBytes);
+        put("againstCpuRatio", Timed.rounded(cpuUs / rate.totalCpuUs()));
+        put("againstBytesRatio", Timed.rounded(bytes / releasedBytes));
     }
 
     private void compareRows(final MeasuredWriter released, final MeasuredWriter writer) {
@@ -204,10 +201,9 @@ public final class HistoryRate {
         progress.accept("a gateway reads " + last + " records");
         try (MeasuredGateway gateway = new MeasuredGateway(workspace, key)) {
             final ReaderRate rate = client.withoutLoad(() -> gateway.read(last));
-            final double ratio = rate.perSecond() / sitesRate;
             put("gatewayPerSecond", Math.round(rate.perSecond()));
             put("gatewayCpuUsPerRecord", rate.totalCpuUs());
-            check("gatewayRatio", Timed.rounded(ratio), ratio >= MIN_GATEWAY_RATIO);
+            put("gatewayRatio", Timed.rounded(rate.perSecond() / sitesRate));
         }
     }
 

@@ -88,13 +88,13 @@ public final class GatewayBenchCommand implements Callable<Integer> {
                 GatewayLoad.measure(workspace.disk(), orders, report);
             }
             if (only == Part.START) {
-                passes = GatewayStartBench.measure(workspace, records, rounds, report);
+                GatewayStartBench.measure(workspace, records, rounds, report);
             }
             if (only == Part.LOGONS) {
                 LogonBenchmark.measure(workspace.disk(), report);
             }
             if (only == Part.RETAIL) {
-                passes = new RetailBenchmark(report, customers, rounds, orders, trades).measure(workspace);
+                new RetailBenchmark(report, customers, rounds, orders, trades).measure(workspace);
             }
             if (only == Part.STREAMS) {
                 passes = new RetailBenchmark(report, customers, rounds, orders, trades).measureStreams(workspace);

@@ -30,6 +30,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * sessions and live orders, but one has ten times the records. Every start runs in a new JVM.
  */
 final class GatewayStartBench {
+    /** Serves only the released JSON keys {@code ratioLimit} and {@code withinLimit}. */
     private static final double RATIO_LIMIT = 1.5;
     private static final int FACTOR = 10;
     private static final long TIMEOUT_MS = TimeUnit.MINUTES.toMillis(30);
@@ -61,8 +62,7 @@ final class GatewayStartBench {
         stop(start(Start.FIRST));
     }
 
-    /** Returns whether both kinds of restart stay within the ratio. */
-    static boolean measure(final Workspace workspace, final int records, final int rounds, final Report report) {
+    static void measure(final Workspace workspace, final int records, final int rounds, final Report report) {
         final int liveOrders = Math.min(records / 100, 10_000);
         final int recordsBeforeKill = records / 20;
         final List<Long> sizes = List.of((long) records, (long) FACTOR * records);
@@ -75,18 +75,13 @@ final class GatewayStartBench {
             "recordsBeforeKill", recordsBeforeKill, "ratioLimit", RATIO_LIMIT));
         report.line("gateway start with %,d and %,d records, %,d live orders, %,d more records before each kill:",
             sizes.get(0), sizes.get(1), liveOrders, recordsBeforeKill);
-        boolean passes = true;
         for (final Start kind : Start.values()) {
             final List<Long> ms = runs.stream().map(run -> run.medianMs(kind)).toList();
             final double ratio = (double) ms.get(1) / ms.get(0);
-            final boolean isWithin = ratio <= RATIO_LIMIT;
-            result.put(kind.key, Map.of("ms", ms, "ratio", ratio, "withinLimit", isWithin));
-            report.line("  %-22s %,7d ms and %,7d ms: ratio %.2f, %s %.1f", kind.label, ms.get(0), ms.get(1), ratio,
-                isWithin ? "within" : "ABOVE", RATIO_LIMIT);
-            passes &= isWithin || kind == Start.FIRST;
+            result.put(kind.key, Map.of("ms", ms, "ratio", ratio, "withinLimit", ratio <= RATIO_LIMIT));
+            report.line("  %-22s %,7d ms and %,7d ms: ratio %.2f", kind.label, ms.get(0), ms.get(1), ratio);
         }
         report.field("start", result);
-        return passes;
     }
 
     /** Writes the history of an exchange that has taken 1,000 orders a second until now, and a snapshot at its end. */

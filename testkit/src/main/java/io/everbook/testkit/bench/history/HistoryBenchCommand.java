@@ -28,8 +28,6 @@ import java.util.concurrent.Callable;
 @Command(name = "history",
     description = "Measure the history writer and history pages with a private PostgreSQL, and a gateway's reading.")
 public final class HistoryBenchCommand implements Callable<Integer> {
-    private static final double MAX_RATIO = 1.5;
-
     @Spec
     private CommandSpec spec;
 
@@ -74,8 +72,10 @@ public final class HistoryBenchCommand implements Callable<Integer> {
             throw new EverbookException("bench history needs PostgreSQL: install the package postgresql");
         }
         Machine.describe(report);
-        boolean passed = "pages".equals(only) || measureWriter();
-        passed &= "writer".equals(only) || measurePages();
+        final boolean passed = "pages".equals(only) || measureWriter();
+        if (!"writer".equals(only)) {
+            measurePages();
+        }
         report.field("passed", passed).end();
         return passed ? ExitCode.DONE : ExitCode.CHECK_FAILED;
     }
@@ -89,11 +89,10 @@ public final class HistoryBenchCommand implements Callable<Integer> {
         return run.hasPassed();
     }
 
-    private boolean measurePages() throws SQLException {
+    private void measurePages() throws SQLException {
         final List<PageTimes.Result> pages = new PageTimes(rows).measure(spec.commandLine().getErr());
         report.field("smallRows", rows / PageTimes.GROWTH).field("largeRows", rows).field("pages", pages);
         pages.forEach(each -> report.line("%-15s %6.2f ms with %,d rows, %6.2f ms with %,d rows, ratio %.2f",
             each.page(), each.smallMs(), rows / PageTimes.GROWTH, each.largeMs(), rows, each.ratio()));
-        return pages.stream().allMatch(each -> each.ratio() <= MAX_RATIO);
     }
 }

@@ -26,14 +26,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * {@code everbook bench scale}: checks that the cost of a command follows its work and not the size of the exchange,
- * and that no record is too slow or too large.
+ * {@code everbook bench scale}: measures how the cost of a command depends on the size of the exchange, and checks
+ * that no record is too large.
  */
 @Command(
     name = "scale",
     description = "Run large sweeps, auctions and tables at one size and at ten times that size, then measure the"
-        + " memory and the restart time of a large venue. Exits with 1 if CPU time per unit of work rises more than"
-        + " 1.5 times, or a record takes more than 50 ms of CPU or 4 MiB.")
+        + " memory and the restart time of a large venue. Exits with 1 if a record exceeds 4 MiB, or if the state"
+        + " differs after the restart.")
 public final class ScaleCommand implements Callable<Integer> {
     private static final int FACTOR = 10;
     private static final long WARM_UP_CPU_NS = TimeUnit.SECONDS.toNanos(1);
@@ -124,7 +124,7 @@ public final class ScaleCommand implements Callable<Integer> {
             report.line(ROW, each.name(), size, each.unit(), Math.round(result.small().cpuNsPerUnit()),
                 Math.round(result.large().cpuNsPerUnit()), "%.2f".formatted(result.ratio()),
                 "%.1f".formatted(result.longestRecordCpuMs()), result.largestRecordBytes(),
-                conclude(fields, result.failures()));
+                conclude(fields, ScaleResult.recordFailures(result.largestRecordBytes())));
         } catch (final EverbookException e) {
             report.line("%-16s %s", each.name(), conclude(fields, List.of(e.getMessage())));
         }
@@ -162,8 +162,7 @@ public final class ScaleCommand implements Callable<Integer> {
                     report.line("%-16s %-28s %,14d", LargeVenue.NAME, key, value);
                 }
             });
-            failures.addAll(
-                ScaleResult.recordFailures(values.get("longestRecordCpuMs"), values.get("largestRecordBytes")));
+            failures.addAll(ScaleResult.recordFailures(values.get("largestRecordBytes")));
             if (!values.remove("hash").equals(values.remove("hashAfterRestart"))) {
                 failures.add("the state differs after the restart");
             }

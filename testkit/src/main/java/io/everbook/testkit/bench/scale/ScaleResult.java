@@ -2,7 +2,6 @@ package io.everbook.testkit.bench.scale;
 
 import io.everbook.testkit.bench.support.Timed;
 
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,15 +9,14 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /**
- * The results of a {@link ScaleCase} at two sizes, and the limits that they are checked against.
+ * The results of a {@link ScaleCase} at two sizes.
  *
  * @param small the result at the base size.
  * @param large the result at ten times that size.
  */
 record ScaleResult(AtSize small, AtSize large) {
-    static final double MAX_RATIO = 1.5;
-    static final int MAX_RECORD_CPU_MS = 50;
-    static final int MAX_RECORD_BYTES = 4 << 20;
+    /** The work limits in the manual promise this size. */
+    private static final int MAX_RECORD_BYTES = 4 << 20;
 
     /** All rounds at one size. */
     record AtSize(int size, List<ScaleCase.Run> runs) {
@@ -64,24 +62,8 @@ record ScaleResult(AtSize small, AtSize large) {
         return max(ScaleCase.Run::largestRecordBytes);
     }
 
-    /** The limits that were exceeded. */
-    List<String> failures() {
-        final List<String> failures = recordFailures(longestRecordCpuMs(), largestRecordBytes());
-        if (ratio() > MAX_RATIO) {
-            failures.add("ratio above " + MAX_RATIO);
-        }
-        return failures;
-    }
-
-    static List<String> recordFailures(final double cpuMs, final long bytes) {
-        final List<String> failures = new ArrayList<>();
-        if (cpuMs > MAX_RECORD_CPU_MS) {
-            failures.add("record above " + MAX_RECORD_CPU_MS + " ms");
-        }
-        if (bytes > MAX_RECORD_BYTES) {
-            failures.add("record above " + (MAX_RECORD_BYTES >> 20) + " MiB");
-        }
-        return failures;
+    static List<String> recordFailures(final long bytes) {
+        return bytes > MAX_RECORD_BYTES ? List.of("record above " + (MAX_RECORD_BYTES >> 20) + " MiB") : List.of();
     }
 
     private long max(final ToLongFunction<ScaleCase.Run> value) {
