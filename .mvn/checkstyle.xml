@@ -53,6 +53,10 @@
       <property name="query" value="//METHOD_CALL[(IDENT | DOT/IDENT)[matches(@text, '^(run|supply|complete)Async$')] and not(ELIST/COMMA)]"/>
       <message key="matchxpath.match" value="Pass an executor. The common pool can have a single thread, which one task can block."/>
     </module>
+    <module name="MatchXpath">
+      <property name="query" value="/COMPILATION_UNIT/CLASS_DEF[not(MODIFIERS/ABSTRACT) and not(IDENT[matches(@text, 'Test$|^SurvivorsCheck$')])][.//ANNOTATION/IDENT[matches(@text, '^((Parameterized|Repeated|Arch|Fuzz)?Test|TestFactory)$')]]"/>
+      <message key="matchxpath.match" value="End the name of a class that has tests with Test, or no suite runs it."/>
+    </module>
     <module name="TypeName"/>
     <module name="MethodName"/>
     <module name="MemberName"/>

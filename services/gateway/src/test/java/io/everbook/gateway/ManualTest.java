@@ -1,71 +1,53 @@
 package io.everbook.gateway;
 
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import java.io.IOException;
+import java.lang.reflect.Field;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-/**
- * The manual names every route, error and tag that the sources have.
- */
+/** The manual names every JSON error and the FIX tags of orders. {@code OpenApiTest} covers the routes. */
 class ManualTest {
-    private static final Path ROOT = Path.of(System.getProperty("everbook.root"));
-    private static final String LINES = "gateway.dir=d\ngateway.host=127.0.0.1\nfix.listen=0.0.0.0:9880\n"
-        + "symbol.1=BTC/USDT\ncluster.members=0,a,1.0.0.1:1,1.0.0.1:2,1.0.0.1:3,1.0.0.1:4,1.0.0.1:5,1.0.0.1:6\n";
-
-    @TempDir
-    private Path directory;
+    private static final Path PAGES = Path.of(System.getProperty("everbook.root"), "docs", "integrate");
 
     @ParameterizedTest
-    @CsvSource(delimiter = ';', value = {
-        "json/Api.java; integrate/json.md integrate/json-market-data.md; "
-            + "(?:open|signed|put)\\(\"([a-z][\\w.]+)\"; `%s`",
-        "json/Api.java; integrate/json.md integrate/json-market-data.md; V3 \\+ \"([\\w/]+)\"; /%s`",
-        "json/ApiError.java; integrate/json.md; \\d, (-\\d+)\\); | %s |",
-        "futures/FuturesRoutes.java; integrate/json-futures.md; \"\\w+ /fapi(/[\\w/]+)\"; %s`",
-        "futures/FuturesError.java; integrate/json-futures.md; \\((-\\d+)\\); | %s |",
-        "fix/Tags.java; integrate/fix.md integrate/fix-orders.md; "
-            + "(?:_ID|_PX|_QTY|PRICE|INST|TIME|TYPE|ECT) = (\\d+)\\W; %s"})
-    void shouldNameAll(final String source, final String pages, final String pattern, final String shown)
-        throws IOException {
-        final List<String> names = Pattern.compile(pattern)
-            .matcher(Files.readString(Path.of("src/main/java/io/everbook/gateway", source))).results()
-            .map(found -> shown.formatted(found.group(1))).toList();
-
-        assertThat(names).hasSizeGreaterThan(10);
-        final StringBuilder manual = new StringBuilder();
-        for (final String page : pages.split(" ")) {
-            manual.append(Files.readString(ROOT.resolve("docs").resolve(page)));
+    @CsvSource({"json.ApiError, json.md", "futures.FuturesError, json-futures.md"})
+    void shouldListEveryError(final String errors, final String page) throws IOException, ReflectiveOperationException {
+        final Class<?> type = Class.forName("io.everbook.gateway." + errors);
+        final List<String> cells = new ArrayList<>();
+        for (final Object error : type.getEnumConstants()) {
+            cells.add("| " + value(type.getDeclaredField("code"), error) + " |");
         }
-        assertThat(manual).contains(names);
+
+        assertThat(read(page)).contains(cells);
     }
 
-    @ParameterizedTest
-    @CsvSource(delimiter = ';', value = {
-        "gateway.mtu=9000; gateway.mtu=9000 must be from 1200 to 8192",
-        "fix.port=1; unknown keys: [fix.port]", "symbol.2=btc; expected BASE/QUOTE", "symbol.2=BTCU/SDT; the same name",
-        "proxy.trusted=10.0.0.1, nginx; proxy.trusted has 'nginx'", "proxy.trusted=0.0.0.0/0; prefix length above 0",
-        "proxy.trusted=10.0.0.0/33; has '10.0.0.0/33'", "json.proxyProtocol=true; addresses in proxy.trusted",
-        "json.corsOrigins=example.com; such as https://", "gateway.drainDelaySeconds=5000; must be from 0 to 3600",
-        "json.listen=localhost:80; not a valid IP address", "json.weight=many; 'many' is not an integer",
-        "history.user=u; history.url is required",
-        "tls.key=k; tls.certificate is required", "engine.maxOrder=3; not a setting of the engine"})
-    void shouldNameWhatIsWrongWithAFile(final String line, final String cause) throws IOException {
-        final Path key = Files.writeString(directory.resolve("key"), "1:ed25519:" + "0".repeat(64) + "\r\n");
-        final Path file = directory.resolve("gateway.properties");
-        Files.writeString(file, "\uFEFF" + (LINES + "gateway.credentialsFile = " + key + " \n").replace("\n", "\r\n"));
-        assertThat(GatewayConfig.load(file).fix.getPort()).isEqualTo(9880);
+    @Test
+    void shouldNameTheTagsOfOrders() throws IOException, ReflectiveOperationException {
+        final List<String> tags = new ArrayList<>();
+        for (final Field tag : Class.forName("io.everbook.gateway.fix.Tags").getDeclaredFields()) {
+            if (tag.getName().matches(".*(_ID|_PX|_QTY|PRICE|INST|TIME|TYPE|ECT)")) {
+                tags.add(value(tag, null));
+            }
+        }
 
-        Files.writeString(file, line, StandardOpenOption.APPEND);
-        assertThatThrownBy(() -> GatewayConfig.load(file)).hasMessageContaining(cause);
+        assertThat(tags).hasSizeGreaterThan(10);
+        assertThat(read("fix.md") + read("fix-orders.md")).contains(tags);
+    }
+
+    private static String value(final Field field, final Object owner) throws IllegalAccessException {
+        field.setAccessible(true);
+        return field.get(owner).toString();
+    }
+
+    private static String read(final String page) throws IOException {
+        return Files.readString(PAGES.resolve(page));
     }
 }

@@ -14,6 +14,7 @@ import io.everbook.history.HistoryConfig;
 import io.everbook.history.HistoryDatabase;
 import io.everbook.history.HistoryWriter;
 import io.everbook.site.access.NewKey;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -101,6 +102,22 @@ class OpenApiTest extends FuturesFixture {
                 checkRequests(examples);
             }
         }
+    }
+
+    @Test
+    void shouldHaveNoSpotOrFuturesOperationThatTheManualOmits() {
+        final String spot = page("json.md") + page("json-market-data.md");
+        final String futures = page("json-futures.md");
+        api.operations.values().stream().filter(each -> each.path().matches("/f?api/.*")).forEach(operation -> {
+            final String method = operation.text("x-websocket-method");
+            assertThat(isFutures(operation) ? futures : spot).as("%s", operation)
+                .contains(operation.path().replaceFirst("^/(api/v3|fapi)", ""))
+                .contains(method == null ? "" : '`' + method.replace("v2/", "") + '`');
+        });
+    }
+
+    private static String page(final String name) {
+        return read(ROOT.resolve("docs/integrate").resolve(name));
     }
 
     private void checkRoutes() {
