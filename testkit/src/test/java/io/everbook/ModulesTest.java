@@ -53,7 +53,7 @@ class ModulesTest {
     private static final List<String> SITE_LAYERS = List.of(
         // The entry points.
         "Site BareSite SiteBeginning SiteRepair SiteRules SiteSeed SiteStatuses SiteSurvey Switchover",
-        "lifecycle", "SiteService", "promotion", "health", "service", "recovery", "inquiry", "query",
+        "lifecycle", "SiteService", "journal", "health", "service", "recovery", "inquiry", "query",
         "aeron.consensus", "aeron.log", "aeron.driver", "ParticipantAuthenticator", "state",
         // The configuration and the status, whose promised signatures name each other.
         "SiteConfig SiteProperties SiteTopology Agreement KnownSites ClusterSecret Participants Quarantine"

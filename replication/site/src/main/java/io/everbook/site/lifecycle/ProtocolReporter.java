@@ -1,7 +1,7 @@
 package io.everbook.site.lifecycle;
 
 import io.everbook.logging.Log;
-import io.everbook.site.promotion.LocalJournal;
+import io.everbook.site.journal.LocalJournal;
 import io.everbook.site.protocol.Beacon;
 import io.everbook.site.protocol.Ports;
 import io.everbook.site.protocol.SiteProtocol;

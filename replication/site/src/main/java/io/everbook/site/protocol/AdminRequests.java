@@ -98,18 +98,18 @@ final class AdminRequests {
     private Procedure passRight(final AdminRequest request, final int to) {
         requireLog();
         requireApproval(request);
-        final GenerationState.RightHolder heir = view.shared.heir();
+        final GenerationState.RightHolder holder = view.shared.rightHolder();
         require(!view.isMember(to) && (to == view.self || view.shows(to, peer -> true)),
             view.name(to) + " is not a standby or does not respond");
-        require(request.isForced() || heir.site() < 0 || heir.site() == view.self, "only " + view.name(heir.site())
-            + " can pass on the promotion right. If that site is permanently lost, use --force. Warning: "
-            + PromotionBlocker.OF_ANOTHER.risk());
+        require(request.isForced() || holder.site() < 0 || holder.site() == view.self,
+            "only " + view.name(holder.site()) + " can pass on the promotion right. If that site is permanently lost,"
+                + " use --force. Warning: " + PromotionBlocker.OF_ANOTHER.risk());
         site.right.renounce();
         view.decree(request.isForced() ? DecreeKind.FORCE_HEIR : DecreeKind.NAME_HEIR, to, 0, request.mandate(), false);
         return new Procedure(view).report("heir", view.name(to)).until(
-            () -> view.shared.heirSite() == to && view.shared.heir().namedAt() != heir.namedAt(), LOG_S,
-            () -> "this site has given up the promotion right, but the log has not yet assigned it to " + view.name(to)
-                + ": run the command again");
+            () -> view.shared.designatedStandby() == to && view.shared.rightHolder().namedAt() != holder.namedAt(),
+            LOG_S, () -> "this site has given up the promotion right, but the log has not yet assigned it to "
+                + view.name(to) + ": run the command again");
     }
 
     /** Members no longer wait for a removed standby, so the log records a removal as an override. */
@@ -155,23 +155,24 @@ final class AdminRequests {
 
     /** The mark stops waiting for a removed holder, which must therefore know that it cannot be promoted. */
     private boolean isRightSettled(final List<Integer> removed) {
-        final GenerationState.RightHolder heir = view.shared.heir();
-        return !removed.contains(heir.site()) || !site.right.guardsSafeRecords()
-            || heir.site() == view.self && site.right.hasRenounced()
-            || view.shows(heir.site(), peer -> peer.right().hasRenounced() && peer.sequence() >= heir.namedAt()
+        final GenerationState.RightHolder holder = view.shared.rightHolder();
+        return !removed.contains(holder.site()) || !site.right.guardsSafeRecords()
+            || holder.site() == view.self && site.right.hasRenounced()
+            || view.shows(holder.site(), peer -> peer.right().hasRenounced() && peer.sequence() >= holder.namedAt()
                 && !view.differsFrom(peer.position().last()));
     }
 
     private String stillHolds() {
-        return view.name(view.shared.heir().site()) + " holds the promotion right and has not given it up. If that site"
-            + " is permanently lost, use --force, and never promote it afterwards. Warning: "
+        return view.name(view.shared.rightHolder().site()) + " holds the promotion right and has not given it up."
+            + " If that site is permanently lost, use --force, and never promote it afterwards. Warning: "
             + PromotionBlocker.MONEY_RISK;
     }
 
     private void requireLog() {
         require(view.anyLeader != Beacon.NONE,
             view.name(view.self) + " knows of no leader, and this request must be committed to the log");
-        require(view.shared.heir().isInForce(), "this request requires logic version 4; run 'everbook upgrade commit'");
+        require(view.shared.rightHolder().isInForce(),
+            "this request requires logic version 4; run 'everbook upgrade commit'");
     }
 
     private void requireApproval(final AdminRequest request) {

@@ -31,7 +31,7 @@ public final class GenerationState {
     private volatile History history = History.FIRST;
     private volatile DirectBuffer announcement = LineageCodec.announcement(Lineage.FIRST);
     private volatile SiteProtocol.State state = SiteProtocol.State.STARTING;
-    private volatile RightHolder heir = new RightHolder(false, Beacon.NONE, 0);
+    private volatile RightHolder rightHolder = new RightHolder(false, Beacon.NONE, 0);
     private volatile Generation handOver;
     private volatile boolean isLeavingLog;
     private volatile long firstChecksum;
@@ -59,8 +59,8 @@ public final class GenerationState {
     }
 
     /** The standby with the promotion right as of the last record, or {@link Beacon#NONE}. */
-    public int heirSite() {
-        final int site = heir.site;
+    public int designatedStandby() {
+        final int site = rightHolder.site;
         return (generation().members() & SiteIds.bit(site)) == 0 ? site : Beacon.NONE;
     }
 
@@ -131,7 +131,7 @@ public final class GenerationState {
         safeMark.onEngine(engine);
         logicVersion = engine.logicVersion();
         final OutageView view = engine.outage();
-        heir = new RightHolder(view.isInForce(), view.heir(), view.heirNamedAt());
+        rightHolder = new RightHolder(view.isInForce(), view.heir(), view.heirNamedAt());
         handOver = view.nextGeneration() == 0 || Epoch.generation(engine.epoch()) != history.number() ? null
             : Generation.planned(view.nextGeneration(), view.nextMembers(), engine.sequence(), checksum);
     }
@@ -169,8 +169,8 @@ public final class GenerationState {
         return safeMark;
     }
 
-    RightHolder heir() {
-        return heir;
+    RightHolder rightHolder() {
+        return rightHolder;
     }
 
     /** The generation that the last record handed over to, or null. */

@@ -66,7 +66,8 @@ final class PromotionRight {
     void yieldIfDismissed(final int dismissedHere) {
         final int dismissed =
             view.current.stream().mapToInt(peer -> peer.right().dismissed()).reduce(dismissedHere, (a, b) -> a | b);
-        if ((dismissed & SiteIds.bit(view.self)) != 0 && view.shared.heir().site() == view.self && !hasRenounced()) {
+        if ((dismissed & SiteIds.bit(view.self)) != 0 && view.shared.rightHolder().site() == view.self
+            && !hasRenounced()) {
             renounce();
         }
     }
@@ -80,13 +81,13 @@ final class PromotionRight {
      * A leader gives the promotion right to the first standby that responds, unless a listed site holds it. A holder
      * that a planned migration has made a member passes it on itself, which proves that it knows of the migration.
      */
-    void nameHeir() {
-        final GenerationState.RightHolder heir = view.shared.heir();
-        final boolean passesOn = heir.site() == view.self && view.ownLeader != Beacon.NONE
+    void designateStandby() {
+        final GenerationState.RightHolder holder = view.shared.rightHolder();
+        final boolean passesOn = holder.site() == view.self && view.ownLeader != Beacon.NONE
             && view.ports.log().isCaughtUp() && view.end.generation() == view.history().number();
-        if ((passesOn || view.ownLeader == view.self && !view.ports.lists().current().ids().contains(heir.site()))
-            && heir.isInForce() && !view.shared.isEnding() && view.shared.decrees().isEmpty()) {
-            final DecreeKind kind = passesOn || heir.site() < 0 ? DecreeKind.NAME_HEIR : DecreeKind.FORCE_HEIR;
+        if ((passesOn || view.ownLeader == view.self && !view.ports.lists().current().ids().contains(holder.site()))
+            && holder.isInForce() && !view.shared.isEnding() && view.shared.decrees().isEmpty()) {
+            final DecreeKind kind = passesOn || holder.site() < 0 ? DecreeKind.NAME_HEIR : DecreeKind.FORCE_HEIR;
             view.standbys().stream().filter(id -> id < Epoch.SITES && view.shows(id, peer -> true)).findFirst()
                 .ifPresent(
                     id -> view.decree(kind, id, 0, new Attribution("", "the first standby that answers"), false));
@@ -95,12 +96,12 @@ final class PromotionRight {
 
     /** The only standby has no rival, but only the record that names it proves that it has all safe ones (SAF-4). */
     private PromotionBlocker right() {
-        final int heir = view.shared.heirSite();
-        if (heir < 0) {
+        final int holder = view.shared.designatedStandby();
+        if (holder < 0) {
             return view.standbys().equals(List.of(view.self)) && !guardsSafeRecords() ? PromotionBlocker.NONE
                 : PromotionBlocker.NOBODY_NAMED;
         }
-        if (heir != view.self) {
+        if (holder != view.self) {
             return PromotionBlocker.OF_ANOTHER;
         }
         return hasRenounced() ? PromotionBlocker.PASSED_ON
@@ -120,6 +121,6 @@ final class PromotionRight {
     }
 
     private String naming() {
-        return "generation=" + view.history().number() + " namedAt=" + view.shared.heir().namedAt();
+        return "generation=" + view.history().number() + " namedAt=" + view.shared.rightHolder().namedAt();
     }
 }

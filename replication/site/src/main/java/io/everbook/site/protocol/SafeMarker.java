@@ -56,7 +56,7 @@ final class SafeMarker {
 
     private SafeMarkCommand mark() {
         final int generation = view.history().number();
-        final int holder = view.shared.heir().site();
+        final int holder = view.shared.rightHolder().site();
         if (!view.applies(Safeguard.SYNC_BEFORE_MARK)) {
             return new SafeMarkCommand(generation, view.end.sequence(), holder);
         }

@@ -160,7 +160,7 @@ public final class SiteProtocol {
         if (nowNs - startNs > LISTEN_NS) {
             requests.poll();
         }
-        right.nameHeir();
+        right.designateStandby();
         right.yieldIfDismissed(requests.running().dismissed);
         ports.log().propose(shared.decrees().peek(), view.anyLeader != Beacon.NONE);
         syncs.update(called());

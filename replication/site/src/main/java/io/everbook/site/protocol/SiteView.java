@@ -176,7 +176,7 @@ final class SiteView {
     ControlCommand decree(
         final DecreeKind kind, final int target, final int sites, final Attribution mandate, final boolean comesFirst) {
         final ControlCommand decree = new ControlCommand(timeNs(), kind, target, sites,
-            kind == DecreeKind.NAME_HEIR || kind == DecreeKind.FORCE_HEIR ? shared.heir().namedAt() : 0,
+            kind == DecreeKind.NAME_HEIR || kind == DecreeKind.FORCE_HEIR ? shared.rightHolder().namedAt() : 0,
             mandate, comesFirst);
         shared.decrees().add(decree);
         return decree;

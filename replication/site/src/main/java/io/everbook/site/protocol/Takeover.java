@@ -177,7 +177,8 @@ final class Takeover {
         final PromotionBlocker obstacle = site.right.obstacle();
         require(obstacle == PromotionBlocker.NONE || obstacle.yieldsToForce() && needsNoRight,
             view.name(view.self) + " was not promoted: " + PromotionBlocker.words(obstacle.ordinal())
-                + (obstacle == PromotionBlocker.OF_ANOTHER ? " (" + view.name(view.shared.heirSite()) + ")" : "")
+                + (obstacle == PromotionBlocker.OF_ANOTHER
+                    ? " (" + view.name(view.shared.designatedStandby()) + ")" : "")
                 + (obstacle.yieldsToForce() ? ". --force overrides this check. Warning: " + obstacle.risk() : ""));
     }
 
@@ -200,7 +201,7 @@ final class Takeover {
         require(number <= Epoch.GENERATION_MAX, PromotionBlocker.words(PromotionBlocker.NO_NUMBER.ordinal()));
         require(site.promise() == steps.proposal, overtaken());
         final Generation generation = new Generation(number, SiteIds.bits(members), view.end.sequence(),
-            view.end.checksum(), false, halts && view.shared.heir().isInForce(), request.mandate());
+            view.end.checksum(), false, halts && view.shared.rightHolder().isInForce(), request.mandate());
         view.ports.journal().sessions().forEach(this::reportSession);
         syncRecords();
         final Beacon furthest = view.furthest();

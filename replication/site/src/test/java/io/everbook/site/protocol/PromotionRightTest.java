@@ -109,7 +109,7 @@ class PromotionRightTest {
         assertThat(site.listing(1, 2, STANDBY).serve(2).proposed).isNull();
 
         assertThat(site.elect(1).step().proposed.kind()).isEqualTo(DecreeKind.FORCE_HEIR);
-        assertThat(site.appendDecree(site.proposed).shared.heirSite()).isEqualTo(STANDBY);
+        assertThat(site.appendDecree(site.proposed).shared.designatedStandby()).isEqualTo(STANDBY);
     }
 
     @Test
@@ -118,11 +118,11 @@ class PromotionRightTest {
         assertThat(site.serve(0).proposed).isNull();
         site.appendStart().isCaughtUp = false;
         assertThat(site.step().proposed).isNull();
-        assertThat(site.shared.heirSite()).isEqualTo(Beacon.NONE);
+        assertThat(site.shared.designatedStandby()).isEqualTo(Beacon.NONE);
 
         site.isCaughtUp = true;
         assertThat(site.step().proposed.kind()).isEqualTo(DecreeKind.NAME_HEIR);
-        assertThat(site.appendDecree(site.proposed).shared.heirSite()).isEqualTo(4);
+        assertThat(site.appendDecree(site.proposed).shared.designatedStandby()).isEqualTo(4);
     }
 
     @Test

@@ -81,8 +81,9 @@ final class MemoryChecks {
 
     /** A standby that passes the promotion right on may never see the result. */
     void onProposed(final ControlCommand decree) {
-        if (decree.kind() == DecreeKind.NAME_HEIR && site.shared.heirSite() == site.id && decree.target() != site.id
-            && decree.mandate().equals(Operator.MANDATE) && decree.namedAt() == namedAt()) {
+        if (decree.kind() == DecreeKind.NAME_HEIR && site.shared.designatedStandby() == site.id
+            && decree.target() != site.id && decree.mandate().equals(Operator.MANDATE)
+            && decree.namedAt() == namedAt()) {
             stored.renounced = namedAt();
         }
     }

@@ -187,7 +187,7 @@ final class TakeoverChecks {
     }
 
     private void checkRemoval() {
-        final int holder = site.shared.heirSite();
+        final int holder = site.shared.designatedStandby();
         require(holder == Beacon.NONE || site.lists.current().ids().contains(holder) || !site.lists.wasListed(holder)
             || world.machines.get(holder).renounced >= site.journal.engine().outage().heirNamedAt(),
             () -> "removes site" + holder + ", which has not given up the promotion right");
@@ -197,7 +197,8 @@ final class TakeoverChecks {
         final Obligations stored = site.disk.obligations;
         final long present = members(responding).filter(each -> each.sequence() > 0).count();
         require(present <= site.members().size() / 2, () -> "is promoted although a majority of the members responds");
-        require(site.shared.heirSite() == site.id && site.journal.end().generation() == site.shared.history().number()
+        require(site.shared.designatedStandby() == site.id
+            && site.journal.end().generation() == site.shared.history().number()
             && site.journal.engine().outage().nextGeneration() == 0
             && stored.renounced != site.journal.engine().outage().heirNamedAt(),
             () -> "is promoted without the promotion right");

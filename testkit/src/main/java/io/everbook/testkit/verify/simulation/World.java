@@ -176,7 +176,7 @@ final class World {
             case LEADER -> leader;
             case FOLLOWER -> members.get((members.indexOf(leader) + 1 + choices.nextInt(2)) % members.size());
             case HOLDER -> running().stream().filter(site -> site.shared.state() == SiteProtocol.State.STANDBY)
-                .max(Comparator.comparing(site -> site.shared.heirSite() == site.id)).map(site -> site.machine)
+                .max(Comparator.comparing(site -> site.shared.designatedStandby() == site.id)).map(site -> site.machine)
                 .orElse(any);
             default -> subject == null ? any : subject;
         };

@@ -64,7 +64,7 @@ class SimulatedMoneyTest {
         world.operator.ask(world.machines.get(HOLDER).process, StandbyAction.MOVE, 0b1011, false);
         world.run(60);
 
-        assertThat(world.leader().shared.heirSite()).isEqualTo(OTHER);
+        assertThat(world.leader().shared.designatedStandby()).isEqualTo(OTHER);
     }
 
     @Test

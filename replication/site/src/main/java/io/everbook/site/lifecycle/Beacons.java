@@ -1,4 +1,4 @@
-package io.everbook.site.promotion;
+package io.everbook.site.lifecycle;
 
 import io.everbook.site.SiteConfig;
 import io.everbook.site.aeron.driver.InquiryClient;
@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /** Starts the thread of a site's {@link ReplicationAgent}. */
-public final class Beacons {
+final class Beacons {
     /** A standby's lag grows by half of this. In return, the service never has to wake the replication thread. */
     private static final long FEED_NS = TimeUnit.MICROSECONDS.toNanos(700);
 
@@ -24,7 +24,7 @@ public final class Beacons {
     }
 
     /** Sends the state machine's beacons and receives those of the other sites until the result is closed. */
-    public static AutoCloseable start(final SiteResources site, final SiteProtocol protocol, final Peers peers) {
+    static AutoCloseable start(final SiteResources site, final SiteProtocol protocol, final Peers peers) {
         final SiteConfig config = site.config;
         final ReplicationAgent replication =
             new ReplicationAgent(InquiryClient.connectUnattended(config.aeronDirectory(), "courier", site.halt),

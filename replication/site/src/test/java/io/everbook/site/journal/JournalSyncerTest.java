@@ -1,4 +1,4 @@
-package io.everbook.site.promotion;
+package io.everbook.site.journal;
 
 import io.everbook.journal.JournalConfig;
 import io.everbook.journal.JournalWriter;
