@@ -132,7 +132,7 @@ class ModulesTest {
         .that().resideOutsideOfPackages(
             "io.everbook.site.aeron", "io.everbook.api..", "io.everbook.engine..",
             "io.everbook.embedded..", "io.everbook.journal..", "io.everbook.outcome..", "io.everbook.testing..",
-            "io.everbook.testkit.verify.simulation")
+            "io.everbook.testkit.patch", "io.everbook.testkit.verify.simulation")
         .should().dependOnClassesThat().haveNameMatching(
             "java.lang.reflect..*|java.lang.invoke.MethodHandle.*|org.agrona.UnsafeApi|.*misc.Unsafe");
 

@@ -19,7 +19,7 @@ public class Submit extends Defaults {
         new ClientConfig().member(0, "127.0.0.1:22001", "127.0.0.1:22002").session(Loopback.SESSION).participant(1)
             .secret("secret").listener(new EventListener() { }).window(Loopback.WINDOW)
             .aeronDirectory("none").conclude(),
-        RecoveryPolicy.FULL, () -> { }, sites, sites, () -> sites);
+        () -> { }, sites, sites, () -> sites);
 
     /** Creates the benchmark. */
     public Submit() {

@@ -98,8 +98,8 @@ public final class AsyncClient implements Queries, AutoCloseable {
 
     AsyncClient(final ClientConfig config, final Links links) {
         this.config = config;
-        client = new ExchangeClient(config, RecoveryPolicy.FULL,
-            () -> CloseHelper.closeAll(links.queries, links.transport), links.cluster, links.replays, () -> null);
+        client = new ExchangeClient(config, () -> CloseHelper.closeAll(links.queries, links.transport),
+            links.cluster, links.replays, () -> null);
         commands = new CommandFutures(client, config);
         queries = new SessionQueries(config, client.agent(), links.queries);
         client.agent().tap(commands);

@@ -26,7 +26,6 @@ final class EventStream {
     private final MessageHeaderDecoder heldHeader = new MessageHeaderDecoder();
     private final UnsafeBuffer held;
     private final int session;
-    private final boolean fills;
     private final GuardedListener listener;
     private final PendingCommands pending;
     private final ClientObserver observer;
@@ -42,12 +41,10 @@ final class EventStream {
 
     EventStream(
         final ClientConfig config,
-        final boolean fills,
         final GuardedListener listener,
         final PendingCommands pending,
         final Counters counters) {
         this.session = config.session();
-        this.fills = fills;
         this.listener = listener;
         this.pending = pending;
         observer = config.observer();
@@ -89,7 +86,7 @@ final class EventStream {
     }
 
     boolean hasGap() {
-        return fills && 0 != next && next <= known;
+        return 0 != next && next <= known;
     }
 
     long gapTo() {
@@ -106,7 +103,7 @@ final class EventStream {
             return;
         }
         reached(header.eventNumber(), header.sequence());
-        if (header.eventNumber() > next && fills) {
+        if (followsGap(header.eventNumber())) {
             hold(buffer, offset, length);
         } else {
             onNextOrEarlier(buffer, offset, false);
@@ -118,6 +115,10 @@ final class EventStream {
         if (isStarted() && header.session() == session && header.eventNumber() <= next) {
             onNextOrEarlier(buffer, offset, true);
         }
+    }
+
+    private boolean followsGap(final long event) {
+        return event > next;
     }
 
     private void onNextOrEarlier(final DirectBuffer buffer, final int offset, final boolean replayed) {

@@ -63,7 +63,7 @@ public final class ExchangeClient implements TradingSession {
      * @param config the configuration; it is concluded here if the caller has not done so.
      */
     public ExchangeClient(final ClientConfig config) {
-        this(config, RecoveryPolicy.FULL);
+        this(config.isConcluded() ? config : config.conclude(), new AeronHolder(config));
     }
 
     /**
@@ -76,22 +76,17 @@ public final class ExchangeClient implements TradingSession {
      */
     @Internal
     public ExchangeClient(final ClientConfig config, final ClusterLink link, final InquiryLink inquiries) {
-        this(config, RecoveryPolicy.FULL, () -> { }, link, inquiries, () -> inquiries);
+        this(config, () -> { }, link, inquiries, () -> inquiries);
     }
 
-    ExchangeClient(final ClientConfig config, final RecoveryPolicy policy) {
-        this(config.isConcluded() ? config : config.conclude(), policy, new AeronHolder(config));
-    }
-
-    private ExchangeClient(final ClientConfig config, final RecoveryPolicy policy, final AeronHolder holder) {
-        this(config, policy, holder, new AeronClusterLink(holder, config),
+    private ExchangeClient(final ClientConfig config, final AeronHolder holder) {
+        this(config, holder, new AeronClusterLink(holder, config),
             new AeronInquiryLink(holder, config, AeronInquiryLink.INQUIRIES),
             () -> new AeronInquiryLink(holder, config, AeronInquiryLink.OUTCOMES));
     }
 
     ExchangeClient(
         final ClientConfig config,
-        final RecoveryPolicy policy,
         final AutoCloseable transport,
         final ClusterLink link,
         final InquiryLink inquiries,
@@ -107,7 +102,7 @@ public final class ExchangeClient implements TradingSession {
         load = new LoadDetector(pending);
         overdue = new OverdueWatch(config, pending);
         outcomes = new OutcomeInquiries(config, outcomeLinks);
-        agent = new SessionAgent(config, policy, link, inquiries, pending, publisher, listener, counters);
+        agent = new SessionAgent(config, link, inquiries, pending, publisher, listener, counters);
     }
 
     SessionAgent agent() {

@@ -158,13 +158,6 @@ final class PendingCommands {
         }
     }
 
-    /** Discards all commands above a number, so that their numbers are reused. */
-    void forgetAbove(final long number) {
-        next = Math.min(next, Math.max(first, number + 1));
-        cursor = next;
-        unsent = next;
-    }
-
     /** Returns the number of commands that wait to be sent. */
     long waiting() {
         return next - cursor;

@@ -24,7 +24,6 @@ final class SessionAgent implements ClusterLink.Listener, EgressAdapter.Handler 
 
     private final ClientConfig config;
     private final ClientTimeouts timeouts;
-    private final RecoveryPolicy policy;
     private final ClientObserver observer;
     private final Counters counters;
     private final GuardedListener listener;
@@ -57,7 +56,6 @@ final class SessionAgent implements ClusterLink.Listener, EgressAdapter.Handler 
 
     SessionAgent(
         final ClientConfig config,
-        final RecoveryPolicy policy,
         final ClusterLink link,
         final InquiryLink inquiries,
         final PendingCommands pending,
@@ -65,7 +63,6 @@ final class SessionAgent implements ClusterLink.Listener, EgressAdapter.Handler 
         final GuardedListener listener,
         final Counters counters) {
         this.config = config;
-        this.policy = policy;
         this.link = link;
         this.pending = pending;
         this.publisher = publisher;
@@ -73,9 +70,9 @@ final class SessionAgent implements ClusterLink.Listener, EgressAdapter.Handler 
         this.counters = counters;
         timeouts = config.timeouts();
         observer = config.observer();
-        events = new EventStream(config, policy.fills(), listener, pending, counters);
+        events = new EventStream(config, listener, pending, counters);
         gapFiller = new GapFiller(config, inquiries, events, counters);
-        logon = new SessionLogon(config, policy, pending, events, listener);
+        logon = new SessionLogon(config, pending, events, listener);
         logonTimer = new LogonTimer(timeouts);
         liveness = new LivenessMonitor(timeouts, pending);
         backoff = new Backoff(timeouts);
@@ -179,8 +176,12 @@ final class SessionAgent implements ClusterLink.Listener, EgressAdapter.Handler 
             giveUp("no response to the logon");
             return 1;
         }
-        final long nextEvent = policy.fillsAtLogon() ? events.next() : 0;
-        return logonTimer.isDue(nowNs) && publisher.logon(logon.sharedGeneration(), nextEvent) ? onLogonSent() : 0;
+        return logonTimer.isDue(nowNs) && publisher.logon(logon.sharedGeneration(), replayFrom()) ? onLogonSent() : 0;
+    }
+
+    /** The logon asks for the missed events, which saves a round trip. */
+    private long replayFrom() {
+        return events.next();
     }
 
     private int onLogonSent() {
@@ -442,7 +443,7 @@ final class SessionAgent implements ClusterLink.Listener, EgressAdapter.Handler 
         }
         events.reached(event.lastEventNumber(), event.lastEventSequence());
         final boolean missing = liveness.answered(event.lastCommandNumber());
-        if (missing && ClientState.LOGGED_ON == state && policy.resends()) {
+        if (missing && ClientState.LOGGED_ON == state) {
             pending.sendAgainFrom(event.lastCommandNumber() + 1);
         }
         listener.onBlock(event.buffer(), event.offset());
@@ -468,7 +469,7 @@ final class SessionAgent implements ClusterLink.Listener, EgressAdapter.Handler 
     private void onGap(final long expected) {
         counters.increment(ClientCounter.SEQUENCE_GAPS);
         final boolean known = expected == gapExpected && nowNs - gapNs < timeouts.answerTimeoutNs();
-        if (ClientState.LOGGED_ON == state && !known && policy.resends()) {
+        if (ClientState.LOGGED_ON == state && !known) {
             gapExpected = expected;
             gapNs = nowNs;
             pending.sendAgainFrom(expected);

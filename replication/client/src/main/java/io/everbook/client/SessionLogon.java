@@ -12,7 +12,6 @@ final class SessionLogon {
     private final LogonAnswer answer = new LogonAnswer();
     private final AncestryCheck ancestry = new AncestryCheck();
     private final ClientConfig config;
-    private final RecoveryPolicy policy;
     private final PendingCommands pending;
     private final EventStream events;
     private final GuardedListener listener;
@@ -25,12 +24,10 @@ final class SessionLogon {
 
     SessionLogon(
         final ClientConfig config,
-        final RecoveryPolicy policy,
         final PendingCommands pending,
         final EventStream events,
         final GuardedListener listener) {
         this.config = config;
-        this.policy = policy;
         this.pending = pending;
         this.events = events;
         this.listener = listener;
@@ -193,16 +190,13 @@ final class SessionLogon {
         final long last = answer.lastCommandNumber();
         events.reached(answer.lastEventNumber(), answer.lastEventSequence());
         pending.window(answer.window());
-        if (!policy.fills()) {
-            pending.answeredUpTo(last);
-        }
-        if (policy.resends()) {
-            pending.sendAgainFrom(InDoubt.ASK_BY_RESEND == config.inDoubt() ? pending.first() : last + 1);
-            pending.lost().sendAgainFrom(last + 1);
-            pending.reached(last);
-        } else {
-            pending.forgetAbove(last);
-        }
+        resendAfter(last);
+    }
+
+    private void resendAfter(final long lastDecided) {
+        pending.sendAgainFrom(InDoubt.ASK_BY_RESEND == config.inDoubt() ? pending.first() : lastDecided + 1);
+        pending.lost().sendAgainFrom(lastDecided + 1);
+        pending.reached(lastDecided);
     }
 
     /** The result of evaluating a logon response. */

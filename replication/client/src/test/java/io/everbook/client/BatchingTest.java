@@ -168,7 +168,7 @@ class BatchingTest {
 
     private static ScriptedClient underLoad(final ClientConfig config) {
         final ScriptedClient c =
-            new ScriptedClient(new ScriptedExchange(), config, RecoveryPolicy.FULL, new RecordingListener()).logOn();
+            new ScriptedClient(new ScriptedExchange(), config, new RecordingListener()).logOn();
         for (int millis = 0; millis < 15; millis++) {
             c.submit(10).run(1);
         }
@@ -177,13 +177,13 @@ class BatchingTest {
 
     private static ScriptedClient batching(final RecordingListener listener) {
         return new ScriptedClient(
-            new ScriptedExchange(), config().batching(true), RecoveryPolicy.FULL, listener).logOn();
+            new ScriptedExchange(), config().batching(true), listener).logOn();
     }
 
     /** Logs on at a logic version without compact batches, where a command has a fixed length. */
     private static ScriptedClient batchingPlainly() {
         final ScriptedClient c = new ScriptedClient(
-            new ScriptedExchange(), config().batching(true), RecoveryPolicy.FULL, new RecordingListener());
+            new ScriptedExchange(), config().batching(true), new RecordingListener());
         c.link.logicVersion = Feature.COMPACT_BATCHES.since() - 1;
         return c.logOn();
     }

@@ -33,7 +33,7 @@ class CommandFuturesTest {
 
     private final ClientConfig config = ScriptedClient.config().lossListener(loss -> { });
     private final ScriptedClient script =
-        new ScriptedClient(new ScriptedExchange(), config, RecoveryPolicy.FULL, new RecordingListener());
+        new ScriptedClient(new ScriptedExchange(), config, new RecordingListener());
     private final CommandFutures futures = new CommandFutures(script.client, config);
 
     @BeforeEach

@@ -79,7 +79,7 @@ class CommandRecoveryTest {
     @Test
     void shouldAskBySendingAgainWhereSoConfigured() {
         final ScriptedClient c = new ScriptedClient(new ScriptedExchange(),
-            config().inDoubt(InDoubt.ASK_BY_RESEND), RecoveryPolicy.FULL, new RecordingListener()).logOn();
+            config().inDoubt(InDoubt.ASK_BY_RESEND), new RecordingListener()).logOn();
         c.submit(10);
         c.link.sequence(4);
         c.link.killLeader();
@@ -178,7 +178,7 @@ class CommandRecoveryTest {
     @EnumSource
     void shouldNotTakeTheResponsesOfAnotherProcessForThoseToItsCommandsInFlight(final InDoubt inDoubt) {
         final ScriptedClient c = new ScriptedClient(new ScriptedExchange(),
-            config().inDoubt(inDoubt), RecoveryPolicy.FULL, new RecordingListener()).logOn();
+            config().inDoubt(inDoubt), new RecordingListener()).logOn();
         c.submit(3).run(1).submit(2);
         c.link.lose("cut");
         c.tick(1);
@@ -224,7 +224,7 @@ class CommandRecoveryTest {
     @Test
     void shouldNotSendAgainWhatWasAnsweredInTheMeantime() {
         final ScriptedClient c = new ScriptedClient(new ScriptedExchange(),
-            config().inDoubt(InDoubt.ASK_BY_RESEND), RecoveryPolicy.FULL, new RecordingListener()).logOn();
+            config().inDoubt(InDoubt.ASK_BY_RESEND), new RecordingListener()).logOn();
         c.submit(3);
         c.link.egressOpen = false;
         c.link.sequenceAll();
@@ -246,11 +246,11 @@ class CommandRecoveryTest {
     @Test
     void shouldGiveTheListenerARefusalThatSendingAgainDoesNotHeal() {
         final ScriptedClient c = new ScriptedClient(new ScriptedExchange(),
-            config().inDoubt(InDoubt.ASK_BY_RESEND), RecoveryPolicy.FULL, new RecordingListener()).logOn();
+            config().inDoubt(InDoubt.ASK_BY_RESEND), new RecordingListener()).logOn();
         c.submit(1);
         c.link.lose("cut");
         c.tick(1);
-        new ScriptedClient(c.exchange, config(), RecoveryPolicy.FULL, new RecordingListener()).logOn();
+        new ScriptedClient(c.exchange, config(), new RecordingListener()).logOn();
         c.exchange.commands.add(new byte[1]);
         c.exchange.trade();
         c.run(50);
@@ -267,7 +267,7 @@ class CommandRecoveryTest {
                 overdue.add(commandNumber);
                 assertThat(waitedNs).isBetween(10_000 * ScriptedClient.MILLI, 10_001 * ScriptedClient.MILLI);
             }
-        }), RecoveryPolicy.FULL, new RecordingListener()).logOn();
+        }), new RecordingListener()).logOn();
         c.submit(2).run(1).submit(2);
         c.link.killLeader();
         assertThat(c.client.fate(2)).isEqualTo(CommandFate.ANSWERED);
@@ -315,20 +315,5 @@ class CommandRecoveryTest {
             new byte[MessageHeaderEncoder.ENCODED_LENGTH + LeaderMovingEncoder.BLOCK_LENGTH]);
         new LeaderMovingEncoder().wrapAndApplyHeader(message, 0, new MessageHeaderEncoder()).target(2);
         return message.byteArray();
-    }
-
-    @Test
-    void shouldLoseCommandsWithoutResend() {
-        final ScriptedClient c = new ScriptedClient(
-            new ScriptedExchange(), config(), BrokenClients.resendNothing(), new RecordingListener()).logOn();
-        c.submit(10);
-        c.link.sequence(4);
-        c.link.killLeader();
-        c.tick(1);
-        c.link.electLeader();
-        c.run(500);
-
-        assertThat(c.exchange.commands).hasSize(4);
-        assertThat(c.submit()).isEqualTo(5);
     }
 }

@@ -90,7 +90,7 @@ class EventOrderTest {
     @Test
     void shouldReplayWhatDidNotFitWhileTheHoleWasOpen() {
         final ScriptedClient c = new ScriptedClient(new ScriptedExchange(),
-            config().heldEventsLength(4096), RecoveryPolicy.FULL, new RecordingListener()).logOn();
+            config().heldEventsLength(4096), new RecordingListener()).logOn();
         Arrays.fill(c.inquiries.sites, Behaviour.SILENT);
         lose(c, 1);
         trade(c, 200);
@@ -231,7 +231,7 @@ class EventOrderTest {
             }
         };
         final ScriptedClient c =
-            new ScriptedClient(new ScriptedExchange(), config(), RecoveryPolicy.FULL, thrower).logOn();
+            new ScriptedClient(new ScriptedExchange(), config(), thrower).logOn();
         trade(c, 2);
 
         assertThatThrownBy(() -> c.poll(1)).hasMessage("event 1").satisfies(
@@ -240,22 +240,11 @@ class EventOrderTest {
         assertThat(c.listener.events).isEqualTo(numbers(1, 2));
     }
 
-    @Test
-    void shouldPassHolesOverWithoutFill() {
-        final ScriptedClient c = new ScriptedClient(
-            new ScriptedExchange(), config(), BrokenClients.fillNothing(), new RecordingListener()).logOn();
-        lose(c, 2);
-        trade(c, 1);
-        c.run(500);
-
-        assertThat(c.listener.events).isEqualTo(numbers(3, 3));
-    }
-
     private static java.util.List<Long> eventsOfALateJoiner(final long resumeFromEvent) {
         final ScriptedExchange exchange = new ScriptedExchange();
         new ScriptedClient(exchange).logOn().submit(5).run(1).close();
         final ScriptedClient late = new ScriptedClient(exchange, config().resumeFromEvent(resumeFromEvent),
-            RecoveryPolicy.FULL, new RecordingListener()).logOn();
+            new RecordingListener()).logOn();
         return late.submit(2).run(5).listener.events;
     }
 

@@ -146,7 +146,7 @@ class LossTest {
     }
 
     private ScriptedClient client(final ClientConfig config) {
-        return new ScriptedClient(exchange, config, RecoveryPolicy.FULL, new RecordingListener()).logOn();
+        return new ScriptedClient(exchange, config, new RecordingListener()).logOn();
     }
 
     private void promote(final ScriptedClient c, final int commands, final int events) {

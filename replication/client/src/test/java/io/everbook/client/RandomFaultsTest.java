@@ -24,7 +24,7 @@ class RandomFaultsTest {
         final ScriptedClient c = new ScriptedClient(new ScriptedExchange(),
             ScriptedClient.config().inDoubt(0 == seed % 2 ? InDoubt.ASK_BY_RESEND : InDoubt.ASK_BY_REPLAY)
                 .batching(seed % 4 < 2),
-            RecoveryPolicy.FULL, new RecordingListener());
+            new RecordingListener());
         c.link.logicVersion = seed > 10 ? Feature.COMPACT_BATCHES.since() : 1;
         long last = 0;
         for (int step = 0; step < STEPS; step++) {

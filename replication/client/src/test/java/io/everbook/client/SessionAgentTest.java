@@ -135,7 +135,7 @@ class SessionAgentTest {
     void shouldRefuseALowerGeneration() {
         final ScriptedExchange exchange = new ScriptedExchange();
         final ScriptedClient c = new ScriptedClient(
-            exchange, config().epoch(2L << 48), RecoveryPolicy.FULL, new RecordingListener());
+            exchange, config().epoch(2L << 48), new RecordingListener());
         c.poll(2);
         c.link.sequenceAll();
         exchange.trade();
@@ -188,7 +188,7 @@ class SessionAgentTest {
             }
         };
         final ScriptedClient c = new ScriptedClient(
-            exchange, config().resumeFromEvent(7).observer(observer), RecoveryPolicy.FULL, new RecordingListener());
+            exchange, config().resumeFromEvent(7).observer(observer), new RecordingListener());
         c.run(100);
 
         assertThat(c.client.state()).isEqualTo(ClientState.DIVERGED);
@@ -201,7 +201,7 @@ class SessionAgentTest {
         final ScriptedExchange exchange = new ScriptedExchange();
         new ScriptedClient(exchange).logOn().submit(5).run(1).close();
         final ScriptedClient c = new ScriptedClient(
-            exchange, config().resumeFromEvent(6), RecoveryPolicy.FULL, new RecordingListener()).logOn();
+            exchange, config().resumeFromEvent(6), new RecordingListener()).logOn();
         c.submit(1).run(10);
 
         assertThat(c.client.state()).isEqualTo(ClientState.LOGGED_ON);
@@ -215,7 +215,7 @@ class SessionAgentTest {
             exchange.trade();
         }
         final ScriptedClient c = new ScriptedClient(exchange, config().resumeFromEvent(ClientConfig.NEW_EVENTS),
-            RecoveryPolicy.FULL, new RecordingListener()).logOn();
+            new RecordingListener()).logOn();
         exchange.promote(0, 2);
         c.link.lose("promotion");
         c.run(100);
@@ -252,7 +252,7 @@ class SessionAgentTest {
             }
         };
         final ScriptedClient c =
-            new ScriptedClient(new ScriptedExchange(), config(), RecoveryPolicy.FULL, closer);
+            new ScriptedClient(new ScriptedExchange(), config(), closer);
         holder[0] = c;
         c.logOn().submit(1).run(1);
 
@@ -273,7 +273,7 @@ class SessionAgentTest {
             }
         };
         final ScriptedClient c =
-            new ScriptedClient(new ScriptedExchange(), config(), RecoveryPolicy.FULL, submitter);
+            new ScriptedClient(new ScriptedExchange(), config(), submitter);
         holder[0] = c;
         c.logOn().submit(1).run(10);
 
@@ -304,7 +304,7 @@ class SessionAgentTest {
         final ScriptedClient c = new ScriptedClient(new ScriptedExchange(), ScriptedClient.config().epochClock(() -> {
             duringCall.getAndSet(() -> { }).run();
             return 1L;
-        }), RecoveryPolicy.FULL, new RecordingListener()).logOn();
+        }), new RecordingListener()).logOn();
         final List<Runnable> calls =
             List.of(() -> c.client.submit(new NewOrder()), c.client::poll, () -> c.client.askOrder(1));
         duringCall.set(() -> calls.forEach(call ->

@@ -26,20 +26,19 @@ final class ScriptedClient implements AutoCloseable {
     }
 
     ScriptedClient(final ScriptedExchange exchange) {
-        this(exchange, config(), RecoveryPolicy.FULL, new RecordingListener());
+        this(exchange, config(), new RecordingListener());
     }
 
     ScriptedClient(
         final ScriptedExchange exchange,
         final ClientConfig config,
-        final RecoveryPolicy policy,
         final RecordingListener listener) {
         this.exchange = exchange;
         this.listener = listener;
         link = new ScriptedLink(exchange);
         inquiries = new ScriptedInquiries(exchange);
         client = new ExchangeClient(
-            config.listener(listener).nanoClock(() -> nowNs).conclude(), policy, () -> { }, link, inquiries,
+            config.listener(listener).nanoClock(() -> nowNs).conclude(), () -> { }, link, inquiries,
             () -> outcomes);
     }
 

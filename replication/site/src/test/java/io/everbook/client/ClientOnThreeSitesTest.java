@@ -205,7 +205,7 @@ class ClientOnThreeSitesTest {
         final ClientConfig config = three.config(12, tape).conclude();
         final AeronHolder holder = new AeronHolder(config);
         final int[] received = {0};
-        final ExchangeClient client = three.open(new ExchangeClient(config, RecoveryPolicy.FULL, holder,
+        final ExchangeClient client = three.open(new ExchangeClient(config, holder,
             new LossyLink(new AeronClusterLink(holder, config), buffer -> isEveryTenth(received)),
             new AeronInquiryLink(holder, config, AeronInquiryLink.INQUIRIES), () -> null));
         three.submitAll(client, Side.BUY, 500);

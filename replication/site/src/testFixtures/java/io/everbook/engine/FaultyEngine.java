@@ -15,7 +15,6 @@ import io.everbook.protocol.Reason;
 
 import java.util.HashMap;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Engines with a mistake in them, for runs that must find it.
@@ -27,8 +26,8 @@ public enum FaultyEngine {
         CommandGate gate(final EngineState state, final EventPublisher publisher) {
             return new InjectedBugGate(state, publisher) {
                 @Override
-                protected boolean answerRepeat(final IncomingCommand command, final Session session) {
-                    return true;
+                public boolean passesNumber(final IncomingCommand command) {
+                    return isRepeat(command) || super.passesNumber(command);
                 }
             };
         }
@@ -103,30 +102,6 @@ public enum FaultyEngine {
             return new MatchingEngine(state, this::gate);
         }
     },
-    /** Engine time follows the log back. */
-    TIME_NOT_CLAMPED {
-        @Override
-        EngineState blank(final EngineConfig config) {
-            return new EngineState(config.bounds(), OrderId.MAX_GENERATION) {
-                @Override
-                protected long nextTime(final long before, final long given) {
-                    return given;
-                }
-            };
-        }
-    },
-    /** Engine time is the machine's. */
-    WALL_CLOCK {
-        @Override
-        EngineState blank(final EngineConfig config) {
-            return new EngineState(config.bounds(), OrderId.MAX_GENERATION) {
-                @Override
-                protected long nextTime(final long before, final long given) {
-                    return Math.max(before, TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis()));
-                }
-            };
-        }
-    },
     /** A mass cancel ends orders in the order of a map without one. */
     HASH_ORDER {
         @Override
@@ -156,7 +131,7 @@ public enum FaultyEngine {
         return MatchingEngine.restore(blank(config), this::gate, source);
     }
 
-    EngineState blank(final EngineConfig config) {
+    static EngineState blank(final EngineConfig config) {
         return new EngineState(config.bounds(), OrderId.MAX_GENERATION);
     }
 

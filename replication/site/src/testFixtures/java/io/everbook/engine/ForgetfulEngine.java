@@ -3,7 +3,6 @@ package io.everbook.engine;
 import io.everbook.engine.book.OrderId;
 import io.everbook.engine.command.IncomingCommand;
 import io.everbook.engine.event.EventPublisher;
-import io.everbook.engine.gate.CommandGate;
 import io.everbook.engine.session.Session;
 import io.everbook.engine.state.EngineState;
 
@@ -25,13 +24,17 @@ public final class ForgetfulEngine {
             new EngineState(config.bounds(), OrderId.MAX_GENERATION).withGenesis(), ForgetfulGate::new);
     }
 
-    private static final class ForgetfulGate extends CommandGate {
+    private static final class ForgetfulGate extends InjectedBugGate {
         private ForgetfulGate(final EngineState state, final EventPublisher publisher) {
             super(state, publisher);
         }
 
         @Override
-        protected boolean answerRepeat(final IncomingCommand command, final Session session) {
+        public boolean passesNumber(final IncomingCommand command) {
+            if (!isRepeat(command)) {
+                return super.passesNumber(command);
+            }
+            final Session session = command.session();
             // Deciding the repeat increments the last command number, so decrement it first. Otherwise the client
             // would conclude that another process has used the session, and would abandon its commands in flight.
             session.restore(session.lastCommandNumber() - 1, session.lastEventNumber(), session.lastEventSequence());

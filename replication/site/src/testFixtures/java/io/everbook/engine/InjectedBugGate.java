@@ -3,6 +3,7 @@ package io.everbook.engine;
 import io.everbook.engine.command.IncomingCommand;
 import io.everbook.engine.event.EventPublisher;
 import io.everbook.engine.gate.CommandGate;
+import io.everbook.engine.session.Session;
 import io.everbook.engine.state.EngineState;
 
 /**
@@ -16,5 +17,11 @@ abstract class InjectedBugGate extends CommandGate {
     @Override
     public boolean passesAtOnce(final IncomingCommand command) {
         return false;
+    }
+
+    static boolean isRepeat(final IncomingCommand command) {
+        final Session session = command.session();
+        return session != null && session.isBoundTo(command.connection())
+            && command.number() >= 1 && command.number() <= session.lastCommandNumber();
     }
 }

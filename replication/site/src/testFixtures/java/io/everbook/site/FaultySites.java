@@ -11,7 +11,6 @@ import io.everbook.embedded.StopPoints;
 import io.everbook.engine.FaultyEngine;
 import io.everbook.engine.InjectedBugEngine;
 import io.everbook.journal.SkippingJournal;
-import io.everbook.site.protocol.Safeguard;
 import io.everbook.site.state.SiteParts;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.EpochNanoClock;
@@ -56,8 +55,6 @@ public final class FaultySites {
             case "STANDSTILL" -> real.withServices(Stalling::new);
             case "ACK_BEFORE_COMMIT" -> early(config, real, true);
             case "STALE_LEADER" -> early(config, real, false);
-            case "NO_GENERATION_CHECK" -> real.without(Safeguard.GENERATION_FENCE);
-            case "PROMOTION_BELOW" -> real.without(Safeguard.COPY_BEFORE_PROMOTION);
             case "POISONED" -> real.withEngines(
                 InjectedBugSites.engines(InjectedBugEngine.POISONED::create, InjectedBugEngine.POISONED::restore));
             default -> real.withEngines(InjectedBugSites.engines(

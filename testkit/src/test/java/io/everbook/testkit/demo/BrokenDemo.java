@@ -1,6 +1,7 @@
 package io.everbook.testkit.demo;
 
 import io.everbook.cli.support.ExitCode;
+import io.everbook.client.BrokenClients;
 import picocli.CommandLine;
 
 import java.util.Arrays;
@@ -19,9 +20,10 @@ public final class BrokenDemo {
      */
     public static void main(final String[] args) {
         try {
+            BrokenClients.patches().install();
             final DemoCommand demo = new DemoCommand(BrokenParts.of(args[0]));
             System.exit(new CommandLine(demo).execute(Arrays.stream(args).skip(2).toArray(String[]::new)));
-        } catch (final IllegalArgumentException e) {
+        } catch (final IllegalArgumentException | LinkageError e) {
             System.err.println(e.getMessage());
             System.exit(ExitCode.NOT_ABLE);
         }

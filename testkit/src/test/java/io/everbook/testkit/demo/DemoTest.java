@@ -6,6 +6,7 @@ import com.google.gson.JsonParser;
 import io.everbook.cli.support.ExitCode;
 import io.everbook.journal.Platform;
 import io.everbook.testing.Suite;
+import io.everbook.testkit.process.JavaCommand;
 import io.everbook.testkit.process.RunComponents;
 import io.everbook.testkit.verify.check.Invariant;
 import org.junit.jupiter.api.AfterEach;
@@ -29,12 +30,15 @@ class DemoTest {
     private final StringWriter out = new StringWriter();
     private final StringWriter err = new StringWriter();
     private int exitCode;
+    private long pid = ProcessHandle.current().pid();
     @TempDir
     private Path directory;
+    @TempDir
+    private Path logs;
 
     @AfterEach
     void shouldLeaveNothingInSharedMemory() throws Exception {
-        final String mine = "everbook-demo-" + ProcessHandle.current().pid() + "-";
+        final String mine = "everbook-demo-" + pid + "-";
         try (Stream<Path> paths = Files.list(Platform.sharedMemory())) {
             assertThat(paths.filter(path -> path.getFileName().toString().startsWith(mine))).isEmpty();
         }
@@ -42,7 +46,7 @@ class DemoTest {
 
     @Test
     void shouldLoseNothingAndDoNothingTwiceWhenLeadersAreKilled() {
-        final JsonObject report = run(RunComponents.real(), "--kills", "2");
+        final JsonObject report = run("--kills", "2");
 
         assertThat(report.get("correctness").getAsString()).as(() -> report + "\n" + err).isEqualTo("VALID");
         assertThat(report.get("verdict")).isEqualTo(report.get("timing"));
@@ -58,8 +62,8 @@ class DemoTest {
     }
 
     @Test
-    void shouldReportTheLossWhereNothingIsSentAgain() {
-        final JsonObject report = run(BrokenParts.of("resend"), "--kills", "1");
+    void shouldReportTheLossWhereNothingIsSentAgain() throws Exception {
+        final JsonObject report = runBroken("resend", "--kills", "1");
 
         assertThat(exitCode).as(() -> report + "\n" + err).isEqualTo(ExitCode.CHECK_FAILED);
         assertThat(report.get("correctness").getAsString()).isEqualTo("INVALID");
@@ -68,8 +72,8 @@ class DemoTest {
     }
 
     @Test
-    void shouldReportTheDuplicateWhereRepeatsAreDecidedAgain() {
-        final JsonObject report = run(BrokenParts.of("dedupe"), "--kills", "2");
+    void shouldReportTheDuplicateWhereRepeatsAreDecidedAgain() throws Exception {
+        final JsonObject report = runBroken("dedupe", "--kills", "2");
 
         assertThat(exitCode).as(() -> report + "\n" + err).isEqualTo(ExitCode.CHECK_FAILED);
         assertThat(report.get("duplicated").getAsLong()).isPositive();
@@ -79,8 +83,8 @@ class DemoTest {
     }
 
     @Test
-    void shouldReportTheHoleWhereMissedEventsAreNotAskedFor() {
-        final JsonObject report = run(BrokenParts.of("fill"), "--kills", "1");
+    void shouldReportTheHoleWhereMissedEventsAreNotAskedFor() throws Exception {
+        final JsonObject report = runBroken("fill", "--kills", "1");
 
         assertThat(exitCode).as(() -> report + "\n" + err).isEqualTo(ExitCode.CHECK_FAILED);
         assertThat(report.get("holes").getAsLong()).isPositive();
@@ -96,11 +100,36 @@ class DemoTest {
         assertThat(failovers.get(0).getAsJsonObject().get("committedUnanswered").getAsLong()).isPositive();
     }
 
-    private JsonObject run(final RunComponents parts, final String... options) {
-        final CommandLine command = new CommandLine(new DemoCommand(parts))
-            .setOut(new PrintWriter(out)).setErr(new PrintWriter(err));
-        final Stream<String> always = Stream.of("--json", "--steady", "1000", "--dir", directory.toString());
-        exitCode = command.execute(Stream.concat(always, Stream.of(options)).toArray(String[]::new));
+    private JsonObject run(final String... options) {
+        exitCode = new CommandLine(new DemoCommand(RunComponents.real()))
+            .setOut(new PrintWriter(out)).setErr(new PrintWriter(err))
+            .execute(arguments(options).toArray(String[]::new));
+        return report();
+    }
+
+    /** The client's classes can be patched only in a new process. */
+    private JsonObject runBroken(final String part, final String... options) throws Exception {
+        final Path errors = logs.resolve("errors.txt");
+        final Process process = new ProcessBuilder(new JavaCommand().of(BrokenDemo.class.getName(),
+            Stream.concat(Stream.of(part, "demo"), arguments(options)).toArray(String[]::new)))
+            .redirectError(errors.toFile()).start();
+        try {
+            pid = process.pid();
+            process.inputReader().transferTo(out);
+            exitCode = process.waitFor();
+        } finally {
+            process.destroy();
+        }
+        err.write(Files.readString(errors));
+        return report();
+    }
+
+    private Stream<String> arguments(final String... options) {
+        return Stream.concat(
+            Stream.of("--json", "--steady", "1000", "--dir", directory.toString()), Stream.of(options));
+    }
+
+    private JsonObject report() {
         final List<String> lines = out.toString().lines().toList();
         assertThat(lines).as(err::toString).isNotEmpty();
         return JsonParser.parseString(lines.get(lines.size() - 1)).getAsJsonObject();

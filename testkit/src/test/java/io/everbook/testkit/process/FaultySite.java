@@ -15,7 +15,10 @@ public final class FaultySite {
      * @param args as of {@link ControlledSite}.
      */
     public static void main(final String[] args) {
-        ControlledSite.run(args, (config, gate, clock) ->
-            FaultySites.launch(System.getProperty("everbook.mistake"), config, gate, clock));
+        final String mistake = System.getProperty("everbook.mistake");
+        SitePatches.of(mistake).ifPresentOrElse(patches -> {
+            patches.install();
+            ControlledSite.main(args);
+        }, () -> ControlledSite.run(args, (config, gate, clock) -> FaultySites.launch(mistake, config, gate, clock)));
     }
 }

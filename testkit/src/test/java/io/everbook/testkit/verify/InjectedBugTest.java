@@ -1,6 +1,8 @@
 package io.everbook.testkit.verify;
 
+import io.everbook.client.BrokenClients;
 import io.everbook.engine.FaultyEngine;
+import io.everbook.testkit.process.SitePatches;
 import io.everbook.testkit.verify.check.Invariant;
 import io.everbook.testkit.verify.check.Tally;
 import org.junit.jupiter.api.Test;
@@ -9,6 +11,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
 class InjectedBugTest {
     @Test
@@ -29,5 +32,12 @@ class InjectedBugTest {
         tally.violated(Invariant.I1, "a duplicate");
         assertThat(InjectedBug.NO_DEDUPE.detectedBy(tally)).containsExactly(Invariant.I1);
         assertThat(InjectedBug.STANDSTILL.detectedBy(tally)).containsExactly(Invariant.I28);
+    }
+
+    @Test
+    void shouldFindTheMethodOfEveryBugThatPatchesAProcess() {
+        assertThat(SitePatches.bugs()).isSubsetOf(Stream.of(InjectedBug.values()).map(Enum::name).toList())
+            .allSatisfy(bug -> assertThat(SitePatches.of(bug)).isPresent());
+        assertThatNoException().isThrownBy(BrokenClients::patches);
     }
 }

@@ -97,7 +97,8 @@ public class CommandGate {
             return true;
         }
         if (bound && command.number() >= 1 && command.number() <= session.lastCommandNumber()) {
-            return answerRepeat(command, session);
+            answerRepeat(command, session);
+            return false;
         }
         if (command.fault() != Reason.NONE) {
             return refuse(command, command.fault());
@@ -132,16 +133,15 @@ public class CommandGate {
             && command.number() == session.lastCommandNumber() + 1;
     }
 
-    /** Responds to a command number that is already decided. Returning true would decide the command again. */
-    protected boolean answerRepeat(final IncomingCommand command, final Session session) {
+    /** Responds to a command number that is already decided. */
+    private void answerRepeat(final IncomingCommand command, final Session session) {
         if (command.number() < session.firstDecided()) {
-            return refuse(command, Reason.DECIDED_QUERY);
+            refuse(command, Reason.DECIDED_QUERY);
+        } else if (command.digest() != session.window().digest(command.number())) {
+            refuse(command, Reason.SEQUENCE_REUSED);
+        } else {
+            publisher.alreadyDecided(command);
         }
-        if (command.digest() != session.window().digest(command.number())) {
-            return refuse(command, Reason.SEQUENCE_REUSED);
-        }
-        publisher.alreadyDecided(command);
-        return false;
     }
 
     /**

@@ -53,7 +53,7 @@ public abstract class EngineCounters {
     }
 
     /** Engine time never goes back, whatever the log says. */
-    protected long nextTime(final long before, final long given) {
+    private static long nextTime(final long before, final long given) {
         return Math.max(before, given);
     }
 

@@ -33,7 +33,7 @@ import io.everbook.engine.work.PendingWork;
  * The complete state of the engine: everything on which the events of the next command depend. This class holds the
  * tables, the limits and the logic version, and inherits the counters.
  */
-public class EngineState extends EngineCounters {
+public final class EngineState extends EngineCounters {
     /** The first version as counted in the hash and the snapshot, whichever version the exchange began with. */
     public static final int FIRST_LOGIC_VERSION = 1;
 
@@ -312,7 +312,7 @@ public class EngineState extends EngineCounters {
     }
 
     /** Whether the logic version in force has a feature. */
-    public final boolean has(final Feature feature) {
+    public boolean has(final Feature feature) {
         return feature.isIn(logicVersion);
     }
 
@@ -335,7 +335,7 @@ public class EngineState extends EngineCounters {
     }
 
     /** Sets the logic version in force. */
-    public final void logicVersion(final int version) {
+    public void logicVersion(final int version) {
         logicVersion = version;
         budget.limit(has(Feature.BOUNDED_WORK));
         work.bindsTakers(has(Feature.EARLY_CANCELS));

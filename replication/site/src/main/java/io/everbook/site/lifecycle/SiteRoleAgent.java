@@ -112,7 +112,7 @@ public final class SiteRoleAgent implements AutoCloseable {
             config.members().stream().map(SiteMember::id).toList(), Agreement.hash(config.agreement()),
             this::preferredSources, config.acceptsLostTail(), config.standbys().coldOutage(),
             config.initialLogicVersion() > 1, Seed.read(config.directory()).generation(),
-            config.directory().toString(), site.parts.disabled());
+            config.directory().toString());
         final Ports ports = new Ports(new ProtocolClock(site.clock),
             new DirectoryDisk(site.directory, config.directory(), config.durability()), journal, log, config.known(),
             new ProtocolReporter(site, journal));

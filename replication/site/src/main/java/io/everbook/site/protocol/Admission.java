@@ -54,7 +54,7 @@ final class Admission {
 
     Decision besideLeader(final Beacon own) {
         settledCount = 0;
-        return isIntact(own) || isCoveredByMajority() || !view.applies(Safeguard.COVER_BEFORE_VOTE) ? Decision.VOTE
+        return isIntact(own) || isCoveredByMajority() ? Decision.VOTE
             : await("a majority of the other members to hold the log entries that this site may have lost");
     }
 
@@ -113,13 +113,18 @@ final class Admission {
             return await("a site that holds the safe records up to sequence " + view.safe.mark().sequence() + " to"
                 + " respond. If none is left, 'everbook promote --force' discards them");
         }
-        if (view.members.stream().anyMatch(id -> id >= Epoch.SITES) || !view.applies(Safeguard.LOST_TAIL_GENERATION)) {
+        if (!needsNewGeneration()) {
             return Decision.VOTE;
         }
         final Beacon founder = Collections.max(members,
             Comparator.comparingLong(Beacon::sequence).thenComparingInt(each -> -each.site()));
         return founder == own && view.nowNs - settledNs > (doAllAnswer() ? SETTLE_NS : SETTLE_INCOMPLETE_NS)
             ? Decision.RECOVER : await(view.name(founder.site()) + " to start a new generation, because " + doubt());
+    }
+
+    /** An accepted lost tail starts a generation, unless a member's id is too high to vote in one. */
+    private boolean needsNewGeneration() {
+        return view.members.stream().allMatch(id -> id < Epoch.SITES);
     }
 
     /**
@@ -154,7 +159,7 @@ final class Admission {
     private Beacon aheadOfTheLogs() {
         return Stream.concat(members.stream(), view.current.stream())
             .filter(each -> each.sequence() > view.history().generation().sequence()
-                && !isInAnIntactLog(each.position().logPosition()) && view.applies(Safeguard.STANDBY_RECORDS))
+                && !isInAnIntactLog(each.position().logPosition()))
             .findFirst().orElse(null);
     }
 
@@ -174,7 +179,7 @@ final class Admission {
             isAsked |= asks;
             consenting += asks || isIntact(member) ? 1 : 0;
         }
-        return isAsked && view.isMajority(consenting) || !view.applies(Safeguard.CONSENT);
+        return isAsked && view.isMajority(consenting);
     }
 
     private boolean isSpent(final Beacon member) {

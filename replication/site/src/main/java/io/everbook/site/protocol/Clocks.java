@@ -54,9 +54,7 @@ public final class Clocks {
         final Reading agreed = high.isConfirmed && !low.isConfirmed ? high : low;
         final boolean hasPeers = readings.size() > 1;
         final boolean jumps = hasPeers && !view.shared.state().votes() && !isWithinLimit(agreed.leadOf(logNs));
-        if (view.applies(Safeguard.AGREED_CLOCK)) {
-            clock.correct(isWithinLimit(agreed.leadOf(wallNs)) ? 0 : agreed.earliestNs - wallNs, jumps);
-        }
+        follow(agreed, wallNs, jumps);
         isInDoubt = !isWithinLimit(agreed.leadOf(wallNs))
             && readings.stream().noneMatch(reading -> reading.isMeasured && !isWithinLimit(reading.leadOf(wallNs)));
         isLogConfirmed = !jumps && (isLogConfirmed
@@ -81,6 +79,10 @@ public final class Clocks {
 
     Beacon.Clock describe() {
         return own;
+    }
+
+    private void follow(final Reading agreed, final long wallNs, final boolean jumps) {
+        clock.correct(isWithinLimit(agreed.leadOf(wallNs)) ? 0 : agreed.earliestNs - wallNs, jumps);
     }
 
     /** The clocks of this site and of those that respond, earliest first. */

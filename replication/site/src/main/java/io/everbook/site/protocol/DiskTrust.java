@@ -24,18 +24,14 @@ final class DiskTrust {
     /** Call it first, because the log's files are created again if they are missing. */
     void checkLogFiles() {
         reload();
-        if (isLaterMember() && view.positions.isStored() && disk.logGeneration() == 0
-            && view.applies(Safeguard.REMEMBERED_POSITIONS)) {
+        if (hasLostLogFiles()) {
             lower(Trust.LOST);
         }
     }
 
     /** Stores what the directory reveals before that evidence is gone. */
     void start() {
-        final boolean isCopy = disk.isCopy() && view.applies(Safeguard.COPY_DETECTION);
-        if (isCopy) {
-            lower(Trust.COPIED);
-        }
+        checkForCopy();
         if (disk.hasLostUnsyncedLog()) {
             lower(Trust.POWER_CUT);
         }
@@ -74,7 +70,7 @@ final class DiskTrust {
 
     /** Compares the end of a member's log with what the sites remember, before the member votes. */
     void onLogEnd(final LogPosition logEnd) {
-        if (trust == Trust.INTACT && view.positions.hasPassed(logEnd) && view.applies(Safeguard.REMEMBERED_POSITIONS)) {
+        if (trust == Trust.INTACT && view.positions.hasPassed(logEnd)) {
             lower(logEnd.position() == 0 ? Trust.LOST : Trust.COPIED);
         }
     }
@@ -133,10 +129,23 @@ final class DiskTrust {
             && !view.isMember(view.self) && view.membersOf(next).contains(view.self);
     }
 
+    private void checkForCopy() {
+        if (disk.isCopy()) {
+            lower(Trust.COPIED);
+        }
+    }
+
+    private boolean hasLostLogFiles() {
+        return isLaterMember() && view.positions.isStored() && disk.logGeneration() == 0;
+    }
+
     /** A member has at least the records from before its generation, and gets the later ones from a log. */
     private boolean hasLostLog() {
-        return isLaterMember() && !disk.hasLog() && (view.end.sequence() == 0
-            || view.end.generation() == view.history().number() && view.applies(Safeguard.REMEMBERED_POSITIONS));
+        return isLaterMember() && !disk.hasLog() && (view.end.sequence() == 0 || hasRecordsOfThisGeneration());
+    }
+
+    private boolean hasRecordsOfThisGeneration() {
+        return view.end.generation() == view.history().number();
     }
 
     /** In the first generation, a member without a log counts as new. */
@@ -146,10 +155,8 @@ final class DiskTrust {
 
     private boolean hasHistory(final Peers.Received heard) {
         final Beacon peer = heard.beacon();
-        final boolean isMember = view.isMember(peer.site());
         return peer.history().number() > 0 || peer.recovery().trust() == Trust.LOST
-            || isMember && !peer.recovery().isNew()
-            || peer.sequence() > 0 && (isMember || view.applies(Safeguard.STANDBY_RECORDS));
+            || view.isMember(peer.site()) && !peer.recovery().isNew() || peer.sequence() > 0;
     }
 
     /** The other sites remember a setting that was left in the file, because a lost disk cannot. */

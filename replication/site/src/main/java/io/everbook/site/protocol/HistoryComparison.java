@@ -105,27 +105,25 @@ final class HistoryComparison {
         return peer.lineage().outranks(view.history().lineage());
     }
 
-    /** A generation that is not serving may neither discard this site's records nor end a service that is running. */
     private void onLaterGeneration(final Beacon peer, final boolean isRecent) {
-        final History own = view.history();
-        final boolean isHarmless = view.shared.state().isFinal() || !view.applies(Safeguard.ANCESTRY)
-            || peer.history().contains(view.end, own.lineage())
-                && (view.heardLeader == Beacon.NONE || isHandedOver(own, peer.history()));
-        if (!isHarmless && !(isRecent && peer.isServing())) {
+        final boolean serves = isRecent && peer.isServing();
+        if (!isHarmless(peer) && !serves) {
             rivals.add(peer);
         } else if (successor == null || peer.lineage().outranks(successor.lineage())) {
             successor = peer;
-            mustYield |= isRecent && peer.isServing() && !isHandedOver(own, peer.history());
+            mustYield |= serves && !isHandedOver(view.history(), peer.history());
         }
     }
 
+    /** A generation that is not serving may neither discard this site's records nor end a service that is running. */
+    private boolean isHarmless(final Beacon later) {
+        final History own = view.history();
+        return view.shared.state().isFinal() || later.history().contains(view.end, own.lineage())
+            && (view.heardLeader == Beacon.NONE || isHandedOver(own, later.history()));
+    }
+
+    /** Generations are compared by ancestry, because a higher number may belong to another branch. */
     private Lineage.Relation relationTo(final Beacon peer) {
-        if (!view.applies(Safeguard.GENERATION_FENCE)) {
-            return Lineage.Relation.SAME;
-        }
-        if (!view.applies(Safeguard.ANCESTRY)) {
-            return peer.history().number() > view.history().number() ? Lineage.Relation.OLDER : Lineage.Relation.SAME;
-        }
         return view.history().lineage().relationTo(peer.lineage());
     }
 

@@ -19,18 +19,22 @@ final class Listing {
         this.startNs = startNs;
     }
 
-    /**
-     * A site that is not listed may be serving another branch, so it is answered whenever it speaks, and probed now and
-     * then in case it has removed this site as well. Any thread may ask.
-     */
+    /** Any thread may ask. */
     boolean contacts(final int site, final boolean isListed, final long nowNs) {
         if (view.shared.state() == SiteProtocol.State.REMOVED || site == view.self) {
             return false;
         }
         return isListed || (view.shared.generation().members() & SiteIds.bit(site)) != 0
-            || view.applies(Safeguard.REMOVED_SITES)
-            && ((nowNs - startNs) % PROBE_INTERVAL_NS < PROBE_NS || Stream.of(view.peers.all())
-                .anyMatch(each -> each.beacon().site() == site && nowNs - each.atNs() < RECENT_NS));
+            || contactsUnlisted(site, nowNs);
+    }
+
+    /**
+     * A site that is not listed may be serving another branch, so it is answered whenever it speaks, and probed now and
+     * then in case it has removed this site as well.
+     */
+    private boolean contactsUnlisted(final int site, final long nowNs) {
+        return (nowNs - startNs) % PROBE_INTERVAL_NS < PROBE_NS || Stream.of(view.peers.all())
+            .anyMatch(each -> each.beacon().site() == site && nowNs - each.atNs() < RECENT_NS);
     }
 
     /** Only a site of the newest generation can vouch for a list. An empty site waits until a list includes it. */

@@ -98,9 +98,12 @@ final class MemberPositions {
     }
 
     private Stream<LogPosition> peersMemory() {
-        return view.current.stream()
-            .filter(peer -> view.isMember(peer.site()) || view.applies(Safeguard.STANDBY_RECORDS))
-            .map(peer -> peer.remembered().getOrDefault(view.self, LogPosition.START));
+        return view.current.stream().map(this::rememberedBy);
+    }
+
+    /** The memory of a standby counts like that of a member. */
+    private LogPosition rememberedBy(final Beacon peer) {
+        return peer.remembered().getOrDefault(view.self, LogPosition.START);
     }
 
     private void remember(final Beacon site) {

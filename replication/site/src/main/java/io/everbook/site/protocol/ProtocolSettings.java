@@ -1,7 +1,6 @@
 package io.everbook.site.protocol;
 
 import java.util.List;
-import java.util.Set;
 import java.util.function.Supplier;
 
 /**
@@ -12,10 +11,9 @@ import java.util.function.Supplier;
  * @param preferredSources the sites that a standby copies from if it can, best first.
  * @param awaitsAllMembers whether a new exchange begins only when all its members respond.
  * @param seededGeneration the generation of the peer that the site was seeded from. It takes no part in earlier ones.
- * @param disabled         empty, except in tests that show that a missing safeguard is noticed.
  */
 public record ProtocolSettings(
     int self, List<Integer> firstMembers, long agreement, Supplier<List<Integer>> preferredSources,
     boolean acceptsLostTail, boolean haltsOnColdStart, boolean awaitsAllMembers, int seededGeneration,
-    String directory, Set<Safeguard> disabled) {
+    String directory) {
 }

@@ -45,7 +45,7 @@ final class SafeMarker {
         }
         if (view.ownLeader == view.self && !view.shared.isEnding() && !isForked
             && view.nowNs - sentNs >= (awaited == sentFor ? RESEND_NS : MIN_INTERVAL_NS)) {
-            final SafeMarkCommand mark = mark();
+            final SafeMarkCommand mark = syncedMark();
             if (mark.sequence() >= needed) {
                 view.ports.log().mark(mark);
                 sentFor = awaited;
@@ -54,12 +54,10 @@ final class SafeMarker {
         }
     }
 
-    private SafeMarkCommand mark() {
+    /** A record is safe when it has been synced, and not as soon as it is acknowledged. */
+    private SafeMarkCommand syncedMark() {
         final int generation = view.history().number();
         final int holder = view.shared.rightHolder().site();
-        if (!view.applies(Safeguard.SYNC_BEFORE_MARK)) {
-            return new SafeMarkCommand(generation, view.end.sequence(), holder);
-        }
         final long[] members = view.members.stream().mapToLong(view::syncedBy).sorted().toArray();
         final long onMajority = members[(members.length - 1) / 2];
         return engine.level() == SafetyLevel.DISK
@@ -76,8 +74,6 @@ final class SafeMarker {
         if (standbys.isEmpty()) {
             return view.isMember(holder) && !view.positions.hasSeen(holder) ? 0 : Long.MAX_VALUE;
         }
-        return standbys.stream()
-            .filter(id -> id == holder || !view.applies(Safeguard.MARK_OF_RIGHT_HOLDER))
-            .mapToLong(view::syncedBy).max().orElse(0);
+        return standbys.contains(holder) ? view.syncedBy(holder) : 0;
     }
 }

@@ -303,7 +303,7 @@ public final class SiteProtocol {
 
     private void onHandOver(final Generation next) {
         if (!state().isFinal() && promise == 0 && SiteIds.of(next.members()).stream().allMatch(ports.lists()::knows)
-            && (syncs.isOnMajority(next.sequence()) || !view.applies(Safeguard.DURABLE_HAND_OVER))) {
+            && syncs.isOnMajority(next.sequence())) {
             adopt(view.history().extend(next, 0, List.of()));
         }
     }

@@ -168,10 +168,6 @@ final class SiteView {
         return standbys;
     }
 
-    boolean applies(final Safeguard safeguard) {
-        return !settings.disabled().contains(safeguard);
-    }
-
     /** Queues a decree, which is sent until the site sees it in the log. */
     ControlCommand decree(
         final DecreeKind kind, final int target, final int sites, final Attribution mandate, final boolean comesFirst) {

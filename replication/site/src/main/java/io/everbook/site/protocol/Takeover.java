@@ -135,8 +135,7 @@ final class Takeover {
         return steps.then(() -> {
             steps.abstains = true;
             site.settle();
-        }).thenNextPoll().await(() -> hasLongestJournal() || view.history().number() != before
-            || !view.applies(Safeguard.COPY_BEFORE_PROMOTION), COPY_S,
+        }).thenNextPoll().await(() -> hasLongestJournal() || view.history().number() != before, COPY_S,
             () -> require(mayGiveUp, "another site holds more records, and " + view.name(view.self)
                 + " could not copy them in " + COPY_S + " s: see 'everbook status'. Try again, or use promote --force"
                 + " to discard those records"));

@@ -8,12 +8,10 @@ import io.everbook.journal.JournalConfig;
 import io.everbook.journal.JournalWriter;
 import io.everbook.logging.Log;
 import io.everbook.site.Halt;
-import io.everbook.site.protocol.Safeguard;
 import org.agrona.concurrent.EpochNanoClock;
 import org.agrona.concurrent.SystemEpochNanoClock;
 
 import java.io.PrintStream;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
@@ -27,12 +25,10 @@ import java.util.function.UnaryOperator;
  * @param wall the machine's clock.
  * @param journals opens the journal.
  * @param services decorates the clustered service; the identity in production.
- * @param disabled the safeguards of the protocol that a test leaves out.
  */
 public record SiteParts(
     StopPoints stopPoints, Halt halt, Log out, Function<EngineConfig, EngineFactory> engines,
-    EpochNanoClock wall, Function<JournalConfig, JournalWriter> journals, UnaryOperator<ClusteredService> services,
-    Set<Safeguard> disabled) {
+    EpochNanoClock wall, Function<JournalConfig, JournalWriter> journals, UnaryOperator<ClusteredService> services) {
     /** The production components. */
     public static SiteParts real(final StopPoints stopPoints, final Halt halt, final PrintStream out) {
         return real(stopPoints, halt, Log.to(out));
@@ -41,31 +37,26 @@ public record SiteParts(
     /** The production components, with status lines that go to a log. */
     public static SiteParts real(final StopPoints stopPoints, final Halt halt, final Log out) {
         return new SiteParts(stopPoints, halt, out, EngineFactory::of, SystemEpochNanoClock.INSTANCE,
-            JournalWriter::open, UnaryOperator.identity(), Set.of());
+            JournalWriter::open, UnaryOperator.identity());
     }
 
     /** A copy with another engine factory. */
     public SiteParts withEngines(final Function<EngineConfig, EngineFactory> others) {
-        return new SiteParts(stopPoints, halt, out, others, wall, journals, services, disabled);
+        return new SiteParts(stopPoints, halt, out, others, wall, journals, services);
     }
 
     /** A copy with another wall clock. */
     public SiteParts with(final EpochNanoClock other) {
-        return new SiteParts(stopPoints, halt, out, engines, other, journals, services, disabled);
+        return new SiteParts(stopPoints, halt, out, engines, other, journals, services);
     }
 
     /** A copy with another journal factory. */
     public SiteParts withJournals(final Function<JournalConfig, JournalWriter> others) {
-        return new SiteParts(stopPoints, halt, out, engines, wall, others, services, disabled);
+        return new SiteParts(stopPoints, halt, out, engines, wall, others, services);
     }
 
     /** A copy that decorates the clustered service. */
     public SiteParts withServices(final UnaryOperator<ClusteredService> others) {
-        return new SiteParts(stopPoints, halt, out, engines, wall, journals, others, disabled);
-    }
-
-    /** A copy with other safeguards. */
-    public SiteParts without(final Safeguard missing) {
-        return new SiteParts(stopPoints, halt, out, engines, wall, journals, services, Set.of(missing));
+        return new SiteParts(stopPoints, halt, out, engines, wall, journals, others);
     }
 }

@@ -68,7 +68,6 @@ final class ScriptedSite implements Ports.Observer {
     boolean haltsOnColdStart;
     boolean awaitsAllMembers = true;
     int seededGeneration;
-    Set<Safeguard> disabled = Set.of();
 
     // What the ports return.
     final Map<String, String> files = new TreeMap<>();
@@ -181,7 +180,7 @@ final class ScriptedSite implements Ports.Observer {
             shared.onFirstRecord(checksum(1));
         }
         protocol = new SiteProtocol(new ProtocolSettings(self, firstMembers, 0, List::of, acceptsLostTail,
-            haltsOnColdStart, awaitsAllMembers, seededGeneration, "dir", disabled),
+            haltsOnColdStart, awaitsAllMembers, seededGeneration, "dir"),
             new Ports(new Clock(), new Disk(), new Journal(), new Log(), new Lists(), this), shared, peers, nowNs);
         shared.onEngine(engine, checksum(sequence()));
         return this;

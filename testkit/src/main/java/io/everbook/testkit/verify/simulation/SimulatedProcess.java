@@ -12,7 +12,6 @@ import io.everbook.site.protocol.Trust;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -67,7 +66,7 @@ final class SimulatedProcess implements Ports.Observer {
         takeovers = new TakeoverChecks(this);
         protocol = new SiteProtocol(
             new ProtocolSettings(id, world.firstMembers, 0, List::of, machine.acceptsLostTail, false, true,
-                disk.seededGeneration, toString(), world.bug == null ? Set.of() : world.bug.disabled),
+                disk.seededGeneration, toString()),
             new Ports(clock, disk, journal, log, lists, this), shared, peers, world.nowNs());
         history = shared.history();
         memory.onStarted();

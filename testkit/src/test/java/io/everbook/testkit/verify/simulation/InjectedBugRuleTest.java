@@ -1,23 +1,18 @@
 package io.everbook.testkit.verify.simulation;
 
 import io.everbook.cli.Everbook;
-import io.everbook.site.protocol.Peers;
 import io.everbook.testing.Suite;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-import java.io.IOException;
-import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.util.List;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** The command counts the decisions of the rules, steers towards the rare ones, and notices when one is missing. */
 class InjectedBugRuleTest {
@@ -42,16 +37,6 @@ class InjectedBugRuleTest {
     void shouldCountTheRunsInWhichARuleHasDecided() {
         assertThat(simulate("--seeds", "20")).containsPattern("sync-before-promotion +(1?[1-9]|10)\\R")
             .containsPattern("never seen: .*recovery-still-due");
-    }
-
-    @Test
-    void shouldRefuseAClassThatLacksTheMethodOfARule() throws IOException {
-        try (InputStream file = Peers.class.getResourceAsStream("Peers.class")) {
-            final byte[] bytes = file.readAllBytes();
-
-            assertThatThrownBy(() -> RuleLoader.instrument(bytes, List.of(Rule.CONSENT)))
-                .hasMessageContaining("0 methods hasConsent");
-        }
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.everbook.testkit.verify.simulation;
 import io.everbook.testing.Suite;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -10,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** Random schedules find each injected bug, and the expected check reports it. */
 @Tag(Suite.SLOW)
+@ExtendWith(WithRules.class)
 class InjectedBugSearchTest {
     @ParameterizedTest
     @CsvSource({"RELEASE_ON_ACKNOWLEDGEMENT, M4_RELEASED_WHEN_SAFE", "CANCEL_AFTER_COMMIT, M3_PAID_IS_GONE",

@@ -1,10 +1,12 @@
 package io.everbook.testkit.verify.simulation;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Shows in the fast suite that the simulator can fail. Mutation tests leave it out, because it expects a failure. */
+@ExtendWith(WithRules.class)
 class InjectedBugShrinkTest {
     @Test
     void shouldFindAnInjectedBugAndShrinkItsSchedule() {
