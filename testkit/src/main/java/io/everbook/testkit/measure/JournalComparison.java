@@ -7,9 +7,6 @@ import io.everbook.testkit.process.ChildProcess;
 import io.everbook.testkit.process.JavaCommand;
 import io.everbook.testkit.process.Workspace;
 
-import java.io.File;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
@@ -18,7 +15,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
  */
 public final class JournalComparison {
     private static final String NAME = "journal-comparison";
-    private static final String TOOL = "everbook-journal-tool.jar";
     private static final long TIMEOUT_MS = 30_000;
     private final Workspace workspace;
 
@@ -41,7 +37,8 @@ public final class JournalComparison {
      */
     public String difference(final List<String> sites, final long upTo) {
         final List<String> output = new CopyOnWriteArrayList<>();
-        final ChildProcess process = ChildProcess.start(NAME, new JavaCommand().classPath(classPath()).of(
+        final String classPath = new EngineFreeClassPath(workspace.configuration("class-path")).make();
+        final ChildProcess process = ChildProcess.start(NAME, new JavaCommand().classPath(classPath).of(
             JournalCompare.class.getName(),
             sites.stream().map(site -> workspace.journal(site).toString()).toArray(String[]::new)),
             workspace.logs(), output::add);
@@ -60,12 +57,5 @@ public final class JournalComparison {
         }
         final JsonObject result = JsonParser.parseString(output.get(output.size() - 1)).getAsJsonObject();
         return result.get("prefixEqual").getAsBoolean() && result.get("records").getAsLong() >= upTo;
-    }
-
-    private String classPath() {
-        final Path tool = Path.of(System.getProperty("java.class.path").split(File.pathSeparator)[0])
-            .toAbsolutePath().resolveSibling(TOOL);
-        return Files.exists(tool)
-            ? tool.toString() : new EngineFreeClassPath(workspace.configuration("class-path")).make();
     }
 }
