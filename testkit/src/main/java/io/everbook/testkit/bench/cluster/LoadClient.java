@@ -2,6 +2,7 @@ package io.everbook.testkit.bench.cluster;
 
 import io.everbook.api.EverbookException;
 import io.everbook.client.ClientCounter;
+import io.everbook.testkit.flow.Pacer;
 import org.HdrHistogram.Histogram;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.IdleStrategy;
@@ -38,9 +39,9 @@ final class LoadClient implements AutoCloseable {
     private boolean together;
 
     /** The intended send times of an open loop, and the latencies measured from them. */
-    private record Schedule(long first, long startNs, int rate, Histogram latency) {
+    private record Schedule(long first, Pacer pacer, Histogram latency) {
         void record(final long command, final long nowNs) {
-            latency.recordValue(Math.max(0, nowNs - startNs - nanos((double) (command - first) / rate)));
+            latency.recordValue(Math.max(0, nowNs - pacer.dueNs(command - first)));
         }
     }
 
@@ -80,10 +81,10 @@ final class LoadClient implements AutoCloseable {
         final long from = answered;
         final long sentBefore = sent;
         final long startNs = clock.nanoTime();
-        for (long passedNs = 0; passedNs < nanos(seconds); passedNs = clock.nanoTime() - startNs) {
-            final long due = (long) Math.ceil(sentBefore + rate / nanos(1) * passedNs);
+        final Pacer pacer = Pacer.perSecond(rate).start(startNs);
+        for (long nowNs = startNs; nowNs - startNs < nanos(seconds); nowNs = clock.nanoTime()) {
             if (answered + limit - sent >= refill) {
-                sendUpTo(Math.min(answered + limit, due));
+                sendUpTo(sentBefore + Math.min(answered + limit - sentBefore, pacer.countDue(nowNs)));
             }
             idle.idle(poll());
         }
@@ -103,12 +104,12 @@ final class LoadClient implements AutoCloseable {
         drain();
         final Histogram latency = new Histogram(STALL_NS, DIGITS);
         latency.setAutoResize(true);
-        schedule = new Schedule(sent, clock.nanoTime(), rate, latency);
+        final long startNs = clock.nanoTime();
+        schedule = new Schedule(sent, Pacer.perSecond(rate).start(startNs), latency);
         final long end = sent + (long) Math.ceil(seconds * rate);
-        long passedNs = 0;
-        while (sent < end && passedNs < nanos(2 * seconds)) {
-            passedNs = clock.nanoTime() - schedule.startNs;
-            sendUpTo(Math.min(end, schedule.first + 1 + (long) ((double) passedNs * rate / nanos(1))));
+        for (long timeNs = startNs; sent < end && timeNs - startNs < nanos(2 * seconds); ) {
+            timeNs = clock.nanoTime();
+            sendUpTo(Math.min(end, schedule.first + schedule.pacer.countDue(timeNs)));
             idle.idle(poll());
         }
         drain();

@@ -10,6 +10,7 @@ import io.everbook.protocol.Reason;
 import io.everbook.protocol.SafeReachedDecoder;
 import io.everbook.protocol.Side;
 import io.everbook.testkit.flow.FlowInstruments;
+import io.everbook.testkit.flow.Pacer;
 import org.HdrHistogram.Histogram;
 import org.agrona.collections.Long2LongHashMap;
 import org.agrona.concurrent.BackoffIdleStrategy;
@@ -52,6 +53,8 @@ final class TimedClients {
     private final Histogram safeUs = new Histogram(3);
     private final NewOrder order = new NewOrder().instrument(FlowInstruments.RECORDED).limit(1).quantity(1);
     private final AwaitSafe awaitSafe = new AwaitSafe();
+    /** The time between two orders of one session. */
+    private final long intervalNs;
     private volatile boolean awaitsSafe;
     /** The end of the current period, or NONE until it is requested. */
     private volatile long endNs = NONE;
@@ -60,7 +63,8 @@ final class TimedClients {
     private long safeDueNs;
     private boolean isSafePending;
 
-    private TimedClients() {
+    private TimedClients(final long intervalNs) {
+        this.intervalNs = intervalNs;
     }
 
     /**
@@ -70,7 +74,8 @@ final class TimedClients {
      *             {@code SESSION:PARTICIPANT:SECRET} for each session.
      */
     public static void main(final String[] args) {
-        final TimedClients clients = new TimedClients();
+        final TimedClients clients =
+            new TimedClients(TimeUnit.SECONDS.toNanos(1) * (args.length - SESSIONS_FROM) / Integer.parseInt(args[3]));
         final Thread control = new Thread(clients::listen, "control");
         control.setDaemon(true);
         control.start();
@@ -81,7 +86,7 @@ final class TimedClients {
             clients.open(new ClientConfig().members(args[0]).localAddress(args[1]).aeron(aeron)
                 .session(Integer.parseInt(words[0])).participant(Integer.parseInt(words[1])).secret(words[2]));
         }
-        clients.trade(TimeUnit.SECONDS.toNanos(1) * clients.sessions.size() / Integer.parseInt(args[3]));
+        clients.trade();
     }
 
     private static Thread daemon(final Runnable task) {
@@ -94,15 +99,15 @@ final class TimedClients {
         sessions.add(new Session(config));
     }
 
-    private void trade(final long intervalNs) {
+    private void trade() {
         final IdleStrategy idle = new BackoffIdleStrategy(0, 0, 100_000, 400_000);
-        startPeriod(intervalNs);
+        startPeriod();
         while (true) {
             final boolean isEnding = endNs != NONE;
             final long untilNs = isEnding ? endNs : System.nanoTime();
             int work = 0;
             for (final Session session : sessions) {
-                work += session.duty(untilNs, intervalNs);
+                work += session.duty(untilNs);
             }
             if (!isSafePending && isSafeDue(untilNs)) {
                 isSafePending = sessions.get(0).client.submit(awaitSafe) > 0;
@@ -110,18 +115,18 @@ final class TimedClients {
             if (isEnding && isAnswered(untilNs)) {
                 endNs = NONE;
                 final String times = take("orders", ordersUs) + take(SAFE, safeUs);
-                startPeriod(intervalNs);
+                startPeriod();
                 System.out.println(LATENCIES + times);
             }
             idle.idle(work);
         }
     }
 
-    private void startPeriod(final long intervalNs) {
+    private void startPeriod() {
         final long nowNs = System.nanoTime();
         safeDueNs = nowNs;
         for (int i = 0; i < sessions.size(); i++) {
-            sessions.get(i).dueNs = nowNs + i * intervalNs / sessions.size();
+            sessions.get(i).pacer.start(nowNs + i * intervalNs / sessions.size());
         }
     }
 
@@ -131,7 +136,7 @@ final class TimedClients {
 
     private boolean isAnswered(final long untilNs) {
         return !isSafePending && !isSafeDue(untilNs)
-            && sessions.stream().allMatch(session -> session.dueNs - untilNs > 0 && session.dueByNumber.isEmpty());
+            && sessions.stream().allMatch(session -> !session.pacer.isDue(untilNs) && session.dueByNumber.isEmpty());
     }
 
     private static String take(final String name, final Histogram times) {
@@ -154,26 +159,26 @@ final class TimedClients {
 
     private final class Session implements EventListener {
         private final Long2LongHashMap dueByNumber = new Long2LongHashMap(NONE);
+        private final Pacer pacer = new Pacer(intervalNs);
         private final ExchangeClient client;
-        private long dueNs;
         private long sent;
 
         Session(final ClientConfig config) {
             client = new ExchangeClient(config.window(WINDOW).resumeFromEvent(ClientConfig.NEW_EVENTS).listener(this));
         }
 
-        int duty(final long untilNs, final long intervalNs) {
+        int duty(final long untilNs) {
             int work = client.poll();
             if (client.state().isFinal()) {
                 throw new IllegalStateException("a client is " + client.state());
             }
-            for (; untilNs - dueNs >= 0; dueNs += intervalNs, sent++, work++) {
+            for (; pacer.isDue(untilNs); sent++, work++) {
                 final long number =
                     client.submit(order.clientOrderId(0, sent + 1).side(sent % 2 == 0 ? Side.BUY : Side.SELL));
                 if (number <= 0) {
                     break;
                 }
-                dueByNumber.put(number, dueNs);
+                dueByNumber.put(number, pacer.advance());
             }
             return work;
         }

@@ -11,6 +11,7 @@ import io.everbook.gateway.sandbox.SocketClient;
 import io.everbook.protocol.Side;
 import io.everbook.protocol.TimeInForce;
 import io.everbook.site.access.NewKey;
+import io.everbook.testkit.flow.Pacer;
 import io.everbook.testkit.verify.gateway.Providers;
 import org.HdrHistogram.Histogram;
 import org.agrona.concurrent.BackoffIdleStrategy;
@@ -19,7 +20,6 @@ import org.agrona.concurrent.IdleStrategy;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongConsumer;
 
@@ -31,7 +31,7 @@ import java.util.function.LongConsumer;
 final class RoundTrips {
     private static final int WARM_ORDERS = 15_000;
     private static final int ORDERS = 2_000;
-    private static final long INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(1);
+    private static final int RATE = 1_000;
     private static final int LIBRARY = SandboxMarket.FIRST_TRADER;
 
     private RoundTrips() {
@@ -56,6 +56,7 @@ final class RoundTrips {
     private static Map<String, Histogram> time(
         final Map<String, LongConsumer> ways, final int rounds, final ExchangeClient client) {
         final Map<String, Histogram> times = new LinkedHashMap<>();
+        final Pacer pacer = Pacer.perSecond(RATE);
         long number = 0;
         while (number < WARM_ORDERS) {
             final long next = ++number;
@@ -65,11 +66,12 @@ final class RoundTrips {
             for (final Map.Entry<String, LongConsumer> way : ways.entrySet()) {
                 final Histogram histogram = times.computeIfAbsent(way.getKey(), name -> new Histogram(3));
                 for (int i = 0; i < ORDERS; i++) {
-                    final long startNs = System.nanoTime();
+                    // Only one order is in flight, so a slow response delays the later orders.
+                    pacer.start(System.nanoTime());
                     way.getValue().accept(++number);
-                    histogram.recordValue(System.nanoTime() - startNs);
+                    histogram.recordValue(System.nanoTime() - pacer.advance());
                     client.poll();
-                    LockSupport.parkNanos(startNs + INTERVAL_NS - System.nanoTime());
+                    LockSupport.parkNanos(pacer.nextNs() - System.nanoTime());
                 }
             }
         }

@@ -6,6 +6,7 @@ import io.everbook.api.TradingSession;
 import io.everbook.protocol.LogonAcceptedDecoder;
 import io.everbook.protocol.OrderAcceptedDecoder;
 import io.everbook.protocol.Reason;
+import io.everbook.testkit.flow.Pacer;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -21,7 +22,7 @@ import java.util.function.Predicate;
  * from the intended send time.
  */
 final class CancelProbe implements EventListener {
-    private static final long INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(5);
+    private static final int RATE = 200;
     private static final int RESTING = 1_000;
     private static final double LIMIT_MS = 1_000;
 
@@ -32,7 +33,7 @@ final class CancelProbe implements EventListener {
     private final List<Response> responses = new ArrayList<>();
     private final CascadeMarket market;
 
-    private long nextNs;
+    private Pacer pacer;
     private long sent;
     private long logonNs;
     private long ordersRejected;
@@ -57,9 +58,8 @@ final class CancelProbe implements EventListener {
     }
 
     void poll(final TradingSession session, final long nowNs) {
-        nextNs = nextNs == 0 ? nowNs : nextNs;
-        while (nowNs - nextNs >= 0 && cancel(session, instrument(sent))) {
-            nextNs += INTERVAL_NS;
+        pacer = pacer == null ? Pacer.perSecond(RATE).start(nowNs) : pacer;
+        while (pacer.isDue(nowNs) && cancel(session, instrument(sent))) {
             sent++;
         }
         if (!toReplace.isEmpty() && session.submit(market.distantBid(toReplace.peek())) > 0) {
@@ -121,7 +121,7 @@ final class CancelProbe implements EventListener {
             order == null ? 0 : session.submit(new CancelOrder().instrument(instrument).clientOrderId(0, order));
         if (number > 0) {
             resting.get(instrument).remove();
-            open.put(number, new Cancel(instrument, nextNs));
+            open.put(number, new Cancel(instrument, pacer.advance()));
         }
         return number > 0;
     }

@@ -5,6 +5,7 @@ import io.everbook.api.CommandDigest;
 import io.everbook.api.TradingSession;
 import io.everbook.client.InDoubt;
 import io.everbook.testkit.flow.OrderFlow;
+import io.everbook.testkit.flow.Pacer;
 import io.everbook.testkit.measure.Outages;
 import io.everbook.testkit.measure.TimeSpan;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -26,7 +27,7 @@ final class TradedSession implements SessionActor {
     private final SessionRecorder recorder;
     private final OrderFlow flow;
     private final InDoubt inDoubt;
-    private final long intervalNs;
+    private final Pacer pacer;
     private Command<?> waiting;
     private TradingSession client;
     private ClientTape tape;
@@ -34,7 +35,6 @@ final class TradedSession implements SessionActor {
     private ClientTape challengerTape;
     private long challengedNs;
     private boolean flowing;
-    private long dueNs;
     private long reopenNs;
     private long unreadUntilNs;
     private long floodUntilNs;
@@ -45,7 +45,7 @@ final class TradedSession implements SessionActor {
         this.recorder = recorder;
         this.flow = flow;
         this.inDoubt = inDoubt;
-        this.intervalNs = intervalNs;
+        this.pacer = new Pacer(intervalNs);
     }
 
     @Override
@@ -56,7 +56,7 @@ final class TradedSession implements SessionActor {
     @Override
     public void flow(final boolean on) {
         flowing = on && flow != null;
-        dueNs = System.nanoTime();
+        pacer.start(System.nanoTime());
     }
 
     @Override
@@ -187,8 +187,10 @@ final class TradedSession implements SessionActor {
         int sent = 0;
         final long tickNs = host.market().lastTickNs(nowNs);
         final boolean floods = nowNs - floodUntilNs < 0;
-        while (flowing && sent < LIMIT && (floods || dueNs - tickNs <= 0) && sendNext()) {
-            dueNs += floods ? 0 : intervalNs;
+        while (flowing && sent < LIMIT && (floods || pacer.isDue(tickNs)) && sendNext()) {
+            if (!floods) {
+                pacer.advance();
+            }
             sent++;
         }
         return sent;
