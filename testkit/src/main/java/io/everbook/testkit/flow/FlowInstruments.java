@@ -2,6 +2,9 @@ package io.everbook.testkit.flow;
 
 import io.everbook.api.DefineInstrument;
 
+import java.util.List;
+import java.util.stream.IntStream;
+
 /**
  * Defines the instruments of the order flows. Those of the generated flow have tick and lot sizes above one, so that
  * the flow can contain invalid prices and quantities.
@@ -22,15 +25,12 @@ public final class FlowInstruments {
     private FlowInstruments() {
     }
 
-    /**
-     * Defines an instrument of the generated flow.
-     *
-     * @param instrument the instrument id.
-     * @return the command.
-     */
-    public static DefineInstrument generated(final int instrument) {
-        return new DefineInstrument().instrument(instrument).tickSize(TICK).lotSize(LOT)
-            .priceRange(TICK, 10_000_000).quantityRange(LOT, MAX_QUANTITY);
+    /** {@return the commands that define the instruments of the generated flow} */
+    public static List<DefineInstrument> generated() {
+        return IntStream.range(GENERATED_FIRST, GENERATED_FIRST + GENERATED)
+            .mapToObj(id -> new DefineInstrument().instrument(id).tickSize(TICK).lotSize(LOT)
+                .priceRange(TICK, 10_000_000).quantityRange(LOT, MAX_QUANTITY))
+            .toList();
     }
 
     /**

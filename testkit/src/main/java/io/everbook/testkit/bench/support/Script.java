@@ -83,9 +83,7 @@ public final class Script {
         for (int i = 0; i < SESSIONS; i++) {
             commands.add(new DefineSession().newSession(FIRST_SESSION + i).participant(TRADERS).window(WINDOW));
         }
-        for (int i = 0; i < FlowInstruments.GENERATED; i++) {
-            commands.add(FlowInstruments.generated(FlowInstruments.GENERATED_FIRST + i));
-        }
+        commands.addAll(FlowInstruments.generated());
         return commands;
     }
 

@@ -143,9 +143,7 @@ public final class Market {
             .forEach(participant -> definitions.add(new DefineParticipant().participant(participant)));
         SESSIONS.forEach(session -> definitions.add(
             new DefineSession().newSession(session).participant(participantOf(session)).window(windowOf(session))));
-        for (int i = 0; i < FlowInstruments.GENERATED; i++) {
-            definitions.add(FlowInstruments.generated(FlowInstruments.GENERATED_FIRST + i));
-        }
+        definitions.addAll(FlowInstruments.generated());
         if (orderly) {
             definitions.add(FlowInstruments.recorded());
         }

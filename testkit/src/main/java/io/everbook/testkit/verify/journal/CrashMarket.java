@@ -46,9 +46,7 @@ final class CrashMarket {
         }
         definitions.add(
             new DefineSession().newSession(CANCELLER).participant(PARTICIPANT).window(WINDOW).risk(true));
-        for (int i = 0; i < FlowInstruments.GENERATED; i++) {
-            definitions.add(FlowInstruments.generated(FlowInstruments.GENERATED_FIRST + i));
-        }
+        definitions.addAll(FlowInstruments.generated());
         return definitions;
     }
 }
