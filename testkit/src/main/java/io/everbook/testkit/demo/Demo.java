@@ -50,17 +50,15 @@ final class Demo {
         final Workspace workspace = new Workspace("demo", config.directory());
         report.line("%s, %,d commands per second, leader kills: %d, files in %s", config.flow(), config.rate(),
             config.kills().size(), workspace.disk());
-        final Cleanup cleanup = new Cleanup(workspace);
-        try (DemoRun run = new DemoRun(config, workspace, parts);
-            Console console = page == null ? null : Consoles.launch(run.cluster(), workspace, page)) {
+        try (Cleanup cleanup = new Cleanup(workspace);
+            DemoRun run = new DemoRun(config, workspace, parts);
+            Console console = page == null ? null : Consoles.launch(run.rig(), page)) {
             if (console != null) {
                 live.printf("the console is at http://127.0.0.1:%d/%n", console.port());
             }
-            run.endWith(cleanup);
+            cleanup.alsoKill(run.rig());
             runWatched(run);
             return evaluate(run, workspace);
-        } finally {
-            cleanup.close();
         }
     }
 

@@ -2,16 +2,13 @@ package io.everbook.testkit.demo;
 
 import io.everbook.api.EverbookException;
 import io.everbook.testkit.measure.TimeSpan;
-import io.everbook.testkit.process.Cleanup;
 import io.everbook.testkit.process.Hosts;
+import io.everbook.testkit.process.Rig;
 import io.everbook.testkit.process.RunComponents;
-import io.everbook.testkit.process.SiteGroup;
 import io.everbook.testkit.process.Waiting;
 import io.everbook.testkit.process.Workspace;
-import io.everbook.testkit.verify.client.ClientHost;
 import io.everbook.testkit.verify.client.Clients;
 import io.everbook.testkit.verify.client.Market;
-import io.everbook.testkit.verify.history.HistoryWriter;
 import org.agrona.CloseHelper;
 
 import java.util.ArrayList;
@@ -24,11 +21,10 @@ import java.util.concurrent.TimeUnit;
  */
 final class DemoRun implements AutoCloseable {
     private static final long LOGON_MS = 20_000;
+    private static final long LEADER_MS = 10_000;
     private static final long SETTLE_MS = 5_000;
     private final DemoConfig config;
-    private final Workspace workspace;
-    private final SiteGroup cluster;
-    private final ClientHost host;
+    private final Rig rig;
     private final Clients clients;
     private final List<Failover> failovers = new ArrayList<>();
     private volatile String phase = "starting the sites";
@@ -48,33 +44,21 @@ final class DemoRun implements AutoCloseable {
      */
     DemoRun(final DemoConfig config, final Workspace workspace, final RunComponents parts) {
         this.config = config;
-        this.workspace = workspace;
         final Market market = config.market();
-        this.cluster = new SiteGroup(DemoConfig.SITES, workspace, market.secrets(), parts, Hosts.LOOPBACK);
-        this.host = new ClientHost(market, cluster, Hosts.LOOPBACK, workspace, parts.opener());
-        this.clients = new Clients(host, new HistoryWriter(workspace.history()), config.seed(), config.rate());
+        this.rig = new Rig(DemoConfig.SITES, workspace, market.secrets(), parts, Hosts.LOOPBACK).timeoutMs(LEADER_MS);
+        this.clients = new Clients(rig, market, config.seed(), config.rate());
     }
 
     /** Performs the run. It ends by killing all sites at once, with no command in flight. */
     void run() {
-        cluster.start();
+        rig.start();
         phase = "defining";
         clients.define();
         clients.awaitLoggedOn(LOGON_MS);
         perform();
         CloseHelper.quietClose(clients);
-        cluster.killAll();
+        rig.killSites();
         phase = "all sites stopped";
-    }
-
-    /**
-     * Registers the run's processes, so that they stop however this process ends.
-     *
-     * @param cleanup the shutdown hook.
-     */
-    void endWith(final Cleanup cleanup) {
-        cleanup.alsoKill(cluster);
-        cleanup.alsoClose(host);
     }
 
     /** {@return the exception that aborted the run after its flow had started, or null} */
@@ -86,8 +70,8 @@ final class DemoRun implements AutoCloseable {
         return phase;
     }
 
-    SiteGroup cluster() {
-        return cluster;
+    Rig rig() {
+        return rig;
     }
 
     Clients clients() {
@@ -120,7 +104,7 @@ final class DemoRun implements AutoCloseable {
 
     @Override
     public void close() {
-        CloseHelper.quietCloseAll(clients, cluster, host);
+        CloseHelper.quietCloseAll(clients, rig);
     }
 
     private void perform() {
@@ -132,8 +116,8 @@ final class DemoRun implements AutoCloseable {
             phase = "ending";
             measure();
             clients.close();
-            cluster.awaitLevel();
-            levelSequence = cluster.sites().stream().mapToLong(site -> site.state().sequence()).min().orElse(0);
+            rig.awaitLevel();
+            levelSequence = rig.sites().stream().mapToLong(site -> site.state().sequence()).min().orElse(0);
         } catch (final EverbookException | IllegalStateException e) {
             failure = e;
         }
@@ -142,7 +126,7 @@ final class DemoRun implements AutoCloseable {
     private void flow() {
         clients.flow(true);
         steady();
-        final LeaderChange change = new LeaderChange(cluster, host, clients, workspace);
+        final LeaderChange change = new LeaderChange(rig, clients);
         for (final Failover.Cause cause : config.kills()) {
             phase = "failover " + (failovers.size() + 1);
             final Failover failover = change.begin(cause);

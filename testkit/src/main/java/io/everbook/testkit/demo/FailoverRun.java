@@ -62,26 +62,19 @@ public final class FailoverRun {
 
     private double[] run(final List<Failover.Cause> causes) {
         final Workspace workspace = new Workspace("bench", directory);
-        final Cleanup cleanup = new Cleanup(workspace);
-        try (DemoRun run = new DemoRun(
-            new DemoConfig(causes.size(), rate, causes, steadyMs, null, directory, directory != null),
-            workspace, parts())) {
-            run.endWith(cleanup);
+        final DemoConfig config =
+            new DemoConfig(causes.size(), rate, causes, steadyMs, null, directory, directory != null);
+        try (Cleanup cleanup = new Cleanup(workspace);
+            DemoRun run = new DemoRun(config, workspace, RunComponents.real().with(settings))) {
+            cleanup.alsoKill(run.rig());
             run.run();
             return gaps(run, workspace);
-        } finally {
-            cleanup.close();
         }
     }
 
     /** {@return the total number of commands that were in doubt when their session logged on to a new leader} */
     public long inDoubt() {
         return inDoubt;
-    }
-
-    private RunComponents parts() {
-        final RunComponents real = RunComponents.real();
-        return new RunComponents(real.java(), real.siteMain(), real.opener(), settings);
     }
 
     private double[] gaps(final DemoRun run, final Workspace workspace) {

@@ -1,11 +1,8 @@
 package io.everbook.testkit.demo;
 
-import io.everbook.api.EverbookException;
-import io.everbook.testkit.process.SiteGroup;
+import io.everbook.testkit.process.Rig;
 import io.everbook.testkit.process.SiteProcess;
 import io.everbook.testkit.process.Waiting;
-import io.everbook.testkit.process.Workspace;
-import io.everbook.testkit.verify.client.ClientHost;
 import io.everbook.testkit.verify.client.Clients;
 
 /**
@@ -22,17 +19,12 @@ final class LeaderChange {
     private static final int WANTED_IN_FLIGHT = 3 * DemoConfig.MIN_IN_FLIGHT;
     private static final long BURST_MS = 100;
     private static final long RECOVERY_MS = 20_000;
-    private static final long LEADER_MS = 10_000;
-    private final SiteGroup cluster;
-    private final Workspace workspace;
-    private final ClientHost host;
+    private final Rig rig;
     private final Clients clients;
 
-    LeaderChange(final SiteGroup cluster, final ClientHost host, final Clients clients, final Workspace workspace) {
-        this.cluster = cluster;
-        this.host = host;
+    LeaderChange(final Rig rig, final Clients clients) {
+        this.rig = rig;
         this.clients = clients;
-        this.workspace = workspace;
     }
 
     /**
@@ -42,9 +34,9 @@ final class LeaderChange {
      * @return the record of the leader change.
      */
     Failover begin(final Failover.Cause cause) {
-        final SiteProcess leader = leader();
+        final SiteProcess leader = rig.leader();
         return switch (cause) {
-            case MOVE -> PlannedMove.from(leader, workspace, host.driverDirectory());
+            case MOVE -> PlannedMove.from(leader, rig);
             case KILL -> kill(leader, cause, 0);
             case KILL_BEFORE_EGRESS -> {
                 stopBeforeEgress(leader);
@@ -67,14 +59,14 @@ final class LeaderChange {
         if (failover.cause() == Failover.Cause.MOVE) {
             return;
         }
-        final SiteProcess killed = site(failover.leader());
+        final SiteProcess killed = rig.site(failover.leader());
         killed.kill();
         final long answered = clients.answered();
         Waiting.until(() -> clients.answered() > answered + DemoConfig.MIN_IN_FLIGHT || !clients.isAlive(),
             RECOVERY_MS, () -> "responses after the loss of " + killed.name());
         killed.start();
-        cluster.awaitCaughtUp(killed);
-        failover.recovered(leader().name(), System.nanoTime());
+        rig.awaitCaughtUp(killed);
+        failover.recovered(rig.leader().name(), System.nanoTime());
     }
 
     private void stopBeforeEgress(final SiteProcess leader) {
@@ -101,18 +93,5 @@ final class LeaderChange {
             leader.killNow();
         });
         return new Failover(cause, leader.name(), inFlight, killedNs[0], leader.stoppedAt());
-    }
-
-    private SiteProcess leader() {
-        Waiting.until(() -> {
-            cluster.askStates();
-            return cluster.leader().isPresent();
-        }, LEADER_MS, () -> "a leader");
-        return cluster.leader().orElseThrow();
-    }
-
-    private SiteProcess site(final String name) {
-        return cluster.sites().stream().filter(site -> site.name().equals(name)).findFirst()
-            .orElseThrow(() -> new EverbookException("no site " + name));
     }
 }

@@ -59,7 +59,7 @@ final class LiveView implements AutoCloseable {
 
     private void watch() {
         while (running) {
-            run.cluster().askStates();
+            run.rig().askStates();
             rest(ANSWER_MS);
             draw();
             rest((terminal ? TERMINAL_MS : PLAIN_MS) - ANSWER_MS);
@@ -83,7 +83,7 @@ final class LiveView implements AutoCloseable {
         }
         drawn = 0;
         line(summary);
-        run.cluster().sites().forEach(site -> line(line(site)));
+        run.rig().sites().forEach(site -> line(line(site)));
         List.copyOf(run.failovers()).forEach(failover -> line(line(failover)));
     }
 
@@ -106,7 +106,7 @@ final class LiveView implements AutoCloseable {
 
     private String sites() {
         final StringBuilder text = new StringBuilder();
-        for (final SiteProcess site : run.cluster().sites()) {
+        for (final SiteProcess site : run.rig().sites()) {
             text.append("  ").append(site.name()).append(' ').append(role(site));
             if (site.state().sequence() > 0) {
                 text.append(' ').append(site.state().sequence());

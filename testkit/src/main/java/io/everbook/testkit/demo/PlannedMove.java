@@ -1,10 +1,10 @@
 package io.everbook.testkit.demo;
 
 import io.everbook.api.EverbookException;
-import io.everbook.site.SiteConfig;
 import io.everbook.site.Switchover;
+import io.everbook.testkit.process.Rig;
 import io.everbook.testkit.process.SiteProcess;
-import io.everbook.testkit.process.Workspace;
+import io.everbook.testkit.verify.client.ClientHost;
 
 /**
  * Performs a switchover to the next site while trading continues.
@@ -17,13 +17,12 @@ final class PlannedMove {
      * Performs the switchover.
      *
      * @param leader the leader that leads now.
-     * @param workspace the directories of the run.
-     * @param driver directory of the media driver to use.
+     * @param rig its clients' media driver must be running.
      * @return the record of the leader change.
      */
-    static Failover from(final SiteProcess leader, final Workspace workspace, final String driver) {
-        final SiteConfig config = SiteConfig.load(workspace.configuration(leader.name()));
-        try (Switchover switchover = new Switchover(config, null, driver)) {
+    static Failover from(final SiteProcess leader, final Rig rig) {
+        try (Switchover switchover =
+            new Switchover(rig.config(leader.name()), null, rig.driverDirectory(ClientHost.NAME))) {
             switchover.states();
             final Failover failover =
                 new Failover(Failover.Cause.MOVE, leader.name(), 0, System.nanoTime(), leader.stoppedAt());

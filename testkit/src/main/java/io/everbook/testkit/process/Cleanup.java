@@ -13,7 +13,7 @@ public final class Cleanup implements AutoCloseable {
     private final Workspace workspace;
     private final Thread hook = new Thread(this::cleanUp, "cleanup");
     private final List<AutoCloseable> toClose = new CopyOnWriteArrayList<>();
-    private volatile SiteGroup cluster;
+    private volatile Rig rig;
 
     /**
      * Installs the hook.
@@ -26,12 +26,12 @@ public final class Cleanup implements AutoCloseable {
     }
 
     /**
-     * Registers sites to kill.
+     * Registers a rig whose processes the hook kills first.
      *
      * @param running the sites.
      */
-    public void alsoKill(final SiteGroup running) {
-        cluster = running;
+    public void alsoKill(final Rig running) {
+        rig = running;
     }
 
     /**
@@ -57,8 +57,8 @@ public final class Cleanup implements AutoCloseable {
 
     private void cleanUp() {
         try {
-            if (cluster != null) {
-                cluster.killAll();
+            if (rig != null) {
+                rig.killProcesses();
             }
         } finally {
             CloseHelper.quietCloseAll(toClose);

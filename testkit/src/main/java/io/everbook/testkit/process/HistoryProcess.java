@@ -1,10 +1,7 @@
 package io.everbook.testkit.process;
 
 import io.everbook.api.EverbookException;
-import io.everbook.cli.Everbook;
-import io.everbook.site.generation.SyncedFile;
 
-import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
@@ -16,7 +13,7 @@ public final class HistoryProcess implements AutoCloseable {
     /** The name of the command, and the prefix of its settings. */
     public static final String NAME = "history";
 
-    private final Workspace workspace;
+    private final Rig rig;
     private final String name;
     private final ReaderKey key;
     private final String url;
@@ -25,25 +22,16 @@ public final class HistoryProcess implements AutoCloseable {
     /**
      * Prepares a writer.
      *
-     * @param workspace the directories of the run.
+     * @param rig starts it, and kills it at the end of the run.
      * @param name the name of its directory, configuration and logs.
      * @param key its access to the sites.
      * @param url the JDBC URL of the database.
      */
-    public HistoryProcess(final Workspace workspace, final String name, final ReaderKey key, final String url) {
-        this.workspace = workspace;
+    public HistoryProcess(final Rig rig, final String name, final ReaderKey key, final String url) {
+        this.rig = rig;
         this.name = name;
         this.key = key;
         this.url = url;
-    }
-
-    /** {@return the settings of a gateway that reads this writer's database} */
-    public String gatewaySettings() {
-        return settings("gateway", "gateway");
-    }
-
-    private String settings(final String prefix, final String directory) {
-        return key.settings(prefix, directory) + "history.url=" + url + "\n";
     }
 
     /**
@@ -54,10 +42,8 @@ public final class HistoryProcess implements AutoCloseable {
      * @return its process id.
      */
     public long start(final JavaCommand java, final String... lines) {
-        final Path file = workspace.configuration(name);
-        SyncedFile.write(file, settings(NAME, name) + String.join("\n", lines));
-        process = ChildProcess.start(
-            name, java.of(Everbook.class.getName(), NAME, "--config", file.toString()), workspace.logs(), line -> { });
+        key.configure(NAME, name, "history.url=" + url, String.join("\n", lines));
+        process = rig.startService(name, java, line -> { }, NAME);
         return process.pid();
     }
 
@@ -78,7 +64,7 @@ public final class HistoryProcess implements AutoCloseable {
      */
     public long sequence(final Connection database) {
         if (!process.isAlive()) {
-            throw new EverbookException("the history writer exited; see " + workspace.logs());
+            throw new EverbookException("the history writer exited; see " + rig.workspace().logs());
         }
         return number(database, "SELECT COUNT(to_regclass('history_position'))") == 0
             ? 0 : number(database, "SELECT sequence FROM history_position");

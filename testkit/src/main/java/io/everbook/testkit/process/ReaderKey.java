@@ -12,23 +12,20 @@ import java.nio.file.Path;
 /** The key and the settings with which gateways and history writers reach sites on loopback. Immutable. */
 public final class ReaderKey {
     private final NewKey key = NewKey.pair();
-    private final Workspace workspace;
-    private final SiteGroup sites;
+    private final Rig rig;
     private final String symbols;
     private final Path file;
 
     /**
      * Writes a new key to a file. The sites must accept its {@link #definition()} before it is used.
      *
-     * @param workspace the directories of the run.
-     * @param sites the sites whose journal is read.
+     * @param rig the sites whose journal is read.
      * @param symbols the settings that name the instruments.
      */
-    public ReaderKey(final Workspace workspace, final SiteGroup sites, final String symbols) {
-        this.workspace = workspace;
-        this.sites = sites;
+    public ReaderKey(final Rig rig, final String symbols) {
+        this.rig = rig;
         this.symbols = symbols;
-        file = workspace.configuration("reader-key");
+        file = rig.workspace().configuration("reader-key");
         SyncedFile.write(file, Genesis.OPERATOR_PARTICIPANT + ":" + key.own());
     }
 
@@ -40,18 +37,22 @@ public final class ReaderKey {
 
     /** {@return the configuration of a client in this process} */
     public ClientConfig client() {
-        return new ClientConfig().members(sites.members()).participant(Genesis.OPERATOR_PARTICIPANT).secret(key.own());
+        return new ClientConfig().members(rig.members()).participant(Genesis.OPERATOR_PARTICIPANT).secret(key.own());
     }
 
     /**
-     * {@return the lines of a process's configuration}
+     * Writes the configuration of a service.
      *
      * @param prefix {@code history} or {@code gateway}.
-     * @param name the name of its directory.
+     * @param name the name of its file and its directory.
+     * @param lines further settings.
+     * @return the file.
      */
-    public String settings(final String prefix, final String name) {
-        return String.join("\n", "cluster.members=" + sites.members(), "cluster.standbys=" + sites.standbys(), symbols,
-            prefix + ".dir=" + workspace.shm().resolve(name), prefix + ".host=127.0.0.1",
-            prefix + ".credentialsFile=" + file, "");
+    public Path configure(final String prefix, final String name, final String... lines) {
+        final Path configuration = rig.workspace().configuration(name);
+        SyncedFile.write(configuration, String.join("\n", "cluster.members=" + rig.members(),
+            "cluster.standbys=" + rig.standbys(), symbols, prefix + ".dir=" + rig.workspace().shm().resolve(name),
+            prefix + ".host=127.0.0.1", prefix + ".credentialsFile=" + file, String.join("\n", lines), ""));
+        return configuration;
     }
 }

@@ -56,12 +56,12 @@ final class SiteFiles {
      * @return the setting's value.
      */
     String members() {
-        return sites(SiteGroup::isMember);
+        return sites(Rig::isMember);
     }
 
     /** The {@code cluster.standbys} setting; empty where there are none. */
     String standbys() {
-        return sites(SiteGroup::isStandby);
+        return sites(Rig::isStandby);
     }
 
     private String sites(final Predicate<String> named) {
@@ -100,14 +100,14 @@ final class SiteFiles {
         secrets.forEach((participant, secret) -> properties.setProperty("auth." + participant, digest(secret)));
         if (!standbys().isEmpty()) {
             properties.setProperty("cluster.standbys", standbys());
-            properties.setProperty("site.role", SiteGroup.isStandby(name) ? "STANDBY" : "MEMBER");
+            properties.setProperty("site.role", Rig.isStandby(name) ? "STANDBY" : "MEMBER");
         }
-        if (SiteGroup.isSpare(name)) {
+        if (Rig.isSpare(name)) {
             properties.putAll(Map.of("cluster.standbys", sites(name::equals), "site.role", "STANDBY"));
         }
         if (settings.containsKey("readers") && hosts != Hosts.LOOPBACK) {
-            properties.setProperty("readers.live", hosts.address(name) + ":" + SiteGroup.LIVE_PORT);
-            properties.setProperty("readers.requests", hosts.address(name) + ":" + SiteGroup.REQUESTS_PORT);
+            properties.setProperty("readers.live", hosts.address(name) + ":" + Rig.LIVE_PORT);
+            properties.setProperty("readers.requests", hosts.address(name) + ":" + Rig.REQUESTS_PORT);
         }
         settings.forEach(properties::setProperty);
         properties.values().removeIf(""::equals);

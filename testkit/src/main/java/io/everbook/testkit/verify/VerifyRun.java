@@ -12,9 +12,9 @@ import io.everbook.testkit.process.Cleanup;
 import io.everbook.testkit.process.ControlledSite;
 import io.everbook.testkit.process.CpuShares;
 import io.everbook.testkit.process.Hosts;
+import io.everbook.testkit.process.Rig;
 import io.everbook.testkit.process.RigException;
 import io.everbook.testkit.process.RunComponents;
-import io.everbook.testkit.process.SiteGroup;
 import io.everbook.testkit.process.SiteLogs;
 import io.everbook.testkit.process.SiteProcess;
 import io.everbook.testkit.process.ThreadStall;
@@ -27,7 +27,6 @@ import io.everbook.testkit.verify.client.ClientHost;
 import io.everbook.testkit.verify.client.Clients;
 import io.everbook.testkit.verify.client.Market;
 import io.everbook.testkit.verify.fault.FaultTargets;
-import io.everbook.testkit.verify.history.HistoryWriter;
 import io.everbook.testkit.verify.run.FaultLog;
 import io.everbook.testkit.verify.run.FaultRecord;
 import io.everbook.testkit.verify.run.RunContext;
@@ -59,8 +58,7 @@ final class VerifyRun implements AutoCloseable {
     private final CpuShares shares;
     private final HostStalls hostStalls;
     private final VirtualNetwork network;
-    private final SiteGroup sites;
-    private final ClientHost host;
+    private final Rig rig;
     private final Clients clients;
     private final FaultTargets targets;
     private final FaultLog faults;
@@ -109,11 +107,10 @@ final class VerifyRun implements AutoCloseable {
         if (config.stallsThreads()) {
             parts.java().flag(ThreadStall.FLAG);
         }
-        sites = new SiteGroup(config.sites(), workspace, market.secrets(), parts.with(config.settings()), hosts);
-        cleanup.alsoKill(sites);
-        host = new ClientHost(market, sites, hosts, workspace, parts.opener());
-        clients = new Clients(host, new HistoryWriter(workspace.history()), config.seed(), config.rate());
-        targets = new FaultTargets(sites, network.faults(), clients, workspace, disks, shares);
+        rig = new Rig(config.sites(), workspace, market.secrets(), parts.with(config.settings()), hosts);
+        cleanup.alsoKill(rig);
+        clients = new Clients(rig, market, config.seed(), config.rate());
+        targets = new FaultTargets(rig, network.faults(), clients, workspace, disks, shares);
         faults = new FaultLog(this::logLengths, live);
         context = new RunContext(config.seed(), targets, clients, tally, faults, hostStalls);
         if (config.isOrderly()) {
@@ -139,7 +136,7 @@ final class VerifyRun implements AutoCloseable {
      */
     void play(final RunScript play) {
         try {
-            sites.start();
+            rig.start();
             clients.define();
             clients.flow(true);
             play.play(context);
@@ -213,7 +210,7 @@ final class VerifyRun implements AutoCloseable {
 
     @Override
     public void close() {
-        CloseHelper.quietCloseAll(targets, clients, sites, host, hostStalls, network, shares);
+        CloseHelper.quietCloseAll(targets, clients, rig, hostStalls, network, shares);
         if (verdict() != Verdict.VALID || config.keep()) {
             config.sites().forEach(this::copyFiles);
         }
@@ -273,7 +270,7 @@ final class VerifyRun implements AutoCloseable {
             counts = new Clients.Counts(0, 0, 0, 0, 0);
         }
         disks.values().forEach(LoopDisk::thaw);
-        sites.killAll();
+        rig.killSites();
         clients.close();
     }
 

@@ -4,9 +4,8 @@ import io.aeron.cluster.RecordingLog;
 import io.everbook.testkit.fault.network.ActiveLinkFault;
 import io.everbook.testkit.fault.network.VirtualNetwork;
 import io.everbook.testkit.flow.GeneratedFlow;
-import io.everbook.testkit.process.Hosts;
+import io.everbook.testkit.process.Rig;
 import io.everbook.testkit.process.RunComponents;
-import io.everbook.testkit.process.SiteGroup;
 import io.everbook.testkit.process.SiteProcess;
 import io.everbook.testkit.process.SiteState;
 import io.everbook.testkit.process.Waiting;
@@ -14,7 +13,6 @@ import io.everbook.testkit.process.Workspace;
 import io.everbook.testkit.verify.client.ClientHost;
 import io.everbook.testkit.verify.client.Clients;
 import io.everbook.testkit.verify.client.Market;
-import io.everbook.testkit.verify.history.HistoryWriter;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -46,8 +44,7 @@ final class PartitionHealRun implements AutoCloseable {
     private final Set<Long> leaders = new HashSet<>();
     private final Workspace workspace;
     private final VirtualNetwork network;
-    private final SiteGroup sites;
-    private final ClientHost host;
+    private final Rig sites;
     private final Clients clients;
 
     /**
@@ -62,10 +59,8 @@ final class PartitionHealRun implements AutoCloseable {
         hosts.add(ClientHost.NAME);
         network = VirtualNetwork.create(hosts, 1);
         final Market market = Market.orderly(1, session -> new GeneratedFlow(1, session));
-        sites =
-            new SiteGroup(DemoConfig.SITES, workspace, market.secrets(), RunComponents.real().with(settings), hosts());
-        host = new ClientHost(market, sites, hosts(), workspace, RunComponents.real().opener());
-        clients = new Clients(host, new HistoryWriter(workspace.history()), 1, RATE);
+        sites = new Rig(DemoConfig.SITES, workspace, market.secrets(), RunComponents.real().with(settings), network);
+        clients = new Clients(sites, market, 1, RATE);
         sites.start();
         clients.define();
         clients.flow(true);
@@ -88,7 +83,7 @@ final class PartitionHealRun implements AutoCloseable {
 
     Heal heal(final boolean leads, final long cutMs) {
         Waiting.holds(() -> false, STEADY_MS);
-        final SiteProcess leader = sites.leader().orElseThrow();
+        final SiteProcess leader = sites.currentLeader().orElseThrow();
         final SiteProcess site = leads ? leader : anyBut(leader);
         final long epoch = leader.state().epoch();
         final long cutNs = System.nanoTime();
@@ -113,7 +108,7 @@ final class PartitionHealRun implements AutoCloseable {
      * @return what it said on its error output.
      */
     String overstay() throws IOException {
-        final SiteProcess leader = sites.leader().orElseThrow();
+        final SiteProcess leader = sites.currentLeader().orElseThrow();
         final SiteProcess site = anyBut(leader);
         try (ActiveLinkFault cut = network.faults().isolate(site.name())) {
             final List<Path> log = logFiles(leader);
@@ -141,23 +136,8 @@ final class PartitionHealRun implements AutoCloseable {
     public void close() {
         clients.close();
         sites.close();
-        host.close();
         network.close();
         workspace.removeMemory();
-    }
-
-    private Hosts hosts() {
-        return new Hosts() {
-            @Override
-            public String address(final String host) {
-                return network.address(host);
-            }
-
-            @Override
-            public List<String> inside(final String host, final List<String> command) {
-                return network.inside(host, command);
-            }
-        };
     }
 
     private void watch(final BooleanSupplier until, final long timeoutMs) {

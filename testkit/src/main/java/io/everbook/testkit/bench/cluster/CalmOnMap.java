@@ -57,7 +57,7 @@ final class CalmOnMap {
     /** Returns the number of elections. */
     int run(final NetworkCluster cluster, final double minutes) {
         final long ms = Math.round(minutes * TimeUnit.MINUTES.toMillis(1));
-        final long epoch = cluster.leader().state().epoch();
+        final long epoch = cluster.rig().leader().state().epoch();
         final long startNs = System.nanoTime();
         startMs = System.currentTimeMillis();
         cluster.takeLatencies();
@@ -69,16 +69,16 @@ final class CalmOnMap {
         }
         cluster.awaitResponse();
         final long orders = Long.parseLong(cluster.takeLatencies().get("orders"));
-        countLeaderChanges(cluster.journal(cluster.leader()), epoch);
+        countLeaderChanges(cluster.journal(cluster.rig().leader()), epoch);
         report(minutes, Math.round(orders * 1e9 / (System.nanoTime() - startNs)), cluster.takeOutageMs(startNs));
         return electionsAtMs.size();
     }
 
     private void pause(final NetworkCluster cluster) {
-        final SiteProcess leader = cluster.leader();
+        final SiteProcess leader = cluster.rig().leader();
         final int members = RealisticMap.MEMBERS.size();
         final SiteProcess site = random.nextBoolean() ? leader
-            : cluster.sites().sites().get((leader.member() + random.nextInt(1, members)) % members);
+            : cluster.rig().sites().get((leader.member() + random.nextInt(1, members)) % members);
         final long plannedMs = random.nextLong(1, LIMIT_MS + 1);
         site.askState();
         final long[] timesNs = Stream.of(SystemCommand.run("sh", "-c", URGENT + PAUSE, Long.toString(site.pid()),

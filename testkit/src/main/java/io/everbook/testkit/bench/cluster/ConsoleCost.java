@@ -30,10 +30,10 @@ final class ConsoleCost {
     void run() {
         try (LoadDriver driver = new LoadDriver()) {
             final MeasuredCluster side = new ExchangeCluster(settings, driver.aeron());
-            final double[] ratios = side.started((sites, workspace) -> {
-                try (LoadClient client = side.connect(sites, workspace)) {
+            final double[] ratios = side.started(sites -> {
+                try (LoadClient client = side.connect(sites)) {
                     client.together(true);
-                    return rounds(side, client, () -> client.withoutLoad(() -> Consoles.launch(sites, workspace, 0)));
+                    return rounds(side, client, () -> client.withoutLoad(() -> Consoles.launch(sites, 0)));
                 }
             });
             report.field("rounds", ratios).field("scrapes", scrapes.get())

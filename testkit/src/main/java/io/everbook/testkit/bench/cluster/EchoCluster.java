@@ -6,9 +6,8 @@ import io.aeron.exceptions.TimeoutException;
 import io.everbook.client.Credentials;
 import io.everbook.site.SiteMember;
 import io.everbook.testkit.bench.support.Script;
+import io.everbook.testkit.process.Rig;
 import io.everbook.testkit.process.RunComponents;
-import io.everbook.testkit.process.SiteGroup;
-import io.everbook.testkit.process.Workspace;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
@@ -28,11 +27,11 @@ final class EchoCluster extends MeasuredCluster {
     }
 
     @Override
-    void prepare(final SiteGroup sites, final Workspace workspace) {
+    void prepare(final Rig sites) {
     }
 
     @Override
-    LoadSession open(final SiteGroup sites, final int index) {
+    LoadSession open(final Rig sites, final int index) {
         final AeronCluster.Context context = new AeronCluster.Context()
             .aeron(aeron)
             .ingressEndpoints(SiteMember.parseAll(sites.members()).stream()
@@ -46,7 +45,7 @@ final class EchoCluster extends MeasuredCluster {
     }
 
     @Override
-    double withReaders(final LoadClient client, final SiteGroup sites, final Workspace workspace) {
+    double withReaders(final LoadClient client, final Rig sites) {
         return 0;
     }
 

@@ -17,10 +17,9 @@ import io.everbook.testkit.bench.support.Script;
 import io.everbook.testkit.bench.support.Timed;
 import io.everbook.testkit.process.ControlledSite;
 import io.everbook.testkit.process.JavaCommand;
+import io.everbook.testkit.process.Rig;
 import io.everbook.testkit.process.RunComponents;
-import io.everbook.testkit.process.SiteGroup;
 import io.everbook.testkit.process.Waiting;
-import io.everbook.testkit.process.Workspace;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -56,8 +55,8 @@ final class ExchangeCluster extends MeasuredCluster {
     }
 
     @Override
-    void prepare(final SiteGroup sites, final Workspace workspace) {
-        final SiteConfig config = SiteConfig.load(workspace.configuration(sites.sites().get(0).name()));
+    void prepare(final Rig sites) {
+        final SiteConfig config = sites.config(sites.sites().get(0).name());
         final PeerStatus status =
             statuses(config).findAny().orElseThrow(() -> new EverbookException("no site reported its status"));
         try (OperatorSession operator = OperatorSession.open(
@@ -76,7 +75,7 @@ final class ExchangeCluster extends MeasuredCluster {
         // Sites that have only just started may not yet have agreed on the one that writes the snapshots.
         int snapshots = 0;
         do {
-            if (sites.leader().filter(sites::snapshot).isEmpty()) {
+            if (sites.currentLeader().filter(sites::snapshot).isEmpty()) {
                 throw new ElectionException("no leader took the first snapshot");
             }
         } while (++snapshots < MAX_SNAPSHOTS
@@ -94,18 +93,18 @@ final class ExchangeCluster extends MeasuredCluster {
     }
 
     @Override
-    LoadSession open(final SiteGroup sites, final int index) {
+    LoadSession open(final Rig sites, final int index) {
         return new ExchangeSession(client(sites, Script.TRADERS, Script.session(index)).aeron(aeron).mtu(clientMtu),
             Script.flow(index)::next, partOfTheFlow -> { });
     }
 
-    private static ClientConfig client(final SiteGroup sites, final int participant, final int session) {
+    private static ClientConfig client(final Rig sites, final int participant, final int session) {
         return new ClientConfig().members(sites.members()).participant(participant).session(session).secret(SECRET);
     }
 
     @Override
-    double withReaders(final LoadClient client, final SiteGroup sites, final Workspace workspace) {
-        try (JournalReaderProcesses readers = new JournalReaderProcesses(sites.sites(), workspace)) {
+    double withReaders(final LoadClient client, final Rig sites) {
+        try (JournalReaderProcesses readers = new JournalReaderProcesses(sites.sites(), sites.workspace())) {
             client.withoutLoad(Executors.callable(readers::awaitStarted));
             final double throughput = variant(client);
             client.withoutLoad(Executors.callable(readers::awaitCaughtUp));

@@ -3,9 +3,8 @@ package io.everbook.testkit.bench.cluster;
 import io.everbook.testkit.bench.support.Timed;
 import io.everbook.testkit.process.HistoryProcess;
 import io.everbook.testkit.process.ReaderKey;
+import io.everbook.testkit.process.Rig;
 import io.everbook.testkit.process.RunComponents;
-import io.everbook.testkit.process.SiteGroup;
-import io.everbook.testkit.process.Workspace;
 import org.agrona.concurrent.SystemNanoClock;
 
 import java.io.PrintWriter;
@@ -35,7 +34,7 @@ public final class HistoryRate {
     private final Path against;
     private final StepLog progress;
     private long records;
-    private Workspace workspace;
+    private Rig rig;
     private ReaderKey key;
     private SpotCustomers customers;
     private LoadClient client;
@@ -69,12 +68,13 @@ public final class HistoryRate {
         try (LoadDriver driver = new LoadDriver()) {
             final ExchangeCluster cluster = new ExchangeCluster(
                 settings, driver.aeron(), RunComponents.measuredSiteJava().flag("-Xmx1g"), settings.clientMtu());
-            return cluster.started((group, directories) -> {
-                workspace = directories;
-                key = new ReaderKey(workspace, group, SpotCustomers.symbols());
+            return cluster.started(group -> {
+                rig = group;
+                key = new ReaderKey(rig, SpotCustomers.symbols());
                 SpotCustomers.definitions().forEach(cluster::alsoDefine);
-                cluster.alsoDefine(key.definition()).prepare(group, workspace);
-                customers = new SpotCustomers(key.client().aeron(driver.aeron()), workspace.disk().resolve("snapshot"));
+                cluster.alsoDefine(key.definition()).prepare(rig);
+                customers =
+                    new SpotCustomers(key.client().aeron(driver.aeron()), rig.workspace().disk().resolve("snapshot"));
                 return measure(cluster, group);
             });
         }
@@ -85,7 +85,7 @@ public final class HistoryRate {
         return failed.isEmpty();
     }
 
-    private Map<String, Object> measure(final ExchangeCluster cluster, final SiteGroup sites) {
+    private Map<String, Object> measure(final ExchangeCluster cluster, final Rig sites) {
         try (LoadClient load = new LoadClient(List.of(customers), SystemNanoClock.INSTANCE, LoadDriver.backoff())) {
             client = load;
             client.together(true);
@@ -121,7 +121,7 @@ public final class HistoryRate {
     }
 
     private MeasuredWriter writer(final String name) throws SQLException {
-        return new MeasuredWriter(url -> new HistoryProcess(workspace, name, key, url));
+        return new MeasuredWriter(url -> new HistoryProcess(rig, name, key, url));
     }
 
     private double store(final MeasuredWriter writer) throws SQLException {
@@ -179,7 +179,7 @@ public final class HistoryRate {
         check(name, expected.equals(found), expected.equals(found));
     }
 
-    private double measureSites(final ExchangeCluster cluster, final SiteGroup sites) {
+    private double measureSites(final ExchangeCluster cluster, final Rig sites) {
         progress.accept("three sites at full load");
         cluster.warmUp(client, 1);
         final CpuMeter cpu = new CpuMeter(MeasuredCluster.pids(sites));
@@ -199,7 +199,7 @@ public final class HistoryRate {
     private void measureGateway(final double sitesRate) {
         final long last = end();
         progress.accept("a gateway reads " + last + " records");
-        try (MeasuredGateway gateway = new MeasuredGateway(workspace, key)) {
+        try (MeasuredGateway gateway = new MeasuredGateway(rig, key)) {
             final ReaderRate rate = client.withoutLoad(() -> gateway.read(last));
             put("gatewayPerSecond", Math.round(rate.perSecond()));
             put("gatewayCpuUsPerRecord", rate.totalCpuUs());

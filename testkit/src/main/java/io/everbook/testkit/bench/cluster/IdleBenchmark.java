@@ -1,7 +1,7 @@
 package io.everbook.testkit.bench.cluster;
 
 import io.everbook.cli.support.Report;
-import io.everbook.testkit.process.SiteGroup;
+import io.everbook.testkit.process.Rig;
 
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -35,7 +35,7 @@ final class IdleBenchmark {
     }
 
     private double measure(
-        final MeasuredCluster exchange, final LoadClient client, final SiteGroup sites, final double seconds) {
+        final MeasuredCluster exchange, final LoadClient client, final Rig sites, final double seconds) {
         exchange.warmUp(client, 1);
         client.drain();
         client.rest(SETTLE_SECONDS);

@@ -6,8 +6,8 @@ import io.everbook.testkit.bench.support.Script;
 import io.everbook.testkit.process.Cleanup;
 import io.everbook.testkit.process.Hosts;
 import io.everbook.testkit.process.JavaCommand;
+import io.everbook.testkit.process.Rig;
 import io.everbook.testkit.process.RunComponents;
-import io.everbook.testkit.process.SiteGroup;
 import io.everbook.testkit.process.SiteProcess;
 import io.everbook.testkit.process.Workspace;
 import org.HdrHistogram.Histogram;
@@ -17,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
@@ -72,45 +73,37 @@ abstract class MeasuredCluster {
      * @return the result.
      * @throws ElectionException if the leader changed meanwhile.
      */
-    final <T> T loaded(final BiFunction<LoadClient, SiteGroup, T> task) {
-        return started((sites, workspace) -> {
-            try (LoadClient client = connect(sites, workspace)) {
+    final <T> T loaded(final BiFunction<LoadClient, Rig, T> task) {
+        return started(sites -> {
+            try (LoadClient client = connect(sites)) {
                 return task.apply(client, sites);
             }
         });
     }
 
-    final <T> T started(final BiFunction<SiteGroup, Workspace, T> task) {
+    final <T> T started(final Function<Rig, T> task) {
         final Workspace workspace = new Workspace("bench", null);
-        final Cleanup cleanup = new Cleanup(workspace);
-        try {
-            final T result = started(task, workspace, cleanup);
-            workspace.removeTemporary();
-            return result;
+        final T result;
+        try (Cleanup cleanup = new Cleanup(workspace);
+            Rig rig = new Rig(SITES, workspace, SECRETS, parts, Hosts.LOOPBACK)) {
+            cleanup.alsoKill(rig);
+            rig.start();
+            result = task.apply(rig);
         } catch (final ElectionException ex) {
             workspace.removeTemporary();
             throw ex;
-        } finally {
-            cleanup.close();
         }
-    }
-
-    private <T> T started(
-        final BiFunction<SiteGroup, Workspace, T> task, final Workspace workspace, final Cleanup cleanup) {
-        try (SiteGroup sites = new SiteGroup(SITES, workspace, SECRETS, parts, Hosts.LOOPBACK)) {
-            cleanup.alsoKill(sites);
-            sites.start();
-            return task.apply(sites, workspace);
-        }
+        workspace.removeTemporary();
+        return result;
     }
 
     /** Prepares the running sites for the load. */
-    abstract void prepare(SiteGroup sites, Workspace workspace);
+    abstract void prepare(Rig sites);
 
-    abstract LoadSession open(SiteGroup sites, int index);
+    abstract LoadSession open(Rig sites, int index);
 
     /** Measures the throughput with a reader on each journal, or returns 0 if there are no journals. */
-    abstract double withReaders(LoadClient client, SiteGroup sites, Workspace workspace);
+    abstract double withReaders(LoadClient client, Rig sites);
 
     /** Describes the work of the round so far. */
     abstract Map<String, Object> workload(LoadClient client);
@@ -136,8 +129,8 @@ abstract class MeasuredCluster {
         client.windowed(settings.warmUpSeconds() * part * (1 - PACED_PART), settings.window());
     }
 
-    private RoundResult measure(final SiteGroup sites, final Workspace workspace) {
-        try (LoadClient client = connect(sites, workspace)) {
+    private RoundResult measure(final Rig sites) {
+        try (LoadClient client = connect(sites)) {
             client.together(true);
             warmUp(client, 1);
             final Map<String, Long> pids = pids(sites);
@@ -153,23 +146,22 @@ abstract class MeasuredCluster {
             client.paced(Math.min(settings.latencySeconds(), settings.warmUpSeconds() * REWARM_FRACTION),
                 settings.rate());
             final Histogram latency = client.paced(settings.latencySeconds(), settings.rate());
-            final double withReaders = settings.variants() ? withReaders(client, sites, workspace) : 0;
+            final double withReaders = settings.variants() ? withReaders(client, sites) : 0;
             client.together(false);
             final double oneByOne = settings.variants() ? variant(client) : 0;
             return new RoundResult(throughput, oneByOne, withReaders, latency, used, threads, workload);
         }
     }
 
-    final LoadClient connect(final SiteGroup sites, final Workspace workspace) {
-        prepare(sites, workspace);
+    final LoadClient connect(final Rig sites) {
+        prepare(sites);
         return new LoadClient(IntStream.range(0, Script.SESSIONS).mapToObj(index -> open(sites, index)).toList(),
             SystemNanoClock.INSTANCE, LoadDriver.backoff());
     }
 
-    static Map<String, Long> pids(final SiteGroup sites) {
+    static Map<String, Long> pids(final Rig sites) {
         final Map<String, Long> pids = new LinkedHashMap<>();
-        sites.askStates();
-        final String leader = sites.leader().map(SiteProcess::name).orElse("");
+        final String leader = sites.currentLeader().map(SiteProcess::name).orElse("");
         sites.sites().forEach(site ->
             pids.put(site.name().equals(leader) ? "leader" : "follower " + site.name(), site.pid()));
         pids.put("load", ProcessHandle.current().pid());

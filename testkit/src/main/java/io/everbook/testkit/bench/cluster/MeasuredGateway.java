@@ -1,11 +1,10 @@
 package io.everbook.testkit.bench.cluster;
 
 import io.everbook.api.EverbookException;
-import io.everbook.cli.Everbook;
-import io.everbook.site.generation.SyncedFile;
 import io.everbook.testing.FreePorts;
 import io.everbook.testkit.process.ChildProcess;
 import io.everbook.testkit.process.ReaderKey;
+import io.everbook.testkit.process.Rig;
 import io.everbook.testkit.process.Workspace;
 
 import java.io.IOException;
@@ -13,7 +12,6 @@ import java.io.InputStream;
 import java.net.Proxy;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.Map;
 
 /** A new gateway process that serves FIX and JSON, and has no connected customers. Not thread-safe. */
@@ -26,14 +24,10 @@ final class MeasuredGateway implements AutoCloseable {
     private final Workspace workspace;
     private final ChildProcess process;
 
-    MeasuredGateway(final Workspace workspace, final ReaderKey key) {
-        this.workspace = workspace;
-        final Path file = workspace.configuration(NAME);
-        SyncedFile.write(file,
-            key.settings(NAME, NAME) + "fix.listen=127.0.0.1:" + (port + 1) + "\njson.listen=127.0.0.1:" + (port + 2));
-        process = ChildProcess.start(NAME, ReaderRate.java().of(Everbook.class.getName(), NAME,
-            "--config", file.toString(), "--metrics", Integer.toString(port)), workspace.logs(), line -> { });
-        Runtime.getRuntime().addShutdownHook(new Thread(process::killNow));
+    MeasuredGateway(final Rig rig, final ReaderKey key) {
+        workspace = rig.workspace();
+        key.configure(NAME, NAME, "fix.listen=127.0.0.1:" + (port + 1), "json.listen=127.0.0.1:" + (port + 2));
+        process = rig.startService(NAME, ReaderRate.java(), line -> { }, NAME, "--metrics", Integer.toString(port));
     }
 
     ReaderRate read(final long records) {

@@ -34,7 +34,6 @@ final class MeasuredWriter implements AutoCloseable {
     /** Starts the server. The function configures the writer for a JDBC URL. */
     MeasuredWriter(final Function<String, HistoryProcess> writer) throws SQLException {
         process = writer.apply(postgres.url());
-        Runtime.getRuntime().addShutdownHook(new Thread(process::kill));
         database = process.connect();
         sql = new Sql(database);
         emptyBytes = number(SIZE);

@@ -11,11 +11,10 @@ import io.everbook.testkit.measure.TimeSpan;
 import io.everbook.testkit.process.ChildProcess;
 import io.everbook.testkit.process.Cleanup;
 import io.everbook.testkit.process.CpuShares;
-import io.everbook.testkit.process.Hosts;
 import io.everbook.testkit.process.JavaCommand;
 import io.everbook.testkit.process.ReleasedBuild;
+import io.everbook.testkit.process.Rig;
 import io.everbook.testkit.process.RunComponents;
-import io.everbook.testkit.process.SiteGroup;
 import io.everbook.testkit.process.SiteProcess;
 import io.everbook.testkit.process.SiteState;
 import io.everbook.testkit.process.Waiting;
@@ -23,7 +22,6 @@ import io.everbook.testkit.process.Workspace;
 import io.everbook.testkit.verify.client.ClientHost;
 import io.everbook.testkit.verify.client.Clients;
 import io.everbook.testkit.verify.client.Market;
-import io.everbook.testkit.verify.history.HistoryWriter;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -33,7 +31,6 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -51,9 +48,7 @@ final class NetworkCluster {
     private final Workspace workspace;
     private final boolean isMap;
     private final LinkFaults links;
-    private final Hosts hosts;
-    private final SiteGroup sites;
-    private final ClientHost host;
+    private final Rig rig;
     private final ChildProcess clients;
     private volatile long answeredNs = System.nanoTime();
     private volatile String latencies;
@@ -108,24 +103,21 @@ final class NetworkCluster {
             RealisticMap.impose(links, names, ClientHost.NAME);
         }
         links.bypassSoundLinks();
-        hosts = shares.on(network);
         final Market market = Market.distant(SEED);
         final RunComponents real = RunComponents.real();
         final JavaCommand java =
             setup.jar() == null ? real.java() : ReleasedBuild.siteJava(real.java(), setup.jar()).orElseThrow();
-        sites = new SiteGroup(names, workspace, market.secrets(),
-            new RunComponents(java, real.siteMain(), real.opener(), setup.settings()), hosts);
-        cleanup.alsoKill(sites);
-        cleanup.alsoClose(sites);
-        host = new ClientHost(market, sites, hosts, workspace, real.opener());
-        cleanup.alsoClose(host);
-        sites.start();
-        try (Clients operator = new Clients(host, new HistoryWriter(workspace.history()), SEED, setup.rate())) {
+        rig = new Rig(names, workspace, market.secrets(),
+            new RunComponents(java, real.siteMain(), real.opener(), setup.settings()), shares.on(network));
+        cleanup.alsoKill(rig);
+        cleanup.alsoClose(rig);
+        rig.start();
+        try (Clients operator = new Clients(rig, market, SEED, setup.rate())) {
             operator.define();
             operator.awaitLoggedOn(TIMEOUT_MS);
         }
         clients = startClients(setup, market);
-        cleanup.alsoClose(clients);
+        rig.timeoutMs(TIMEOUT_MS).whileWaiting(this::requireClients);
     }
 
     /** Starts a cluster, measures it once it trades, and stops it. */
@@ -143,8 +135,8 @@ final class NetworkCluster {
         return result;
     }
 
-    SiteGroup sites() {
-        return sites;
+    Rig rig() {
+        return rig;
     }
 
     LinkFaults links() {
@@ -155,19 +147,14 @@ final class NetworkCluster {
         return workspace.journal(site.name());
     }
 
-    SiteProcess leader() {
-        await(() -> sites.leader().isPresent(), "a leader");
-        return sites.leader().orElseGet(this::leader);
-    }
-
     /** On the map, makes the member beside the clients the leader. A switchover is refused until it is ready. */
     void leadFromFirst() {
-        final SiteProcess first = sites.sites().get(0);
-        final SiteConfig config = SiteConfig.load(workspace.configuration(first.name()));
+        final SiteProcess first = rig.sites().get(0);
+        final SiteConfig config = rig.config(first.name());
         final long startNs = System.nanoTime();
-        while (isMap && leader() != first) {
+        while (isMap && rig.leader() != first) {
             try (Switchover switchover =
-                new Switchover(config, hosts.address(ClientHost.NAME), host.driverDirectory())) {
+                new Switchover(config, rig.hosts().address(ClientHost.NAME), rig.driverDirectory(ClientHost.NAME))) {
                 switchover.move(first.name());
             } catch (final EverbookException refused) {
                 if (TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs) > TIMEOUT_MS) {
@@ -185,7 +172,7 @@ final class NetworkCluster {
 
     void awaitResponse() {
         final long nowNs = System.nanoTime();
-        await(() -> answeredNs - nowNs > 0, "a response");
+        rig.await("a response", () -> answeredNs - nowNs > 0);
     }
 
     /** Returns the longest time between two responses that ended after an instant, and forgets all such times. */
@@ -205,24 +192,16 @@ final class NetworkCluster {
     Map<String, String> takeLatencies() {
         latencies = null;
         clients.writeLine(TimedClients.LATENCIES);
-        await(() -> latencies != null, "the responses to the clients' orders and to their wait for the safe mark");
+        rig.await("the responses to the clients' orders and to their wait for the safe mark", () -> latencies != null);
         return SiteState.fields(latencies);
     }
 
     /** Starts a site, and waits until it has caught up. It replays the whole log, so the timeout grows with the run. */
     void restart(final SiteProcess site) {
         site.start();
-        await(() -> site.state().caughtUp(), site.name() + " to catch up",
-            TIMEOUT_MS + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - createdNs));
-    }
-
-    private void await(final BooleanSupplier condition, final String what) {
-        await(condition, what, TIMEOUT_MS);
-    }
-
-    private void await(final BooleanSupplier condition, final String what, final long timeoutMs) {
-        Waiting.until(() -> requireClients() && condition.getAsBoolean(), timeoutMs,
-            () -> what + "; see " + workspace.logs());
+        Waiting.until(() -> requireClients() && site.state().caughtUp(),
+            TIMEOUT_MS + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - createdNs),
+            () -> site.name() + " to catch up; see " + workspace.logs());
     }
 
     private boolean requireClients() {
@@ -235,13 +214,13 @@ final class NetworkCluster {
     private ChildProcess startClients(final Setup setup, final Market market) {
         final JavaCommand java = RunComponents.siteJava();
         final List<String> command = (setup.jar() == null ? java : java.classPathFirst(setup.jar().toAbsolutePath()))
-            .of(TimedClients.class.getName(), sites.members(), hosts.address(ClientHost.NAME), host.driverDirectory(),
-                Integer.toString(setup.rate()));
+            .of(TimedClients.class.getName(), rig.members(), rig.hosts().address(ClientHost.NAME),
+                rig.driverDirectory(ClientHost.NAME), Integer.toString(setup.rate()));
         for (final int session : Market.sessions()) {
             final int participant = Market.participantOf(session);
             command.add(session + ":" + participant + ":" + market.secrets().get(participant));
         }
-        return ChildProcess.start("load", hosts.inside(ClientHost.NAME, command), workspace.logs(), this::onLine);
+        return rig.launch("load", ClientHost.NAME, command, this::onLine);
     }
 
     private void onLine(final String line) {

@@ -93,15 +93,15 @@ final class OutageComparison {
 
     private double strike(final NetworkCluster cluster, final Setup setup, final Event event) {
         recover(cluster);
-        cluster.sites().askStates();
+        cluster.rig().askStates();
         cluster.trade(steadyMs);
-        final SiteProcess leader = cluster.leader();
+        final SiteProcess leader = cluster.rig().leader();
         final long estimateMs = leader.promisedGapMs();
         final long struckNs = System.nanoTime();
         // The cut comes first, so that the host's kernel cannot report the end of the process.
         final ActiveLinkFault cut = event == Event.SILENT_LOSS ? cluster.links().isolate(leader.name()) : null;
         leader.kill();
-        final SiteProcess next = cluster.leader();
+        final SiteProcess next = cluster.rig().leader();
         cluster.awaitResponse();
         cluster.trade(AFTERMATH_MS);
         final double outageMs = cluster.takeOutageMs(struckNs);
@@ -114,7 +114,7 @@ final class OutageComparison {
     }
 
     private static void recover(final NetworkCluster cluster) {
-        for (final SiteProcess site : cluster.sites().sites()) {
+        for (final SiteProcess site : cluster.rig().sites()) {
             if (!site.isAlive()) {
                 cluster.restart(site);
             }

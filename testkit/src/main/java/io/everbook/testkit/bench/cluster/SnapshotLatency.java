@@ -1,6 +1,6 @@
 package io.everbook.testkit.bench.cluster;
 
-import io.everbook.testkit.process.SiteGroup;
+import io.everbook.testkit.process.Rig;
 import io.everbook.testkit.process.SiteProcess;
 
 import java.util.LinkedHashMap;
@@ -66,9 +66,8 @@ public final class SnapshotLatency {
             RATE, median(withMs), median(withoutMs), median(stoppedMs), withMs.length);
     }
 
-    private Void measure(final LoadClient client, final SiteGroup sites) {
-        sites.askStates();
-        final SiteProcess leader = sites.leader().orElseThrow();
+    private Void measure(final LoadClient client, final Rig sites) {
+        final SiteProcess leader = sites.currentLeader().orElseThrow();
         client.windowed(WARM_UP_SECONDS, WINDOW, WARM_UP_RATE);
         awaitSnapshot(client);
         client.paced(1, RATE);

@@ -1,7 +1,7 @@
 package io.everbook.testkit.fault.input;
 
 import io.everbook.site.SiteMember;
-import io.everbook.testkit.process.SiteGroup;
+import io.everbook.testkit.process.Rig;
 
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -19,8 +19,8 @@ enum SitePort {
     CATCHUP(SiteMember::catchup, 100, new int[][] {{111, 21, 36, 2}}),
     ARCHIVE(SiteMember::archive, 10, new int[][] {{101, 58, 16, 3}, {101, 6, 56, 1}, {101, 60, 16, 1}}),
     INQUIRY(SiteMember::inquiry, 20, new int[][] {{17_730, 300, 16, 1}, {17_730, 302, 48, 2}, {17_730, 305, 32, 2}}),
-    LIVE(site -> beside(site, SiteGroup.LIVE_PORT), 31, new int[][] {{17_730, 304, 8, 2}}),
-    REQUESTS(site -> beside(site, SiteGroup.REQUESTS_PORT), 40, new int[][] {{17_730, 304, 8, 2}});
+    LIVE(site -> beside(site, Rig.LIVE_PORT), 31, new int[][] {{17_730, 304, 8, 2}}),
+    REQUESTS(site -> beside(site, Rig.REQUESTS_PORT), 40, new int[][] {{17_730, 304, 8, 2}});
 
     /** The ports that every site has. */
     static final List<SitePort> OWN = List.of(INGRESS, CONSENSUS, LOG, CATCHUP, ARCHIVE, INQUIRY);

@@ -1,6 +1,6 @@
 package io.everbook.testkit.fault.network;
 
-import io.everbook.testkit.process.SiteGroup;
+import io.everbook.testkit.process.Rig;
 
 import java.time.Duration;
 import java.util.List;
@@ -54,7 +54,7 @@ public final class RealisticMap {
     }
 
     private static int place(final List<String> sites, final int index) {
-        return SiteGroup.isStandby(sites.get(index)) ? PROVIDERS : index % PROVIDERS;
+        return Rig.isStandby(sites.get(index)) ? PROVIDERS : index % PROVIDERS;
     }
 
     private static void join(final LinkFaults links, final String one, final String other, final int roundTripMs) {

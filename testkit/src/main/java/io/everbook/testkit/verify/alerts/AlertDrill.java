@@ -9,10 +9,13 @@ import io.everbook.journal.RegisteredReaders;
 import io.everbook.perpetuals.Perpetuals;
 import io.everbook.testkit.flow.GeneratedFlow;
 import io.everbook.testkit.process.Cleanup;
+import io.everbook.testkit.process.Hosts;
+import io.everbook.testkit.process.Rig;
 import io.everbook.testkit.process.RunComponents;
 import io.everbook.testkit.process.SiteProcess;
 import io.everbook.testkit.process.Waiting;
 import io.everbook.testkit.process.Workspace;
+import io.everbook.testkit.verify.client.Clients;
 import io.everbook.testkit.verify.client.Market;
 
 import java.io.IOException;
@@ -48,6 +51,9 @@ public final class AlertDrill {
             "EverbookExtensionFailed", "EverbookInstrumentUnpriced", "EverbookGatewayDown", "EverbookRequestsFailing",
             "EverbookOrdersRejected", "EverbookOrdersSlow", "EverbookNotServing", "EverbookMemberAside",
             EVENTS_DROPPED);
+    private static final Market MARKET = Market.orderly(1, session -> new GeneratedFlow(1, session));
+    private static final int RATE = 1_000;
+    private static final long LOGON_MS = 20_000;
     private static final long PATIENCE_MS = 45_000;
     private static final long AFTER_MS = 3_000;
     private static final long POLL_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(250);
@@ -56,14 +62,15 @@ public final class AlertDrill {
     private final Map<String, Set<String>> fired = new LinkedHashMap<>();
     private final List<String> failures = new ArrayList<>();
     private final Workspace workspace;
-    private final MonitoredSites watched;
+    private final Rig rig;
+    private final Clients clients;
     private final Prometheus prometheus;
     private final Report report;
 
-    private AlertDrill(
-        final Workspace workspace, final MonitoredSites watched, final Prometheus prometheus, final Report report) {
-        this.workspace = workspace;
-        this.watched = watched;
+    private AlertDrill(final Rig rig, final Clients clients, final Prometheus prometheus, final Report report) {
+        this.workspace = rig.workspace();
+        this.rig = rig;
+        this.clients = clients;
         this.prometheus = prometheus;
         this.report = report;
     }
@@ -94,17 +101,20 @@ public final class AlertDrill {
     }
 
     private static List<String> play(final Workspace workspace, final Report report) {
+        final RunComponents parts =
+            RunComponents.mistaken("FORGETS_WHEN_TOLD").with(Map.of("engine.extensions", Perpetuals.NAME));
         try (Cleanup cleanup = new Cleanup(workspace);
-            MonitoredSites watched =
-                new MonitoredSites(SITES, Market.orderly(1, session -> new GeneratedFlow(1, session)),
-                RunComponents.mistaken("FORGETS_WHEN_TOLD").with(Map.of("engine.extensions", Perpetuals.NAME)),
-                workspace);
+            Rig rig = new Rig(SITES, workspace, MARKET.secrets(), parts, Hosts.LOOPBACK).timeoutMs(LOGON_MS);
+            Clients clients = new Clients(rig, MARKET, 1, RATE);
             Prometheus prometheus = new Prometheus(workspace)) {
-            cleanup.alsoKill(watched.sites);
+            cleanup.alsoKill(rig);
             cleanup.alsoClose(prometheus);
-            watched.start();
+            rig.start();
+            clients.define();
+            clients.awaitLoggedOn(LOGON_MS);
+            clients.flow(true);
             prometheus.awaitReady();
-            return new AlertDrill(workspace, watched, prometheus, report).play();
+            return new AlertDrill(rig, clients, prometheus, report).play();
         } catch (final IOException ex) {
             throw new UncheckedIOException(ex);
         }
@@ -112,16 +122,15 @@ public final class AlertDrill {
 
     private List<String> play() throws IOException {
         expect("no console runs", "EverbookUnwatched");
-        try (Console console = watched.console(prometheus.consolePort)) {
+        try (Console console = Consoles.launch(rig, prometheus.consolePort)) {
             report.line("the console is at http://127.0.0.1:%d/", console.port());
             awaitQuiet();
             expect("all is well");
             clock();
             pause();
-            lose("a follower is killed", "EverbookOneLossFromStop", List.of(watched.follower()));
-            lose("two members are killed", "EverbookNoLeader", List.of(watched.leader(), watched.follower()));
-            lose("the standby is killed", "EverbookStandbyBehind",
-                List.of(watched.sites.sites().get(SITES.size() - 1)));
+            lose("a follower is killed", "EverbookOneLossFromStop", List.of(rig.follower()));
+            lose("two members are killed", "EverbookNoLeader", List.of(rig.leader(), rig.follower()));
+            lose("the standby is killed", "EverbookStandbyBehind", List.of(rig.sites().get(SITES.size() - 1)));
             reader();
             disk();
             perpetual();
@@ -138,13 +147,13 @@ public final class AlertDrill {
     private SiteProcess followerWithoutStandby() throws IOException {
         final String source = Files.readAllLines(workspace.logs().resolve(SITES.get(SITES.size() - 1) + ".out"))
             .stream().filter(line -> line.contains(" source=")).reduce("", (before, last) -> last);
-        final SiteProcess leader = watched.leader();
-        return watched.sites.sites().stream().filter(site -> site != leader && !source.endsWith("=" + site.name()))
+        final SiteProcess leader = rig.leader();
+        return rig.sites().stream().filter(site -> site != leader && !source.endsWith("=" + site.name()))
             .findFirst().orElseThrow();
     }
 
     private void clock() {
-        final SiteProcess follower = watched.follower();
+        final SiteProcess follower = rig.follower();
         follower.clock(500);
         expect("a clock is set ahead", "EverbookClocksApart");
         follower.clock(0);
@@ -152,7 +161,7 @@ public final class AlertDrill {
     }
 
     private void pause() {
-        final String leader = Long.toString(watched.leader().pid());
+        final String leader = Long.toString(rig.leader().pid());
         SystemCommand.run("kill", "-STOP", leader);
         LockSupport.parkNanos(PAUSE_NS);
         SystemCommand.run("kill", "-CONT", leader);
@@ -190,7 +199,7 @@ public final class AlertDrill {
     }
 
     private void perpetual() {
-        final TroubledPerpetual perpetual = new TroubledPerpetual(watched);
+        final TroubledPerpetual perpetual = new TroubledPerpetual(rig, clients, MARKET);
         perpetual.tripCircuitBreaker();
         expect("a circuit breaker starts an auction", "EverbookLongAuction");
         perpetual.lowerIndex();

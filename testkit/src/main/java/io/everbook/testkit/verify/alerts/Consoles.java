@@ -2,9 +2,7 @@ package io.everbook.testkit.verify.alerts;
 
 import io.everbook.console.Console;
 import io.everbook.console.ConsoleConfig;
-import io.everbook.site.SiteConfig;
-import io.everbook.testkit.process.SiteGroup;
-import io.everbook.testkit.process.Workspace;
+import io.everbook.testkit.process.Rig;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -27,14 +25,13 @@ public final class Consoles {
     /**
      * {@return a console on the loopback interface that treats all sites as local}
      *
-     * @param sites the sites, which need not be running yet.
-     * @param workspace the directories of the run.
+     * @param rig its sites need not be running yet.
      * @param port the port, or 0 for any free port.
      */
-    public static Console launch(final SiteGroup sites, final Workspace workspace, final int port) {
+    public static Console launch(final Rig rig, final int port) {
         final ConsoleConfig config =
             new ConsoleConfig().listen(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
-        sites.sites().forEach(site -> config.site(SiteConfig.load(workspace.configuration(site.name()))));
+        rig.sites().forEach(site -> config.site(rig.config(site.name())));
         return Console.launch(config);
     }
 

@@ -10,10 +10,12 @@ import io.everbook.api.DefineAccount;
 import io.everbook.api.DefineInstrument;
 import io.everbook.api.DefineSession;
 import io.everbook.api.EverbookException;
+import io.everbook.api.Explain;
 import io.everbook.api.MassCancel;
 import io.everbook.api.NewOrder;
 import io.everbook.api.Transfer;
 import io.everbook.cli.admin.OperatorSession;
+import io.everbook.client.ClientConfig;
 import io.everbook.engine.Genesis;
 import io.everbook.perpetuals.PerpetualCommands;
 import io.everbook.perpetuals.PerpetualSettings;
@@ -23,6 +25,9 @@ import io.everbook.protocol.InstrumentState;
 import io.everbook.protocol.Reason;
 import io.everbook.protocol.Side;
 import io.everbook.protocol.TimeInForce;
+import io.everbook.testkit.process.Rig;
+import io.everbook.testkit.verify.client.Clients;
+import io.everbook.testkit.verify.client.Market;
 
 import java.util.List;
 import java.util.UUID;
@@ -46,12 +51,16 @@ final class TroubledPerpetual {
     private static final long AMPLE = 1_000_000;
     private static final long HOUR_NS = TimeUnit.HOURS.toNanos(1);
 
-    private final MonitoredSites sites;
+    private final Rig rig;
+    private final Clients clients;
+    private final String secret;
     private long lastOrder;
 
     /** Lists the perpetual, and prices it for the rest of the drill. */
-    TroubledPerpetual(final MonitoredSites sites) {
-        this.sites = sites;
+    TroubledPerpetual(final Rig rig, final Clients clients, final Market market) {
+        this.rig = rig;
+        this.clients = clients;
+        secret = market.secrets().get(Genesis.OPERATOR_PARTICIPANT);
         final int firm = Genesis.OPERATOR_PARTICIPANT;
         List.of(new ChangePolicy().extension(Perpetuals.NAME),
             new DefineSession().newSession(TRADER).participant(firm),
@@ -63,9 +72,9 @@ final class TroubledPerpetual {
             new AdjustBalance().account(LONG).asset(QUOTE).deposit(PRICE * LOTS / LEVERAGE),
             new AdjustBalance().account(SHORT).asset(QUOTE).deposit(AMPLE),
             new Transfer().requestId(new UUID(1, 1)).fromAccount(Balances.CORRECTIONS_ACCOUNT)
-                .toAccount(Perpetuals.FUND_ACCOUNT).asset(QUOTE).amount(AMPLE)).forEach(sites::administer);
-        try (OperatorSession feed = sites.logOn(FEED)) {
-            sites.administer(PerpetualCommands.definePerpetual(INSTRUMENT, PerpetualSettings.builder()
+                .toAccount(Perpetuals.FUND_ACCOUNT).asset(QUOTE).amount(AMPLE)).forEach(clients::administer);
+        try (OperatorSession feed = logOn(FEED)) {
+            clients.administer(PerpetualCommands.definePerpetual(INSTRUMENT, PerpetualSettings.builder()
                 .tier(0, 50_000, LEVERAGE).maxPosition(100 * LOTS).quorum(1)
                 .maxAgeMs(TimeUnit.NANOSECONDS.toMillis(HOUR_NS)).build()));
             send(feed, index(PRICE));
@@ -74,7 +83,7 @@ final class TroubledPerpetual {
 
     /** Opens a position at the highest leverage. A second match, 2 % lower, then starts an auction. */
     void tripCircuitBreaker() {
-        try (OperatorSession trader = sites.logOn(TRADER)) {
+        try (OperatorSession trader = logOn(TRADER)) {
             send(trader, PerpetualCommands.setLeverage(LONG, INSTRUMENT, LEVERAGE));
             send(trader, order(LONG, Side.BUY, PRICE, LOTS));
             send(trader, order(SHORT, Side.SELL, PRICE, LOTS));
@@ -85,17 +94,17 @@ final class TroubledPerpetual {
 
     /** The long position loses twice its margin, and cannot be liquidated during the auction. */
     void lowerIndex() {
-        try (OperatorSession feed = sites.logOn(FEED)) {
+        try (OperatorSession feed = logOn(FEED)) {
             send(feed, index(PRICE - 2 * PRICE / LEVERAGE));
         }
     }
 
     /** The liquidation follows, and leaves the deficit to the fund. */
     void endAuction() {
-        try (OperatorSession trader = sites.logOn(TRADER)) {
+        try (OperatorSession trader = logOn(TRADER)) {
             send(trader, new MassCancel());
         }
-        sites.administer(new ChangeInstrumentState().instrument(INSTRUMENT).state(InstrumentState.CONTINUOUS));
+        clients.administer(new ChangeInstrumentState().instrument(INSTRUMENT).state(InstrumentState.CONTINUOUS));
     }
 
     private NewOrder order(final int account, final Side side, final long price, final long lots) {
@@ -113,5 +122,11 @@ final class TroubledPerpetual {
         if (outcome != Reason.NONE) {
             throw new EverbookException(command.getClass().getSimpleName() + " was rejected: " + outcome);
         }
+    }
+
+    /** Logs on to another session of the operator's firm. */
+    private OperatorSession logOn(final int session) {
+        return OperatorSession.open(new ClientConfig().members(rig.members()).session(session)
+            .participant(Genesis.OPERATOR_PARTICIPANT).secret(secret), new Explain().text("alert drill"));
     }
 }

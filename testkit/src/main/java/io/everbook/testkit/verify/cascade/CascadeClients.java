@@ -9,11 +9,10 @@ import io.everbook.client.ClientConfig;
 import io.everbook.client.ExchangeClient;
 import io.everbook.perpetuals.Perpetuals;
 import io.everbook.protocol.Reason;
-import io.everbook.testkit.process.ChildProcess;
+import io.everbook.testkit.process.Rig;
 import io.everbook.testkit.process.RunComponents;
 import io.everbook.testkit.process.Waiting;
-import io.everbook.testkit.process.Workspace;
-import io.everbook.testkit.verify.client.DriverProcess;
+import io.everbook.testkit.verify.client.ClientHost;
 import org.agrona.CloseHelper;
 
 import java.util.Map;
@@ -34,21 +33,16 @@ final class CascadeClients implements AutoCloseable {
     private final String members;
     private final String secret;
     private final String directory;
-    private final ChildProcess driver;
 
-    private volatile boolean isDriverReady;
     private int lastSender = CascadeMarket.OPERATOR;
 
-    CascadeClients(final String members, final String secret, final Workspace workspace) {
-        this.members = members;
+    CascadeClients(final Rig rig, final String secret) {
+        this.members = rig.members();
         this.secret = secret;
-        directory = workspace.shm().resolve("clients").toString();
-        driver = ChildProcess.start("clients", RunComponents.siteJava().of(DriverProcess.class.getName(), directory),
-            workspace.logs(), line -> isDriverReady = true);
+        directory = rig.startDriver(ClientHost.NAME, RunComponents.siteJava());
     }
 
     TradingSession connect(final int session, final EventListener listener) {
-        await("the clients' media driver", () -> isDriverReady);
         clients.put(session, new ExchangeClient(new ClientConfig().members(members).participant(session)
             .session(session).secret(secret).window(CascadeMarket.WINDOW).aeronDirectory(directory)
             .listener(listener)));
@@ -115,7 +109,6 @@ final class CascadeClients implements AutoCloseable {
     @Override
     public void close() {
         CloseHelper.quietCloseAll(clients.values());
-        driver.close();
     }
 
     /** Prices that cannot be sent during the failover are dropped, because newer ones follow. */

@@ -4,12 +4,11 @@ import io.everbook.api.EverbookException;
 import io.everbook.api.TradingSession;
 import io.everbook.embedded.StopPoint;
 import io.everbook.perpetuals.Perpetuals;
-import io.everbook.site.SiteConfig;
 import io.everbook.testkit.measure.JournalComparison;
 import io.everbook.testkit.process.Cleanup;
 import io.everbook.testkit.process.Hosts;
+import io.everbook.testkit.process.Rig;
 import io.everbook.testkit.process.RunComponents;
-import io.everbook.testkit.process.SiteGroup;
 import io.everbook.testkit.process.SiteLogs;
 import io.everbook.testkit.process.SiteProcess;
 import io.everbook.testkit.process.Waiting;
@@ -33,7 +32,7 @@ final class ClusterCascade implements AutoCloseable {
     private final CascadeMarket market;
     private final Workspace workspace;
     private final Consumer<String> progress;
-    private final SiteGroup sites;
+    private final Rig rig;
     private final CascadeClients clients;
     private final CancelProbe cancels;
 
@@ -49,10 +48,10 @@ final class ClusterCascade implements AutoCloseable {
             "engine.risk", "SPOT", "engine.extensions", Perpetuals.NAME,
             "engine.maxAccounts", Integer.toString(market.accounts()), "gray.commitMs", "0"));
         parts.java().flag("-Xms512m").flag("-Xmx2g");
-        sites = new SiteGroup(SITES, workspace,
+        rig = new Rig(SITES, workspace,
             CascadeMarket.SESSIONS.stream().collect(Collectors.toMap(id -> id, id -> secret)), parts, Hosts.LOOPBACK);
-        cleanup.alsoKill(sites);
-        clients = new CascadeClients(sites.members(), secret, workspace);
+        cleanup.alsoKill(rig);
+        clients = new CascadeClients(rig, secret);
         cancels = new CancelProbe(market);
     }
 
@@ -76,12 +75,12 @@ final class ClusterCascade implements AutoCloseable {
 
     @Override
     public void close() {
-        CloseHelper.quietCloseAll(clients, sites);
+        CloseHelper.quietCloseAll(clients, rig);
     }
 
     private void openMarket() {
         progress.accept("starting three sites in " + workspace.disk());
-        sites.start();
+        rig.start();
         clients.activatePerpetuals();
         market.define(clients::send);
         clients.awaitResponses();
@@ -99,7 +98,7 @@ final class ClusterCascade implements AutoCloseable {
     private SiteProcess fall() {
         progress.accept("the mark falls by 30 %");
         clients.awaitPrices();
-        final SiteProcess leader = sites.leader().orElseThrow(() -> new EverbookException("there is no leader"));
+        final SiteProcess leader = rig.currentLeader().orElseThrow(() -> new EverbookException("there is no leader"));
         leader.arm(StopPoint.AFTER_COMMIT_BEFORE_EGRESS,
             clients.progress.sequence() + market.positions() / UNITS_PER_RECORD * 3 / 4);
         clients.prices.fall();
@@ -120,7 +119,7 @@ final class ClusterCascade implements AutoCloseable {
         final String survivor = SITES.get((killed.member() + 1) % SITES.size());
         final long end = clients.progress.sequence();
         try (CascadeAudit audit = new CascadeAudit(market, workspace.journal(survivor),
-            SiteConfig.load(workspace.configuration(survivor)).engine(), killed.stoppedAt())) {
+            rig.config(survivor).engine(), killed.stoppedAt())) {
             clients.await("the last sweep to end", () -> audit.pollUntilQuiet(end));
             audit.report(findings);
             cancels.report(findings, audit, killedNs);
@@ -139,12 +138,12 @@ final class ClusterCascade implements AutoCloseable {
 
     private void awaitSites(final long sequence) {
         clients.await("all sites to reach sequence " + sequence, () -> {
-            if (!sites.sites().stream().allMatch(SiteProcess::isAlive)) {
+            if (!rig.sites().stream().allMatch(SiteProcess::isAlive)) {
                 throw new EverbookException("a site has exited; see " + workspace.logs());
             }
-            sites.askStates();
+            rig.askStates();
             Waiting.pause();
-            return sites.sites().stream().allMatch(site -> site.state().sequence() >= sequence);
+            return rig.sites().stream().allMatch(site -> site.state().sequence() >= sequence);
         });
     }
 }

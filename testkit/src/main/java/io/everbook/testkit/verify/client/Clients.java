@@ -18,6 +18,7 @@ import io.everbook.testkit.measure.Outages;
 import io.everbook.testkit.measure.TimeSpan;
 import io.everbook.testkit.process.DutyLoop;
 import io.everbook.testkit.process.JavaCommand;
+import io.everbook.testkit.process.Rig;
 import io.everbook.testkit.process.Waiting;
 import io.everbook.testkit.verify.history.HistoryWriter;
 import org.HdrHistogram.Histogram;
@@ -54,18 +55,17 @@ public final class Clients implements AutoCloseable {
     private volatile long sent;
 
     /**
-     * Prepares the sessions and starts their thread; nothing is sent yet.
+     * Starts the media driver and the thread of the sessions, which record to the workspace. Nothing is sent yet.
      *
-     * @param host where the clients are.
-     * @param history the history to write.
+     * @param rig must be closed after the clients.
+     * @param market the sessions and their flows.
      * @param seed the seed of the misbehaving sessions.
      * @param rate commands per second across all sessions.
      */
-    public Clients(final ClientHost host, final HistoryWriter history, final long seed, final int rate) {
-        this.host = host;
+    public Clients(final Rig rig, final Market market, final long seed, final int rate) {
+        this.host = new ClientHost(market, rig);
         this.rate = rate;
-        this.history = history;
-        final Market market = host.market();
+        this.history = new HistoryWriter(rig.workspace().history());
         this.operator = traded(Genesis.OPERATOR_SESSION, market.operatorsFlow(), HALT_INTERVAL_NS);
         final long shareNs = TimeUnit.SECONDS.toNanos(1) * UNRULY_SHARE / rate;
         final long restNs = shareNs * market.traders().size() / (UNRULY_SHARE - market.unruly().size());

@@ -15,8 +15,8 @@ import io.everbook.testkit.fault.network.VirtualNetwork;
 import io.everbook.testkit.process.ChildProcess;
 import io.everbook.testkit.process.CpuShares;
 import io.everbook.testkit.process.JavaCommand;
+import io.everbook.testkit.process.Rig;
 import io.everbook.testkit.process.RunComponents;
-import io.everbook.testkit.process.SiteGroup;
 import io.everbook.testkit.process.SiteProcess;
 import io.everbook.testkit.process.Workspace;
 import io.everbook.testkit.verify.client.ClientHost;
@@ -61,7 +61,7 @@ public final class FaultTargets implements AutoCloseable {
     });
     private final Set<String> meantToBeDown = new TreeSet<>();
     private final ElectionSteps electionSteps = new ElectionSteps();
-    private final SiteGroup sites;
+    private final Rig sites;
     private final SiteRoles roles;
     private final LinkFaults links;
     private final Clients clients;
@@ -82,7 +82,7 @@ public final class FaultTargets implements AutoCloseable {
      * @param disks the disks of the sites, by name.
      * @param cpuShares the CPU shares of the hosts.
      */
-    public FaultTargets(final SiteGroup sites, final LinkFaults links, final Clients clients, final Workspace workspace,
+    public FaultTargets(final Rig sites, final LinkFaults links, final Clients clients, final Workspace workspace,
         final Map<String, LoopDisk> disks, final CpuShares cpuShares) {
         this.sites = sites;
         this.roles = new SiteRoles(sites.sites());
@@ -91,7 +91,7 @@ public final class FaultTargets implements AutoCloseable {
         this.workspace = workspace;
         this.disks = disks;
         this.cpuShares = cpuShares;
-        sites().stream().map(SiteProcess::name).filter(SiteGroup::isSpare).forEach(meantToBeDown::add);
+        sites().stream().map(SiteProcess::name).filter(Rig::isSpare).forEach(meantToBeDown::add);
     }
 
     /** {@return the links between the hosts} */
@@ -140,7 +140,7 @@ public final class FaultTargets implements AutoCloseable {
 
     /** {@return the running site that reports being the leader, if there is one} */
     public Optional<SiteProcess> leader() {
-        final Optional<SiteProcess> leader = sites.leader();
+        final Optional<SiteProcess> leader = sites.currentLeader();
         lastLeader = leader.orElse(lastLeader);
         return leader;
     }

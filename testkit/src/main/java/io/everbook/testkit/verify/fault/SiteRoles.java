@@ -1,7 +1,7 @@
 package io.everbook.testkit.verify.fault;
 
 import com.google.gson.JsonObject;
-import io.everbook.testkit.process.SiteGroup;
+import io.everbook.testkit.process.Rig;
 import io.everbook.testkit.process.SiteProcess;
 
 import java.util.ArrayList;
@@ -20,7 +20,7 @@ public final class SiteRoles {
 
     SiteRoles(final List<SiteProcess> sites) {
         this.sites = sites;
-        members = sites.stream().filter(site -> SiteGroup.isMember(site.name())).toList();
+        members = sites.stream().filter(site -> Rig.isMember(site.name())).toList();
     }
 
     /** {@return the voting sites, in the order of their ids} */

@@ -142,10 +142,10 @@ public final class GatewayFailover {
 
     /** Every second provider that fails is the leader's. */
     private void kill(final Customers customers, final String victim, final int round) {
-        final SiteProcess leader = providers.leader();
+        final SiteProcess leader = providers.rig().leader();
         final int at = "gateway".equals(victim) ? round % Providers.NAMES.size()
             : (leader.member() + ("provider".equals(victim) ? round % 2 : 0)) % Providers.NAMES.size();
-        final SiteProcess site = providers.sites().sites().get(at);
+        final SiteProcess site = providers.rig().sites().get(at);
         final boolean losesGateway = !"leader".equals(victim);
         final boolean losesSite = !"gateway".equals(victim);
         if (losesSite) {
@@ -158,7 +158,7 @@ public final class GatewayFailover {
         restore(customers, () -> {
             if (losesSite) {
                 site.start();
-                providers.sites().awaitCaughtUp(site);
+                providers.rig().awaitCaughtUp(site);
             }
             if (losesGateway) {
                 startGateway(at);
@@ -171,7 +171,7 @@ public final class GatewayFailover {
         providers.cutOffStandby();
         Waiting.holds(() -> false, STEADY_MS);
         awaitServed(customers, "the loss of the standby");
-        providers.sites().killAll();
+        providers.rig().killSites();
         providers.killGateway(0);
         customers.pause(true);
         figures.put("lastKeptSequence",

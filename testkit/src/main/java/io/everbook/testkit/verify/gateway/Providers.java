@@ -3,20 +3,16 @@ package io.everbook.testkit.verify.gateway;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.everbook.api.Command;
-import io.everbook.api.DefineKey;
 import io.everbook.api.EventListener;
 import io.everbook.api.EverbookException;
 import io.everbook.api.JournalReader;
 import io.everbook.api.KeyRight;
-import io.everbook.cli.Everbook;
 import io.everbook.client.ClientConfig;
 import io.everbook.client.ExchangeClient;
 import io.everbook.gateway.sandbox.SandboxMarket;
 import io.everbook.gateway.sandbox.Signer;
 import io.everbook.journal.Journals;
 import io.everbook.perpetuals.Perpetuals;
-import io.everbook.protocol.Reason;
-import io.everbook.site.SiteConfig;
 import io.everbook.site.access.NewKey;
 import io.everbook.standby.Promotion;
 import io.everbook.standby.PromotionReport;
@@ -25,8 +21,9 @@ import io.everbook.testkit.process.ChildProcess;
 import io.everbook.testkit.process.ControlledSite;
 import io.everbook.testkit.process.Hosts;
 import io.everbook.testkit.process.JavaCommand;
+import io.everbook.testkit.process.ReaderKey;
+import io.everbook.testkit.process.Rig;
 import io.everbook.testkit.process.RunComponents;
-import io.everbook.testkit.process.SiteGroup;
 import io.everbook.testkit.process.SiteProcess;
 import io.everbook.testkit.process.Waiting;
 import io.everbook.testkit.process.Workspace;
@@ -34,22 +31,15 @@ import org.agrona.CloseHelper;
 import org.agrona.concurrent.BackoffIdleStrategy;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -71,7 +61,8 @@ public final class Providers implements AutoCloseable {
     private final Map<Integer, NewKey> passwords = new TreeMap<>();
     private final Workspace workspace;
     private final JavaCommand java;
-    private final SiteGroup sites;
+    private final Rig rig;
+    private final ReaderKey gatewayKey;
     private MediaDriver driver;
 
     /**
@@ -88,10 +79,11 @@ public final class Providers implements AutoCloseable {
     Providers(final Workspace workspace, final JavaCommand java, final List<String> siteNames) {
         this.workspace = workspace;
         this.java = java;
-        sites = new SiteGroup(siteNames, workspace, Map.of(SandboxMarket.OPERATOR, SECRET),
+        rig = new Rig(siteNames, workspace, Map.of(SandboxMarket.OPERATOR, SECRET),
             new RunComponents(java, ControlledSite.class.getName(), ExchangeClient::new,
                 Map.of("engine.risk", "SPOT", "engine.extensions", Perpetuals.NAME)),
-            Hosts.LOOPBACK);
+            Hosts.LOOPBACK).timeoutMs(START_MS);
+        gatewayKey = new ReaderKey(rig, "symbol.1=BTC/USDT\nsymbol.2=ETH/USDT");
     }
 
     /**
@@ -101,13 +93,12 @@ public final class Providers implements AutoCloseable {
      * @param gatewayCount the number of gateways to start.
      */
     public void start(final int traders, final int gatewayCount) {
-        sites.start();
+        rig.start();
         driver = MediaDriver.launch(new MediaDriver.Context().dirDeleteOnShutdown(true).termBufferSparseFile(true)
             .aeronDirectoryName(workspace.shm().resolve("clients").toString()).threadingMode(ThreadingMode.SHARED)
             .sharedIdleStrategy(new BackoffIdleStrategy(10, 5, 1_000, 50_000)));
-        final NewKey own = NewKey.pair();
         final List<Command<?>> commands = new ArrayList<>(SandboxMarket.market());
-        commands.add(new DefineKey().participant(SandboxMarket.OPERATOR).name("gateways").proof(own.known())
+        commands.add(gatewayKey.definition().name("gateways")
             .rights(KeyRight.TRADER, KeyRight.GATEWAY, KeyRight.JOURNAL, KeyRight.ENROL));
         for (int id = SandboxMarket.OPERATOR; id < SandboxMarket.FIRST_TRADER + traders; id++) {
             final NewKey key = NewKey.pair();
@@ -116,7 +107,6 @@ public final class Providers implements AutoCloseable {
             commands.add(SandboxMarket.key(id, SandboxMarket.KEY, key));
         }
         administer(commands);
-        write(workspace.configuration("gateway-key"), SandboxMarket.OPERATOR + ":" + own.own());
         IntStream.range(0, gatewayCount).forEach(this::startGateway);
         IntStream.range(0, gatewayCount).forEach(this::awaitGateway);
     }
@@ -132,37 +122,7 @@ public final class Providers implements AutoCloseable {
 
     /** Sends commands from one of the operator's sessions. */
     void administer(final int session, final List<Command<?>> commands) {
-        final AtomicReference<Reason> outcome = new AtomicReference<>();
-        final EventListener listener = new EventListener() {
-            @Override
-            public void onCommandDecided(final long number, final Reason reason, final long sequence) {
-                outcome.set(reason);
-            }
-        };
-        try (ExchangeClient operator = client(SandboxMarket.OPERATOR, session, SECRET, listener)) {
-            for (final Command<?> command : commands) {
-                Waiting.holds(() -> {
-                    decide(operator, command);
-                    return outcome.get() != Reason.LOGIC_VERSION_UNSUPPORTED;
-                }, START_MS);
-                SandboxMarket.require(command, outcome.getAndSet(null));
-            }
-        }
-    }
-
-    private static void decide(final ExchangeClient client, final Command<?> command) {
-        pollUntil(client, "to submit " + command, () -> client.submit(command) > 0);
-        pollUntil(client, "for a response to " + command, () -> client.unanswered() == 0);
-    }
-
-    /** A client needs many polls within its connect timeout, so it is polled more often than other conditions. */
-    private static void pollUntil(final ExchangeClient client, final String what, final BooleanSupplier isDone) {
-        for (final long startNs = System.nanoTime(); !isDone.getAsBoolean(); client.poll()) {
-            if (System.nanoTime() - startNs > TimeUnit.MILLISECONDS.toNanos(START_MS)) {
-                throw new EverbookException("the operator's client is " + client.state() + " and still waits " + what);
-            }
-            LockSupport.parkNanos(100_000);
-        }
+        rig.administer(config(SandboxMarket.OPERATOR, session, SECRET), commands);
     }
 
     /**
@@ -176,35 +136,28 @@ public final class Providers implements AutoCloseable {
      */
     public ExchangeClient client(
         final int participant, final int session, final String secret, final EventListener listener) {
-        final ClientConfig config = new ClientConfig().members(sites.members());
-        if (!sites.standbys().isEmpty()) {
-            config.standbys(sites.standbys());
-        }
-        return new ExchangeClient(config.participant(participant).secret(secret)
-            .session(session).resumeFromEvent(ClientConfig.NEW_EVENTS).aeronDirectory(driver.aeronDirectoryName())
-            .listener(listener));
+        return new ExchangeClient(config(participant, session, secret).listener(listener));
+    }
+
+    private ClientConfig config(final int participant, final int session, final String secret) {
+        return rig.client().participant(participant).secret(secret).session(session)
+            .resumeFromEvent(ClientConfig.NEW_EVENTS).aeronDirectory(driver.aeronDirectoryName());
     }
 
     /** Writes the configuration file of a gateway. */
     Path gatewayFile(final int at) {
-        final String name = "gateway-" + NAMES.get(at);
-        write(workspace.configuration(name), String.join("\n", "gateway.dir=" + workspace.shm().resolve(name),
-            "gateway.host=127.0.0.1", "gateway.credentialsFile=" + workspace.configuration("gateway-key"),
-            "cluster.members=" + sites.members(), "cluster.standbys=" + sites.standbys(),
-            "fix.listen=127.0.0.1:" + fixPort(at), "json.listen=127.0.0.1:" + jsonPort(at), "json.weight=0",
-            "json.orders=0", "symbol.1=BTC/USDT", "symbol.2=ETH/USDT"));
-        return workspace.configuration(name);
+        return gatewayKey.configure("gateway", "gateway-" + NAMES.get(at), "fix.listen=127.0.0.1:" + fixPort(at),
+            "json.listen=127.0.0.1:" + jsonPort(at), "json.weight=0", "json.orders=0");
     }
 
     void startGateway(final int at) {
-        final String name = "gateway-" + NAMES.get(at);
         ready.remove(at);
-        gateways[at] = ChildProcess.start(name, java.of(Everbook.class.getName(), "gateway", "--config",
-            gatewayFile(at).toString()), workspace.logs(), line -> {
-                if (line.startsWith("READY")) {
-                    ready.add(at);
-                }
-            });
+        gatewayFile(at);
+        gateways[at] = rig.startService("gateway-" + NAMES.get(at), java, line -> {
+            if (line.startsWith("READY")) {
+                ready.add(at);
+            }
+        }, "gateway");
     }
 
     void awaitGateway(final int at) {
@@ -229,30 +182,27 @@ public final class Providers implements AutoCloseable {
     /** Kills the standby once it has caught up, so that it misses everything that the members decide from now on. */
     void cutOffStandby() {
         final long decided;
-        try (JournalReader journal = Journals.open(workspace.journal(leader().name()))) {
+        try (JournalReader journal = Journals.open(workspace.journal(rig.leader().name()))) {
             decided = journal.lastSequence();
         }
-        Waiting.until(() -> {
-            standby().askState();
-            return standby().state().sequence() >= decided;
-        }, START_MS, () -> "the standby to catch up");
-        standby().kill();
+        final SiteProcess standby = rig.site(STANDBY);
+        rig.await("the standby to catch up", () -> {
+            standby.askState();
+            return standby.state().sequence() >= decided;
+        });
+        standby.kill();
     }
 
     /** Starts the standby again and promotes it. The members must be down. */
     PromotionReport promoteStandby(final Promotion promotion) {
-        standby().start();
-        Waiting.until(() -> "STANDBY".equals(standby().state().role()), START_MS, () -> "the standby to start");
-        return new Standby(SiteConfig.load(workspace.configuration(STANDBY))).promote(promotion);
-    }
-
-    private SiteProcess standby() {
-        return sites.sites().stream().filter(site -> STANDBY.equals(site.name())).findAny().orElseThrow();
+        rig.site(STANDBY).start();
+        rig.await("the standby to start", () -> "STANDBY".equals(rig.site(STANDBY).state().role()));
+        return new Standby(rig.config(STANDBY)).promote(promotion);
     }
 
     /** Reads the orders in the leader's journal. */
     JournalOrders journal() {
-        return JournalOrders.read(workspace.journal(leader().name()));
+        return JournalOrders.read(workspace.journal(rig.leader().name()));
     }
 
     Workspace workspace() {
@@ -274,16 +224,8 @@ public final class Providers implements AutoCloseable {
         return Stream.of(gateways).allMatch(gateway -> gateway == null || gateway.isAlive());
     }
 
-    SiteGroup sites() {
-        return sites;
-    }
-
-    SiteProcess leader() {
-        Waiting.until(() -> {
-            sites.askStates();
-            return sites.leader().isPresent();
-        }, START_MS, () -> "a leader");
-        return sites.leader().orElseThrow();
+    Rig rig() {
+        return rig;
     }
 
     /**
@@ -313,14 +255,6 @@ public final class Providers implements AutoCloseable {
         return signers.get(participant);
     }
 
-    private static void write(final Path file, final String text) {
-        try {
-            Files.writeString(file, text + "\n");
-        } catch (final IOException ex) {
-            throw new UncheckedIOException(ex);
-        }
-    }
-
     /** Below those that the machine gives to connections, one of which could take a killed gateway's. */
     private static int[] freePorts(final int count) {
         return IntStream.range(24_000 + (int) (ProcessHandle.current().pid() % 500) * count, 32_000).filter(port -> {
@@ -334,7 +268,6 @@ public final class Providers implements AutoCloseable {
 
     @Override
     public void close() {
-        Stream.of(gateways).filter(Objects::nonNull).forEach(ChildProcess::kill);
-        CloseHelper.quietCloseAll(driver, sites);
+        CloseHelper.quietCloseAll(rig, driver);
     }
 }

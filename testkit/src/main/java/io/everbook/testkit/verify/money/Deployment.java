@@ -3,28 +3,22 @@ package io.everbook.testkit.verify.money;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.everbook.api.Command;
-import io.everbook.api.EventListener;
 import io.everbook.api.EverbookException;
 import io.everbook.cli.Everbook;
 import io.everbook.cli.support.ExitCode;
 import io.everbook.client.ClientConfig;
 import io.everbook.client.ClientTimeouts;
-import io.everbook.client.ExchangeClient;
-import io.everbook.gateway.sandbox.SandboxMarket;
 import io.everbook.journal.JournalReader;
-import io.everbook.protocol.Reason;
-import io.everbook.site.SiteConfig;
 import io.everbook.site.access.NewKey;
 import io.everbook.testkit.process.ChildProcess;
 import io.everbook.testkit.process.Hosts;
+import io.everbook.testkit.process.Rig;
 import io.everbook.testkit.process.RunComponents;
-import io.everbook.testkit.process.SiteGroup;
 import io.everbook.testkit.process.SiteLogs;
 import io.everbook.testkit.process.SiteProcess;
 import io.everbook.testkit.process.Waiting;
 import io.everbook.testkit.process.Workspace;
 import io.everbook.testkit.verify.client.ClientHost;
-import io.everbook.testkit.verify.client.DriverProcess;
 import org.agrona.CloseHelper;
 
 import java.nio.file.Path;
@@ -32,7 +26,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -55,33 +48,31 @@ final class Deployment implements AutoCloseable {
 
     private final MoneyMarket market = new MoneyMarket();
     private final Workspace workspace;
-    private final Hosts hosts;
-    private final SiteGroup sites;
+    private final Rig rig;
     private final Path custody;
     private final ModelBank bank;
-    private volatile ChildProcess driver;
     private volatile ChildProcess wallet;
-    private volatile ChildProcess backup;
     private volatile boolean isWalletStopped;
 
     Deployment(final Workspace workspace, final Hosts hosts) {
         this.workspace = workspace;
-        this.hosts = hosts;
         custody = workspace.home(WALLET);
         if (!custody.toFile().mkdir()) {
             throw new EverbookException("cannot create " + custody + ": --dir must not hold the files of another run");
         }
         bank = new ModelBank(custody);
-        sites = new SiteGroup(SITES, workspace, Map.of(MoneyMarket.OPERATOR, market.secret(MoneyMarket.OPERATOR)),
-            RunComponents.real().with(SETTINGS), hosts);
+        rig = new Rig(SITES, workspace, Map.of(MoneyMarket.OPERATOR, market.secret(MoneyMarket.OPERATOR)),
+            RunComponents.real().with(SETTINGS), hosts).timeoutMs(TIMEOUT_MS);
+        rig.whileWaiting(() -> {
+            if (wallet != null && !wallet.isAlive() && !isWalletStopped) {
+                throw new EverbookException("the wallet service exited; see " + workspace.logs());
+            }
+        });
     }
 
     void start() {
-        final AtomicBoolean isReady = new AtomicBoolean();
-        driver = launch(ClientHost.NAME, ClientHost.NAME, line -> isReady.set(true), DriverProcess.class,
-            driverDirectory());
-        sites.start();
-        await("the clients' media driver", isReady::get);
+        rig.startDriver(ClientHost.NAME, RunComponents.siteJava());
+        rig.start();
         send(MoneyMarket.OPERATOR, market.definitions());
         startWallet();
     }
@@ -103,8 +94,9 @@ final class Deployment implements AutoCloseable {
     void startWallet() {
         isWalletStopped = false;
         wallet = launch(WALLET, ClientHost.NAME, line -> isWalletStopped |= line.equals(WalletMain.STOPPED),
-            WalletMain.class, custody.toString(), walletLog().toString(), sites.members(), sites.standbys(),
-            hosts.address(ClientHost.NAME), driverDirectory(), market.secret(MoneyMarket.CUSTODIAN));
+            WalletMain.class, custody.toString(), walletLog().toString(), rig.members(), rig.standbys(),
+            rig.hosts().address(ClientHost.NAME), rig.driverDirectory(ClientHost.NAME),
+            market.secret(MoneyMarket.CUSTODIAN));
     }
 
     void killWallet(final KillPoint point) {
@@ -114,21 +106,16 @@ final class Deployment implements AutoCloseable {
     }
 
     ChildProcess startBackup(final String site, final Path target) {
-        backup = launch("backup", site, line -> { }, Everbook.class, "backup", "--config",
+        return launch("backup", site, line -> { }, Everbook.class, "backup", "--config",
             workspace.configuration(site).toString(), "--to", target.toString(), "--follow", "--interval", "1");
-        return backup;
     }
 
-    SiteGroup sites() {
-        return sites;
-    }
-
-    SiteProcess site(final String name) {
-        return sites.sites().get(SITES.indexOf(name));
+    Rig rig() {
+        return rig;
     }
 
     List<SiteProcess> members() {
-        return MEMBERS.stream().map(this::site).toList();
+        return MEMBERS.stream().map(rig::site).toList();
     }
 
     /** Replays the journal of the member that has the most records. */
@@ -141,7 +128,7 @@ final class Deployment implements AutoCloseable {
     }
 
     ExchangeBooks books(final String site) {
-        return new ExchangeBooks(workspace.journal(site), SiteConfig.load(workspace.configuration(site)).engine());
+        return new ExchangeBooks(workspace.journal(site), rig.config(site).engine());
     }
 
     long lastSequence(final String site) {
@@ -151,37 +138,18 @@ final class Deployment implements AutoCloseable {
     }
 
     ClientConfig clientConfig(final int participant) {
-        return new ClientConfig().members(sites.members()).standbys(sites.standbys()).participant(participant)
-            .session(participant).secret(market.secret(participant)).resumeFromEvent(ClientConfig.NEW_EVENTS)
-            .localAddress(hosts.address(ClientHost.NAME)).aeronDirectory(driverDirectory()).timeouts(clientTimeouts());
+        return rig.client().participant(participant).session(participant).secret(market.secret(participant))
+            .resumeFromEvent(ClientConfig.NEW_EVENTS).localAddress(rig.hosts().address(ClientHost.NAME))
+            .aeronDirectory(rig.driverDirectory(ClientHost.NAME)).timeouts(clientTimeouts());
     }
 
     static ClientTimeouts clientTimeouts() {
         return new ClientTimeouts().connectTimeoutNs(TimeUnit.SECONDS.toNanos(5));
     }
 
-    /** Sends commands that must be accepted. A logic upgrade is refused until every site has reported its support. */
+    /** Sends commands that must be accepted. */
     void send(final int participant, final List<Command<?>> commands) {
-        final AtomicReference<Reason> outcome = new AtomicReference<>();
-        final EventListener listener = new EventListener() {
-            @Override
-            public void onCommandDecided(final long number, final Reason reason, final long sequence) {
-                outcome.set(reason);
-            }
-        };
-        try (ExchangeClient client = new ExchangeClient(clientConfig(participant).listener(listener))) {
-            for (final Command<?> command : commands) {
-                await("the response to " + command.getClass().getSimpleName(), () -> {
-                    client.poll();
-                    final boolean isOpen = outcome.get() == null || outcome.get() == Reason.LOGIC_VERSION_UNSUPPORTED;
-                    if (isOpen && client.unanswered() == 0) {
-                        client.submit(command);
-                    }
-                    return !isOpen;
-                });
-                SandboxMarket.require(command, outcome.getAndSet(null));
-            }
-        }
+        rig.administer(clientConfig(participant), commands);
     }
 
     /** Runs a launcher command on a host. Returns its report, with the exit code under the key {@code exitCode}. */
@@ -228,12 +196,7 @@ final class Deployment implements AutoCloseable {
 
     /** Waits for a condition, and throws if it times out or the wallet service exits by itself. */
     void await(final String what, final BooleanSupplier condition) {
-        Waiting.until(() -> {
-            if (wallet != null && !wallet.isAlive() && !isWalletStopped) {
-                throw new EverbookException("the wallet service exited; see " + workspace.logs());
-            }
-            return condition.getAsBoolean();
-        }, TIMEOUT_MS, () -> what);
+        rig.await(what, condition);
     }
 
     /** Returns the errors that the processes have logged. A site whose peer was not ready for seeding tries again. */
@@ -243,19 +206,14 @@ final class Deployment implements AutoCloseable {
             .stream().map(line -> name + ": " + line)).toList();
     }
 
-    private String driverDirectory() {
-        return workspace.shm().resolve(ClientHost.NAME).toString();
-    }
-
-    ChildProcess launch(
+    private ChildProcess launch(
         final String name, final String host, final Consumer<String> onLine, final Class<?> main,
         final String... arguments) {
-        return ChildProcess.start(
-            name, hosts.inside(host, RunComponents.siteJava().of(main.getName(), arguments)), workspace.logs(), onLine);
+        return rig.launch(name, host, RunComponents.siteJava().of(main.getName(), arguments), onLine);
     }
 
     @Override
     public void close() {
-        CloseHelper.quietCloseAll(backup == null ? null : backup::kill, wallet, sites, driver);
+        CloseHelper.quietClose(rig);
     }
 }

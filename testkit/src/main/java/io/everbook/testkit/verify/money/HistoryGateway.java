@@ -4,19 +4,15 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.everbook.api.EverbookException;
-import io.everbook.cli.Everbook;
 import io.everbook.gateway.sandbox.JsonClient;
 import io.everbook.gateway.sandbox.Signer;
-import io.everbook.site.generation.SyncedFile;
 import io.everbook.testing.FreePorts;
 import io.everbook.testkit.process.ChildProcess;
-import io.everbook.testkit.process.HistoryProcess;
+import io.everbook.testkit.process.ReaderKey;
+import io.everbook.testkit.process.RunComponents;
 import io.everbook.testkit.process.Waiting;
-import io.everbook.testkit.process.Workspace;
-import io.everbook.testkit.verify.client.ClientHost;
 
 import java.io.UncheckedIOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
@@ -33,15 +29,13 @@ final class HistoryGateway implements AutoCloseable {
     private final Signer signer;
     private final ChildProcess process;
 
-    HistoryGateway(final Deployment deployment, final Workspace workspace, final HistoryProcess writer) {
+    HistoryGateway(final Deployment deployment, final ReaderKey key, final String databaseUrl) {
         this.deployment = deployment;
         signer = new Signer(deployment.addCustomer(CUSTOMER));
         deployment.bank().deposit(CUSTOMER, MoneyMarket.QUOTE, FUNDS);
-        final Path file = workspace.configuration(NAME);
-        SyncedFile.write(file,
-            writer.gatewaySettings() + "json.weight=0\njson.orders=0\njson.listen=127.0.0.1:" + port);
-        process =
-            deployment.launch(NAME, ClientHost.NAME, line -> { }, Everbook.class, NAME, "--config", file.toString());
+        key.configure(NAME, NAME,
+            "history.url=" + databaseUrl, "json.weight=0", "json.orders=0", "json.listen=127.0.0.1:" + port);
+        process = deployment.rig().startService(NAME, RunComponents.siteJava(), line -> { }, NAME);
     }
 
     /** Places orders until one has traded, and returns its id. */

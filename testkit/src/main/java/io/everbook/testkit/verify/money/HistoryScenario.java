@@ -22,7 +22,6 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * Implements {@code everbook verify --scenario history}. While customers deposit, trade and withdraw, the history
@@ -72,7 +71,7 @@ public final class HistoryScenario {
             cleanup.alsoClose(deployment);
             run.execute(deployment, customers -> {
                 try {
-                    start(postgres, cleanup);
+                    start(postgres);
                     customers.forEach(Customer::startQuoting);
                     play(postgres);
                 } catch (final SQLException | UncheckedIOException ex) {
@@ -86,14 +85,12 @@ public final class HistoryScenario {
         return run.conclude(report, keep);
     }
 
-    private void start(final Postgres postgres, final Cleanup cleanup) {
-        final ReaderKey key = new ReaderKey(workspace, deployment.sites(), HistoryTable.SYMBOL);
-        writer = new HistoryProcess(workspace, HistoryProcess.NAME, key, postgres.url());
-        cleanup.alsoClose(writer);
+    private void start(final Postgres postgres) {
+        final ReaderKey key = new ReaderKey(deployment.rig(), HistoryTable.SYMBOL);
+        writer = new HistoryProcess(deployment.rig(), HistoryProcess.NAME, key, postgres.url());
         deployment.send(MoneyMarket.OPERATOR, List.of(key.definition()));
         writer.start(RunComponents.siteJava(), PARTITIONS);
-        gateway = new HistoryGateway(deployment, workspace, writer);
-        cleanup.alsoClose(gateway);
+        gateway = new HistoryGateway(deployment, key, postgres.url());
         gateway.buy();
     }
 
@@ -108,7 +105,7 @@ public final class HistoryScenario {
         killDatabase(postgres);
         compare("the database was killed", false);
 
-        final SiteProcess leader = leader();
+        final SiteProcess leader = deployment.rig().leader();
         leader.kill();
         awaitTrades();
         leader.start();
@@ -131,13 +128,13 @@ public final class HistoryScenario {
 
     /** Loses records of more than one partition, and returns the last sequence that was kept. */
     private long loseRecords() throws SQLException {
-        final SiteProcess standby = deployment.site(Deployment.STANDBY);
+        final SiteProcess standby = deployment.rig().site(Deployment.STANDBY);
         awaitJournal(Deployment.STANDBY, awaitTrades());
         standby.kill();
-        awaitDatabase(deployment.lastSequence(leader().name()) + PARTITION_RECORDS);
+        awaitDatabase(deployment.lastSequence(deployment.rig().leader().name()) + PARTITION_RECORDS);
         final long stored = awaitTrades();
         awaitDatabase(stored);
-        deployment.sites().killAll();
+        deployment.rig().killSites();
         final Path oldJournal = workspace.journal(deployment.furthestMember());
         run.progress("killed the standby, and then all members; the database has sequence " + stored);
 
@@ -191,7 +188,7 @@ public final class HistoryScenario {
     }
 
     private JournalRows journalRows(final long last) {
-        final String site = leader().name();
+        final String site = deployment.rig().leader().name();
         awaitJournal(site, last);
         return new JournalRows(workspace.journal(site), 0, last);
     }
@@ -212,7 +209,7 @@ public final class HistoryScenario {
 
     /** Returns the leader's sequence after some new trades. */
     private long awaitTrades() {
-        try (ExchangeBooks books = deployment.books(leader().name())) {
+        try (ExchangeBooks books = deployment.books(deployment.rig().leader().name())) {
             final long start = books.sequence();
             deployment.await("trades", () -> books.update().tradesAfter(start) >= TRADES_PER_STEP);
             return books.sequence();
@@ -229,15 +226,5 @@ public final class HistoryScenario {
                 writer.sequence(database) >= sequence
                     && HistoryProcess.number(database, "SELECT COUNT(*) FROM losses") >= losses);
         }
-    }
-
-    private SiteProcess leader() {
-        final AtomicReference<SiteProcess> found = new AtomicReference<>();
-        deployment.await("a leader", () -> {
-            deployment.sites().askStates();
-            deployment.sites().leader().ifPresent(found::set);
-            return found.get() != null;
-        });
-        return found.get();
     }
 }

@@ -115,7 +115,7 @@ public final class RestoreScenario {
     }
 
     private void destroy(final long kept) {
-        deployment.sites().killAll();
+        deployment.rig().killSites();
         try (ExchangeBooks old = deployment.membersBooks()) {
             figures.put("generationLost", generation());
             figures.put("recordsLost", old.sequence() - kept);
@@ -147,12 +147,12 @@ public final class RestoreScenario {
         run.checks.check("stateEqual", restored.equals(expected)
             && report.get("stateHash").getAsString().equals(Long.toHexString(expected.fullHash())));
         run.progress("restored " + RESTORED + "; starting it, and the other sites on empty disks");
-        final SiteProcess first = deployment.site(RESTORED);
+        final SiteProcess first = deployment.rig().site(RESTORED);
         final Path output = workspace.logs().resolve(RESTORED + ".out");
         first.start();
         deployment.await("the restored site to wait for the others",
             () -> SyncedFile.read(output).contains("confirmation from " + Deployment.STANDBY + ","));
-        final List<SiteProcess> sites = deployment.sites().sites();
+        final List<SiteProcess> sites = deployment.rig().sites();
         sites.stream().filter(site -> site != first).forEach(SiteProcess::start);
         deployment.await("all sites to catch up", () -> sites.stream().allMatch(site -> site.state().ready()));
         final MarketState started = MarketState.of(workspace, Deployment.STANDBY, expected.sequence() + 1);

@@ -76,7 +76,7 @@ public final class WithdrawalDemo {
     }
 
     private void withdrawWithoutStandby(final Deployment deployment, final ExchangeBooks books, final long waitMs) {
-        deployment.site(Deployment.STANDBY).kill();
+        deployment.rig().site(Deployment.STANDBY).kill();
         final long standbySequence = deployment.lastSequence(Deployment.STANDBY);
         step("killed the standby, whose journal ends at sequence %d", standbySequence);
         deployment.send(BUYER, List.of(new RequestWithdrawal().terms(WITHDRAWAL), order(Side.BUY)));
@@ -98,7 +98,7 @@ public final class WithdrawalDemo {
     private void restartStandby(final Deployment deployment, final ExchangeBooks books) {
         final ModelBank bank = deployment.bank();
         step("restarting the standby");
-        deployment.site(Deployment.STANDBY).start();
+        deployment.rig().site(Deployment.STANDBY).start();
         deployment.await("the payment", () -> books.update().isSettled(bank));
         step("the withdrawal is %s, and the safe mark is at %d; payments by the bank: %d",
             state(books), books.safeSequence(), bank.payoutCount());

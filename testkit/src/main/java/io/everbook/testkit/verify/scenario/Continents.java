@@ -7,7 +7,7 @@ import io.everbook.protocol.InstrumentState;
 import io.everbook.testkit.fault.network.ActiveLinkFault;
 import io.everbook.testkit.fault.network.Link;
 import io.everbook.testkit.fault.network.LinkFault;
-import io.everbook.testkit.process.SiteGroup;
+import io.everbook.testkit.process.Rig;
 import io.everbook.testkit.process.SiteProcess;
 import io.everbook.testkit.verify.check.Invariant;
 import io.everbook.testkit.verify.check.PromotionLosses;
@@ -47,8 +47,8 @@ final class Continents {
         this.context = context;
         targets = context.targets();
         operator = new Operator(context);
-        members = targets.sites().stream().filter(site -> !SiteGroup.isStandby(site.name())).toList();
-        standbys = targets.sites().stream().filter(site -> SiteGroup.isStandby(site.name())).toList();
+        members = targets.sites().stream().filter(site -> !Rig.isStandby(site.name())).toList();
+        standbys = targets.sites().stream().filter(site -> Rig.isStandby(site.name())).toList();
         targets.links().impose(
             LinkFault.delayed(Duration.ofMillis(DELAY_MS), Duration.ZERO).and(LinkFault.lossy(LOSS_PPM)),
             Link.between(names(standbys), Stream.concat(names(members).stream(), Stream.of(ClientHost.NAME)).toList()));

@@ -5,7 +5,7 @@ import io.everbook.api.RaiseLimits;
 import io.everbook.engine.EngineConfig;
 import io.everbook.site.Participants;
 import io.everbook.site.SiteConfig;
-import io.everbook.testkit.process.SiteGroup;
+import io.everbook.testkit.process.Rig;
 import io.everbook.testkit.process.SiteProcess;
 import io.everbook.testkit.verify.check.Invariant;
 import io.everbook.testkit.verify.run.RunContext;
@@ -49,12 +49,12 @@ final class Growing implements RunScript {
     public void play(final RunContext on) {
         context = on;
         operator = new Operator(context);
-        first = context.targets().sites().stream().filter(site -> !SiteGroup.isSpare(site.name())).toList();
+        first = context.targets().sites().stream().filter(site -> !Rig.isSpare(site.name())).toList();
         context.targets().links().bypassSoundLinks();
         context.passOn();
         operator.quietly("limits double", ROLLING_MS, this::doubleTheLimits);
         roll();
-        changeSites(context.targets().sites().stream().filter(site -> SiteGroup.isSpare(site.name())).toList());
+        changeSites(context.targets().sites().stream().filter(site -> Rig.isSpare(site.name())).toList());
         context.check(Invariant.I1, context.clients().losses().isEmpty(), () -> "lost: " + context.clients().losses());
     }
 

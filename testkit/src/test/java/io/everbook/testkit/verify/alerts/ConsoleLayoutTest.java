@@ -5,8 +5,8 @@ import io.everbook.testing.Suite;
 import io.everbook.testing.Tools;
 import io.everbook.testkit.process.ChildProcess;
 import io.everbook.testkit.process.Hosts;
+import io.everbook.testkit.process.Rig;
 import io.everbook.testkit.process.RunComponents;
-import io.everbook.testkit.process.SiteGroup;
 import io.everbook.testkit.process.Workspace;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,8 +37,8 @@ class ConsoleLayoutTest {
             Stream.concat(MEMBERS.stream().limit(members), Stream.of("standby-frankfurt", "standby-virginia")).toList();
         final Path place = OperatorViewsTest.browser();
         final Workspace workspace = new Workspace("console-layout", null);
-        try (SiteGroup sites = new SiteGroup(names, workspace, Map.of(1, "operator"), RunComponents.real(),
-            Hosts.LOOPBACK); Console console = Consoles.launch(sites, workspace, 0)) {
+        try (Rig sites = new Rig(names, workspace, Map.of(1, "operator"), RunComponents.real(), Hosts.LOOPBACK);
+            Console console = Consoles.launch(sites, 0)) {
             sites.start();
             try (ChildProcess node = ChildProcess.start("browser", List.of("node", place.resolve("page.mjs").toString(),
                 "http://127.0.0.1:" + console.port() + "/", place.toString()), place, line -> { })) {

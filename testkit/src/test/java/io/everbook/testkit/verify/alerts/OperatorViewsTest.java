@@ -6,10 +6,13 @@ import io.everbook.console.Console;
 import io.everbook.testing.Suite;
 import io.everbook.testing.Tools;
 import io.everbook.testkit.process.ChildProcess;
+import io.everbook.testkit.process.Hosts;
+import io.everbook.testkit.process.Rig;
 import io.everbook.testkit.process.RunComponents;
 import io.everbook.testkit.process.SiteProcess;
 import io.everbook.testkit.process.Waiting;
 import io.everbook.testkit.process.Workspace;
+import io.everbook.testkit.verify.client.Clients;
 import io.everbook.testkit.verify.client.Market;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterAll;
@@ -37,16 +40,22 @@ class OperatorViewsTest {
     private static final long TIMEOUT_MS = 120_000;
 
     private static Workspace workspace;
-    private static MonitoredSites watched;
+    private static Rig rig;
+    private static Clients clients;
     private static Console console;
 
     @BeforeAll
     static void start() {
         workspace = new Workspace("console", null);
-        watched = new MonitoredSites(SITES, Market.orderly(1, DeepBook::new),
-            RunComponents.real().with(Map.of("readers", "market-data")), workspace);
-        console = watched.console(0);
-        watched.start();
+        final Market market = Market.orderly(1, DeepBook::new);
+        rig = new Rig(SITES, workspace, market.secrets(), RunComponents.real().with(Map.of("readers", "market-data")),
+            Hosts.LOOPBACK);
+        clients = new Clients(rig, market, 1, 1_000);
+        console = Consoles.launch(rig, 0);
+        rig.start();
+        clients.define();
+        clients.awaitLoggedOn(TIMEOUT_MS);
+        clients.flow(true);
     }
 
     @BeforeEach
@@ -56,7 +65,7 @@ class OperatorViewsTest {
 
     @AfterAll
     static void end() {
-        CloseHelper.closeAll(console, watched);
+        CloseHelper.closeAll(console, clients, rig);
         workspace.removeMemory();
         workspace.removeFiles();
         workspace.removeTemporary();
@@ -64,7 +73,7 @@ class OperatorViewsTest {
 
     @Test
     void shouldPrintTablesOfRunningSites() {
-        final SiteProcess leader = watched.leader();
+        final SiteProcess leader = rig.leader();
 
         assertThat(run("doctor --config " + config(leader))).containsPattern("ok +site +" + leader.name() + " runs as")
             .containsPattern("ok +settings .* has the same settings").containsPattern("ok +clock")
@@ -77,7 +86,7 @@ class OperatorViewsTest {
     @Test
     void shouldShowAFailoverInABrowser() throws IOException {
         Tools.assumeInstalled("node", "npm", "chromium");
-        final SiteProcess leader = watched.leader();
+        final SiteProcess leader = rig.leader();
         final Path place = browser();
         final Map<String, Runnable> deeds = Map.of("KILL", leader::kill, "START", leader::start);
         try (ChildProcess node = ChildProcess.start("browser", List.of("node", place.resolve("page.mjs").toString(),

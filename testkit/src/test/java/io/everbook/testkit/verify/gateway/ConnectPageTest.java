@@ -72,14 +72,14 @@ class ConnectPageTest extends GatewayFixture {
         final Workspace workspace = new Workspace("ccxt", directory.resolve("providers"));
         try (Providers providers = new Providers(workspace, RunComponents.siteJava())) {
             providers.start(1, 1);
-            final SiteProcess leader = providers.leader();
+            final SiteProcess leader = providers.rig().leader();
 
             assertThat(run(directory, check(providers.jsonPort(0), providers.signer(ANN)), line -> {
                 if ("HALFWAY".equals(line)) {
                     leader.kill();
                 }
             })).contains("DONE");
-            assertThat(providers.leader()).isNotSameAs(leader);
+            assertThat(providers.rig().leader()).isNotSameAs(leader);
         } finally {
             workspace.removeMemory();
         }

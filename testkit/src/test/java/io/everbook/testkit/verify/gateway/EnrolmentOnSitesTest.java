@@ -90,7 +90,7 @@ class EnrolmentOnSitesTest {
         final String lost = enrol(0, LOST);
         logOn(LOST, lost);
 
-        providers.sites().killAll();
+        providers.rig().killSites();
         providers.promoteStandby(new Promotion("test"));
 
         assertThat(enrol(0, KEPT)).isEqualTo(kept);

@@ -69,7 +69,7 @@ class FuturesBookOnSitesTest {
             providers.start(1, 2);
             try (ExchangeClient trader = listPerpetual(providers)) {
                 new Thread(() -> follow(providers), "futures-book").start();
-                tradeThrough(providers, trader, providers.leader()::kill);
+                tradeThrough(providers, trader, providers.rig().leader()::kill);
                 tradeThrough(providers, trader, () -> providers.killGateway(gateway++));
             }
         } finally {

@@ -42,7 +42,7 @@ class GatewayThroughChangesTest {
                 customers.stop();
                 awaitServed(customers, "the last order");
 
-                assertThat(differencesToTheJournal(providers.leader(), customers)).isEmpty();
+                assertThat(differencesToTheJournal(providers.rig().leader(), customers)).isEmpty();
             }
         } finally {
             workspace.removeMemory();
@@ -50,7 +50,7 @@ class GatewayThroughChangesTest {
     }
 
     private void change(final Providers providers, final Customers customers) {
-        final List<SiteProcess> sites = providers.sites().sites();
+        final List<SiteProcess> sites = providers.rig().sites();
         providers.administer(List.of(new RaiseLimits().maxOrders(2 * config(sites.get(0)).engine().maxOrders())));
         awaitServed(customers, "the limits have grown");
 
@@ -65,7 +65,7 @@ class GatewayThroughChangesTest {
         replace(sites.get(3), sites.subList(2, 3), sites.subList(5, 6));
         awaitServed(customers, "the third was replaced");
 
-        providers.leader().kill();
+        providers.rig().leader().kill();
         awaitServed(customers, "a failover among the new sites");
     }
 

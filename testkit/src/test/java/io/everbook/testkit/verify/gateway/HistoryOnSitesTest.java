@@ -15,8 +15,8 @@ import io.everbook.site.SiteConfig;
 import io.everbook.site.access.NewKey;
 import io.everbook.testing.Suite;
 import io.everbook.testkit.process.Hosts;
+import io.everbook.testkit.process.Rig;
 import io.everbook.testkit.process.RunComponents;
-import io.everbook.testkit.process.SiteGroup;
 import io.everbook.testkit.process.Workspace;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,7 +53,7 @@ class HistoryOnSitesTest extends GatewayFixture {
         final HistoryConfig config = new HistoryConfig().directory(directory.resolve("history"));
 
         final Workspace workspace = new Workspace("history", directory.resolve("providers"));
-        try (SiteGroup sites = new SiteGroup(Providers.NAMES, workspace, Map.of(1, "operator"),
+        try (Rig sites = new Rig(Providers.NAMES, workspace, Map.of(1, "operator"),
             RunComponents.real().with(Map.of("engine.risk", "SPOT")), Hosts.LOOPBACK)) {
             for (final String name : Providers.NAMES) {
                 final SiteConfig site = SiteConfig.load(workspace.configuration(name));

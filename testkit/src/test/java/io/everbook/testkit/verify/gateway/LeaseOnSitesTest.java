@@ -49,7 +49,7 @@ class LeaseOnSitesTest {
         withOrder(STAYS, copy);
         final FixClient leaves = withOrder(LEAVES, copy);
 
-        providers.leader().kill();
+        providers.rig().leader().kill();
         expect(copy.send("1", "112=failover"), "35=0|34=5");
         expect(moves.send("1", "112=failover"), "35=0|34=3");
         leaves.close();

@@ -106,7 +106,7 @@ class LossyPromotionTest {
 
     private void promote() {
         final long lastLost = gateway.status().sequence();
-        providers.sites().killAll();
+        providers.rig().killSites();
         providers.promoteStandby(new Promotion("test"));
         providers.administer(List.of(new Reopen().step(InstrumentState.CONTINUOUS, 0)));
         Waiting.until(() -> {

@@ -16,8 +16,8 @@ import io.everbook.site.SiteConfig;
 import io.everbook.site.access.NewKey;
 import io.everbook.testing.Suite;
 import io.everbook.testkit.process.Hosts;
+import io.everbook.testkit.process.Rig;
 import io.everbook.testkit.process.RunComponents;
-import io.everbook.testkit.process.SiteGroup;
 import io.everbook.testkit.process.Waiting;
 import io.everbook.testkit.process.Workspace;
 import org.junit.jupiter.api.Tag;
@@ -43,7 +43,7 @@ class ServedBecomesSitesTest extends GatewayFixture {
         served.close();
 
         final Workspace workspace = new Workspace("served", directory.resolve("providers"));
-        try (SiteGroup sites = new SiteGroup(Providers.NAMES, workspace, Map.of(1, "operator"),
+        try (Rig sites = new Rig(Providers.NAMES, workspace, Map.of(1, "operator"),
             RunComponents.real().with(Map.of("engine.risk", "SPOT")), Hosts.LOOPBACK)) {
             Providers.NAMES.forEach(
                 name -> SiteBeginning.prepare(SiteConfig.load(workspace.configuration(name)), directory));

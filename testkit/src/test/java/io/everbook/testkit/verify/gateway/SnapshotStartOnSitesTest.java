@@ -36,7 +36,7 @@ class SnapshotStartOnSitesTest {
                 assertThat(trader.send("D", FixClient.order("old", 2, "50000")).receive()).contains("|150=0|");
             }
             providers.administer(SandboxMarket.trader(TRADER + 1));
-            assertThat(providers.sites().snapshot(providers.sites().leader().orElseThrow())).isTrue();
+            assertThat(providers.rig().snapshot(providers.rig().leader())).isTrue();
             Waiting.until(() -> !SnapshotFile.list(workspace.journal("aws").resolveSibling("snapshots")).isEmpty(),
                 60_000, () -> "the snapshot");
 

@@ -112,7 +112,7 @@ class SweepOnSitesTest {
 
     @Test
     void shouldFinishTheSweepUnderANewLeaderWhenTheLeaderIsKilledInTheMiddle() {
-        final SiteProcess leader = providers.leader();
+        final SiteProcess leader = providers.rig().leader();
 
         maker.send(order(Side.BUY, SWEPT_LOTS));
         await("the first fill", () -> maker.fills > 0);
@@ -121,7 +121,7 @@ class SweepOnSitesTest {
 
         assertThat(Journals.lastSequence(workspace.site(leader.name()))).isLessThan(maker.lastFillSequence);
         leader.start();
-        providers.sites().awaitCaughtUp(leader);
+        providers.rig().awaitCaughtUp(leader);
         assertSitesAgree();
     }
 

@@ -1,4 +1,4 @@
-package io.everbook.testkit.verify.client;
+package io.everbook.testkit.process;
 
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
