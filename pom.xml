@@ -131,7 +131,7 @@
     <forkCount>2</forkCount>
     <shade.skip>false</shade.skip>
     <!-- The tests to run, as an expression over the tags of io.everbook.testing.Suite. The default is the fast suite. -->
-    <everbook.suite>!(system | slow)</everbook.suite>
+    <everbook.suite>!(system | slow | medium)</everbook.suite>
     <!-- The fast suite runs its one failover of real sites separately, so that no other test JVM competes with them. -->
     <smoke.phase>test</smoke.phase>
     <everbook.full>false</everbook.full>
@@ -502,8 +502,8 @@
               <arg>-Xlint:all,-path</arg>
               <arg>-Werror</arg>
               <arg>-Xdoclint:all/protected</arg>
-              <!-- Generated code, examples and internal packages do not need complete Javadoc tags. -->
-              <arg>-Xdoclint/package:-io.everbook.protocol,-io.everbook.api.internal,-io.everbook.examples,-io.everbook.engine.*,-io.everbook.perpetuals.*,-io.everbook.site.*,-io.everbook.client.*,-io.everbook.gateway.*,-io.everbook.history.*</arg>
+              <!-- Only the promised packages need a comment on every member, with all its tags. -->
+              <arg>-Xdoclint/package:-io.everbook.protocol,-io.everbook.api.internal,-io.everbook.examples,-io.everbook.engine.*,-io.everbook.perpetuals.*,-io.everbook.site.*,-io.everbook.client.*,-io.everbook.gateway.*,-io.everbook.history.*,-io.everbook.cli,-io.everbook.cli.*,-io.everbook.testkit.*,-io.everbook.testing,-io.everbook.console.*,-io.everbook.jmh,-io.everbook.jmh.*,-io.everbook.files,-io.everbook.logging,-io.everbook.orders</arg>
             </compilerArgs>
             <testCompilerArgument>-Xdoclint:none</testCompilerArgument>
           </configuration>
@@ -770,6 +770,14 @@
   </build>
 
   <profiles>
+    <!-- The tests in one process that take too long for the fast suite. -->
+    <profile>
+      <id>medium</id>
+      <properties>
+        <everbook.suite>medium &amp; !system &amp; !slow</everbook.suite>
+        <smoke.phase>none</smoke.phase>
+      </properties>
+    </profile>
     <!-- The system tests that the fast suite leaves out, except the slow ones. -->
     <profile>
       <id>system</id>

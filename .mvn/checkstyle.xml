@@ -77,9 +77,5 @@
       <property name="forceStrictCondition" value="false"/>
     </module>
     <module name="MissingJavadocType"/>
-    <module name="MissingJavadocMethod">
-      <property name="scope" value="public"/>
-      <property name="allowMissingPropertyJavadoc" value="true"/>
-    </module>
   </module>
 </module>

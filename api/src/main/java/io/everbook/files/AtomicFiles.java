@@ -29,7 +29,6 @@ public final class AtomicFiles {
         /**
          * Performs the operation.
          *
-         * @param file the file.
          * @throws IOException if the operation fails.
          */
         void apply(T file) throws IOException;
@@ -39,7 +38,6 @@ public final class AtomicFiles {
      * Writes and syncs a draft, renames it and syncs the directory.
      *
      * @param draft the temporary file, which is created or truncated.
-     * @param file the final name.
      * @param content writes the content, flushes its own buffers and leaves the channel open.
      * @throws IOException if a step fails.
      */
@@ -57,7 +55,6 @@ public final class AtomicFiles {
      * Syncs an existing draft, renames it and syncs the directory.
      *
      * @param draft the complete temporary file.
-     * @param file the final name.
      * @throws IOException if a step fails.
      */
     public static void commit(final Path draft, final Path file) throws IOException {
@@ -68,7 +65,6 @@ public final class AtomicFiles {
      * Commits a draft with the caller's sync operation, such as one that an interrupt cannot abort.
      *
      * @param draft the complete temporary file.
-     * @param file the final name.
      * @param sync syncs a file or a directory.
      * @throws IOException if a step fails.
      */

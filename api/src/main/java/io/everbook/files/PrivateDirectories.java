@@ -17,8 +17,6 @@ public final class PrivateDirectories {
     /**
      * Creates a directory and its missing parents for the owner only. An existing directory keeps its permissions.
      *
-     * @param directory to create.
-     * @return the directory.
      * @throws IOException if it cannot be created.
      */
     public static Path create(final Path directory) throws IOException {

@@ -49,8 +49,7 @@ public final class SnapshotDownload {
     /**
      * Appends a part.
      *
-     * @param buffer     holds it.
-     * @param offset     where it begins.
+     * @param offset where it begins.
      * @param partLength in bytes.
      */
     public void append(final DirectBuffer buffer, final int offset, final int partLength) {
@@ -73,7 +72,6 @@ public final class SnapshotDownload {
     /**
      * Verifies the file after its last part. If it is damaged, the download restarts with an older snapshot.
      *
-     * @param warnings receives the description of the damage.
      * @return whether the download is finished, with a sound snapshot or with none.
      */
     public boolean finish(final Consumer<String> warnings) {

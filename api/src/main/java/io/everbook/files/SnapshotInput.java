@@ -52,11 +52,7 @@ public final class SnapshotInput implements AutoCloseable {
     public record Summary(long sequence, long chain, long fullHash) {
     }
 
-    /**
-     * Opens a snapshot before its first record.
-     *
-     * @param file the snapshot.
-     */
+    /** Opens a snapshot before its first record. */
     public SnapshotInput(final Path file) {
         this.file = file;
         try {
@@ -69,7 +65,6 @@ public final class SnapshotInput implements AutoCloseable {
     /**
      * Reads a whole snapshot and checks its hash.
      *
-     * @param file the snapshot.
      * @return the snapshot's metadata.
      */
     public static Summary verify(final Path file) {
@@ -91,7 +86,6 @@ public final class SnapshotInput implements AutoCloseable {
     /**
      * Reads the sequence from the start of a snapshot that may be incomplete or damaged.
      *
-     * @param file        the snapshot.
      * @param maxSequence the highest sequence that it can have.
      * @return the unverified sequence, or 0 if it cannot be read or is out of range.
      */

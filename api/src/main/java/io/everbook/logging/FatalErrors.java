@@ -2,9 +2,7 @@ package io.everbook.logging;
 
 import io.everbook.api.FatalErrorHandler;
 
-/**
- * Delivers fatal errors to an application's handler. This class is thread safe.
- */
+/** Delivers fatal errors to an application's handler. This class is thread safe. */
 public final class FatalErrors {
     private FatalErrors() {
     }

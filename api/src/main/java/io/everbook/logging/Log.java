@@ -35,38 +35,23 @@ public final class Log implements System.Logger {
         return new Log(new LineLogger(Log.class.getName(), level -> new LineLogger.Output(stream, LogFormat.DEFAULT)));
     }
 
-    /**
-     * Logs a normal change of state.
-     *
-     * @param message the text.
-     */
+    /** Logs a normal change of state. */
     public void info(final String message) {
         target.log(Level.INFO, message);
     }
 
     /**
      * Logs a warning. The {@code messages} callbacks mark fatal errors in their text, and these keep their severity.
-     *
-     * @param message the text.
      */
     public void warn(final String message) {
         target.log(message != null && message.startsWith(FATAL) ? Level.ERROR : Level.WARNING, message);
     }
 
-    /**
-     * Logs an error.
-     *
-     * @param message the text.
-     */
     public void error(final String message) {
         target.log(Level.ERROR, message);
     }
 
-    /**
-     * Logs why a component stops.
-     *
-     * @param message the text.
-     */
+    /** Logs why a component stops. */
     public void fatal(final String message) {
         error(FATAL + message);
     }
@@ -74,8 +59,7 @@ public final class Log implements System.Logger {
     /**
      * Logs why a component stops, with a stack trace.
      *
-     * @param message the text.
-     * @param cause   the failure.
+     * @param cause the failure.
      */
     public void fatal(final String message, final Throwable cause) {
         target.log(Level.ERROR, FATAL + message, cause);

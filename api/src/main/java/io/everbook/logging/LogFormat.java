@@ -19,7 +19,6 @@ import java.util.regex.Pattern;
  * </pre>
  *
  * @param threshold the lowest level that is printed. Status lines are always printed.
- * @param isJson whether each record is one JSON object.
  * @param isJournal whether each line starts with a syslog priority, which the systemd journal reads and removes.
  */
 public record LogFormat(Level threshold, boolean isJson, boolean isJournal) {
@@ -53,7 +52,6 @@ public record LogFormat(Level threshold, boolean isJson, boolean isJournal) {
      * Replaces the characters that could start a new line, move the cursor or change the writing direction with Unicode
      * escapes.
      *
-     * @param text any text.
      * @return a single line.
      */
     public static String escape(final String text) {

@@ -27,7 +27,6 @@ public final class StallWatch {
     /**
      * Starts watching a thread.
      *
-     * @param thread a running thread.
      * @param progress returns a value that changes unless the thread is blocked.
      * @param report receives one message for each stall, with the thread's stack.
      */

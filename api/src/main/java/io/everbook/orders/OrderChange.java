@@ -104,7 +104,6 @@ public final class OrderChange {
         return orderId;
     }
 
-    /** {@return the client order id} */
     public ClientOrderIdDecoder clientOrderId() {
         return clientOrderId;
     }
@@ -128,7 +127,6 @@ public final class OrderChange {
      * Returns the total quantity, including any remainder that the event cancelled or expired.
      *
      * @param other the result for TRIGGERED and PREVENTED, which do not state it.
-     * @return the quantity.
      */
     public long quantityOr(final long other) {
         return quantity == NONE ? other : quantity;
@@ -138,7 +136,6 @@ public final class OrderChange {
      * Returns the open quantity.
      *
      * @param other the result for TRIGGERED, which does not state it.
-     * @return the quantity.
      */
     public long leavesOr(final long other) {
         return leaves == NONE ? other : leaves;
@@ -148,7 +145,6 @@ public final class OrderChange {
      * Returns the cumulative executed quantity.
      *
      * @param other the result for TRIGGERED and PREVENTED, which do not state it.
-     * @return the quantity.
      */
     public long executedOr(final long other) {
         return executed == NONE ? other : executed;

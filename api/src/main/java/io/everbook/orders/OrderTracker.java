@@ -22,7 +22,6 @@ import io.everbook.protocol.Side;
 public abstract class OrderTracker implements EventListener {
     private final OrderChange change = new OrderChange();
 
-    /** Creates a tracker. */
     protected OrderTracker() {
     }
 

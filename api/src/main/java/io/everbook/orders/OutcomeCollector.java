@@ -32,7 +32,6 @@ public final class OutcomeCollector extends OrderTracker {
     private long leaves;
     private boolean isClosed;
 
-    /** Creates a collector. */
     public OutcomeCollector() {
     }
 

@@ -5,9 +5,7 @@ import io.everbook.api.EncodedCommand;
 import io.everbook.api.EventListener;
 import io.everbook.api.TradingSession;
 
-/**
- * The trading session of an embedded exchange. It is used on the exchange's thread.
- */
+/** The trading session of an embedded exchange. It is used on the exchange's thread. */
 final class EmbeddedSession implements TradingSession {
     private final ExchangeOperations operations;
     private final EventListener listener;

@@ -3,9 +3,7 @@ package io.everbook.embedded;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
-/**
- * A request from another thread to run a function on the exchange's thread.
- */
+/** A request from another thread to run a function on the exchange's thread. */
 final class ExchangeCall<T> implements Request {
     private final CompletableFuture<T> answer;
     private final EmbeddedExchange exchange;

@@ -77,11 +77,6 @@ final class ExchangeCore implements AutoCloseable {
         schedule.start(config.snapshots(), engine.sequence(), engine.timeNs());
     }
 
-    /**
-     * Decides a session's command.
-     *
-     * @return its number.
-     */
     long decide(final EmbeddedSession session, final Command<?> command) {
         prepare(command.templateId());
         final long number = session.nextCommandNumber();
@@ -91,9 +86,7 @@ final class ExchangeCore implements AutoCloseable {
         return decide(session, number, timeNs, buffer, 0, length);
     }
 
-    /**
-     * A logic version or a policy needs the reports of all sites. Here this exchange is the only site.
-     */
+    /** A logic version or a policy needs the reports of all sites. Here this exchange is the only site. */
     void prepare(final int template) {
         if (template == ChangeLogicVersionDecoder.TEMPLATE_ID && engine.logicVersion() < engine.maxLogicVersion()) {
             report(0);
@@ -135,7 +128,6 @@ final class ExchangeCore implements AutoCloseable {
      * Opens a connection and logs a session on at the same engine time, with the configured durability. As with any
      * command, due work runs first and may affect other sessions.
      *
-     * @param connection the id of a new connection.
      * @return the events of the logon, which have not been delivered yet.
      */
     EventBuffer logon(final int session, final int participant, final long connection) {

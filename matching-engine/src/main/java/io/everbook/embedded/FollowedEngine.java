@@ -58,11 +58,7 @@ final class FollowedEngine implements AutoCloseable {
         return engine;
     }
 
-    /**
-     * Continues with an engine restored from the new snapshot, if that tests a custom policy.
-     *
-     * @return whether it does.
-     */
+    /** Continues with an engine restored from the new snapshot, if that tests a custom policy. */
     boolean tryPolicy(final Path file) {
         if (engine.riskPolicy() == null || PolicyMemory.isLost(engine.riskPolicy())) {
             return false;

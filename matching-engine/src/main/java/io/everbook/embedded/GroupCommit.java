@@ -82,9 +82,7 @@ final class GroupCommit {
         }
     }
 
-    /**
-     * Whether the oldest command has waited for long enough; a clock that went back counts as that.
-     */
+    /** Whether the oldest command has waited for long enough; a clock that went back counts as that. */
     boolean isDue(final long nowNs) {
         return count > 0 && (nowNs - firstNs >= maxDelayNs || nowNs < firstNs);
     }

@@ -11,9 +11,7 @@ import io.everbook.protocol.MessageHeaderDecoder;
 
 import java.nio.file.Path;
 
-/**
- * Logs sessions on and replays the events that they missed. It is used on the exchange's thread.
- */
+/** Logs sessions on and replays the events that they missed. It is used on the exchange's thread. */
 final class LogonHandler {
     private final ExchangeOperations operations;
     private final ExchangeCore core;

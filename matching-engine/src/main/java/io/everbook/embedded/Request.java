@@ -2,9 +2,7 @@ package io.everbook.embedded;
 
 import io.everbook.engine.Lookahead;
 
-/**
- * A request that another thread queues for the exchange's thread.
- */
+/** A request that another thread queues for the exchange's thread. */
 interface Request {
     /** Notes the request's command, if it has one, some time before {@link #run}. */
     default void addTo(final Lookahead lookahead) {

@@ -5,9 +5,7 @@ import io.everbook.journal.JournalReader;
 
 import java.nio.file.Path;
 
-/**
- * Checks that a snapshot belongs to a journal. This class is stateless.
- */
+/** Checks that a snapshot belongs to a journal. This class is stateless. */
 final class SnapshotCheck {
     private SnapshotCheck() {
     }

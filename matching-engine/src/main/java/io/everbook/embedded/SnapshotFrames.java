@@ -12,9 +12,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
 
-/**
- * Frames and hashes the records of a {@link SnapshotFile}; {@link SnapshotInput} reads them.
- */
+/** Frames and hashes the records of a {@link SnapshotFile}; {@link SnapshotInput} reads them. */
 final class SnapshotFrames implements SnapshotSink {
     private static final int FRAME = SnapshotInput.FRAME;
     private static final int CAPACITY = 1 << 16;

@@ -8,9 +8,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 
-/**
- * Compares a replaying engine with each snapshot that it reaches, by state hash and chained checksum.
- */
+/** Compares a replaying engine with each snapshot that it reaches, by state hash and chained checksum. */
 final class SnapshotHashes {
     private final Deque<Path> due = new ArrayDeque<>();
     private final List<String> passedOver;
@@ -20,7 +18,6 @@ final class SnapshotHashes {
     /**
      * Creates the comparison.
      *
-     * @param snapshots the snapshot directory.
      * @param behind only snapshots after this sequence are compared.
      * @param passedOver receives a description of each unreadable snapshot.
      */

@@ -8,9 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/**
- * Deletes snapshots that are no longer needed. This class is stateless.
- */
+/** Deletes snapshots that are no longer needed. This class is stateless. */
 final class SnapshotRetention {
     private SnapshotRetention() {
     }
@@ -18,7 +16,6 @@ final class SnapshotRetention {
     /**
      * Deletes all complete snapshots except the newest.
      *
-     * @param directory the snapshot directory.
      * @param count the number to keep, or 0 for all.
      */
     static void keep(final Path directory, final int count) {

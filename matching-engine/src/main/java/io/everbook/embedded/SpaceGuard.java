@@ -76,9 +76,7 @@ final class SpaceGuard implements Agent, AutoCloseable {
         }
     }
 
-    /**
-     * Whether anything at all may be appended.
-     */
+    /** Whether anything at all may be appended. */
     boolean isEnough() {
         return free >= floor;
     }

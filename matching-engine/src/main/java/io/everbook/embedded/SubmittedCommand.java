@@ -8,9 +8,7 @@ import io.everbook.engine.Lookahead;
 
 import java.util.concurrent.CompletableFuture;
 
-/**
- * A command from a {@link Submitter}, with the future of its outcome.
- */
+/** A command from a {@link Submitter}, with the future of its outcome. */
 final class SubmittedCommand implements Request {
     private final CompletableFuture<CommandOutcome> answer;
     private final Submitter submitter;

@@ -1,8 +1,6 @@
 package io.everbook.feed;
 
-/**
- * Tracks the last record whose trades a receiver has delivered completely, and its progress within the next record.
- */
+/** Tracks the last record whose trades a receiver has delivered completely, and its progress within the next record. */
 final class DeliveredTrades {
     private long whole;
     private long partSequence;

@@ -75,16 +75,12 @@ final class ExecutionReports extends OrderTracker {
         isPresent = false;
     }
 
-    /**
-     * Whether the event since {@link #begin} left a report.
-     */
+    /** Whether the event since {@link #begin} left a report. */
     boolean isPresent() {
         return isPresent;
     }
 
-    /**
-     * The account that the report names.
-     */
+    /** The account that the report names. */
     int account() {
         return account;
     }

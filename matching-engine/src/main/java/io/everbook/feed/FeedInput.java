@@ -7,9 +7,7 @@ import io.everbook.protocol.Side;
 import io.everbook.protocol.StateReason;
 import org.agrona.DirectBuffer;
 
-/**
- * Decodes untrusted network input without throwing on corrupt bytes or unknown values.
- */
+/** Decodes untrusted network input without throwing on corrupt bytes or unknown values. */
 final class FeedInput {
     private static final InstrumentState[] STATES = InstrumentState.values();
     private static final StateReason[] REASONS = StateReason.values();
@@ -29,9 +27,7 @@ final class FeedInput {
             && MessageHeaderDecoder.ENCODED_LENGTH + header.blockLength() <= length;
     }
 
-    /**
-     * Whether it is of a template, and its block not shorter than the template's.
-     */
+    /** Whether it is of a template, and its block not shorter than the template's. */
     static boolean is(final MessageHeaderDecoder header, final int templateId, final int blockLength) {
         return header.templateId() == templateId && header.blockLength() >= blockLength;
     }

@@ -8,9 +8,7 @@ import io.everbook.protocol.RetransmissionRequestEncoder;
 import org.agrona.BufferUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/**
- * Encodes the requests of a receiver.
- */
+/** Encodes the requests of a receiver. */
 final class FeedRequests {
     private static final int LENGTH = 64;
 

@@ -12,9 +12,7 @@ import org.agrona.BufferUtil;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/**
- * Serves requests for retransmissions, snapshots and missed trades, with at most {@link #MAX_PACKETS} packets each.
- */
+/** Serves requests for retransmissions, snapshots and missed trades, with at most {@link #MAX_PACKETS} packets each. */
 final class FeedResponder {
     /** The maximum number of packets in one response. A receiver that needs more sends another request. */
     static final int MAX_PACKETS = 64;

@@ -8,9 +8,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 import java.util.Arrays;
 
-/**
- * An encoded snapshot of one channel, which is kept while receivers fetch its parts. The buffer is reused.
- */
+/** An encoded snapshot of one channel, which is kept while receivers fetch its parts. The buffer is reused. */
 final class FrozenSnapshot {
     private static final int NONE = -1;
 

@@ -1,8 +1,6 @@
 package io.everbook.feed;
 
-/**
- * Extracts the generation from an epoch.
- */
+/** Extracts the generation from an epoch. */
 final class Generation {
     private static final int SHIFT = 48;
 

@@ -6,9 +6,7 @@ import io.everbook.protocol.OrderAcceptedDecoder;
 import io.everbook.protocol.Side;
 import io.everbook.protocol.TimeInForce;
 
-/**
- * The plain order that is matching in the current record and has not joined the book yet.
- */
+/** The plain order that is matching in the current record and has not joined the book yet. */
 final class IncomingOrder {
     private static final long NO_PRICE = OrderAcceptedDecoder.priceNullValue();
 

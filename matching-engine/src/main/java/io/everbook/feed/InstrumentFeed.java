@@ -5,9 +5,7 @@ import io.everbook.protocol.Side;
 
 import java.util.Arrays;
 
-/**
- * The publisher's state of one instrument: its current book, and what each channel has published about it.
- */
+/** The publisher's state of one instrument: its current book, and what each channel has published about it. */
 final class InstrumentFeed {
     private static final int CHANNELS = 4;
 
@@ -101,9 +99,7 @@ final class InstrumentFeed {
         traded = false;
     }
 
-    /**
-     * Prices in the order in which they came, a repeat of the last one left out. Grows by doubling.
-     */
+    /** Prices in the order in which they came, a repeat of the last one left out. Grows by doubling. */
     static final class Prices {
         private long[] prices = new long[8];
         private int count;

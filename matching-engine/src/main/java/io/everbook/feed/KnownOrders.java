@@ -76,9 +76,7 @@ final class KnownOrders {
         return known == NONE ? add(orderId) : known;
     }
 
-    /**
-     * An order of which nothing is known yet.
-     */
+    /** An order of which nothing is known yet. */
     int add(final long orderId) {
         final int row = takeRow();
         rowOf.put(orderId, row);

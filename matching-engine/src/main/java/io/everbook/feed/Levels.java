@@ -2,9 +2,7 @@ package io.everbook.feed;
 
 import io.everbook.protocol.Side;
 
-/**
- * The price levels of both sides of a book.
- */
+/** The price levels of both sides of a book. */
 final class Levels implements FeedBook {
     private final PriceLevels bids = new PriceLevels(Side.BUY);
     private final PriceLevels asks = new PriceLevels(Side.SELL);

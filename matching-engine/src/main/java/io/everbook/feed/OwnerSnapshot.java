@@ -19,9 +19,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/**
- * Reads sessions, accounts and orders from an engine snapshot, for readers that start after the first record.
- */
+/** Reads sessions, accounts and orders from an engine snapshot, for readers that start after the first record. */
 final class OwnerSnapshot {
     private static final int ACCOUNTS = 2;
     private static final int ACCOUNT_WORDS = 4;
@@ -43,11 +41,7 @@ final class OwnerSnapshot {
         summary = SnapshotInput.verify(file);
     }
 
-    /**
-     * Has owners learn from the oldest snapshot that is of the journal; what is damaged, or of another, is skipped.
-     *
-     * @return whether there was one.
-     */
+    /** Has owners learn from the oldest snapshot that is of the journal; what is damaged, or of another, is skipped. */
     static boolean teach(final OwnerDirectory owners, final Path snapshots, final JournalReader journal) {
         for (final Path file : list(snapshots)) {
             if (teachFrom(file, owners, journal)) {

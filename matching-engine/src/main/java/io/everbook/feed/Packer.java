@@ -6,9 +6,7 @@ import org.agrona.BufferUtil;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/**
- * Packs messages into packets of at most {@link #MAX_LENGTH} bytes. Subclasses write the packet header.
- */
+/** Packs messages into packets of at most {@link #MAX_LENGTH} bytes. Subclasses write the packet header. */
 abstract class Packer {
     /**
      * No packet is longer, so that with the headers of Aeron, UDP, IPv6 and WireGuard around it, it fits an Ethernet
@@ -59,13 +57,9 @@ abstract class Packer {
         position = headerLength;
     }
 
-    /**
-     * The number for a message about an instrument.
-     */
+    /** The number for a message about an instrument. */
     abstract long sequence(InstrumentFeed instrument);
 
-    /**
-     * Writes the packet's header and passes it on.
-     */
+    /** Writes the packet's header and passes it on. */
     abstract void complete(int length, boolean last);
 }

@@ -5,9 +5,7 @@ import org.agrona.BufferUtil;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/**
- * A channel's retransmission buffer, in which new packets overwrite the oldest.
- */
+/** A channel's retransmission buffer, in which new packets overwrite the oldest. */
 final class PacketStore {
     private static final int BYTES_A_PACKET = 128;
 
@@ -37,30 +35,22 @@ final class PacketStore {
         mask = starts.length - 1;
     }
 
-    /**
-     * The oldest packet that is held, or the next to come if none is.
-     */
+    /** The oldest packet that is held, or the next to come if none is. */
     long first() {
         return first;
     }
 
-    /**
-     * The newest packet.
-     */
+    /** The newest packet. */
     long last() {
         return last;
     }
 
-    /**
-     * How many packets it holds at most.
-     */
+    /** How many packets it holds at most. */
     int maxPackets() {
         return starts.length;
     }
 
-    /**
-     * Begins after a packet that is not held.
-     */
+    /** Begins after a packet that is not held. */
     void restore(final long lastPacket) {
         last = lastPacket;
         first = lastPacket + 1;

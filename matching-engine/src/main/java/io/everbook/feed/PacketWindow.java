@@ -7,9 +7,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 import java.util.Arrays;
 
-/**
- * A receiver's reorder buffer for packets that arrive early.
- */
+/** A receiver's reorder buffer for packets that arrive early. */
 final class PacketWindow {
     private final int capacity;
     private final UnsafeBuffer bytes;

@@ -34,9 +34,7 @@ final class PriceLevels {
         return depth;
     }
 
-    /**
-     * The place of the level that is so many levels from the best.
-     */
+    /** The place of the level that is so many levels from the best. */
     int fromBest(final int level) {
         if (level < 0 || level >= depth) {
             throw new IndexOutOfBoundsException("level " + level + " of " + depth);
@@ -69,17 +67,13 @@ final class PriceLevels {
         tails[place] = tail;
     }
 
-    /**
-     * The place of a price, or {@link #NONE}.
-     */
+    /** The place of a price, or {@link #NONE}. */
     int find(final long price) {
         final int place = search(price);
         return place < 0 ? NONE : place;
     }
 
-    /**
-     * The place of a price, where an empty level is made if there is none.
-     */
+    /** The place of a price, where an empty level is made if there is none. */
     int findOrMake(final long price) {
         final int place = search(price);
         return place < 0 ? make(-place - 1, flip(price)) : place;

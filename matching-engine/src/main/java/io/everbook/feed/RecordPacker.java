@@ -9,9 +9,7 @@ import io.everbook.protocol.MessageHeaderEncoder;
 import org.agrona.BufferUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/**
- * Builds the numbered packets of one channel. Each packet holds messages from a single record.
- */
+/** Builds the numbered packets of one channel. Each packet holds messages from a single record. */
 final class RecordPacker extends Packer {
     private static final int HEARTBEAT_LENGTH =
         MessageHeaderEncoder.ENCODED_LENGTH + FeedHeartbeatEncoder.BLOCK_LENGTH;

@@ -31,9 +31,7 @@ import java.nio.file.Path;
 
 import static java.nio.file.StandardOpenOption.READ;
 
-/**
- * Writes and reads the file from which a market data builder resumes. The schema defines its format.
- */
+/** Writes and reads the file from which a market data builder resumes. The schema defines its format. */
 final class SavedFeed {
     private static final int HASH_LENGTH = Long.BYTES;
     private static final int BUFFER_LENGTH = 1 << 16;

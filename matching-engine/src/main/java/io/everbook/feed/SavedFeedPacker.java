@@ -18,9 +18,7 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
-/**
- * Encodes what a {@link SavedFeed} file holds.
- */
+/** Encodes what a {@link SavedFeed} file holds. */
 final class SavedFeedPacker extends Packer {
     private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();
     private final FeedSavedEncoder saved = new FeedSavedEncoder();

@@ -10,9 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 
-/**
- * Takes snapshots of one channel, at the end of a record.
- */
+/** Takes snapshots of one channel, at the end of a record. */
 final class SnapshotPacker extends Packer {
     private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();
     private final FeedSnapshotPacketEncoder packet = new FeedSnapshotPacketEncoder();

@@ -35,9 +35,7 @@ final class SnapshotParts {
         askAtNs = nowNs;
     }
 
-    /**
-     * The packet that names the snapshot being taken.
-     */
+    /** The packet that names the snapshot being taken. */
     long packetNumber() {
         return packetNumber;
     }
@@ -53,9 +51,7 @@ final class SnapshotParts {
         return begins;
     }
 
-    /**
-     * Keeps a part until it is next, unless it is of another snapshot or was applied.
-     */
+    /** Keeps a part until it is next, unless it is of another snapshot or was applied. */
     void keep(final long ofPacket, final int index, final DirectBuffer buffer, final int offset, final int length) {
         if (ofPacket == packetNumber && index >= nextPart) {
             early.put(numberOf(nextPart), numberOf(index), buffer, offset, length);

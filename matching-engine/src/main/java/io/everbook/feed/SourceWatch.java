@@ -1,8 +1,6 @@
 package io.everbook.feed;
 
-/**
- * Detects that a source has stopped sending heartbeats. It is used on the receiver's thread.
- */
+/** Detects that a source has stopped sending heartbeats. It is used on the receiver's thread. */
 final class SourceWatch {
     private static final long NEVER = Long.MIN_VALUE;
     private static final long NS_PER_MS = 1_000_000;

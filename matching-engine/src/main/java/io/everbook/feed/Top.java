@@ -4,9 +4,7 @@ import io.everbook.protocol.FeedTopDecoder;
 import io.everbook.protocol.FeedTopEncoder;
 import io.everbook.protocol.Side;
 
-/**
- * A best bid and offer, each with quantity and count of orders.
- */
+/** A best bid and offer, each with quantity and count of orders. */
 final class Top {
     private static final long NO_PRICE = FeedTopDecoder.bidPriceNullValue();
 

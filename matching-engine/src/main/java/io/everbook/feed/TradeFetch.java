@@ -8,9 +8,7 @@ import org.agrona.DirectBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/**
- * Fetches missed trades for a receiver, one range of records at a time, and delivers them in order.
- */
+/** Fetches missed trades for a receiver, one range of records at a time, and delivers them in order. */
 final class TradeFetch {
     private final Deque<Records> wanted = new ArrayDeque<>();
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();

@@ -33,12 +33,11 @@ final class ArchiveManifest {
     /**
      * A file of an archive.
      *
-     * @param first  sequence of its first record.
-     * @param last   sequence of its last.
+     * @param first sequence of its first record.
+     * @param last sequence of its last.
      * @param before checksum of the record before the first.
-     * @param chain  checksum of the last.
-     * @param cycle  of the journal that it comes from.
-     * @param file   its name.
+     * @param chain checksum of the last.
+     * @param cycle of the journal that it comes from.
      */
     record Part(long first, long last, long before, long chain, JournalCycle cycle, String file) {
         private static Part parse(final String line) {

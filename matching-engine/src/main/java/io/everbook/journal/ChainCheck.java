@@ -2,9 +2,7 @@ package io.everbook.journal;
 
 import org.agrona.DirectBuffer;
 
-/**
- * Checks that bytes are a valid successor of the previous record, by lengths, sequence and chained checksum.
- */
+/** Checks that bytes are a valid successor of the previous record, by lengths, sequence and chained checksum. */
 final class ChainCheck {
     private final CompactCodec codec = new CompactCodec();
     private final RecordView record = new RecordView();
@@ -15,8 +13,7 @@ final class ChainCheck {
     /**
      * Begins behind a record.
      *
-     * @param sequence   of that record.
-     * @param chain      its checksum.
+     * @param chain its checksum.
      * @param chainKnown whether that is known; if not, the next record's checksum is taken as it is.
      */
     ChainCheck(final long sequence, final long chain, final boolean chainKnown) {

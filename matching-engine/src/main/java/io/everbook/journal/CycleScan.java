@@ -105,9 +105,7 @@ final class CycleScan implements AutoCloseable {
         return length;
     }
 
-    /**
-     * Behind the last document there is, once {@link #next()} has told so.
-     */
+    /** Behind the last document there is, once {@link #next()} has told so. */
     long end() {
         return next;
     }
@@ -122,9 +120,7 @@ final class CycleScan implements AutoCloseable {
         }
     }
 
-    /**
-     * Where in the file the document's data lies.
-     */
+    /** Where in the file the document's data lies. */
     long position() {
         return base + offset;
     }

@@ -41,9 +41,7 @@ final class EmptyCycleFile {
         }
     }
 
-    /**
-     * Whether a kill left the file before its header was whole, so that nothing can have been written behind it.
-     */
+    /** Whether a kill left the file before its header was whole, so that nothing can have been written behind it. */
     static boolean isHeadless(final Path file) {
         try (FileChannel channel = FileChannel.open(file, READ)) {
             final ByteBuffer word = ByteBuffer.allocate(Integer.BYTES).order(ByteOrder.LITTLE_ENDIAN);

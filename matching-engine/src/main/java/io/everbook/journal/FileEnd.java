@@ -27,12 +27,7 @@ final class FileEnd {
         return end <= readable;
     }
 
-    /**
-     * Whether what follows a record can be looked at; true if that is in another file by now.
-     *
-     * @param current the file that is read now.
-     * @param end     of what follows in the record's file.
-     */
+    /** Whether what follows a record can be looked at; true if that is in another file by now. */
     boolean holdsNext(final File current, final long end) {
         return current != file || holds(current, end);
     }

@@ -172,9 +172,8 @@ final class FileIndex implements AutoCloseable {
     /**
      * Has the file tell of the records that there are, and of nothing behind them.
      *
-     * @param from   number of the first record whose place is given.
+     * @param from number of the first record whose place is given.
      * @param places of it and of every further one at the spacing, up to the last record.
-     * @param last   place of the last record.
      */
     void rewrite(final long from, final LongArrayList places, final long last) throws IOException {
         final long end = from + (long) places.size() * spacing;

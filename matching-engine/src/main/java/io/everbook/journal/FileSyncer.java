@@ -74,9 +74,7 @@ class FileSyncer implements AutoCloseable {
         directoryForced = true;
     }
 
-    /**
-     * Opens a file that stays open when its thread is interrupted: else nobody would know what is on the disk.
-     */
+    /** Opens a file that stays open when its thread is interrupted: else nobody would know what is on the disk. */
     static FileChannel open(final Path path, final OpenOption... options) throws IOException {
         final FileChannel channel = FileChannel.open(path, options);
         Jvm.doNotCloseOnInterrupt(FileSyncer.class, channel);

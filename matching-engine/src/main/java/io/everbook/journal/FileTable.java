@@ -50,16 +50,12 @@ final class FileTable {
         }
     }
 
-    /**
-     * Those at either end of which no record can be read.
-     */
+    /** Those at either end of which no record can be read. */
     List<Path> unread() {
         return unread;
     }
 
-    /**
-     * Forgets the files below a cycle.
-     */
+    /** Forgets the files below a cycle. */
     void dropBelow(final int cycle) {
         int gone = 0;
         while (gone < size() && cycle(gone) < cycle) {
@@ -86,9 +82,7 @@ final class FileTable {
         return files.get(place).path;
     }
 
-    /**
-     * Whether a record can be read there.
-     */
+    /** Whether a record can be read there. */
     boolean isReadable(final int place) {
         return files.get(place).firstSequence() != UNKNOWN;
     }

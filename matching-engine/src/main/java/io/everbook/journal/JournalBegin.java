@@ -33,9 +33,7 @@ record JournalBegin(long sequence, long chain, boolean isEmpty) {
         return new JournalBegin(1, 0);
     }
 
-    /**
-     * Puts it on the disk, to be called before anything is deleted.
-     */
+    /** Puts it on the disk, to be called before anything is deleted. */
     void write(final Path directory) throws IOException {
         final Path file = directory.resolve(FILE_NAME);
         try (PositionFile position = PositionFile.open(file)) {
@@ -57,9 +55,7 @@ record JournalBegin(long sequence, long chain, boolean isEmpty) {
         }
     }
 
-    /**
-     * The exception of a reader that asks for what was deleted.
-     */
+    /** The exception of a reader that asks for what was deleted. */
     static EverbookException removedOr(final Path directory, final long wanted, final JournalException other) {
         final JournalBegin begin = read(directory);
         return wanted > 0 && wanted < begin.sequence

@@ -12,7 +12,6 @@ record JournalEnd(long lastSequence, JournalException damage) {
     /**
      * Finds the end.
      *
-     * @param index   of the journal.
      * @param damaged whether one that cannot be found is kept for when the records end, and not thrown.
      * @throws JournalException if the end is damaged, or if nothing can be read.
      */

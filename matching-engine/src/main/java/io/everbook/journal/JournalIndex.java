@@ -13,9 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/**
- * Locates records from the first sequence of each file and the journal's last sequence.
- */
+/** Locates records from the first sequence of each file and the journal's last sequence. */
 final class JournalIndex implements AutoCloseable {
     private static final int NONE = -1;
 
@@ -57,9 +55,7 @@ final class JournalIndex implements AutoCloseable {
         }
     }
 
-    /**
-     * A first or last file whose records the queue does not show would go unseen otherwise, and be written over.
-     */
+    /** A first or last file whose records the queue does not show would go unseen otherwise, and be written over. */
     void requireEndsRead(final long lastSequence) {
         final List<Path> unread = List.copyOf(files.unread());
         for (final Path file : unread) {
@@ -116,17 +112,13 @@ final class JournalIndex implements AutoCloseable {
         return unread.isEmpty() ? null : unread.get(unread.size() - 1);
     }
 
-    /**
-     * The files of which every record is below a sequence, the oldest first; never the last file.
-     */
+    /** The files of which every record is below a sequence, the oldest first; never the last file. */
     List<Path> filesBelow(final long sequence) {
         learnFiles();
         return IntStream.range(0, Math.min(fileWith(sequence), files.size() - 1)).mapToObj(files::path).toList();
     }
 
-    /**
-     * Counted from the first, which stands for those before it too.
-     */
+    /** Counted from the first, which stands for those before it too. */
     int fileWith(final long sequence) {
         return Math.max(0, files.placeOf(sequence));
     }

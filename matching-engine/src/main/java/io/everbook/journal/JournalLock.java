@@ -5,9 +5,7 @@ import io.everbook.api.EverbookException;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/**
- * The lock that allows one writer per journal. A second writer fails immediately, and a crash leaves no stale lock.
- */
+/** The lock that allows one writer per journal. A second writer fails immediately, and a crash leaves no stale lock. */
 final class JournalLock implements AutoCloseable {
     static final String FILE_NAME = "writer.lock";
 

@@ -11,9 +11,7 @@ import org.agrona.BitUtil;
 
 import java.io.File;
 
-/**
- * Finds the last record of a journal file, and checks that the file extends to the position in its header.
- */
+/** Finds the last record of a journal file, and checks that the file extends to the position in its header. */
 final class LastRecord {
     private final SingleChronicleQueue queue;
     private final RollCycle rollCycle;
@@ -31,9 +29,6 @@ final class LastRecord {
     /**
      * Its sequence, as of the call at least: a living writer is not run after.
      *
-     * @param cycle of the file.
-     * @param file  that holds a record at least.
-     * @param first sequence of the file.
      * @throws JournalException if the file holds less than it tells.
      */
     long sequence(final int cycle, final File file, final long first) {
@@ -97,9 +92,7 @@ final class LastRecord {
         }
     }
 
-    /**
-     * What lies behind the end of a file that was cut must not be touched: the fault comes at any time later.
-     */
+    /** What lies behind the end of a file that was cut must not be touched: the fault comes at any time later. */
     private void requireFileReaches(final long headerPosition) {
         if (file.length() < headerPosition) {
             throw fault("the file's header points to a record at offset " + headerPosition + ", but the file is only "
@@ -107,9 +100,7 @@ final class LastRecord {
         }
     }
 
-    /**
-     * A file that was cut reads like a shorter one, but for its header, which keeps the place of its last record.
-     */
+    /** A file that was cut reads like a shorter one, but for its header, which keeps the place of its last record. */
     private void requireHeaderAgrees(final long headerPosition) {
         if (headerPosition > position) {
             throw fault("the file's header points to a record at offset " + headerPosition + ", but the last that can"
@@ -117,9 +108,7 @@ final class LastRecord {
         }
     }
 
-    /**
-     * Whether there is a record at a place of the queue.
-     */
+    /** Whether there is a record at a place of the queue. */
     boolean isPresent(final long index) {
         if (!tailer.moveToIndex(index)) {
             return false;

@@ -8,9 +8,7 @@ import org.agrona.CloseHelper;
 
 import java.nio.file.Path;
 
-/**
- * A registered reader: a journal reader with a persistent position. One thread at a time may use it.
- */
+/** A registered reader: a journal reader with a persistent position. One thread at a time may use it. */
 final class NamedReader implements RegisteredReader {
     private final CallGuard guard = CallGuard.of("the registered reader", this::closeNow);
     private final String name;

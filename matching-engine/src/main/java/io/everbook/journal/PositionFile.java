@@ -56,9 +56,7 @@ final class PositionFile implements AutoCloseable {
         takeovers = buffer.getLong(TAKEOVERS);
     }
 
-    /**
-     * Opens it for writing, or makes it.
-     */
+    /** Opens it for writing, or makes it. */
     static PositionFile open(final Path file) {
         OsLock lock = null;
         try {
@@ -82,9 +80,7 @@ final class PositionFile implements AutoCloseable {
         }
     }
 
-    /**
-     * Reads what another process may be writing.
-     */
+    /** Reads what another process may be writing. */
     static PositionFile read(final Path file) {
         try {
             final UnsafeBuffer copy = new UnsafeBuffer(new byte[LENGTH]);
@@ -96,9 +92,7 @@ final class PositionFile implements AutoCloseable {
         }
     }
 
-    /**
-     * A full disk is to be met here, and not by a write to the mapping.
-     */
+    /** A full disk is to be met here, and not by a write to the mapping. */
     private static void fill(final FileChannel channel) throws IOException {
         if (channel.size() < LENGTH) {
             channel.write(ByteBuffer.allocate(LENGTH), 0);
@@ -115,9 +109,7 @@ final class PositionFile implements AutoCloseable {
         return lock;
     }
 
-    /**
-     * Whether a position was ever written here.
-     */
+    /** Whether a position was ever written here. */
     boolean isPresent() {
         return slot >= 0;
     }

@@ -160,9 +160,7 @@ final class QueueAppender implements RecordAppender {
         header = null;
     }
 
-    /**
-     * Behind the last document that is complete, which a kill may have kept from being told to the file's header.
-     */
+    /** Behind the last document that is complete, which a kill may have kept from being told to the file's header. */
     private static long end(final Bytes<?> bytes, final long from) {
         long end = from;
         for (int word = bytes.readVolatileInt(end); Wires.isReady(word); word = bytes.readVolatileInt(end)) {
@@ -180,9 +178,7 @@ final class QueueAppender implements RecordAppender {
         }
     }
 
-    /**
-     * Where in the file the next record, or the file's end, will be marked.
-     */
+    /** Where in the file the next record, or the file's end, will be marked. */
     long end() {
         return BitUtil.align(position, Integer.BYTES);
     }

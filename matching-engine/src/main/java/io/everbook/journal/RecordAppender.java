@@ -2,9 +2,7 @@ package io.everbook.journal;
 
 import java.io.File;
 
-/**
- * The storage to which a {@link JournalWriter} appends encoded records.
- */
+/** The storage to which a {@link JournalWriter} appends encoded records. */
 interface RecordAppender extends AutoCloseable {
     /**
      * Appends the bytes of one record.
@@ -13,14 +11,10 @@ interface RecordAppender extends AutoCloseable {
      */
     int append(long timeNs, long address, int length);
 
-    /**
-     * The file that holds the record last appended, or the last one found at the start; null before the first.
-     */
+    /** The file that holds the record last appended, or the last one found at the start; null before the first. */
     File currentFile();
 
-    /**
-     * Learns of files that were deleted.
-     */
+    /** Learns of files that were deleted. */
     default void refresh() {
     }
 

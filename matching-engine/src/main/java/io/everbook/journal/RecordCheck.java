@@ -3,9 +3,7 @@ package io.everbook.journal;
 import io.everbook.api.Xxh64;
 import io.everbook.journal.JournalException.Finding;
 
-/**
- * Validates a record's lengths, sequence and chained checksum.
- */
+/** Validates a record's lengths, sequence and chained checksum. */
 final class RecordCheck {
     private RecordCheck() {
     }
@@ -30,9 +28,7 @@ final class RecordCheck {
                 + " or a later release wrote it", "format 1 or 2", "format " + format);
     }
 
-    /**
-     * What is wrong with a record whose file ends before it does.
-     */
+    /** What is wrong with a record whose file ends before it does. */
     static Finding cut(final int length) {
         return new Finding("the file ends inside the record", "a record of " + length + " bytes", "a truncated record");
     }

@@ -28,16 +28,12 @@ final class RecordSearch {
         this.codec = codec;
     }
 
-    /**
-     * The first of the sequences whose record is not before a time; the last plus one if every one is.
-     */
+    /** The first of the sequences whose record is not before a time; the last plus one if every one is. */
     long byTime(final long timeNs, final long first, final long last) {
         return last == 0 ? 1 : firstNotBelow(TIME, timeNs, first, last);
     }
 
-    /**
-     * The last of the sequences whose record holds that event or earlier ones.
-     */
+    /** The last of the sequences whose record holds that event or earlier ones. */
     long byExecution(final long executionId, final long first, final long last) {
         final long behind = last == 0 ? 1 : firstNotBelow(FIRST_EXECUTION_ID, executionId + 1, first, last);
         if (executionId < 1 || behind == first && first > 1) {

@@ -29,9 +29,7 @@ final class RecordsOfFile {
         count = there;
     }
 
-    /**
-     * To be called before a record is appended.
-     */
+    /** To be called before a record is appended. */
     void next() {
         count++;
         if (count >= warnAt) {

@@ -76,9 +76,7 @@ final class WriterRun implements AutoCloseable {
         return forced.isPresent() ? forced.sequence() : 0;
     }
 
-    /**
-     * The newest sequence up to which no power cut can have torn anything.
-     */
+    /** The newest sequence up to which no power cut can have torn anything. */
     long syncedSequence() {
         return Math.max(forcedSequence(), synced.isPresent() ? synced.sequence() : 0);
     }

@@ -2,9 +2,7 @@ package io.everbook.outcome;
 
 import net.openhft.chronicle.values.Group;
 
-/**
- * The map key of a session and a client order id, which leads to the latest order with that id.
- */
+/** The map key of a session and a client order id, which leads to the latest order with that id. */
 interface ClientKey {
     @Group(1)
     long high();

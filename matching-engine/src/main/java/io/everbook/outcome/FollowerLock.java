@@ -5,9 +5,7 @@ import io.everbook.journal.OsLock;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/**
- * The lock that allows one writer per outcome store.
- */
+/** The lock that allows one writer per outcome store. */
 final class FollowerLock {
     static final String FILE_NAME = "follower.lock";
 

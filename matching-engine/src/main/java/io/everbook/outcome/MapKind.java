@@ -1,8 +1,6 @@
 package io.everbook.outcome;
 
-/**
- * The maps of a store.
- */
+/** The maps of a store. */
 enum MapKind {
     /** Outcomes by session and command number. */
     OUTCOMES("outcomes"),

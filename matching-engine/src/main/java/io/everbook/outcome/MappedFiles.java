@@ -12,9 +12,7 @@ import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
-/**
- * Small files that are mapped whole. Stateless.
- */
+/** Small files that are mapped whole. Stateless. */
 final class MappedFiles {
     private static final int CHUNK = 1 << 16;
 

@@ -1,8 +1,6 @@
 package io.everbook.outcome;
 
-/**
- * Sums of price times quantity in 128 bits, and their average, exactly and without floating point. Stateless.
- */
+/** Sums of price times quantity in 128 bits, and their average, exactly and without floating point. Stateless. */
 final class Notional {
     private Notional() {
     }

@@ -10,9 +10,7 @@ import io.everbook.protocol.OutcomeStatus;
 import io.everbook.protocol.TimeInForce;
 import io.everbook.protocol.TradeBustedDecoder;
 
-/**
- * Applies events to an order's stored status. This class is stateless.
- */
+/** Applies events to an order's stored status. This class is stateless. */
 final class OrderLifecycle {
     private OrderLifecycle() {
     }

@@ -11,9 +11,7 @@ import io.everbook.protocol.TimeInForce;
 import net.openhft.chronicle.core.values.LongValue;
 import net.openhft.chronicle.values.Values;
 
-/**
- * Looks up the status of an order, by its exchange order id or by its session and client order id.
- */
+/** Looks up the status of an order, by its exchange order id or by its session and client order id. */
 final class OrderLookup extends Lookup {
     private final OrderAnswerEncoder encoder = new OrderAnswerEncoder();
     private final OrderAnswerDecoder decoder = new OrderAnswerDecoder();

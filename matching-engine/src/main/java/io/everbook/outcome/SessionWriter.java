@@ -6,9 +6,7 @@ import net.openhft.chronicle.core.values.LongValue;
 import net.openhft.chronicle.values.Values;
 import org.agrona.collections.IntHashSet;
 
-/**
- * Stores the state of sessions. It is used on the store's thread.
- */
+/** Stores the state of sessions. It is used on the store's thread. */
 final class SessionWriter {
     private final StoreMap<LongValue, SessionValue> sessions;
     private final LongValue key = Values.newHeapInstance(LongValue.class);

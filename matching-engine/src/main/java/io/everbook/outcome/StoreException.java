@@ -2,9 +2,7 @@ package io.everbook.outcome;
 
 import io.everbook.api.EverbookException;
 
-/**
- * Signals that a map of the store is unusable, so the store must be reopened or rebuilt.
- */
+/** Signals that a map of the store is unusable, so the store must be reopened or rebuilt. */
 final class StoreException extends EverbookException {
     private static final long serialVersionUID = 1L;
 

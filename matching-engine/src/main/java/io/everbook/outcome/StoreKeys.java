@@ -1,8 +1,6 @@
 package io.everbook.outcome;
 
-/**
- * Composes map keys from an owner id and the low bits of a number. This class is stateless.
- */
+/** Composes map keys from an owner id and the low bits of a number. This class is stateless. */
 final class StoreKeys {
     private StoreKeys() {
     }

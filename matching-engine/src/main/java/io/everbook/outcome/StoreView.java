@@ -23,9 +23,7 @@ final class StoreView implements AutoCloseable {
         this.directory = directory;
     }
 
-    /**
-     * Whether the store can be asked for what depends on the records up to a sequence.
-     */
+    /** Whether the store can be asked for what depends on the records up to a sequence. */
     boolean isReached(final long required) {
         if (isAt(required)) {
             return true;

@@ -111,7 +111,6 @@ final class SyncedCopy implements AutoCloseable {
      * Starts a checkpoint if enough records, or an hour of records, have been applied since the last.
      *
      * @param state of the store, between two records.
-     * @param timeNs of the last record.
      */
     void takeIfDue(final StoreState state, final long timeNs) {
         takenNs = takenNs == 0 ? timeNs : takenNs;

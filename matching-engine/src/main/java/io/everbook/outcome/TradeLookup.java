@@ -6,9 +6,7 @@ import io.everbook.protocol.TradeAnswerDecoder;
 import io.everbook.protocol.TradeAnswerEncoder;
 import net.openhft.chronicle.values.Values;
 
-/**
- * Looks up a trade. A participant sees only its own sides.
- */
+/** Looks up a trade. A participant sees only its own sides. */
 final class TradeLookup extends Lookup {
     private final TradeAnswerEncoder encoder = new TradeAnswerEncoder();
     private final TradeAnswerDecoder decoder = new TradeAnswerDecoder();

@@ -3,9 +3,7 @@ package io.everbook.outcome;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/**
- * A query that waits for the store to reach its sequence. Reused; not thread safe.
- */
+/** A query that waits for the store to reach its sequence. Reused; not thread safe. */
 final class WaitingQuery {
     private static final int LENGTH_MAX = 128;
 

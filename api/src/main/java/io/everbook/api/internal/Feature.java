@@ -61,7 +61,6 @@ public enum Feature {
     DISK_REPORTS(7),
     /** A new cluster selects its initial logic version, and a request for an earlier version has no effect. */
     INITIAL_VERSION(7),
-    /** Journal records are compact. */
     COMPACT_RECORDS(7),
     /** Batches of commands and of responses are compact. */
     COMPACT_BATCHES(7),

@@ -10,11 +10,7 @@ public final class JsonNumbers {
     private JsonNumbers() {
     }
 
-    /**
-     * {@return whether a parser that uses doubles reads the integer exactly}
-     *
-     * @param value the integer.
-     */
+    /** {@return whether a parser that uses doubles reads the integer exactly} */
     public static boolean isExact(final long value) {
         return value >= -EXACT_MAX && value <= EXACT_MAX;
     }

@@ -2,9 +2,7 @@ package io.everbook.api.internal;
 
 import java.util.Optional;
 
-/**
- * Finds out whether and how the application has loaded a library. This class is thread safe.
- */
+/** Finds out whether and how the application has loaded a library. This class is thread safe. */
 public final class Libraries {
     private Libraries() {
     }
@@ -12,8 +10,7 @@ public final class Libraries {
     /**
      * {@return the module of a class, which is not initialized; empty if the class cannot be loaded}
      *
-     * @param className a class of the library.
-     * @param user      a class whose loader must find it.
+     * @param user a class whose loader must find it.
      */
     public static Optional<Module> moduleOf(final String className, final Class<?> user) {
         try {

@@ -2,14 +2,10 @@ package io.everbook.jmh.engine;
 
 import io.everbook.testkit.replay.FlowReport;
 
-/**
- * An engine under comparison. Not thread-safe.
- */
+/** An engine under comparison. Not thread-safe. */
 interface BenchmarkedEngine {
     /**
      * Runs the whole flow once and keeps the information that a sender would have learned, such as exchange order ids.
-     *
-     * @return the report of the results.
      */
     FlowReport dryRun();
 

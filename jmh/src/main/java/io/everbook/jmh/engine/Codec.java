@@ -13,9 +13,7 @@ import org.openjdk.jmh.annotations.Benchmark;
 
 import java.nio.ByteBuffer;
 
-/**
- * Measures the throughput of command encoding and event decoding.
- */
+/** Measures the throughput of command encoding and event decoding. */
 public class Codec extends Defaults implements EventListener {
     private static final int ROOM = 512;
 
@@ -27,9 +25,7 @@ public class Codec extends Defaults implements EventListener {
     private long number;
     private long traded;
 
-    /**
-     * Encodes the event.
-     */
+    /** Encodes the event. */
     public Codec() {
         new OrderExecutedEncoder().wrapAndApplyHeader(event, 0, new MessageHeaderEncoder()).price(100).quantity(3);
         eventLength = MessageHeaderEncoder.ENCODED_LENGTH + OrderExecutedEncoder.BLOCK_LENGTH;

@@ -40,9 +40,7 @@ final class CommandPathEngine {
     /**
      * Creates the engine and logs the traders on.
      *
-     * @param traders the number of traders.
      * @param window each session's window, in commands.
-     * @param instruments the number of instruments.
      */
     CommandPathEngine(final int traders, final int window, final int instruments) {
         this(config().maxInstruments(instruments), traders, window, instruments);

@@ -24,9 +24,6 @@ public final class CyclicFlow {
          * Enters a limit order.
          *
          * @param id the sender's id of the order.
-         * @param buys whether the order buys.
-         * @param price the limit.
-         * @param quantity the quantity.
          * @param immediate whether the order is immediate-or-cancel.
          */
         void enter(long id, boolean buys, long price, long quantity, boolean immediate);
@@ -65,7 +62,6 @@ public final class CyclicFlow {
      * Reads or generates a flow.
      *
      * @param name the name of a generated flow, or the file of a recorded one.
-     * @return the flow.
      */
     public static CyclicFlow of(final String name) {
         return new CyclicFlow(Flows.of(name));
@@ -80,7 +76,6 @@ public final class CyclicFlow {
      * Sends one command.
      *
      * @param message the index of the command in the cycle.
-     * @param target the receiver.
      */
     public void send(final int message, final Target target) {
         final long id = flow.ids[message];

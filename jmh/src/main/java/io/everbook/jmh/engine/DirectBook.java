@@ -4,9 +4,7 @@ import io.everbook.testkit.replay.FlowReport;
 
 import java.util.function.BiFunction;
 
-/**
- * Adapts a {@link BareBook} to the benchmark, and writes its events to a ring buffer.
- */
+/** Adapts a {@link BareBook} to the benchmark, and writes its events to a ring buffer. */
 final class DirectBook implements BenchmarkedEngine {
     private final Flow flow;
     private final Ring ring;

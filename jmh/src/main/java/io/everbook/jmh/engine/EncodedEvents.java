@@ -53,7 +53,6 @@ final class EncodedEvents implements Events {
         senders[(int) order] = sender;
     }
 
-    /** Begins the events of a message. */
     void begin(final int message, final long of, final Session from, final Sessions all) {
         instrument = CommandPathEngine.instrument(flow, message);
         sequence = of;

@@ -1,8 +1,6 @@
 package io.everbook.jmh.engine;
 
-/**
- * The engines that the benchmark compares.
- */
+/** The engines that the benchmark compares. */
 enum EngineKind {
     /** The engine's own books, called directly. */
     CORE("core") {

@@ -1,8 +1,6 @@
 package io.everbook.jmh.engine;
 
-/**
- * Receives the results of each message from an order book. Messages are identified by their index in the flow.
- */
+/** Receives the results of each message from an order book. Messages are identified by their index in the flow. */
 interface Events {
     /** A new order is acknowledged. */
     void accepted(int message);
@@ -11,8 +9,6 @@ interface Events {
      * The message's order trades with one that rests.
      *
      * @param message the index of the message in the flow.
-     * @param price the maker's.
-     * @param quantity the quantity of the trade.
      * @param maker the sender's id of the order that rests.
      */
     void traded(int message, long price, long quantity, long maker);

@@ -8,9 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * The messages of a flow in parallel arrays, so that reading them costs every engine the same.
- */
+/** The messages of a flow in parallel arrays, so that reading them costs every engine the same. */
 final class Flow {
     static final byte NEW = 0;
     static final byte CANCEL = 1;
@@ -49,7 +47,6 @@ final class Flow {
      *
      * @param capacity how many messages it will have.
      * @param unmeasured how many of them only fill the books.
-     * @param instruments the number of instruments.
      */
     Flow(final int capacity, final int unmeasured, final int instruments) {
         this.unmeasured = unmeasured;
@@ -66,7 +63,6 @@ final class Flow {
     /**
      * Reads a recorded flow.
      *
-     * @param file the flow file.
      * @return all its messages.
      */
     static Flow read(final Path file) {

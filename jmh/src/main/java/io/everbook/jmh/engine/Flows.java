@@ -4,9 +4,7 @@ import io.everbook.testkit.bench.engine.FlowFiles;
 
 import java.nio.file.Path;
 
-/**
- * Loads or generates a flow by name.
- */
+/** Loads or generates a flow by name. */
 final class Flows {
     private static final String WIDE = "wide";
     private static final String RESTING = "resting-";
@@ -25,10 +23,8 @@ final class Flows {
     /**
      * Finds or makes a flow.
      *
-     * @param name {@code trading}; {@code wide}; {@code resting-N} for N orders at rest; {@code levels-N} or
-     *             {@code instruments-N} for 100,000 of them on N levels a side, or in as many books; or the file of a
-     *             recorded flow.
-     * @return the flow.
+     * @param name {@code trading}; {@code wide}; {@code resting-N} for N orders at rest; {@code levels-N} or {@code
+     *     instruments-N} for 100,000 of them on N levels a side, or in as many books; or the file of a recorded flow.
      */
     static Flow of(final String name) {
         if (name.endsWith(FlowFiles.MARKET_SUFFIX)) {

@@ -17,17 +17,13 @@ public class PlainOrders extends Defaults {
     public PlainOrders() {
     }
 
-    /**
-     * Encodes the commands.
-     */
+    /** Encodes the commands. */
     @Setup(Level.Trial)
     public void encode() {
         flow = new PlainFlow();
     }
 
-    /**
-     * Empties the book, and gives the commands their sessions' next numbers.
-     */
+    /** Empties the book, and gives the commands their sessions' next numbers. */
     @Setup(Level.Invocation)
     public void number() {
         flow.beginAgain();

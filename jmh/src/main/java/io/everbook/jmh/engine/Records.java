@@ -36,9 +36,7 @@ public class Records extends Defaults {
     private BareQueue queue;
     private long sequence;
 
-    /**
-     * Lays the record out.
-     */
+    /** Lays the record out. */
     public Records() {
         header.wrap(record, 0).epoch(1).commandLength(COMMAND).eventsLength(EVENTS).eventCount(2);
     }
@@ -63,9 +61,7 @@ public class Records extends Defaults {
         IoUtil.delete(directory.toFile(), false);
     }
 
-    /**
-     * Appends a record to the journal.
-     */
+    /** Appends a record to the journal. */
     @Benchmark
     public void journal() {
         sequence++;

@@ -2,9 +2,7 @@ package io.everbook.jmh.engine;
 
 import java.util.SplittableRandom;
 
-/**
- * A flow that builds a book of a given size, and then alternately adds a resting order and cancels a random one.
- */
+/** A flow that builds a book of a given size, and then alternately adds a resting order and cancels a random one. */
 final class RestingFlow {
     private static final int ORDERS_OF_A_LEVEL = 10;
     private static final int MOST_LEVELS = 500;
@@ -26,10 +24,8 @@ final class RestingFlow {
     /**
      * Makes a flow on up to 500 levels a side, with about ten orders each.
      *
-     * @param resting the number of resting orders.
      * @param messages the even number of messages after the initial orders.
      * @param seed the same seed makes the same flow.
-     * @return the flow.
      */
     static Flow make(final int resting, final int messages, final long seed) {
         final int levels = Math.max(1, Math.min(MOST_LEVELS, resting / (2 * ORDERS_OF_A_LEVEL)));
@@ -41,10 +37,8 @@ final class RestingFlow {
      *
      * @param resting the number of resting orders.
      * @param levels the levels of each side of a book, at most.
-     * @param instruments the number of instruments.
      * @param messages the even number of messages after the initial orders.
      * @param seed the same seed makes the same flow.
-     * @return the flow.
      */
     static Flow make(
         final int resting, final int levels, final int instruments, final int messages, final long seed) {

@@ -12,9 +12,7 @@ import org.openjdk.jmh.annotations.Level;
 import org.openjdk.jmh.annotations.OperationsPerInvocation;
 import org.openjdk.jmh.annotations.Setup;
 
-/**
- * Measures how many orders per second are written to a snapshot and restored into a new engine.
- */
+/** Measures how many orders per second are written to a snapshot and restored into a new engine. */
 public class Snapshots extends Defaults {
     private static final int ORDERS = 100_000;
     private static final int SESSIONS = 100;
@@ -27,9 +25,7 @@ public class Snapshots extends Defaults {
     public Snapshots() {
     }
 
-    /**
-     * Fills the book.
-     */
+    /** Fills the book. */
     @Setup(Level.Trial)
     public void fill() {
         for (int order = 0; order < ORDERS; order++) {
@@ -60,11 +56,6 @@ public class Snapshots extends Defaults {
         end += Integer.BYTES + length;
     }
 
-    /**
-     * Restores an engine from the snapshot.
-     *
-     * @return the engine.
-     */
     @Benchmark
     @OperationsPerInvocation(ORDERS)
     public MatchingEngine restore() {

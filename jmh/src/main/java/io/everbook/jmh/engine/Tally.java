@@ -3,9 +3,7 @@ package io.everbook.jmh.engine;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/**
- * Summarises the trades and rejections of an exchange without allocating. One thread writes it.
- */
+/** Summarises the trades and rejections of an exchange without allocating. One thread writes it. */
 public final class Tally {
     private static final long MULTIPLIER = 0x9E3779B97F4A7C15L;
 
@@ -21,8 +19,6 @@ public final class Tally {
     /**
      * Adds a trade. The hash depends on every argument and on the order of the trades.
      *
-     * @param price the price.
-     * @param quantity the quantity.
      * @param maker the sender's id of the resting order.
      * @param taker the sender's id of the incoming order.
      */

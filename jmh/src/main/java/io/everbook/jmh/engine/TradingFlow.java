@@ -38,7 +38,6 @@ final class TradingFlow {
      *
      * @param messages the number of messages, including the initial orders.
      * @param seed the same seed makes the same flow.
-     * @return the flow.
      */
     static Flow make(final int messages, final long seed) {
         return new TradingFlow(messages, seed).make(messages);

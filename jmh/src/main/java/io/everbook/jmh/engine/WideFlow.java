@@ -55,7 +55,6 @@ final class WideFlow {
      *
      * @param messages the number of messages after the initial orders.
      * @param seed the same seed makes the same flow.
-     * @return the flow.
      */
     static Flow make(final int messages, final long seed) {
         return new WideFlow(messages, seed).make();

@@ -6,9 +6,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * The values that a round measures.
- */
+/** The values that a round measures. */
 enum Figure {
     CPU("perCpuSecond", "cpuRatio", "Commands per CPU second", 0),
     WALL("perSecond", "wallRatio", "Commands per second", 0),

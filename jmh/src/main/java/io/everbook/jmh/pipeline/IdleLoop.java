@@ -1,8 +1,6 @@
 package io.everbook.jmh.pipeline;
 
-/**
- * Completes each command without doing anything, so that its latency consists of the machine's own stalls.
- */
+/** Completes each command without doing anything, so that its latency consists of the machine's own stalls. */
 record IdleLoop(Responses responses) implements Pipeline {
     @Override
     public void enter(

@@ -22,7 +22,6 @@ public interface Pipeline extends CyclicFlow.Target, AutoCloseable {
      * Returns the account that owns an order.
      *
      * @param order the sender's id of the order.
-     * @return the account's id.
      */
     static int account(final long order) {
         return 1 + (int) (order % ACCOUNTS);

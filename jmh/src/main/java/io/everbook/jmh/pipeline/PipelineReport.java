@@ -16,9 +16,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * Writes the results of {@code bench pipeline}, and states what each exchange did to achieve them.
- */
+/** Writes the results of {@code bench pipeline}, and states what each exchange did to achieve them. */
 final class PipelineReport {
     private final Map<String, Object> own = new LinkedHashMap<>();
     private final Map<String, Object> other = new LinkedHashMap<>();

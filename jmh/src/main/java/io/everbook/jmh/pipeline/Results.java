@@ -13,9 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 
-/**
- * The figures of each contender, round by round.
- */
+/** The figures of each contender, round by round. */
 final class Results {
     private final Map<Contender, Map<Figure, List<Double>>> values = new LinkedHashMap<>();
     private final Map<Contender, Histogram> latenciesNs = new LinkedHashMap<>();

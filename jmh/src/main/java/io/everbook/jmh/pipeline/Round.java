@@ -12,9 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 
-/**
- * One measurement of a new exchange, whose journal is deleted afterwards. Closing it checks the exchange's trades.
- */
+/** One measurement of a new exchange, whose journal is deleted afterwards. Closing it checks the exchange's trades. */
 final class Round implements AutoCloseable {
     /** The significant digits of a latency. */
     static final int DIGITS = 3;

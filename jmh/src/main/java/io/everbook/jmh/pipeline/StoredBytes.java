@@ -7,9 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 
-/**
- * Measures the journal files of either exchange, with their headers and indexes but without preallocated space.
- */
+/** Measures the journal files of either exchange, with their headers and indexes but without preallocated space. */
 final class StoredBytes {
     /** Longer than any run of zeros within a journal, such as an empty index. */
     private static final ByteBuffer ZEROS = ByteBuffer.allocateDirect(1 << 20);

@@ -7,9 +7,7 @@ import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Runs exchange-core as it is shipped, with a thread for each of grouping, journaling, risk, matching and results.
- */
+/** Runs exchange-core as it is shipped, with a thread for each of grouping, journaling, risk, matching and results. */
 final class ThreadedPeer extends PeerPipeline {
     private static final int CHECK_INTERVAL = 256;
 

@@ -1,8 +1,6 @@
 package io.everbook.jmh.pipeline;
 
-/**
- * The ways in which the embedded exchange is run. A venue has 1,000 sessions and takes snapshots.
- */
+/** The ways in which the embedded exchange is run. A venue has 1,000 sessions and takes snapshots. */
 enum Variant {
     SINGLE("Everbook", "", false, false),
     BATCH("Everbook, batches", "batch", true, false),

@@ -35,9 +35,7 @@ import io.everbook.engine.phase.Uncross;
 import io.everbook.engine.state.EngineState;
 import io.everbook.engine.trade.AuctionTrial;
 
-/**
- * Creates and connects the components of an engine, in dependency order.
- */
+/** Creates and connects the components of an engine, in dependency order. */
 final class Assembly extends TradingAssembly {
     final CommandGate gate;
     final Authority authority;

@@ -4,9 +4,7 @@ import io.everbook.engine.book.Book;
 import io.everbook.engine.book.BookSide;
 import io.everbook.protocol.Side;
 
-/**
- * Implements {@link BookView} over the engine's order book.
- */
+/** Implements {@link BookView} over the engine's order book. */
 final class BookDepth implements BookView {
     private final Cursor bids;
     private final Cursor asks;

@@ -87,9 +87,7 @@ import io.everbook.protocol.SetOrderLimitsDecoder;
 import io.everbook.protocol.SetQuotaDecoder;
 import io.everbook.protocol.SteerReopeningDecoder;
 
-/**
- * Checks the authorisation and the deadline of a session's next command, and routes it to the handler for its type.
- */
+/** Checks the authorisation and the deadline of a session's next command, and routes it to the handler for its type. */
 final class CommandRouter {
     private final EngineState state;
     private final IncomingCommand command;

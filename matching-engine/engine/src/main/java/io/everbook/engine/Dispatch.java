@@ -27,9 +27,7 @@ import io.everbook.protocol.TermStartedDecoder;
 import io.everbook.protocol.TestRequestDecoder;
 import io.everbook.protocol.TimeAdvancedDecoder;
 
-/**
- * Passes each command through the admission checks and then to its handler.
- */
+/** Passes each command through the admission checks and then to its handler. */
 final class Dispatch {
     private final EngineState state;
     private final IncomingCommand command;

@@ -2,9 +2,7 @@ package io.everbook.engine;
 
 import io.everbook.api.EverbookException;
 
-/**
- * Parses the lines of {@link EngineConfig#canonical()}. Stateless.
- */
+/** Parses the lines of {@link EngineConfig#canonical()}. Stateless. */
 final class SettingLines {
     private SettingLines() {
     }

@@ -49,7 +49,6 @@ public final class Clearing {
         return verdict == Verdict.TRADE ? check.check(market, trade) : verdict;
     }
 
-    /** Books a trade. */
     public void book(final Market market, final TradeView trade) {
         final int tag = trade.tag(trade.takerSide());
         // These amounts are computed first, so that they are those that the check has allowed.

@@ -28,12 +28,10 @@ public final class Unit {
         funding = new FundingPayments(store);
     }
 
-    /** Returns the key of an account's cross unit. */
     public static long crossKey(final int account, final int asset) {
         return TableId.key(account, -asset);
     }
 
-    /** Returns the key of an isolated unit. */
     public static long isolatedKey(final int account, final Market market) {
         return TableId.key(account, market.id());
     }
@@ -89,7 +87,6 @@ public final class Unit {
         return key;
     }
 
-    /** Returns the account. */
     public int account() {
         return account;
     }

@@ -35,7 +35,6 @@ public final class Int128 {
         return set(value.high, value.low);
     }
 
-    /** Adds a value. */
     public Int128 add(final Int128 value) {
         return add(value.high, value.low);
     }
@@ -45,12 +44,10 @@ public final class Int128 {
         return add(Math.multiplyHigh(a, b), a * b);
     }
 
-    /** Subtracts a value. */
     public Int128 subtract(final Int128 value) {
         return subtract(value.high, value.low);
     }
 
-    /** Multiplies by a factor. */
     public Int128 multiply(final long factor) {
         return set((high + (low >>> 63)) * factor + Math.multiplyHigh(low, factor), low * factor);
     }

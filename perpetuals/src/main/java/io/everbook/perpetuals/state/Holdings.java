@@ -53,7 +53,6 @@ public final class Holdings {
         return table.exists(holding);
     }
 
-    /** Returns the account. */
     public int account(final int holding) {
         return TableId.upper(table.key(holding));
     }
@@ -107,12 +106,10 @@ public final class Holdings {
         table.set(holding, CHECKPOINT_LOW, index.low());
     }
 
-    /** Returns the leverage. */
     public long leverage(final int holding) {
         return Math.max(1, table.get(holding, LEVERAGE));
     }
 
-    /** Sets the leverage. */
     public void leverage(final int holding, final long leverage) {
         table.set(holding, LEVERAGE, leverage);
     }

@@ -66,12 +66,10 @@ public final class Market {
         }
     }
 
-    /** Reads a setting. */
     public long get(final Setting setting) {
         return setting(setting.ordinal());
     }
 
-    /** Reads a field. */
     public long get(final Field field) {
         return table.get(row, column(field));
     }
@@ -86,7 +84,6 @@ public final class Market {
         return get(field) != 0;
     }
 
-    /** Writes a field. */
     public void set(final Field field, final long value) {
         if (get(field) != value) {
             table.set(row, column(field), value);
@@ -104,7 +101,6 @@ public final class Market {
         set(field, value ? 1 : 0);
     }
 
-    /** Adds to a field. */
     public void add(final Field field, final long amount) {
         set(field, Exact.sum(get(field), amount));
     }

@@ -9,7 +9,6 @@ public enum TableId {
     ATTEMPT, DELEVERAGING, RANKING_CLOCK, RANKINGS, RANKED, INDEX_RANGES, SPEED_LIMITS, HELD_GAINS, SHORTFALLS,
     ORDER_MARGINS, HELD_MARKS, LIQUIDATION_WAIT;
 
-    /** Opens the table. */
     public Table open(final ExtensionHost host, final int columns) {
         return open(host, 0, columns);
     }

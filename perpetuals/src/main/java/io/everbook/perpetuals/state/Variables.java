@@ -12,19 +12,16 @@ public final class Variables<V extends Enum<V>> {
         table = id.open(host, names.length);
     }
 
-    /** Reads a value. */
     public long get(final V name) {
         return table.size() == 0 ? 0 : table.get(0, name.ordinal());
     }
 
-    /** Writes a value. */
     public void set(final V name, final long value) {
         if (get(name) != value) {
             table.set(table.size() == 0 ? table.findOrAdd(0) : 0, name.ordinal(), value);
         }
     }
 
-    /** Adds to a value. */
     public void add(final V name, final long amount) {
         set(name, get(name) + amount);
     }

@@ -54,7 +54,6 @@ public enum Setting {
         return max;
     }
 
-    /** Returns the index of a tier's floor. */
     public static int floorIndex(final int tier) {
         return FIRST_TIER + 2 * tier;
     }

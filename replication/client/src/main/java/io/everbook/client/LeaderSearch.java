@@ -46,10 +46,8 @@ final class LeaderSearch implements AutoCloseable {
     /**
      * Starts the search.
      *
-     * @param members the members of the cluster.
      * @param attempt starts an attempt to connect to the given ingress endpoints.
      * @param clock the client's clock.
-     * @param first the members for the first attempt.
      */
     LeaderSearch(
         final List<SiteAddress> members,

@@ -2,9 +2,7 @@ package io.everbook.client;
 
 import org.agrona.concurrent.UnsafeBuffer;
 
-/**
- * The state of one outcome query in flight. Instances are reused and are not thread safe.
- */
+/** The state of one outcome query in flight. Instances are reused and are not thread safe. */
 final class PendingQuery {
     private static final int LENGTH_MAX = 128;
 

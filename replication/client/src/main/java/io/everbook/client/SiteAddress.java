@@ -9,9 +9,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * The member id of a site and the two endpoints that a client uses. Instances are immutable.
- */
+/** The member id of a site and the two endpoints that a client uses. Instances are immutable. */
 record SiteAddress(int id, String ingress, String inquiry) {
     private static final Pattern BRIEF = Pattern.compile("[^=,]+=\\s*([0-9]+)\\s*@\\s*(\\S+:)([0-9]{1,5})");
     /** The offset of the inquiry port from the ingress port, which is a site's first port. */

@@ -3,9 +3,7 @@ package io.everbook.publish;
 import io.aeron.Aeron;
 import io.aeron.RethrowingErrorHandler;
 
-/**
- * Creates Aeron clients whose conductor runs in the duty cycle of their owner.
- */
+/** Creates Aeron clients whose conductor runs in the duty cycle of their owner. */
 final class AeronClients {
     private AeronClients() {
     }

@@ -2,9 +2,7 @@ package io.everbook.publish;
 
 import org.agrona.DirectBuffer;
 
-/**
- * The state that a reader keeps for one requester. Used by the endpoint's thread.
- */
+/** The state that a reader keeps for one requester. Used by the endpoint's thread. */
 interface RequesterSession extends AutoCloseable {
     /** Handles a request, which has not been validated yet. */
     void onRequest(DirectBuffer buffer, int offset, int length, long nowNs);
@@ -29,7 +27,6 @@ interface RequesterSession extends AutoCloseable {
         /**
          * Opens a session.
          *
-         * @param responses the publication for responses.
          * @param requester the participant; 0 for the operator, which may see everything; -1 if unauthenticated.
          */
         RequesterSession open(ResponsePublication responses, int requester);

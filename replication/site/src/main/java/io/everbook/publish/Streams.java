@@ -5,9 +5,7 @@ import io.everbook.site.aeron.driver.DriverSpace;
 
 import java.util.List;
 
-/**
- * The Aeron channels and streams of a publisher; the streams are the same on every channel.
- */
+/** The Aeron channels and streams of a publisher; the streams are the same on every channel. */
 final class Streams {
     /** Requests for packets and snapshots of market data. */
     static final int MARKET_DATA_REQUESTS = 40;

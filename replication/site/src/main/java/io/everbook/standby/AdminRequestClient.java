@@ -47,9 +47,7 @@ import java.util.stream.Stream;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-/**
- * Sends an operator's admin requests to sites through its own media driver. Not thread safe.
- */
+/** Sends an operator's admin requests to sites through its own media driver. Not thread safe. */
 final class AdminRequestClient implements AutoCloseable {
     private static final MessageShape ANSWER = MessageShape.of(StandbyAnswerDecoder.class);
     private static final int INQUIRY_STREAM = 20;

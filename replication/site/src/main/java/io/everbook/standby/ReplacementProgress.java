@@ -7,9 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/**
- * Formats the progress messages of a {@link Replacement}, on the thread that runs it.
- */
+/** Formats the progress messages of a {@link Replacement}, on the thread that runs it. */
 final class ReplacementProgress {
     private final Consumer<String> lines;
     private final ReplacementStatusPoller sites;

@@ -8,11 +8,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * An ordered set of sites. Sites are identified by id, because their addresses can change.
- *
- * @param all the sites.
- */
+/** An ordered set of sites. Sites are identified by id, because their addresses can change. */
 record SiteSet(List<SiteMember> all) {
     static final SiteSet NONE = new SiteSet(List.of());
 

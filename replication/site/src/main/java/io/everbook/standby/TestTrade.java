@@ -25,9 +25,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
-/**
- * Defines a participant, two sessions and an instrument on a drill's copy, and has the sessions trade one lot.
- */
+/** Defines a participant, two sessions and an instrument on a drill's copy, and has the sessions trade one lot. */
 final class TestTrade implements EventListener, ClientObserver {
     /** The id of everything that the test defines, except the second session. */
     static final int ID = Integer.MAX_VALUE - 1;

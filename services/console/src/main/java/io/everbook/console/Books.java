@@ -15,9 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
-/**
- * Subscribes to the market data of a local site on its own thread, but only while the page is being viewed.
- */
+/** Subscribes to the market data of a local site on its own thread, but only while the page is being viewed. */
 final class Books implements AutoCloseable {
     private static final long WANTED_NS = TimeUnit.SECONDS.toNanos(10);
     private static final long REST_NS = TimeUnit.MILLISECONDS.toNanos(5);

@@ -13,9 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
-/**
- * A view of the cluster at one moment, built from the sites' status responses.
- */
+/** A view of the cluster at one moment, built from the sites' status responses. */
 record ClusterView(SiteConfig config, Map<Integer, PeerStatus> answers) {
     List<SiteMember> sites() {
         return SiteList.newest(config, answers.values()).sites();

@@ -9,9 +9,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 
-/**
- * Keeps five minutes of throughput and latency samples, and the recent leader changes. Thread-safe.
- */
+/** Keeps five minutes of throughput and latency samples, and the recent leader changes. Thread-safe. */
 final class History {
     private static final int SAMPLES = 300;
     private static final int FAILOVERS = 10;

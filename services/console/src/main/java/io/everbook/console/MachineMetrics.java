@@ -22,9 +22,7 @@ import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.function.ToLongFunction;
 
-/**
- * Metrics that are read from the files of local sites, and are therefore available while those sites are stopped.
- */
+/** Metrics that are read from the files of local sites, and are therefore available while those sites are stopped. */
 final class MachineMetrics {
     private static final List<SystemCounterDescriptor> OF_AERON = List.of(
         SystemCounterDescriptor.BYTES_SENT, SystemCounterDescriptor.BYTES_RECEIVED, SystemCounterDescriptor.ERRORS,

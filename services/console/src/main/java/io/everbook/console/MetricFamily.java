@@ -6,9 +6,7 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
 import java.util.function.Consumer;
 
-/**
- * Registers metrics that share a set of labels and are evaluated at each scrape.
- */
+/** Registers metrics that share a set of labels and are evaluated at each scrape. */
 final class MetricFamily {
     private final PrometheusRegistry registry;
     private final String[] labels;

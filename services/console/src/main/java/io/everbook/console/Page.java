@@ -20,9 +20,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/**
- * Serves the status page and the JSON state that the page polls. Called on the HTTP server's threads.
- */
+/** Serves the status page and the JSON state that the page polls. Called on the HTTP server's threads. */
 final class Page {
     private static final Pattern QUERY =
         Pattern.compile("(?:instrument=([\\w./-]{1,40}))?(?:(?:^|&)account=([ -~]{1,40}))?");

@@ -1,8 +1,6 @@
 package io.everbook.console;
 
-/**
- * An HTTP response with its content security policy.
- */
+/** An HTTP response with its content security policy. */
 record Reply(int status, String type, String policy, String body) {
     static final String NOTHING = "default-src 'none'";
 

@@ -9,9 +9,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/**
- * Polls the status of all sites on its own thread, and publishes the latest view and the history to other threads.
- */
+/** Polls the status of all sites on its own thread, and publishes the latest view and the history to other threads. */
 final class StatusPoller implements AutoCloseable {
     private static final Log LOGGER = Log.of(Console.class);
     private static final long REST_NS = TimeUnit.MILLISECONDS.toNanos(20);

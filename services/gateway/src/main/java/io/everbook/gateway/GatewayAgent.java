@@ -42,9 +42,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
-/**
- * Runs a gateway's duty cycle, which polls the sockets, the link to the exchange and the timers on one thread.
- */
+/** Runs a gateway's duty cycle, which polls the sockets, the link to the exchange and the timers on one thread. */
 final class GatewayAgent implements AutoCloseable {
     private static final long TICK_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long SLEEP_NS = TimeUnit.MILLISECONDS.toNanos(1);

@@ -18,9 +18,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/**
- * {@code everbook bench}: the benchmarks, one subcommand each.
- */
+/** {@code everbook bench}: the benchmarks, one subcommand each. */
 @Command(
     name = "bench",
     description = "Run benchmarks against their baselines.",
@@ -33,9 +31,6 @@ public final class BenchCommand implements Runnable {
     @Spec
     private CommandSpec spec;
 
-    /**
-     * Creates the command.
-     */
     public BenchCommand() {
     }
 

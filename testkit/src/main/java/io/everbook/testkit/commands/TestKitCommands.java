@@ -10,13 +10,9 @@ import io.everbook.testkit.verify.VerifyCommand;
 import java.util.Collection;
 import java.util.List;
 
-/**
- * Adds the test kit's commands to the launcher when the test kit is on the class path.
- */
+/** Adds the test kit's commands to the launcher when the test kit is on the class path. */
 public final class TestKitCommands implements MoreCommands {
-    /**
-     * Creates the list.
-     */
+    /** Creates the list. */
     public TestKitCommands() {
     }
 

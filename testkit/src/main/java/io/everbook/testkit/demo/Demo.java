@@ -11,9 +11,7 @@ import java.io.PrintWriter;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Runs the demo, displays its progress, checks and reports the result, and cleans up however the run ends.
- */
+/** Runs the demo, displays its progress, checks and reports the result, and cleans up however the run ends. */
 final class Demo {
     private final DemoConfig config;
     private final RunComponents parts;
@@ -25,10 +23,7 @@ final class Demo {
     /**
      * Prepares the demo.
      *
-     * @param config the settings of the run.
-     * @param parts the components of the run.
      * @param page the console's port, or null for no console.
-     * @param report the report to print on.
      * @param live where the live view is drawn.
      */
     Demo(

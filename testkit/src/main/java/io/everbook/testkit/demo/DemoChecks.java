@@ -34,11 +34,7 @@ final class DemoChecks {
         this.workspace = workspace;
     }
 
-    /**
-     * Runs all checks.
-     *
-     * @return this.
-     */
+    /** Runs all checks. */
     DemoChecks check() {
         checks.check(RunChecks.Evidence.of(
             workspace, DemoConfig.SITES, DemoConfig.SITES, run.levelSequence(), run.failure() == null));

@@ -83,9 +83,6 @@ public final class DemoCommand implements Callable<Integer> {
 
     private final RunComponents parts;
 
-    /**
-     * Creates the command.
-     */
     public DemoCommand() {
         this(null);
     }

@@ -31,10 +31,8 @@ final class DemoReport {
     /**
      * Creates the report.
      *
-     * @param config the settings of the run.
      * @param run the finished run.
      * @param checks the completed checks.
-     * @param workspace the directories of the run.
      * @param seconds the elapsed time.
      */
     DemoReport(
@@ -50,11 +48,7 @@ final class DemoReport {
         }
     }
 
-    /**
-     * Prints the report as text.
-     *
-     * @param report the report to print on.
-     */
+    /** Prints the report as text. */
     void print(final Report report) {
         report.line("");
         printCounts(report);
@@ -70,11 +64,7 @@ final class DemoReport {
         report.line("%s", verdict(checks.isClean()));
     }
 
-    /**
-     * Fills the command's JSON object, and writes the file that holds every command in doubt too.
-     *
-     * @param report the report to fill.
-     */
+    /** Fills the command's JSON object, and writes the file that holds every command in doubt too. */
     void write(final Report report) {
         final Map<String, Object> fields = fields();
         fields.forEach(report::field);

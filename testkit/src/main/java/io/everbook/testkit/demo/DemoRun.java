@@ -38,8 +38,6 @@ final class DemoRun implements AutoCloseable {
     /**
      * Prepares a run; nothing runs yet but the clients' media driver.
      *
-     * @param config the settings of the run.
-     * @param workspace the directories of the run.
      * @param parts the processes and clients to use.
      */
     DemoRun(final DemoConfig config, final Workspace workspace, final RunComponents parts) {

@@ -2,9 +2,7 @@ package io.everbook.testkit.demo;
 
 import java.util.concurrent.TimeUnit;
 
-/**
- * The record of one leader change. Times come from {@link System#nanoTime()}.
- */
+/** The record of one leader change. Times come from {@link System#nanoTime()}. */
 final class Failover {
     private static final long LONGEST_NS = TimeUnit.SECONDS.toNanos(20);
     private static final long SILENCE_NS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -46,7 +44,6 @@ final class Failover {
      * Records a kill.
      *
      * @param cause the cause of the leader change.
-     * @param leader the leader that was killed.
      * @param inFlight the number of commands in flight at that moment.
      * @param killedNs the instant.
      * @param stoppedAt the sequence it had stopped at, or -1.

@@ -41,7 +41,6 @@ public final class FailoverRun {
     /**
      * Kills the leader repeatedly.
      *
-     * @param kills the number of kills.
      * @return for each kill, the milliseconds from the last response before it to the first after it.
      * @throws EverbookException if the sites did not recover.
      */
@@ -52,7 +51,6 @@ public final class FailoverRun {
     /**
      * Performs switchovers to the next site.
      *
-     * @param moves the number of switchovers.
      * @return for each switchover, the milliseconds from the last response before it to the first after it.
      * @throws EverbookException if a switchover failed.
      */

@@ -30,7 +30,6 @@ final class LeaderChange {
     /**
      * Ends the leadership.
      *
-     * @param cause the cause of the leader change.
      * @return the record of the leader change.
      */
     Failover begin(final Failover.Cause cause) {
@@ -52,8 +51,6 @@ final class LeaderChange {
     /**
      * Waits for responses to resume, restarts the killed site and waits until it has caught up. A switchover needs none
      * of these steps.
-     *
-     * @param failover the failover to complete.
      */
     void complete(final Failover failover) {
         if (failover.cause() == Failover.Cause.MOVE) {

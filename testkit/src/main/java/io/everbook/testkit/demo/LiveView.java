@@ -8,9 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Displays the progress of a run. On a terminal it redraws a few lines; otherwise it prints one line per second.
- */
+/** Displays the progress of a run. On a terminal it redraws a few lines; otherwise it prints one line per second. */
 final class LiveView implements AutoCloseable {
     private static final long TERMINAL_MS = 250;
     private static final long PLAIN_MS = 1_000;
@@ -32,8 +30,6 @@ final class LiveView implements AutoCloseable {
      * Starts the display.
      *
      * @param run the run to show.
-     * @param out receives the display.
-     * @param terminal whether that is a terminal.
      */
     LiveView(final DemoRun run, final PrintWriter out, final boolean terminal) {
         this.run = run;
@@ -43,9 +39,7 @@ final class LiveView implements AutoCloseable {
         thread.start();
     }
 
-    /**
-     * Draws for the last time.
-     */
+    /** Draws for the last time. */
     @Override
     public void close() {
         running = false;

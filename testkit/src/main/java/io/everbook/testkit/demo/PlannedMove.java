@@ -6,9 +6,7 @@ import io.everbook.testkit.process.Rig;
 import io.everbook.testkit.process.SiteProcess;
 import io.everbook.testkit.verify.client.ClientHost;
 
-/**
- * Performs a switchover to the next site while trading continues.
- */
+/** Performs a switchover to the next site while trading continues. */
 final class PlannedMove {
     private PlannedMove() {
     }

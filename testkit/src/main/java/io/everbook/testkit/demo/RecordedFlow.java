@@ -43,7 +43,6 @@ final class RecordedFlow implements OrderFlow {
      * Creates the flow of one session.
      *
      * @param rows the rows of the file.
-     * @param session the session id.
      * @param share which share of the orders it is, from 0.
      * @param sessions how many shares there are.
      */

@@ -20,8 +20,6 @@ final class RecordedOrders {
      *
      * @param action NEW and SEED enter a limit order, IOC enters an immediate-or-cancel order, CANCEL cancels an order,
      *     and any other action reduces one.
-     * @param order the order id.
-     * @param buy whether it is a buy order.
      * @param price the price in the file's unit.
      * @param quantity the number of shares.
      */

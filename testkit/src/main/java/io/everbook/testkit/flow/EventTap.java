@@ -62,26 +62,13 @@ import io.everbook.protocol.WithdrawalUpdatedDecoder;
 public abstract class EventTap implements EventListener {
     private final MessageHeaderDecoder message = new MessageHeaderDecoder();
 
-    /**
-     * Creates a tap.
-     */
     protected EventTap() {
     }
 
-    /**
-     * Called for each numbered event.
-     *
-     * @param session the session id.
-     * @param event the event.
-     */
+    /** Called for each numbered event. */
     protected abstract void onSeen(int session, SeenEvent event);
 
-    /**
-     * Called for each fill, after its event.
-     *
-     * @param session the session id.
-     * @param fill the fill.
-     */
+    /** Called for each fill, after its event. */
     protected abstract void onFill(int session, Fill fill);
 
     @Override
@@ -342,7 +329,6 @@ public abstract class EventTap implements EventListener {
     /**
      * Hashes the bytes of an event.
      *
-     * @param header the event's header.
      * @return the hash, message header included.
      */
     protected final long hash(final EventHeaderDecoder header) {

@@ -9,13 +9,9 @@ import io.everbook.protocol.OrderExecutedDecoder;
  * @param eventNumber the event number within the session.
  * @param executionId the execution id within the partition.
  * @param tradeId the trade id within the instrument.
- * @param instrument the instrument id.
- * @param orderId the id of the session's order.
  * @param tag the low half of the client order id.
  * @param side 1 for buy, 2 for sell.
  * @param passive whether the order was resting.
- * @param price the trade price.
- * @param quantity the traded quantity.
  * @param leaves the open quantity after the trade.
  */
 public record Fill(

@@ -33,11 +33,7 @@ public final class FlowInstruments {
             .toList();
     }
 
-    /**
-     * Defines the instrument of recorded orders.
-     *
-     * @return the command.
-     */
+    /** Defines the instrument of recorded orders. */
     public static DefineInstrument recorded() {
         return new DefineInstrument().instrument(RECORDED).priceRange(1, 1_000_000_000).quantityRange(1, 10_000_000);
     }

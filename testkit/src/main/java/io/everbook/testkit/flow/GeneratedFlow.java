@@ -42,7 +42,6 @@ public final class GeneratedFlow implements OrderFlow {
      *
      * @param seed the seed of the run: sessions of one seed share the wandering touch, so that they trade with each
      *     other.
-     * @param session the session id.
      */
     public GeneratedFlow(final long seed, final int session) {
         this.random = new SplittableRandom(seed * 31 + session);

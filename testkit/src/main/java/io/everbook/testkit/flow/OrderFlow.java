@@ -10,11 +10,7 @@ import io.everbook.api.Command;
  * executed twice is detected even under two command numbers.
  */
 public interface OrderFlow {
-    /**
-     * The next command, valid until the next call.
-     *
-     * @return the command.
-     */
+    /** The next command, valid until the next call. */
     Command<?> next();
 
     /**

@@ -22,11 +22,7 @@ public final class Pacer {
         this.intervalNs = intervalNs;
     }
 
-    /**
-     * {@return a schedule, which must be started before use}
-     *
-     * @param rate commands per second.
-     */
+    /** {@return a schedule, which must be started before use} */
     public static Pacer perSecond(final double rate) {
         return new Pacer(TimeUnit.SECONDS.toNanos(1) / rate);
     }
@@ -35,7 +31,6 @@ public final class Pacer {
      * Starts the schedule again, and drops the commands that are overdue.
      *
      * @param firstNs when the command with index 0 is due.
-     * @return this.
      */
     public Pacer start(final long firstNs) {
         startNs = firstNs;

@@ -3,16 +3,13 @@ package io.everbook.testkit.flow;
 import io.everbook.api.TradingSession;
 import io.everbook.client.ClientConfig;
 
-/**
- * Opens a session's client.
- */
+/** Opens a session's client. */
 @FunctionalInterface
 public interface SessionOpener {
     /**
      * Opens a client, which connects and logs on while it is polled.
      *
      * @param config the config of the client, not concluded.
-     * @return the session.
      */
     TradingSession open(ClientConfig config);
 }

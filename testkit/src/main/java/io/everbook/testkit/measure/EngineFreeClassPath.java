@@ -31,11 +31,7 @@ final class EngineFreeClassPath {
         this.directory = directory;
     }
 
-    /**
-     * Makes the copies.
-     *
-     * @return the class path.
-     */
+    /** Makes the copies. */
     String make() {
         try {
             Files.createDirectories(directory);

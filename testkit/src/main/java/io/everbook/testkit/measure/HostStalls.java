@@ -39,7 +39,6 @@ public final class HostStalls implements AutoCloseable {
      * Returns how long the machine was running within a period: the longest interval between long stalls, minus the
      * short stalls in that interval.
      *
-     * @param time the period.
      * @return nanoseconds.
      */
     public long runningNs(final TimeSpan time) {

@@ -10,19 +10,13 @@ import io.everbook.testkit.process.Workspace;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/**
- * Compares the sites' journals in a separate process that does not have the engine on its class path.
- */
+/** Compares the sites' journals in a separate process that does not have the engine on its class path. */
 public final class JournalComparison {
     private static final String NAME = "journal-comparison";
     private static final long TIMEOUT_MS = 30_000;
     private final Workspace workspace;
 
-    /**
-     * Prepares the comparison.
-     *
-     * @param workspace the directories of the run.
-     */
+    /** Prepares the comparison. */
     public JournalComparison(final Workspace workspace) {
         this.workspace = workspace;
     }
@@ -31,7 +25,6 @@ public final class JournalComparison {
      * Compares the journals. A killed site may have additional records after the last common one, such as a site report
      * that was committed just before the kill.
      *
-     * @param sites the names of the sites.
      * @param upTo the sequence that every journal must reach.
      * @return a description of the difference, or null if the common records are equal.
      */

@@ -54,7 +54,6 @@ public final class Outages {
         return Stream.concat(ended.stream(), current()).toList();
     }
 
-    /** {@return the longest outage} */
     public TimeSpan longest() {
         return all().stream().max(Comparator.comparingLong(TimeSpan::lengthNs)).orElseThrow();
     }

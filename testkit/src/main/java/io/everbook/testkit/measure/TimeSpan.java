@@ -12,11 +12,7 @@ public record TimeSpan(long fromNs, long toNs) {
         return toNs - fromNs;
     }
 
-    /**
-     * {@return the length of the overlap with another interval in nanoseconds, or 0 if there is none}
-     *
-     * @param other the other interval.
-     */
+    /** {@return the length of the overlap with another interval in nanoseconds, or 0 if there is none} */
     public long sharedNs(final TimeSpan other) {
         return Math.max(0, Math.min(toNs, other.toNs) - Math.max(fromNs, other.fromNs));
     }

@@ -17,7 +17,6 @@ public final class Internals {
      * Reads a field that the class of the owner declares.
      *
      * @param owner the patched object, or one of its parts.
-     * @param name  of the field.
      * @return its value, boxed if it is primitive.
      */
     public static Object field(final Object owner, final String name) {
@@ -33,8 +32,7 @@ public final class Internals {
     /**
      * Calls a method that the class of the owner declares, and does not overload.
      *
-     * @param owner     the patched object, or one of its parts.
-     * @param name      of the method.
+     * @param owner the patched object, or one of its parts.
      * @param arguments boxed if they are primitive.
      * @return its result, boxed if it is primitive.
      */

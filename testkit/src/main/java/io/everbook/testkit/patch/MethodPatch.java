@@ -20,11 +20,8 @@ import java.util.stream.IntStream;
  * It may leave out trailing ones, and declare any reference as {@code Object}. The patched class must have access to
  * the hook.
  *
- * @param type   the name of the class to patch.
- * @param method the name of its method.
- * @param hooks  the class that declares the hook.
- * @param hook   the name of the hook, which must not be overloaded.
- * @param tag    null, or a constant for a hook that several methods share.
+ * @param hook the name of the hook, which must not be overloaded.
+ * @param tag null, or a constant for a hook that several methods share.
  */
 public record MethodPatch(String type, String method, Class<?> hooks, String hook, Integer tag) {
     private static final Type OBJECT = Type.getType(Object.class);
@@ -32,10 +29,8 @@ public record MethodPatch(String type, String method, Class<?> hooks, String hoo
     /**
      * Creates a patch without a tag.
      *
-     * @param type   the name of the class to patch.
-     * @param method the name of its method.
-     * @param hooks  the class that declares the hook.
-     * @param hook   the name of the hook, which must not be overloaded.
+     * @param hooks the class that declares the hook.
+     * @param hook the name of the hook, which must not be overloaded.
      */
     public MethodPatch(final String type, final String method, final Class<?> hooks, final String hook) {
         this(type, method, hooks, hook, null);

@@ -18,11 +18,9 @@ import java.util.stream.Stream;
  * with the libraries that they compare against. Commands that need these classes run them in a child process.
  */
 public enum BuildOutput {
-    /** The test classes of the matching engine. */
     ENGINE("../../matching-engine/engine/target/test-classes"),
     /** The test classes of the test kit, with this launcher's commands. */
     REPLICATION("../../testkit/target/test-classes"),
-    /** The classes of the benchmarks. */
     BENCHMARKS("../../jmh/target/benchmarks.jar");
 
     private final List<String> besideTheJar;
@@ -34,7 +32,6 @@ public enum BuildOutput {
     /**
      * Runs one of these classes in a child process that inherits standard input and output.
      *
-     * @param main the class.
      * @param arguments the program arguments.
      * @return the exit code.
      */
@@ -49,11 +46,9 @@ public enum BuildOutput {
     /**
      * Runs one of these classes in a child process and waits for it to exit.
      *
-     * @param main the main class.
      * @param arguments the program arguments.
      * @param onLine receives each line of standard output.
      * @param flags additional JVM options.
-     * @return the exit code.
      */
     public int run(
         final String main, final List<String> arguments, final Consumer<String> onLine, final String... flags) {

@@ -37,10 +37,8 @@ public final class ChildProcess implements AutoCloseable {
      * Starts a child process.
      *
      * @param name the name of the child, and of its files: {@code name.out}, {@code name.err}, which are appended to.
-     * @param command the command to run.
      * @param logs directory of its files.
      * @param onLine called with every line of its standard output, on a thread of the child's own.
-     * @return the running child.
      */
     public static ChildProcess start(
         final String name, final List<String> command, final Path logs, final Consumer<String> onLine) {
@@ -64,16 +62,11 @@ public final class ChildProcess implements AutoCloseable {
         return process.isAlive();
     }
 
-    /** {@return the exit code} */
     public int exitCode() {
         return process.exitValue();
     }
 
-    /**
-     * Writes a line to the child's standard input. Does nothing if the child has exited.
-     *
-     * @param line the line to write.
-     */
+    /** Writes a line to the child's standard input. Does nothing if the child has exited. */
     public synchronized void writeLine(final String line) {
         try {
             input.write(line);

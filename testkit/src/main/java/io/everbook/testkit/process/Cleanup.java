@@ -25,11 +25,7 @@ public final class Cleanup implements AutoCloseable {
         Runtime.getRuntime().addShutdownHook(hook);
     }
 
-    /**
-     * Registers a rig whose processes the hook kills first.
-     *
-     * @param running the sites.
-     */
+    /** Registers a rig whose processes the hook kills first. */
     public void alsoKill(final Rig running) {
         rig = running;
     }

@@ -59,18 +59,14 @@ public final class ControlledSite {
         this.launcher = launcher;
     }
 
-    /**
-     * Starts the site of a process.
-     */
+    /** Starts the site of a process. */
     @FunctionalInterface
     interface Launcher {
         /**
          * Starts the site.
          *
-         * @param config the config of the site.
          * @param gate its stop points.
          * @param clock the clock that replaces the system clock.
-         * @return the running site.
          */
         Site launch(SiteConfig config, StopGate gate, SteppedClock clock);
     }

@@ -58,7 +58,6 @@ public final class CpuShares implements AutoCloseable {
     /**
      * The command line that runs a command within a host's share, under the same process id.
      *
-     * @param host the name of the host.
      * @param command and its arguments.
      * @return the command line; without control groups the command alone.
      */
@@ -72,11 +71,7 @@ public final class CpuShares implements AutoCloseable {
         return line;
     }
 
-    /**
-     * Moves this process into a host's share.
-     *
-     * @param host the name of the host.
-     */
+    /** Moves this process into a host's share. */
     public void join(final String host) {
         if (parent != null) {
             write(group(host).resolve(MEMBERS), Long.toString(ProcessHandle.current().pid()));
@@ -86,27 +81,17 @@ public final class CpuShares implements AutoCloseable {
     /**
      * Limits a host to half of the CPUs. With only a share, it could take all idle CPU time and then delay the other
      * hosts, which a separate machine cannot do.
-     *
-     * @param host the name of the host.
      */
     public void confine(final String host) {
         limit(host, Math.max(1, Runtime.getRuntime().availableProcessors() / 2) * PERIOD_US);
     }
 
-    /**
-     * Removes the limit that {@link #confine} set.
-     *
-     * @param host the name of the host.
-     */
+    /** Removes the limit that {@link #confine} set. */
     public void release(final String host) {
         limit(host, 0);
     }
 
-    /**
-     * {@return the same hosts, which run their commands within their shares}
-     *
-     * @param hosts the hosts.
-     */
+    /** {@return the same hosts, which run their commands within their shares} */
     public Hosts on(final Hosts hosts) {
         return new SharedHosts(hosts, this);
     }

@@ -21,7 +21,6 @@ public final class DriverProcess {
     /**
      * Runs the driver.
      *
-     * @param args the driver's directory.
      * @throws IOException if its standard input cannot be read.
      */
     public static void main(final String[] args) throws IOException {

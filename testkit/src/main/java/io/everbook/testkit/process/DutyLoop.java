@@ -26,7 +26,6 @@ public final class DutyLoop implements AutoCloseable {
     /**
      * Prepares the thread.
      *
-     * @param name the name of the thread.
      * @param duty the duty cycle, which returns the amount of work done.
      * @param atEnd called at last, on the thread, whatever ended it.
      */
@@ -37,9 +36,7 @@ public final class DutyLoop implements AutoCloseable {
         thread.setDaemon(true);
     }
 
-    /**
-     * Starts the thread.
-     */
+    /** Starts the thread. */
     public void start() {
         thread.start();
     }
@@ -47,9 +44,7 @@ public final class DutyLoop implements AutoCloseable {
     /**
      * Runs a task between two duty cycles and waits for its result. On the loop's own thread it runs immediately.
      *
-     * @param task the task to run on the loop's thread.
      * @param <T> the result type.
-     * @return the result.
      */
     public <T> T call(final Callable<T> task) {
         final CompletableFuture<T> result = new CompletableFuture<>();
@@ -93,9 +88,7 @@ public final class DutyLoop implements AutoCloseable {
         return failure;
     }
 
-    /**
-     * Ends the thread and waits for its end.
-     */
+    /** Ends the thread and waits for its end. */
     @Override
     public void close() {
         running = false;

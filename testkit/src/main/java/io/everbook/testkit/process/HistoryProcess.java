@@ -39,7 +39,6 @@ public final class HistoryProcess implements AutoCloseable {
      *
      * @param java the command line of its JVM.
      * @param lines further settings.
-     * @return its process id.
      */
     public long start(final JavaCommand java, final String... lines) {
         key.configure(NAME, name, "history.url=" + url, String.join("\n", lines));
@@ -73,7 +72,6 @@ public final class HistoryProcess implements AutoCloseable {
     /**
      * {@return the first value of a query, or 0 if it has no rows}
      *
-     * @param database the connection.
      * @param query the SQL text.
      */
     public static long number(final Connection database, final String query) {

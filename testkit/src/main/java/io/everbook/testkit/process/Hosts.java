@@ -2,9 +2,7 @@ package io.everbook.testkit.process;
 
 import java.util.List;
 
-/**
- * The hosts on which a run starts its processes. Each host has a network address and can run commands.
- */
+/** The hosts on which a run starts its processes. Each host has a network address and can run commands. */
 public interface Hosts {
     /** This machine's loopback address for every host. */
     Hosts LOOPBACK = new Hosts() {
@@ -27,7 +25,6 @@ public interface Hosts {
     /**
      * The address of a host.
      *
-     * @param host the name of the host.
      * @return an IP address.
      */
     String address(String host);
@@ -36,7 +33,6 @@ public interface Hosts {
      * Returns a second address of the host, if it has one, for traffic that must not appear to come from the run's
      * sites or clients.
      *
-     * @param host the name of the host.
      * @return an IP address.
      */
     default String attackerAddress(final String host) {
@@ -46,7 +42,6 @@ public interface Hosts {
     /**
      * {@return a command line that runs a command on a host without changing its process id}
      *
-     * @param host the name of the host.
      * @param command and its arguments.
      */
     List<String> inside(String host, List<String> command);

@@ -23,9 +23,7 @@ public final class JavaCommand {
     private String classPath = System.getProperty("java.class.path");
     private String otherMain;
 
-    /**
-     * Creates a command line with this process's class path and no flag but those needed.
-     */
+    /** Creates a command line with this process's class path and no flag but those needed. */
     public JavaCommand() {
         flags.add("-Dchronicle.analytics.disable=true");
         flags.add("-Dchronicle.announcer.disable=true");
@@ -49,30 +47,19 @@ public final class JavaCommand {
      * Adds a flag.
      *
      * @param flag the flag of the Java virtual machine.
-     * @return this.
      */
     public JavaCommand flag(final String flag) {
         flags.add(flag);
         return this;
     }
 
-    /**
-     * Returns the command with another class path.
-     *
-     * @param given the class path.
-     * @return the command.
-     */
+    /** Returns the command with another class path. */
     public JavaCommand classPath(final String given) {
         classPath = given;
         return this;
     }
 
-    /**
-     * Puts a directory of classes before all others.
-     *
-     * @param directory the directory of the classes.
-     * @return this.
-     */
+    /** Puts a directory of classes before all others. */
     public JavaCommand classPathFirst(final Path directory) {
         classPath = directory + File.pathSeparator + classPath;
         return this;
@@ -81,7 +68,6 @@ public final class JavaCommand {
     /**
      * The command line.
      *
-     * @param mainClass to run.
      * @param arguments the program arguments.
      * @return the executable and its arguments.
      */

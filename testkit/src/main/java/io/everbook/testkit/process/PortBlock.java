@@ -5,9 +5,7 @@ import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 
-/**
- * Finds a range of consecutive free UDP ports.
- */
+/** Finds a range of consecutive free UDP ports. */
 final class PortBlock {
     /** The ports of the demo, both included. */
     static final int FIRST = 23_000;

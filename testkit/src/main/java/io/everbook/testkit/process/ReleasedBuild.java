@@ -9,9 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Locates the jar of the newest release, for tests that run it together with this build.
- */
+/** Locates the jar of the newest release, for tests that run it together with this build. */
 public final class ReleasedBuild {
     private static final String VARIABLE = "EVERBOOK_RELEASED";
     /** The main class of a site in this build, and in the releases up to e0f4ec1. */
@@ -56,7 +54,6 @@ public final class ReleasedBuild {
      * {@return the command line of a site of any build, or nothing if the file is not an {@code everbook.jar}}
      *
      * @param java the JVM's flags.
-     * @param jar the build.
      */
     public static Optional<JavaCommand> siteJava(final JavaCommand java, final Path jar) {
         try (URLClassLoader classes = new URLClassLoader(new URL[] {jar.toUri().toURL()}, null)) {

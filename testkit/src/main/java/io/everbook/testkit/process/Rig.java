@@ -64,11 +64,8 @@ public final class Rig implements AutoCloseable {
     /**
      * Prepares the sites; nothing runs yet.
      *
-     * @param names the names of the sites.
-     * @param workspace the directories of the run.
      * @param secrets the secrets of the participants.
      * @param parts the command line, main class and settings of a site's process.
-     * @param hosts one for each site, by its name.
      */
     public Rig(
         final List<String> names, final Workspace workspace, final Map<Integer, String> secrets,
@@ -94,7 +91,6 @@ public final class Rig implements AutoCloseable {
      * Sets the deadline of {@link #await}, {@link #leader()} and {@link #administer}.
      *
      * @param ms 40 seconds unless it is set.
-     * @return this.
      */
     public Rig timeoutMs(final long ms) {
         timeoutMs = ms;
@@ -119,11 +115,7 @@ public final class Rig implements AutoCloseable {
         });
     }
 
-    /**
-     * The {@code cluster.members} setting.
-     *
-     * @return the setting's value.
-     */
+    /** The {@code cluster.members} setting. */
     public String members() {
         return members;
     }
@@ -169,30 +161,17 @@ public final class Rig implements AutoCloseable {
         return sites;
     }
 
-    /**
-     * {@return the first of a site's consecutive ports}
-     *
-     * @param site the site.
-     */
+    /** {@return the first of a site's consecutive ports} */
     public int firstPort(final SiteProcess site) {
         return firstPort + site.member() * SiteFiles.PORTS_EACH;
     }
 
-    /**
-     * {@return the site with a name}
-     *
-     * @param name one of the names given to the constructor.
-     */
     public SiteProcess site(final String name) {
         return sites.stream().filter(site -> site.name().equals(name)).findFirst()
             .orElseThrow(() -> new EverbookException("no site " + name));
     }
 
-    /**
-     * {@return a site's configuration, as its file has it now}
-     *
-     * @param name one of the names given to the constructor.
-     */
+    /** {@return a site's configuration, as its file has it now} */
     public SiteConfig config(final String name) {
         return SiteConfig.load(workspace.configuration(name));
     }
@@ -225,18 +204,12 @@ public final class Rig implements AutoCloseable {
         return opener;
     }
 
-    /**
-     * Where the sites run.
-     *
-     * @return the hosts, one by each site's name.
-     */
+    /** Where the sites run. */
     public Hosts hosts() {
         return hosts;
     }
 
-    /**
-     * Asks every site for its state.
-     */
+    /** Asks every site for its state. */
     public void askStates() {
         sites.forEach(SiteProcess::askState);
     }
@@ -257,7 +230,6 @@ public final class Rig implements AutoCloseable {
      * Requests a snapshot on all sites and waits for it. This does not use Aeron's tool, whose busy waiting would take
      * a CPU from the sites.
      *
-     * @param leader the leader of the sites.
      * @return whether it was accepted for sending.
      * @throws RuntimeException if the leader could not be asked.
      */
@@ -350,7 +322,6 @@ public final class Rig implements AutoCloseable {
      * {@return a new process, which the rig kills when it is closed}
      *
      * @param name the name of its log files.
-     * @param host where it runs.
      * @param command the executable and its arguments.
      * @param onLine receives its standard output, on a thread of its own.
      */
@@ -379,9 +350,7 @@ public final class Rig implements AutoCloseable {
     /**
      * Starts the media driver of a host's clients, and waits until it is ready.
      *
-     * @param host where it runs.
      * @param java the command line of its JVM.
-     * @return its directory.
      */
     public String startDriver(final String host, final JavaCommand java) {
         final AtomicBoolean isReady = new AtomicBoolean();
@@ -400,11 +369,7 @@ public final class Rig implements AutoCloseable {
         return workspace.shm().resolve(host).toString();
     }
 
-    /**
-     * {@return a connection to a media driver, which the rig closes; the clients that use it must be closed first}
-     *
-     * @param context names the driver's directory.
-     */
+    /** {@return a connection to a media driver, which the rig closes; the clients that use it must be closed first} */
     public Aeron connect(final Aeron.Context context) {
         final Aeron aeron = Aeron.connect(context);
         connections.add(aeron);

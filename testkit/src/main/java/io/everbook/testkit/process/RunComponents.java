@@ -42,11 +42,7 @@ public record RunComponents(JavaCommand java, String siteMain, SessionOpener ope
         return new RunComponents(java, siteMain, opener, all);
     }
 
-    /**
-     * {@return components whose sites have an injected bug from the test classes}
-     *
-     * @param mistake the name of the bug.
-     */
+    /** {@return components whose sites have an injected bug from the test classes} */
     public static RunComponents mistaken(final String mistake) {
         return new RunComponents(
             BuildOutput.REPLICATION.addTo(siteJava()).flag("-Deverbook.mistake=" + mistake),
@@ -56,8 +52,6 @@ public record RunComponents(JavaCommand java, String siteMain, SessionOpener ope
     /**
      * Returns the command line of a site that shares its machine with other sites. It disables the optimising compiler,
      * which would take the CPUs from all sites for seconds after each start.
-     *
-     * @return the command line.
      */
     public static JavaCommand siteJava() {
         return measuredSiteJava().flag("-XX:TieredStopAtLevel=1");

@@ -16,9 +16,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/**
- * Writes the configuration files of a cluster.
- */
+/** Writes the configuration files of a cluster. */
 final class SiteFiles {
     /** Ports of one site: ingress, consensus, log, catch-up, archive, inquiry. */
     static final int PORTS_EACH = 6;
@@ -33,9 +31,7 @@ final class SiteFiles {
      * Prepares the files of some sites.
      *
      * @param names the names of the sites, in the order of their members.
-     * @param hosts one for each site, by its name.
      * @param firstPort the first port; each site uses {@link #PORTS_EACH} ports.
-     * @param workspace the directories of the run.
      * @param secrets the secrets of the participants.
      * @param settings the settings of every site besides those written here; an empty one leaves its key out.
      */
@@ -50,11 +46,7 @@ final class SiteFiles {
         this.settings = settings;
     }
 
-    /**
-     * The {@code cluster.members} setting.
-     *
-     * @return the setting's value.
-     */
+    /** The {@code cluster.members} setting. */
     String members() {
         return sites(Rig::isMember);
     }
@@ -71,12 +63,6 @@ final class SiteFiles {
             .collect(Collectors.joining(";"));
     }
 
-    /**
-     * Writes a site's file.
-     *
-     * @param member the site's member id.
-     * @return the file.
-     */
     Path write(final int member) {
         final Path file = workspace.configuration(names.get(member));
         try (Writer writer = Files.newBufferedWriter(file, StandardCharsets.UTF_8)) {

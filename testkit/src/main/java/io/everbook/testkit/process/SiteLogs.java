@@ -44,7 +44,6 @@ public final class SiteLogs {
     /**
      * {@return the first line of each unexpected error of a site}
      *
-     * @param name the name of the site.
      * @param logs directory of its output.
      */
     public static List<String> unexplained(final String name, final Path logs) {
@@ -54,7 +53,6 @@ public final class SiteLogs {
     /**
      * {@return the first line of each unexpected error of a site}
      *
-     * @param name the name of the site.
      * @param logs directory of its output.
      * @param expected whether a line, counted from 0, is what must be there.
      */
@@ -63,13 +61,7 @@ public final class SiteLogs {
         return unexplained(lines(name, logs), expected);
     }
 
-    /**
-     * How many lines a site has written to its error output.
-     *
-     * @param name the name of the site.
-     * @param logs directory of its output.
-     * @return the count.
-     */
+    /** How many lines a site has written to its error output. */
     public static int length(final String name, final Path logs) {
         return lines(name, logs).size();
     }
@@ -109,12 +101,7 @@ public final class SiteLogs {
         return cut.matches() && Long.parseLong(cut.group(2)) < Long.parseLong(cut.group(1));
     }
 
-    /**
-     * {@return the lines of a site's error output}
-     *
-     * @param name the site's name.
-     * @param logs the directory of the logs.
-     */
+    /** {@return the lines of a site's error output} */
     public static List<String> lines(final String name, final Path logs) {
         final Path file = logs.resolve(name + ".err");
         try {

@@ -8,9 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
-/**
- * A site in a child process. It can be suspended at a stop point, killed, and restarted on the same files.
- */
+/** A site in a child process. It can be suspended at a stop point, killed, and restarted on the same files. */
 public final class SiteProcess implements AutoCloseable {
     private static final long NOT_STOPPED = -1;
     private static final long STALL_MS = 10_000;
@@ -28,8 +26,6 @@ public final class SiteProcess implements AutoCloseable {
     /**
      * Prepares the site without starting it.
      *
-     * @param name the name of the site.
-     * @param member the site's member id.
      * @param java the command line of the initial build.
      * @param command builds the site's command line for a given build.
      * @param logs directory of its output.
@@ -66,11 +62,7 @@ public final class SiteProcess implements AutoCloseable {
         start(List.of("--clock", Long.toString(clockOffsetMs)));
     }
 
-    /**
-     * Starts the site on an empty directory and seeds it from a peer.
-     *
-     * @param peer the peer's name.
-     */
+    /** Starts the site on an empty directory and seeds it from a peer. */
     public void startFrom(final String peer) {
         start(List.of(ControlledSite.SEED_FROM, peer));
     }
@@ -83,11 +75,6 @@ public final class SiteProcess implements AutoCloseable {
         process = ChildProcess.start(name, all, logs, this::onLine);
     }
 
-    /**
-     * The site's name.
-     *
-     * @return the name.
-     */
     public String name() {
         return name;
     }
@@ -107,11 +94,7 @@ public final class SiteProcess implements AutoCloseable {
         return process != null && process.isAlive();
     }
 
-    /**
-     * The id of its process.
-     *
-     * @return the id.
-     */
+    /** The id of its process. */
     public long pid() {
         return process.pid();
     }
@@ -139,11 +122,7 @@ public final class SiteProcess implements AutoCloseable {
         }
     }
 
-    /**
-     * Suspends matching when the site next reaches a stop point.
-     *
-     * @param point the stop point's name.
-     */
+    /** Suspends matching when the site next reaches a stop point. */
     public void arm(final String point) {
         process.writeLine(ControlledSite.ARM + " " + point);
     }
@@ -151,7 +130,6 @@ public final class SiteProcess implements AutoCloseable {
     /**
      * Suspends matching when the site reaches a stop point at or after a sequence.
      *
-     * @param point    where to stop.
      * @param sequence the lowest sequence at which to stop.
      */
     public void arm(final StopPoint point, final long sequence) {
@@ -167,7 +145,6 @@ public final class SiteProcess implements AutoCloseable {
      * Suspends threads until {@link #resume()}. The site must have been started with {@link ThreadStall#FLAG}.
      *
      * @param partOfName a text that the names of the threads contain.
-     * @return the number of suspended threads.
      */
     public long stall(final String partOfName) {
         stalledThreads = -1;
@@ -188,11 +165,7 @@ public final class SiteProcess implements AutoCloseable {
         return stoppedAt != NOT_STOPPED;
     }
 
-    /**
-     * The sequence at which it stopped.
-     *
-     * @return the sequence.
-     */
+    /** The sequence at which it stopped. */
     public long stoppedAt() {
         return stoppedAt;
     }

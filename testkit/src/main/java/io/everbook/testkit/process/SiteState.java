@@ -7,7 +7,6 @@ import java.util.Map;
  * The state that a site last reported. Immutable.
  *
  * @param role LEADER, FOLLOWER, or DOWN while the process is not running.
- * @param epoch the site's epoch.
  * @param sequence the last applied sequence.
  * @param ready whether the site has joined the cluster.
  * @param caughtUp whether the site has caught up with the leader since it started.
@@ -27,7 +26,6 @@ public record SiteState(String role, long epoch, long sequence, boolean ready, b
      * as it was.
      *
      * @param line the line of the site's output.
-     * @return the new state.
      */
     SiteState after(final String line) {
         if (line.startsWith("READY")) {
@@ -50,7 +48,6 @@ public record SiteState(String role, long epoch, long sequence, boolean ready, b
      * Parses the key=value pairs of a line.
      *
      * @param line a status line.
-     * @return the values by key.
      */
     public static Map<String, String> fields(final String line) {
         final Map<String, String> fields = new HashMap<>();

@@ -5,9 +5,7 @@ import org.agrona.concurrent.SystemEpochNanoClock;
 
 import java.util.concurrent.TimeUnit;
 
-/**
- * A site's wall clock with an offset that a fault can change. Thread-safe.
- */
+/** A site's wall clock with an offset that a fault can change. Thread-safe. */
 public final class SteppedClock implements EpochNanoClock {
     private volatile long offsetNs;
 

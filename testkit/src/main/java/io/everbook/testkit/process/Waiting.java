@@ -7,9 +7,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-/**
- * Waits for a condition with a deadline.
- */
+/** Waits for a condition with a deadline. */
 public final class Waiting {
     private static final long PAUSE_NS = 10_000_000;
 
@@ -19,7 +17,6 @@ public final class Waiting {
     /**
      * Waits until a condition holds.
      *
-     * @param condition the condition to wait for.
      * @param timeoutMs the maximum time to wait.
      * @param what describes the condition in the timeout message.
      */
@@ -32,7 +29,6 @@ public final class Waiting {
     /**
      * Waits until a condition holds or the time is over.
      *
-     * @param condition the condition to wait for.
      * @param timeoutMs the maximum time to wait.
      * @return whether the condition held before the timeout.
      */
@@ -47,9 +43,7 @@ public final class Waiting {
         return true;
     }
 
-    /**
-     * Waits a moment.
-     */
+    /** Waits a moment. */
     public static void pause() {
         LockSupport.parkNanos(PAUSE_NS);
         if (Thread.interrupted()) {

@@ -47,68 +47,37 @@ public final class Workspace {
         }
     }
 
-    /**
-     * The directory on disk.
-     *
-     * @return the directory.
-     */
+    /** The directory on disk. */
     public Path disk() {
         return disk;
     }
 
-    /**
-     * The directory in memory.
-     *
-     * @return the directory.
-     */
+    /** The directory in memory. */
     public Path shm() {
         return shm;
     }
 
-    /**
-     * A site's directory.
-     *
-     * @param name the name of the site.
-     * @return the directory.
-     */
+    /** A site's directory. */
     public Path site(final String name) {
         return home(name).resolve("files");
     }
 
-    /**
-     * {@return the parent of a site's directory, where its disk may be mounted}
-     *
-     * @param name the name of the site.
-     */
+    /** {@return the parent of a site's directory, where its disk may be mounted} */
     public Path home(final String name) {
         return disk.resolve("sites").resolve(name);
     }
 
-    /**
-     * A site's journal.
-     *
-     * @param name the name of the site.
-     * @return its directory.
-     */
+    /** A site's journal. */
     public Path journal(final String name) {
         return site(name).resolve("journal");
     }
 
-    /**
-     * Where the processes' output goes.
-     *
-     * @return the directory.
-     */
+    /** Where the processes' output goes. */
     public Path logs() {
         return disk.resolve("logs");
     }
 
-    /**
-     * A site's properties file.
-     *
-     * @param name the name of the site.
-     * @return the file.
-     */
+    /** A site's properties file. */
     public Path configuration(final String name) {
         return disk.resolve("conf").resolve(name + ".properties");
     }
@@ -118,18 +87,12 @@ public final class Workspace {
         return disk().resolve("history.bin");
     }
 
-    /**
-     * The file of the whole report.
-     *
-     * @return the path.
-     */
+    /** The file of the whole report. */
     public Path report() {
         return disk.resolve("report.json");
     }
 
-    /**
-     * Removes the directory in memory.
-     */
+    /** Removes the directory in memory. */
     public void removeMemory() {
         remove(shm);
     }
@@ -139,20 +102,14 @@ public final class Workspace {
         Stream.of("sites", "logs", "conf").map(disk::resolve).forEach(Workspace::remove);
     }
 
-    /**
-     * Removes everything on disk, unless the directory was given.
-     */
+    /** Removes everything on disk, unless the directory was given. */
     public void removeTemporary() {
         if (temporary) {
             remove(disk);
         }
     }
 
-    /**
-     * Removes a directory tree if it exists, and retries if other processes change it concurrently.
-     *
-     * @param directory the directory to remove.
-     */
+    /** Removes a directory tree if it exists, and retries if other processes change it concurrently. */
     public static void remove(final Path directory) {
         for (int round = 0; round < ROUNDS && Files.exists(directory); round++) {
             removeOnce(directory);

@@ -3,9 +3,7 @@ package io.everbook.testkit.replay;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Counts the differences between a replay and its recording, and keeps descriptions of the first few.
- */
+/** Counts the differences between a replay and its recording, and keeps descriptions of the first few. */
 final class Differences {
     private static final int KEPT = 10;
 

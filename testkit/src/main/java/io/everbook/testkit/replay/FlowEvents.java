@@ -13,16 +13,12 @@ import io.everbook.testkit.replay.FlowReport.Line;
 
 import java.util.List;
 
-/**
- * Builds the canonical report of a flow from the events of all sessions. Not thread-safe.
- */
+/** Builds the canonical report of a flow from the events of all sessions. Not thread-safe. */
 public final class FlowEvents extends TradeListener {
     private final FlowReport report = new FlowReport();
     private int sequence;
 
-    /**
-     * Begins an empty report.
-     */
+    /** Begins an empty report. */
     public FlowEvents() {
         this(new Differences());
     }

@@ -9,9 +9,7 @@ import io.everbook.protocol.TimeInForce;
 
 import java.util.List;
 
-/**
- * Replays a flow file, order by order.
- */
+/** Replays a flow file, order by order. */
 final class FlowReplay {
     private final NewOrder newOrder = new NewOrder();
     private final CancelOrder cancelOrder = new CancelOrder();
@@ -23,7 +21,6 @@ final class FlowReplay {
      * Prepares the replay.
      *
      * @param rows the rows to send.
-     * @param events receives the resulting events.
      */
     FlowReplay(final List<FlowRow> rows, final FlowEvents events) {
         this.rows = rows;

@@ -15,27 +15,20 @@ public final class FlowReport {
     private long count;
     private long digested;
 
-    /**
-     * The kinds of lines, in the order of their first column.
-     */
+    /** The kinds of lines, in the order of their first column. */
     public enum Line {
         /** A new order acknowledged. */
         NEW,
-        /** A trade. */
         TRADE,
         /** An order, or the rest of one, ended. */
         CANCELLED,
         /** An order modified. */
         MODIFIED,
-        /** A cancel rejected. */
         CANCEL_REJECTED,
-        /** A modify rejected. */
         MODIFY_REJECTED
     }
 
-    /**
-     * Begins an empty report.
-     */
+    /** Begins an empty report. */
     public FlowReport() {
         for (int i = 0; i < lines.length; i++) {
             lines[i] = new StringBuilder();
@@ -50,7 +43,6 @@ public final class FlowReport {
     /**
      * Adds a line of the current sequence.
      *
-     * @param kind the kind of the line.
      * @param columns after the first, the sequence leading.
      */
     public void add(final Line kind, final long... columns) {

@@ -15,7 +15,6 @@ import java.util.Map;
  *
  * @param type the type of request.
  * @param orderId the sender's order id.
- * @param side the side of the order.
  * @param price the limit price, or the new price of a modification.
  * @param quantity the order quantity, or the new open quantity of a modification.
  * @param immediateOrCancel whether a new order is immediate-or-cancel.

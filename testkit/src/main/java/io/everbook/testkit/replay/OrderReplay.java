@@ -37,8 +37,6 @@ final class OrderReplay extends TradeListener {
      *
      * @param rows the rows to send.
      * @param recorded the book after each message, or null.
-     * @param trades receives the trades.
-     * @param differences receives the differences.
      */
     OrderReplay(
         final List<OrderRow> rows, final BookRows recorded, final TradeFile trades, final Differences differences) {

@@ -64,9 +64,6 @@ public final class ReplayCommand implements Callable<Integer> {
         private Path flow;
     }
 
-    /**
-     * Creates the command.
-     */
     public ReplayCommand() {
     }
 

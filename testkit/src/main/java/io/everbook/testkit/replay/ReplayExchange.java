@@ -21,9 +21,7 @@ import org.agrona.CloseHelper;
 
 import java.nio.file.Path;
 
-/**
- * An embedded exchange with a journal, one instrument and one trader, which are defined by ordinary commands.
- */
+/** An embedded exchange with a journal, one instrument and one trader, which are defined by ordinary commands. */
 final class ReplayExchange implements AutoCloseable {
     /** The one instrument. */
     static final int INSTRUMENT = 1;
@@ -52,7 +50,6 @@ final class ReplayExchange implements AutoCloseable {
      * Opens an exchange that has not been used before.
      *
      * @param directory an empty directory for the journal.
-     * @param tick the tick of the instrument.
      * @param state the state that it begins in.
      * @param listener the listener of the trader's events, and of the operator's Uncrossed.
      * @return the exchange, ready for orders.
@@ -70,20 +67,12 @@ final class ReplayExchange implements AutoCloseable {
         }
     }
 
-    /**
-     * Sends one of the trader's commands and waits for its response; its events reach the listener meanwhile.
-     *
-     * @param command the command to send.
-     */
+    /** Sends one of the trader's commands and waits for its response; its events reach the listener meanwhile. */
     void send(final Command<?> command) {
         send(trader, command);
     }
 
-    /**
-     * Moves the instrument to a state, through intermediate states if there is no direct transition.
-     *
-     * @param next the target state.
-     */
+    /** Moves the instrument to a state, through intermediate states if there is no direct transition. */
     void enter(final InstrumentState next) {
         for (final InstrumentState step : StatePath.between(state, next)) {
             send(operator, change.instrument(INSTRUMENT).state(step));

@@ -21,8 +21,6 @@ final class StatePath {
     /**
      * Finds a shortest path.
      *
-     * @param from the current state.
-     * @param to the target state.
      * @return the states to enter in order, which are none if the two states are equal.
      */
     static List<InstrumentState> between(final InstrumentState from, final InstrumentState to) {

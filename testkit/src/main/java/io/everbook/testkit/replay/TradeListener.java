@@ -36,7 +36,6 @@ abstract class TradeListener implements EventListener {
     /**
      * A trade happened.
      *
-     * @param price the trade price.
      * @param quantity the quantity that was exchanged.
      * @param resting client order id of the maker.
      * @param aggressor client order id of the taker.
@@ -46,7 +45,6 @@ abstract class TradeListener implements EventListener {
     /**
      * A trade of an auction happened, which has no aggressor.
      *
-     * @param price the trade price.
      * @param quantity the quantity that was exchanged.
      * @param buyer client order id of the one side.
      * @param seller client order id of the other.

@@ -11,9 +11,7 @@ import io.everbook.testkit.verify.run.RunScript;
 import java.util.List;
 import java.util.function.Predicate;
 
-/**
- * The script of a random fault run: a {@link SafetyPhase} followed by a {@link LivenessPhase}.
- */
+/** The script of a random fault run: a {@link SafetyPhase} followed by a {@link LivenessPhase}. */
 final class Campaign implements RunScript {
     private final long faultyNs;
     private final List<FaultKind> kinds;

@@ -16,9 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * Performs one run for each injected bug and reports which check detected it.
- */
+/** Performs one run for each injected bug and reports which check detected it. */
 final class InjectedBugRuns {
     private static final String MAIN = "io.everbook.testkit.verify.FaultyVerify";
     private final List<Map<String, Object>> results = new ArrayList<>();
@@ -29,7 +27,6 @@ final class InjectedBugRuns {
     /**
      * Prepares the runs.
      *
-     * @param options the options of each run.
      * @param report the report to print on.
      */
     InjectedBugRuns(final List<String> options, final Report report) {

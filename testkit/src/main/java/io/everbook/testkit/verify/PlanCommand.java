@@ -21,9 +21,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Callable;
 
-/**
- * Implements {@code everbook plan}, which measures a cluster with given network delays between its members.
- */
+/** Implements {@code everbook plan}, which measures a cluster with given network delays between its members. */
 @Command(name = "plan",
     description = "Measure latency, throughput, failover time and daily traffic for three members, by simulating the"
         + " given network delays on this host. Requires root.")

@@ -37,7 +37,6 @@ final class SafetyPhase {
     /**
      * Creates the phase.
      *
-     * @param context the run.
      * @param kinds the kinds of fault to inject.
      * @param atPeriodsEnd called after each period; returns whether to continue.
      */

@@ -14,9 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * Runs scenarios one after another, each with its own sites and clients, and reports the results.
- */
+/** Runs scenarios one after another, each with its own sites and clients, and reports the results. */
 final class ScenarioRuns {
     private final List<Map<String, Object>> results = new ArrayList<>();
     private final Path directory;
@@ -33,7 +31,6 @@ final class ScenarioRuns {
      * @param keep whether to keep the files of successful runs.
      * @param rate commands per second.
      * @param seed the seed, or null for random seeds.
-     * @param report receives the results.
      * @param live receives a line for each injected fault.
      */
     ScenarioRuns(
@@ -50,7 +47,6 @@ final class ScenarioRuns {
     /**
      * Runs the scenarios.
      *
-     * @param scenarios the scenarios to run.
      * @return the exit code: 0 if every one is valid.
      */
     int run(final List<Scenario> scenarios) {

@@ -4,9 +4,7 @@ import io.everbook.cli.support.ExitCode;
 
 import java.util.List;
 
-/**
- * The result of a verification run, with its exit code.
- */
+/** The result of a verification run, with its exit code. */
 enum Verdict {
     /** Every invariant was checked and held. */
     VALID(ExitCode.DONE),

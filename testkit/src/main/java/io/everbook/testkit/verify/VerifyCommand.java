@@ -163,9 +163,6 @@ public final class VerifyCommand implements Callable<Integer> {
     private final RunComponents parts;
     private final InjectedBug bug;
 
-    /**
-     * Creates the command.
-     */
     public VerifyCommand() {
         this(null, null);
     }

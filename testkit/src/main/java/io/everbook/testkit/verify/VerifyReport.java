@@ -14,9 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/**
- * Reports the results of a run as text or JSON, and writes a report file that also lists every fault.
- */
+/** Reports the results of a run as text or JSON, and writes a report file that also lists every fault. */
 final class VerifyReport {
     private static final int FIRST_FEW = 5;
     private final VerifyRun run;
@@ -28,7 +26,6 @@ final class VerifyReport {
      * Creates the report.
      *
      * @param run the finished run.
-     * @param workspace the directories of the run.
      * @param repeat the command that repeats the schedule.
      * @param seconds the elapsed time.
      */
@@ -39,11 +36,7 @@ final class VerifyReport {
         this.seconds = seconds;
     }
 
-    /**
-     * Fills the command's JSON object, and writes the file.
-     *
-     * @param report the report to fill.
-     */
+    /** Fills the command's JSON object, and writes the file. */
     void write(final Report report) {
         final Map<String, Object> fields = fields();
         fields.forEach(report::field);
@@ -55,11 +48,7 @@ final class VerifyReport {
         }
     }
 
-    /**
-     * Prints the report as text.
-     *
-     * @param report the report to print on.
-     */
+    /** Prints the report as text. */
     void print(final Report report) {
         report.line("");
         report.line("seed %d, commit %s, JDK %s, %.0f s, %s", run.config().seed(), BuildCommit.read(),

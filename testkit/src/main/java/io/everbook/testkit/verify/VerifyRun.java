@@ -43,9 +43,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/**
- * One verification run. It creates the network, starts the sites and clients, runs a script and checks the results.
- */
+/** One verification run. It creates the network, starts the sites and clients, runs a script and checks the results. */
 final class VerifyRun implements AutoCloseable {
     private static final String KEPT = ".kept";
     private static final int DISK_MEBIBYTES = 3_072;
@@ -72,8 +70,6 @@ final class VerifyRun implements AutoCloseable {
     /**
      * Creates the network and prepares the sites.
      *
-     * @param config the settings of the run.
-     * @param workspace the directories of the run.
      * @param parts the site processes and clients to use.
      * @param cleanup registers the resources to release on interruption.
      * @param live receives progress messages.
@@ -122,18 +118,12 @@ final class VerifyRun implements AutoCloseable {
         }
     }
 
-    /**
-     * The random schedule.
-     */
+    /** The random schedule. */
     RunScript campaign() {
         return new Campaign(config.faultyNs(), config.kinds(), any -> goesOn());
     }
 
-    /**
-     * Runs a script, stops the sites and checks the results.
-     *
-     * @param play the script.
-     */
+    /** Runs a script, stops the sites and checks the results. */
     void play(final RunScript play) {
         try {
             rig.start();

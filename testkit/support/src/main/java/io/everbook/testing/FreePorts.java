@@ -31,7 +31,6 @@ public final class FreePorts {
     /**
      * Reserves consecutive ports until this JVM ends.
      *
-     * @param count the number of ports.
      * @return the first of them.
      * @throws IllegalStateException if the range has no such run of ports left.
      */

@@ -53,8 +53,7 @@ public final class Timing {
     /**
      * Reports a value that was measured since the start.
      *
-     * @param what  the quantity and its unit.
-     * @param value the measured value.
+     * @param what the quantity and its unit.
      * @param limit the largest value that meets the bound.
      */
     public void atMost(final String what, final double value, final double limit) {

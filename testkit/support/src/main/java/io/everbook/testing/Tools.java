@@ -16,11 +16,7 @@ public final class Tools {
     private Tools() {
     }
 
-    /**
-     * Skips the calling test, with the reason, unless all the programs are on the {@code PATH}.
-     *
-     * @param programs the names of the programs.
-     */
+    /** Skips the calling test, with the reason, unless all the programs are on the {@code PATH}. */
     public static void assumeInstalled(final String... programs) {
         for (final String program : programs) {
             assumeTrue(Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))

@@ -119,13 +119,11 @@ public final class Access {
         put(new Terms(participant, false, true, Quota.NONE));
     }
 
-    /** {@return a participant's quota} */
     public Quota quota(final int participant) {
         final int place = index.find(participant);
         return place == IdIndex.MISSING ? Quota.NONE : terms.get(place).quota();
     }
 
-    /** Sets a participant's quota. */
     public void quota(final int participant, final Quota quota) {
         put(new Terms(participant, isConfiguredRevoked(participant), isCustomer(participant), quota));
     }

@@ -8,9 +8,7 @@ import io.everbook.protocol.DefineKeyDecoder;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Decodes a key from its command and validates that sites can parse its text fields.
- */
+/** Decodes a key from its command and validates that sites can parse its text fields. */
 public final class KeyCommandParser {
     /** Starts the proof of a key whose secret gateways derive from a master key. Sites cannot verify such a key. */
     public static final String HMAC = "hmac:";
@@ -63,7 +61,6 @@ public final class KeyCommandParser {
         return (key.rights() & ~CUSTOMER_RIGHTS) == 0;
     }
 
-    /** Whether it is an HMAC key. */
     public static boolean isHmac(final ParticipantKey key) {
         return key.proof().startsWith(HMAC);
     }

@@ -14,9 +14,7 @@ import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
-/**
- * The keys that the log has defined and not revoked, by their ids. One that has expired stays until it is revoked.
- */
+/** The keys that the log has defined and not revoked, by their ids. One that has expired stays until it is revoked. */
 public final class Keys {
     /** The maximum number of keys per participant. A logon is checked against each of them. */
     public static final int PER_PARTICIPANT = 64;
@@ -59,7 +57,6 @@ public final class Keys {
         return ofParticipant(keys, participant);
     }
 
-    /** {@return the id that the next key is to have} */
     public int nextId() {
         return lastId + 1;
     }
@@ -89,7 +86,6 @@ public final class Keys {
         return null;
     }
 
-    /** {@return the hash of a proof} */
     public static long hash(final String proof) {
         final Hasher hasher = new Hasher();
         Words.writeText(hasher::add, proof);

@@ -36,7 +36,6 @@ public final class AccountCommands {
     private final CloseAccountDecoder close = new CloseAccountDecoder();
     private final ChangeSessionDecoder session = new ChangeSessionDecoder();
 
-    /** Creates the handler. */
     public AccountCommands(
         final EngineState state,
         final BulkCancellations bulkCancels,

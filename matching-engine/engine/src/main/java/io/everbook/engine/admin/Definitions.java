@@ -22,7 +22,6 @@ public final class Definitions {
     private final DefineSessionDecoder session = new DefineSessionDecoder();
     private final DefineInstrumentDecoder instrument = new DefineInstrumentDecoder();
 
-    /** Creates the handler. */
     public Definitions(final EngineState state, final DefinitionPublisher publisher) {
         this.state = state;
         this.publisher = publisher;

@@ -31,7 +31,6 @@ public final class DirectoryCommands {
     private final SetHolidaysDecoder holidays = new SetHolidaysDecoder();
     private final AssignCalendarDecoder assign = new AssignCalendarDecoder();
 
-    /** Creates the handler. */
     public DirectoryCommands(
         final EngineState state, final AccessPublisher responses, final DefinitionPublisher events) {
         this.state = state;

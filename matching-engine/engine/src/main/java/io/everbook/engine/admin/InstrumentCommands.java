@@ -23,9 +23,7 @@ import io.everbook.protocol.NameKind;
 import io.everbook.protocol.Reason;
 import io.everbook.protocol.Side;
 
-/**
- * Changes instruments and removes them, with the stated effect on their orders (INS-1).
- */
+/** Changes instruments and removes them, with the stated effect on their orders (INS-1). */
 public final class InstrumentCommands {
     private final EngineState state;
     private final ExtensionCalls extensions;
@@ -40,7 +38,6 @@ public final class InstrumentCommands {
     private final ChangeInstrumentDecoder filters = new ChangeInstrumentDecoder();
     private final ChangeInstrumentTermsDecoder terms = new ChangeInstrumentTermsDecoder();
 
-    /** Creates the handler. */
     public InstrumentCommands(
         final EngineState state,
         final StateTransitions transitions,

@@ -41,7 +41,6 @@ public final class LedgerCommands {
     private final SetFeesDecoder fees = new SetFeesDecoder();
     private final BustTradeDecoder bust = new BustTradeDecoder();
 
-    /** Creates the handler. */
     public LedgerCommands(
         final EngineState state,
         final ReduceOnlyOrders reductions,

@@ -10,16 +10,13 @@ import io.everbook.protocol.RaiseLimitsDecoder;
 import io.everbook.protocol.Reason;
 import io.everbook.protocol.SetBustWindowDecoder;
 
-/**
- * Changes the engine's capacity limits (CAP-1, BST-2).
- */
+/** Changes the engine's capacity limits (CAP-1, BST-2). */
 public final class LimitCommands {
     private final EngineState state;
     private final AccessPublisher publisher;
     private final RaiseLimitsDecoder raise = new RaiseLimitsDecoder();
     private final SetBustWindowDecoder bustWindow = new SetBustWindowDecoder();
 
-    /** Creates the handler. */
     public LimitCommands(final EngineState state, final AccessPublisher publisher) {
         this.state = state;
         this.publisher = publisher;

@@ -41,7 +41,6 @@ public final class PolicyCommands {
     private final BulkCancellations bulkCancels;
     private final ChangePolicyDecoder change = new ChangePolicyDecoder();
 
-    /** Creates the handler. */
     public PolicyCommands(
         final EngineState state,
         final Scheduler scheduler,

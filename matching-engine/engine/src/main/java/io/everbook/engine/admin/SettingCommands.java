@@ -26,7 +26,6 @@ public final class SettingCommands {
     private final ChangeSettingDecoder change = new ChangeSettingDecoder();
     private final SetOrderLimitsDecoder orderLimits = new SetOrderLimitsDecoder();
 
-    /** Creates the handler. */
     public SettingCommands(
         final EngineState state, final BulkCancellations bulkCancels, final AccessPublisher publisher) {
         this.state = state;

@@ -15,9 +15,7 @@ import io.everbook.protocol.DiskReportDecoder;
 import io.everbook.protocol.Reason;
 import io.everbook.protocol.SiteReportDecoder;
 
-/**
- * Handles the sites' reports of their capabilities, and the logic version change that depends on those reports.
- */
+/** Handles the sites' reports of their capabilities, and the logic version change that depends on those reports. */
 public final class SiteCommands {
     private final EngineState state;
     private final DefinitionPublisher publisher;
@@ -26,7 +24,6 @@ public final class SiteCommands {
     private final DiskReportDecoder disk = new DiskReportDecoder();
     private final ChangeLogicVersionDecoder change = new ChangeLogicVersionDecoder();
 
-    /** Creates the handler. */
     public SiteCommands(
         final EngineState state, final DefinitionPublisher publisher, final StateTransitions transitions) {
         this.transitions = transitions;

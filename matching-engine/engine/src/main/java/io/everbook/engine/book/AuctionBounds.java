@@ -33,7 +33,6 @@ public final class AuctionBounds {
     /**
      * Notes an extension for the band. The first one sets the deadline.
      *
-     * @param rules the rules of the instrument.
      * @param nowNs engine time.
      */
     public void extended(final InstrumentRules rules, final long nowNs) {
@@ -69,7 +68,6 @@ public final class AuctionBounds {
     /**
      * Notes a state transition, which ends any auction that the engine has started.
      *
-     * @param rules the rules of the instrument.
      * @param nowNs engine time.
      */
     public void ended(final InstrumentRules rules, final long nowNs) {
@@ -93,7 +91,6 @@ public final class AuctionBounds {
      * Keeps an operator's scheduled transition while the schedule holds the end of the auction.
      *
      * @param atNs engine time, or 0 to keep none.
-     * @param next the state.
      */
     public void keep(final long atNs, final InstrumentState next) {
         keptNs = atNs;
@@ -129,11 +126,7 @@ public final class AuctionBounds {
         return deadlineNs != 0 || inARow != 0;
     }
 
-    /**
-     * Writes the complete state.
-     *
-     * @param out takes the words.
-     */
+    /** Writes the complete state. */
     public void write(final LongConsumer out) {
         out.accept(deadlineNs);
         out.accept(inARow);
@@ -144,11 +137,7 @@ public final class AuctionBounds {
         }
     }
 
-    /**
-     * Reads what {@link #write} wrote.
-     *
-     * @param in gives the words.
-     */
+    /** Reads what {@link #write} wrote. */
     public void read(final LongSupplier in) {
         deadlineNs = Words.atLeast("the deadline of an auction", in, 0);
         inARow = Words.within("the auctions in a row", in, 0, MAX_IN_A_ROW);

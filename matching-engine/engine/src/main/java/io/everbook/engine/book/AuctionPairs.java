@@ -8,7 +8,6 @@ public final class AuctionPairs {
     /**
      * {@return the order of a side that trades first, or {@link OrderSlab#NONE}}
      *
-     * @param book the book.
      * @param side the side, as a raw schema value.
      */
     public static int first(final Book book, final int side) {
@@ -21,8 +20,6 @@ public final class AuctionPairs {
     /**
      * {@return the order that trades after another of its side, or {@link OrderSlab#NONE}}
      *
-     * @param book the book.
-     * @param slab the orders.
      * @param order the order's slot.
      */
     public static int after(final Book book, final OrderSlab slab, final int order) {
@@ -37,7 +34,6 @@ public final class AuctionPairs {
     /**
      * {@return the price nearest to the target that both limits allow, or the null price if there is none}
      *
-     * @param slab the orders.
      * @param buy the slot of the buy, or NONE.
      * @param sell the slot of the sell, or NONE.
      * @param target in price units.

@@ -51,17 +51,12 @@ public final class Book {
      * The market orders of a side that wait for an auction to end.
      *
      * @param side as a raw schema value.
-     * @return the queue.
      */
     public OrderQueue market(final int side) {
         return side == BUY ? marketBuys : marketSells;
     }
 
-    /**
-     * The orders off the book, by entry: stops, and pending legs of lists.
-     *
-     * @return the queue.
-     */
+    /** The orders off the book, by entry: stops, and pending legs of lists. */
     public OrderQueue parked() {
         return parked;
     }
@@ -158,7 +153,6 @@ public final class Book {
     /**
      * Lowers the total quantity of an order that rests or is parked, which keeps its place.
      *
-     * @param order    the order.
      * @param quantity the new total, above what has filled and at most what it was.
      */
     public void lower(final int order, final long quantity) {

@@ -36,11 +36,7 @@ public final class BookSide {
         this.hiddenLevels = new HiddenLevels(orders, levels);
     }
 
-    /**
-     * How many levels hold orders.
-     *
-     * @return the count.
-     */
+    /** How many levels hold orders. */
     public int depth() {
         return depth;
     }
@@ -67,7 +63,6 @@ public final class BookSide {
     /**
      * Returns whether an aggressor with a limit would trade with this side.
      *
-     * @param limitKey the limit as a key of this side.
      * @return whether the best level is at the limit or better.
      */
     public boolean isReachedBy(final long limitKey) {
@@ -150,12 +145,7 @@ public final class BookSide {
         return levels.quantity(level);
     }
 
-    /**
-     * How many orders a level holds.
-     *
-     * @param level a level that holds orders.
-     * @return the count.
-     */
+    /** How many orders a level holds. */
     public int count(final int level) {
         return levels.count(level);
     }
@@ -163,7 +153,6 @@ public final class BookSide {
     /**
      * The first order of a level.
      *
-     * @param level a level that holds orders.
      * @return the order's slot.
      */
     public int firstOrder(final int level) {
@@ -185,11 +174,7 @@ public final class BookSide {
         return hiddenLevels.shownFrom(best);
     }
 
-    /**
-     * {@return the next worse level that has a displayed order, or {@link #NONE}}
-     *
-     * @param level a level of this side.
-     */
+    /** {@return the next worse level that has a displayed order, or {@link #NONE}} */
     public int nextShown(final int level) {
         return hiddenLevels.shownFrom(levels.worse(level));
     }

@@ -18,11 +18,7 @@ public final class BookWalk {
     private BookWalk() {
     }
 
-    /**
-     * {@return the first order, or {@link OrderSlab#NONE}}
-     *
-     * @param book the book.
-     */
+    /** {@return the first order, or {@link OrderSlab#NONE}} */
     public static int first(final Book book) {
         return firstFrom(book, LEVELS);
     }
@@ -30,8 +26,6 @@ public final class BookWalk {
     /**
      * {@return the order after one that is in the book, or {@link OrderSlab#NONE}}
      *
-     * @param book  the book.
-     * @param slab  the orders.
      * @param order the order's slot.
      */
     public static int after(final Book book, final OrderSlab slab, final int order) {

@@ -18,16 +18,12 @@ public final class Breaker {
     private final long[] lowest = new long[MAX_BUCKETS];
     private final long[] highest = new long[MAX_BUCKETS];
 
-    /**
-     * Creates an empty window.
-     */
+    /** Creates an empty window. */
     public Breaker() {
         clear();
     }
 
-    /**
-     * Forgets all trades.
-     */
+    /** Forgets all trades. */
     public void clear() {
         Arrays.fill(buckets, NO_BUCKET);
         Arrays.fill(lowest, 0);
@@ -44,13 +40,7 @@ public final class Breaker {
         return true;
     }
 
-    /**
-     * Adds a trade's price to the window.
-     *
-     * @param rules the rules of the instrument.
-     * @param timeNs engine time.
-     * @param price the price of the trade.
-     */
+    /** Adds a trade's price to the window. */
     public void traded(final InstrumentRules rules, final long timeNs, final long price) {
         final long bucket = Math.floorDiv(timeNs, rules.breakerBucketNs());
         final int at = Math.floorMod(bucket, MAX_BUCKETS);
@@ -63,8 +53,6 @@ public final class Breaker {
     /**
      * The lowest price of the window.
      *
-     * @param rules  the rules of the instrument.
-     * @param timeNs engine time.
      * @return Long.MAX_VALUE if it holds no trade.
      */
     public long lowest(final InstrumentRules rules, final long timeNs) {
@@ -79,8 +67,6 @@ public final class Breaker {
     /**
      * The highest price of the window.
      *
-     * @param rules  the rules of the instrument.
-     * @param timeNs engine time.
      * @return Long.MIN_VALUE if it holds no trade.
      */
     public long highest(final InstrumentRules rules, final long timeNs) {
@@ -95,10 +81,8 @@ public final class Breaker {
     /**
      * Returns whether a trade would breach.
      *
-     * @param rules the rules of the instrument.
      * @param lowest of the window.
      * @param highest of the window.
-     * @param price the price of the trade.
      * @return whether it is further from either than the band.
      */
     public static boolean isBreach(
@@ -110,9 +94,8 @@ public final class Breaker {
     /**
      * Reads a bucket, for a snapshot.
      *
-     * @param at    from 0 to {@link #MAX_BUCKETS}, exclusive.
+     * @param at from 0 to {@link #MAX_BUCKETS}, exclusive.
      * @param value 0: its number, 1: its lowest price, 2: its highest.
-     * @return the value.
      */
     public long value(final int at, final int value) {
         return value == 0 ? buckets[at] : value == 1 ? lowest[at] : highest[at];
@@ -121,10 +104,9 @@ public final class Breaker {
     /**
      * Sets a bucket, for an instrument made from a snapshot.
      *
-     * @param at     from 0 to {@link #MAX_BUCKETS}, exclusive.
-     * @param bucket its number.
-     * @param least  its lowest price.
-     * @param most   its highest price.
+     * @param at from 0 to {@link #MAX_BUCKETS}, exclusive.
+     * @param least its lowest price.
+     * @param most its highest price.
      */
     public void restore(final int at, final long bucket, final long least, final long most) {
         buckets[at] = bucket;
@@ -132,11 +114,7 @@ public final class Breaker {
         highest[at] = most;
     }
 
-    /**
-     * Adds the window to a hash.
-     *
-     * @param hasher the hasher to add to.
-     */
+    /** Adds the window to a hash. */
     public void addTo(final Hasher hasher) {
         for (int i = 0; i < MAX_BUCKETS; i++) {
             hasher.add(buckets[i]).add(lowest[i]).add(highest[i]);

@@ -94,11 +94,7 @@ public final class Instrument {
         return filters;
     }
 
-    /**
-     * Replaces the filters.
-     *
-     * @param changed the new filters.
-     */
+    /** Replaces the filters. */
     public void filters(final Filters changed) {
         filters = changed;
         ticks = new Grid(changed.tickSize);
@@ -110,11 +106,7 @@ public final class Instrument {
         return rules;
     }
 
-    /**
-     * Replaces the trading rules.
-     *
-     * @param changed the new rules.
-     */
+    /** Replaces the trading rules. */
     public void rules(final InstrumentRules changed) {
         rules = changed;
         deriveChecks();
@@ -145,11 +137,7 @@ public final class Instrument {
         return terms;
     }
 
-    /**
-     * Replaces the terms.
-     *
-     * @param changed the new terms.
-     */
+    /** Replaces the terms. */
     public void terms(final InstrumentTerms changed) {
         terms = changed;
         hasTerms = true;
@@ -170,11 +158,7 @@ public final class Instrument {
         return frozen;
     }
 
-    /**
-     * Sets whether it has a paused task.
-     *
-     * @param isFrozen whether it has.
-     */
+    /** Sets whether it has a paused task. */
     public void frozen(final boolean isFrozen) {
         frozen = isFrozen;
     }
@@ -199,11 +183,7 @@ public final class Instrument {
         return breaker;
     }
 
-    /**
-     * {@return whether it has a circuit breaker that may trip at that time}
-     *
-     * @param timeNs engine time.
-     */
+    /** {@return whether it has a circuit breaker that may trip at that time} */
     public boolean hasBreakerAt(final long timeNs) {
         return rules.breakerBand() > 0 && auctionBounds.mayStart(timeNs);
     }
@@ -218,7 +198,6 @@ public final class Instrument {
         return removed;
     }
 
-    /** Removes it. */
     public void remove() {
         removed = true;
     }
@@ -232,11 +211,7 @@ public final class Instrument {
         return lastPrice;
     }
 
-    /**
-     * Notes a trade's price.
-     *
-     * @param price the price of the trade.
-     */
+    /** Notes a trade's price. */
     public void lastPrice(final long price) {
         lastPrice = price;
     }
@@ -265,11 +240,7 @@ public final class Instrument {
         return ownership;
     }
 
-    /**
-     * Gives it to an extension.
-     *
-     * @param owner the extension.
-     */
+    /** Gives it to an extension. */
     public void ownership(final Ownership owner) {
         ownership = owner;
         cleared = owner.clears();
@@ -289,11 +260,7 @@ public final class Instrument {
         return lastPreventedId;
     }
 
-    /**
-     * Sets the id of its last prevented match.
-     *
-     * @param preventedId of the match.
-     */
+    /** Sets the id of its last prevented match. */
     public void lastPreventedId(final long preventedId) {
         lastPreventedId = preventedId;
     }
@@ -377,7 +344,6 @@ public final class Instrument {
     /**
      * Returns whether a state collects orders for an auction.
      *
-     * @param state any.
      * @return whether it is PRE_OPEN or an auction.
      */
     public static boolean isCollecting(final InstrumentState state) {
@@ -406,20 +372,12 @@ public final class Instrument {
         return lastTradeId;
     }
 
-    /**
-     * Sets the id of its last trade, for one made from a snapshot.
-     *
-     * @param tradeId of the last trade.
-     */
+    /** Sets the id of its last trade, for one made from a snapshot. */
     public void lastTradeId(final long tradeId) {
         lastTradeId = tradeId;
     }
 
-    /**
-     * Counts a trade.
-     *
-     * @return its id.
-     */
+    /** Counts a trade. */
     public long nextTradeId() {
         return ++lastTradeId;
     }

@@ -19,8 +19,6 @@ import org.agrona.DirectBuffer;
  * @param callNs the duration of an auction that the engine starts; 0 selects the default.
  * @param indicativeIntervalNs the interval between an auction's indicative prices (AUC-3).
  * @param minAllocation the pro-rata share below which an order receives nothing (ALC-2).
- * @param entryBand the price band for order entry.
- * @param executionBand the price band for executions.
  * @param breakerBand the circuit breaker's price band.
  * @param breakerBuckets the number of buckets in the window, from 1 to 16 if there is a breaker.
  * @param maxOpenOrders the limit of open orders per account.
@@ -98,11 +96,7 @@ public record InstrumentRules(
         return read(SETTINGS.decode(buffer, offset));
     }
 
-    /**
-     * {@return the rules with the given words}
-     *
-     * @param in supplies the words of {@link #SETTINGS}.
-     */
+    /** {@return the rules with the given words} */
     public static InstrumentRules read(final LongSupplier in) {
         return new InstrumentRules(
             in.getAsLong(), in.getAsLong(), in.getAsLong(), in.getAsLong(), in.getAsLong(), in.getAsLong(),
@@ -128,11 +122,7 @@ public record InstrumentRules(
             && (quoteAsset == 0 || quoteAsset == changed.quoteAsset);
     }
 
-    /**
-     * How many stops a command may trigger. The default applies only before logic version 8.
-     *
-     * @return the cap.
-     */
+    /** How many stops a command may trigger. The default applies only before logic version 8. */
     public int electionCap() {
         return maxElections == 0 ? DEFAULT_ELECTIONS : maxElections;
     }

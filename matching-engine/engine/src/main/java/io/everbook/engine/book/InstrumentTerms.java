@@ -78,20 +78,12 @@ public record InstrumentTerms(Ratio base, Ratio quote, TickTable ticks, CallPric
         return base.equals(other.base) && quote.equals(other.quote);
     }
 
-    /**
-     * {@return whether all ticks are multiples of the filters' tick, and a lot is whole units of its asset}
-     *
-     * @param filters of the instrument.
-     */
+    /** {@return whether all ticks are multiples of the filters' tick, and a lot is whole units of its asset} */
     public boolean fit(final Instrument.Filters filters) {
         return ticks.isOn(filters.tickSize()) && base.fraction(1, filters.lotSize()) == 0;
     }
 
-    /**
-     * Writes them for hash and snapshot.
-     *
-     * @param out receives the words.
-     */
+    /** Writes them for hash and snapshot. */
     public void write(final LongConsumer out) {
         write(base, out);
         write(quote, out);
@@ -107,11 +99,7 @@ public record InstrumentTerms(Ratio base, Ratio quote, TickTable ticks, CallPric
         out.accept(ratio.divisor());
     }
 
-    /**
-     * {@return what was written}
-     *
-     * @param in supplies the words.
-     */
+    /** {@return what was written} */
     public static InstrumentTerms read(final LongSupplier in) {
         return of(ratio(in), ratio(in), new TickTable(row -> in.getAsLong(), row -> in.getAsLong()), in);
     }
@@ -121,8 +109,6 @@ public record InstrumentTerms(Ratio base, Ratio quote, TickTable ticks, CallPric
      *
      * @param base the scale of the base asset.
      * @param quote the scale of the quote asset.
-     * @param ticks the tick table.
-     * @param in supplies the words of {@link #SETTINGS}.
      */
     public static InstrumentTerms of(
         final Ratio base, final Ratio quote, final TickTable ticks, final LongSupplier in) {

@@ -5,9 +5,7 @@ import io.everbook.protocol.InstrumentState;
 
 import java.util.Arrays;
 
-/**
- * All instruments, in slots in the order in which they were defined.
- */
+/** All instruments, in slots in the order in which they were defined. */
 public final class Instruments {
     private final IdIndex index = new IdIndex();
     private final Orders orders;
@@ -35,11 +33,7 @@ public final class Instruments {
         return parkedCounts;
     }
 
-    /**
-     * How many there are.
-     *
-     * @return the count.
-     */
+    /** How many there are. */
     public int count() {
         return count;
     }
@@ -65,7 +59,6 @@ public final class Instruments {
     /**
      * Finds an instrument by its id.
      *
-     * @param id the instrument id.
      * @return the instrument, or null if it is unknown or removed.
      */
     public Instrument find(final int id) {
@@ -76,7 +69,6 @@ public final class Instruments {
     /**
      * Finds an instrument by its id, even if it was removed.
      *
-     * @param id the instrument id.
      * @return the instrument, or null if the id was never defined.
      */
     public Instrument ofId(final int id) {
@@ -87,7 +79,6 @@ public final class Instruments {
     /**
      * Returns whether an id was ever given.
      *
-     * @param id of an instrument.
      * @return whether it was, also where the instrument is removed.
      */
     public boolean isTaken(final int id) {
@@ -98,7 +89,6 @@ public final class Instruments {
      * The instrument of a slot.
      *
      * @param slot below {@link #count()}.
-     * @return the instrument.
      */
     public Instrument at(final int slot) {
         return instruments[slot];
@@ -107,10 +97,8 @@ public final class Instruments {
     /**
      * Adds an instrument that is not there yet, with an empty book.
      *
-     * @param id the id of the instrument.
      * @param filters its orders must keep to.
      * @param state it starts in.
-     * @return the instrument.
      */
     public Instrument add(final int id, final Instrument.Filters filters, final InstrumentState state) {
         if (count == instruments.length) {

@@ -112,7 +112,6 @@ final class LevelTree {
         return root == NONE ? NONE : highest(root);
     }
 
-    /** Removes a key that is there. */
     void remove(final long key) {
         int aboveParent = NONE;
         int above = NONE;

@@ -38,8 +38,7 @@ public final class OrderId {
     /**
      * {@return whether an id of any partition has a number}
      *
-     * @param id     any 64 bits.
-     * @param number an order's number.
+     * @param id any 64 bits.
      */
     public static boolean hasNumber(final long id, final long number) {
         return (id ^ number) << Short.SIZE == 0;

@@ -1,8 +1,6 @@
 package io.everbook.engine.book;
 
-/**
- * A first-in, first-out queue of orders without a price level: market orders in an auction, and parked orders.
- */
+/** A first-in, first-out queue of orders without a price level: market orders in an auction, and parked orders. */
 public final class OrderQueue {
     private final OrderSlab orders;
     private final LevelSlab levels;
@@ -32,11 +30,7 @@ public final class OrderQueue {
         return orders.next(order);
     }
 
-    /**
-     * How many there are.
-     *
-     * @return the count.
-     */
+    /** How many there are. */
     public int count() {
         return level == LevelSlab.NONE ? 0 : levels.count(level);
     }

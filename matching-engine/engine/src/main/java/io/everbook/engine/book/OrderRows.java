@@ -83,7 +83,6 @@ public abstract class OrderRows extends OffHeapTable {
     /**
      * Reads a word of an order's funds.
      *
-     * @param slot the slot of the order.
      * @param word from 0 to 7.
      * @return the value that was last written for this slot, or 0.
      */
@@ -94,9 +93,7 @@ public abstract class OrderRows extends OffHeapTable {
     /**
      * Writes a word of an order's funds.
      *
-     * @param slot the slot of the order.
      * @param word from 0 to 7.
-     * @param value the value to write.
      */
     public final void funds(final int slot, final int word, final long value) {
         put(slot, FUNDS + word * Long.BYTES, value);
@@ -124,7 +121,6 @@ public abstract class OrderRows extends OffHeapTable {
      * Returns whether a slot holds an order.
      *
      * @param slot below {@link OrderSlab#used()}.
-     * @return whether it does.
      */
     public final boolean isLive(final int slot) {
         return (get(slot, TRAITS) & LIVE) != 0;
@@ -143,7 +139,6 @@ public abstract class OrderRows extends OffHeapTable {
     /**
      * Sets the price and quantities of an order.
      *
-     * @param slot the order's slot.
      * @param price the limit price, or the null value for a market order.
      * @param quantity the total quantity, including the executed quantity.
      * @param leaves the open quantity.
@@ -158,9 +153,6 @@ public abstract class OrderRows extends OffHeapTable {
     /**
      * Sets the session, instrument and account of an order.
      *
-     * @param slot the slot of the order.
-     * @param session the session's slot.
-     * @param instrument the instrument's slot.
      * @param account the account's slot plus one; 0: none.
      */
     public final void owner(final int slot, final int session, final int instrument, final int account) {
@@ -170,9 +162,8 @@ public abstract class OrderRows extends OffHeapTable {
     /**
      * Sets the client order id.
      *
-     * @param slot the slot of the order.
      * @param high the first eight bytes.
-     * @param low  the last eight bytes.
+     * @param low the last eight bytes.
      */
     public final void clientId(final int slot, final long high, final long low) {
         final long row = at(slot);
@@ -195,7 +186,6 @@ public abstract class OrderRows extends OffHeapTable {
     /**
      * Side, time in force and traits of an order in one value.
      *
-     * @param slot the slot of the order.
      * @return 16 bits.
      */
     public final int traits(final int slot) {
@@ -215,9 +205,7 @@ public abstract class OrderRows extends OffHeapTable {
     /**
      * Returns whether an order has at least one of some traits.
      *
-     * @param slot the slot of the order.
      * @param traits a combination of the constants of this class.
-     * @return whether it has.
      */
     public final boolean isAnyOf(final int slot, final long traits) {
         return (get(slot, TRAITS) & traits) != 0;
@@ -226,7 +214,6 @@ public abstract class OrderRows extends OffHeapTable {
     /**
      * Gives an order traits.
      *
-     * @param slot   the slot of the order.
      * @param traits a combination of the constants of this class.
      */
     public final void set(final int slot, final long traits) {
@@ -236,7 +223,6 @@ public abstract class OrderRows extends OffHeapTable {
     /**
      * Takes traits from an order.
      *
-     * @param slot   the slot of the order.
      * @param traits a combination of the constants of this class.
      */
     public final void clear(final int slot, final long traits) {
@@ -246,7 +232,6 @@ public abstract class OrderRows extends OffHeapTable {
     /**
      * Changes the time in force of an order.
      *
-     * @param slot the slot of the order.
      * @param timeInForce as a raw schema value.
      */
     public final void timeInForce(final int slot, final int timeInForce) {
@@ -256,7 +241,6 @@ public abstract class OrderRows extends OffHeapTable {
     /**
      * The price of an order.
      *
-     * @param slot the slot of the order.
      * @return in price units; the null value on a market order.
      */
     public final long price(final int slot) {
@@ -266,7 +250,6 @@ public abstract class OrderRows extends OffHeapTable {
     /**
      * The open quantity of an order.
      *
-     * @param slot the slot of the order.
      * @return in quantity units.
      */
     public final long leaves(final int slot) {
@@ -276,7 +259,6 @@ public abstract class OrderRows extends OffHeapTable {
     /**
      * Returns the total quantity of an order, including the executed quantity.
      *
-     * @param slot the slot of the order.
      * @return in quantity units.
      */
     public final long quantity(final int slot) {
@@ -286,19 +268,13 @@ public abstract class OrderRows extends OffHeapTable {
     /**
      * The quantity of an order that has filled.
      *
-     * @param slot the slot of the order.
      * @return in quantity units.
      */
     public final long executed(final int slot) {
         return quantity(slot) - leaves(slot);
     }
 
-    /**
-     * Takes a fill off the open quantity.
-     *
-     * @param slot     the slot of the order.
-     * @param quantity that filled.
-     */
+    /** Takes a fill off the open quantity. */
     public final void fill(final int slot, final long quantity) {
         put(slot, LEAVES, get(slot, LEAVES) - quantity);
     }
@@ -306,7 +282,6 @@ public abstract class OrderRows extends OffHeapTable {
     /**
      * The first half of the client order id.
      *
-     * @param slot the slot of the order.
      * @return eight bytes.
      */
     public final long clientIdHigh(final int slot) {
@@ -316,19 +291,13 @@ public abstract class OrderRows extends OffHeapTable {
     /**
      * The second half of the client order id.
      *
-     * @param slot the slot of the order.
      * @return eight bytes.
      */
     public final long clientIdLow(final int slot) {
         return get(slot, CLIENT_LOW);
     }
 
-    /**
-     * The slot of the session that owns an order.
-     *
-     * @param slot the slot of the order.
-     * @return the session's slot.
-     */
+    /** The slot of the session that owns an order. */
     public final int session(final int slot) {
         return (int) (get(slot, OWNER) >>> SESSION_SHIFT);
     }
@@ -336,19 +305,12 @@ public abstract class OrderRows extends OffHeapTable {
     /**
      * The account that an order is for.
      *
-     * @param slot the slot of the order.
      * @return the account's slot plus one; 0: none.
      */
     public final int account(final int slot) {
         return (int) (get(slot, OWNER) & MASK_24);
     }
 
-    /**
-     * The slot of the instrument of an order.
-     *
-     * @param slot the slot of the order.
-     * @return the instrument's slot.
-     */
     public final int instrument(final int slot) {
         return (int) (get(slot, OWNER) >>> INSTRUMENT_SHIFT & MASK_20);
     }
@@ -356,7 +318,6 @@ public abstract class OrderRows extends OffHeapTable {
     /**
      * The side of an order.
      *
-     * @param slot the slot of the order.
      * @return as a raw schema value.
      */
     public final int side(final int slot) {
@@ -366,7 +327,6 @@ public abstract class OrderRows extends OffHeapTable {
     /**
      * The time in force of an order.
      *
-     * @param slot the slot of the order.
      * @return as a raw schema value.
      */
     public final int timeInForce(final int slot) {
@@ -376,19 +336,13 @@ public abstract class OrderRows extends OffHeapTable {
     /**
      * Returns whether an order is post-only.
      *
-     * @param slot the slot of the order.
      * @return whether it must not trade at entry.
      */
     public final boolean isPostOnly(final int slot) {
         return (get(slot, TRAITS) & POST_ONLY) != 0;
     }
 
-    /**
-     * Returns whether an order has no limit.
-     *
-     * @param slot the slot of the order.
-     * @return whether it is a market order.
-     */
+    /** Returns whether an order has no limit. */
     public final boolean isMarket(final int slot) {
         return (get(slot, TRAITS) & MARKET) != 0;
     }

@@ -63,11 +63,7 @@ public final class OrderSlab extends OrderRows {
         return slot;
     }
 
-    /**
-     * Ends a live slot: free for another order, or retired if its generations are used up.
-     *
-     * @param slot the slot of the order.
-     */
+    /** Ends a live slot: free for another order, or retired if its generations are used up. */
     public void free(final int slot) {
         Invariant.that(isLive(slot), "freed slot is not live", slot);
         live--;
@@ -131,11 +127,7 @@ public final class OrderSlab extends OrderRows {
         return used;
     }
 
-    /**
-     * How many orders are live.
-     *
-     * @return the count.
-     */
+    /** How many orders are live. */
     public int live() {
         return live;
     }
@@ -170,18 +162,13 @@ public final class OrderSlab extends OrderRows {
     /**
      * The free slot that is used after another.
      *
-     * @param slot that is free.
      * @return the slot, or {@link #NONE}.
      */
     public int freeAfter(final int slot) {
         return next(slot);
     }
 
-    /**
-     * {@return the slot of a live order, or {@link #NONE}}
-     *
-     * @param number any value.
-     */
+    /** {@return the slot of a live order, or {@link #NONE}} */
     public int find(final long number) {
         return numbers.find(number);
     }
@@ -209,7 +196,6 @@ public final class OrderSlab extends OrderRows {
      * Numbers all further orders consecutively.
      *
      * @param first a number above all that were derived from slots.
-     * @param next  the number of the next order.
      */
     public void numberFrom(final long first, final long next) {
         firstNumber = first;

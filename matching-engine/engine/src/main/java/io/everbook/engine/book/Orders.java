@@ -31,20 +31,12 @@ public final class Orders {
         byOwner = new OwnerIndex(slab);
     }
 
-    /**
-     * The orders themselves.
-     *
-     * @return the slab.
-     */
+    /** The orders themselves. */
     public OrderSlab slab() {
         return slab;
     }
 
-    /**
-     * Returns the additional terms of special orders.
-     *
-     * @return their terms.
-     */
+    /** Returns the additional terms of special orders. */
     public SpecialTerms specials() {
         return specials;
     }
@@ -79,7 +71,6 @@ public final class Orders {
      * @param session the session's slot.
      * @param high the first eight bytes.
      * @param low the last eight bytes.
-     * @return the hash.
      */
     public static int nameHash(final int session, final long high, final long low) {
         return ClientOrderIndex.hash(session, high, low);
@@ -88,10 +79,9 @@ public final class Orders {
     /**
      * Finds a live order of a session by client order id.
      *
-     * @param nameHash as {@link #nameHash(int, long, long)} gives it.
-     * @param session  the session's slot.
-     * @param high     the first eight bytes.
-     * @param low      the last eight bytes.
+     * @param session the session's slot.
+     * @param high the first eight bytes.
+     * @param low the last eight bytes.
      * @return the order's slot, or {@link OrderSlab#NONE}.
      */
     public int find(final int nameHash, final int session, final long high, final long low) {
@@ -150,20 +140,12 @@ public final class Orders {
         byClientId.expect(slots);
     }
 
-    /**
-     * Does a few microseconds of the work that a query by owner would otherwise have to do.
-     *
-     * @return whether there was any.
-     */
+    /** Does a few microseconds of the work that a query by owner would otherwise have to do. */
     public boolean useIdleTime() {
         return byOwner.useIdleTime();
     }
 
-    /**
-     * Ends an order that no longer rests, and frees its slot.
-     *
-     * @param order the slot.
-     */
+    /** Ends an order that no longer rests, and frees its slot. */
     public void end(final int order) {
         byClientId.remove(order);
         byOwner.ended(order);
@@ -214,11 +196,7 @@ public final class Orders {
         return byOwner.ofSession(slab.session(order)).after(order);
     }
 
-    /**
-     * {@return an account's first order, withdrawn or not, by session slot and then age, or {@link OrderSlab#NONE}}
-     *
-     * @param accountKey the account's key.
-     */
+    /** {@return an account's first order, withdrawn or not, by session slot and then age, or {@link OrderSlab#NONE}} */
     public int firstOfAccount(final int accountKey) {
         return byOwner.ofAccount(accountKey).all().firstOfAccount(accountKey);
     }
@@ -236,8 +214,7 @@ public final class Orders {
      * {@return how many orders that are not withdrawn an account has in an instrument; for the key 0, how many the
      * session has there without an account}
      *
-     * @param session    the session's slot.
-     * @param accountKey the account's key.
+     * @param session the session's slot.
      * @param instrument the instrument's slot.
      */
     public int countOpen(final int session, final int accountKey, final int instrument) {
@@ -254,7 +231,6 @@ public final class Orders {
      * {@link OrderSelection#ANY}. The account key 0 selects nothing.
      *
      * @param session the session's slot.
-     * @param accountKey the account's key.
      * @param instrument the instrument's slot.
      * @param side as a raw schema value.
      * @return the selection, which the next call reuses.
@@ -300,8 +276,7 @@ public final class Orders {
     /**
      * {@return the slot of a listed order; {@link OrderSlab#NONE} if it has ended}
      *
-     * @param session the session's slot.
-     * @param place   an index below {@link #placesOf}.
+     * @param place an index below {@link #placesOf}.
      * @deprecated use {@link #nextOfPass}.
      */
     @Deprecated

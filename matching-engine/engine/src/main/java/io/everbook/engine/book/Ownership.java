@@ -47,12 +47,7 @@ public final class Ownership {
         return prices[place(trigger)];
     }
 
-    /**
-     * Stores prices until they are applied.
-     *
-     * @param mark the mark price.
-     * @param index the index price.
-     */
+    /** Stores prices until they are applied. */
     public void offer(final long mark, final long index) {
         prices[OFFERED] = mark;
         prices[OFFERED + 1] = index;

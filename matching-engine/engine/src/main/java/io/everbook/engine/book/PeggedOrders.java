@@ -118,20 +118,11 @@ public final class PeggedOrders {
         return count > 0 && !isQueued;
     }
 
-    /**
-     * Sets whether they are queued.
-     *
-     * @param queued whether they are.
-     */
     public void queued(final boolean queued) {
         isQueued = queued;
     }
 
-    /**
-     * Writes the best prices from which the pegs are priced.
-     *
-     * @param out takes the words.
-     */
+    /** Writes the best prices from which the pegs are priced. */
     public void write(final LongConsumer out) {
         out.accept(isSettled ? 1 : 0);
         if (isSettled) {
@@ -140,11 +131,7 @@ public final class PeggedOrders {
         }
     }
 
-    /**
-     * Reads what {@link #write} wrote, after the orders were added.
-     *
-     * @param in gives the words.
-     */
+    /** Reads what {@link #write} wrote, after the orders were added. */
     public void read(final LongSupplier in) {
         if (Words.within("whether pegs are settled", in, 0, 1) == 1) {
             settle(in.getAsLong(), in.getAsLong());

@@ -3,7 +3,6 @@ package io.everbook.engine.book;
 /**
  * Converts instrument units to asset units exactly, even if the intermediate product exceeds 64 bits (SCL-1).
  *
- * @param decimals of the asset's unit.
  * @param multiplier 1 to 10^18.
  * @param divisor 1 to 10^18.
  */
@@ -24,7 +23,6 @@ public record Ratio(int decimals, long multiplier, long divisor) {
      * {@return the whole units that a × b is, toward zero; the largest number of its sign where they do not fit}
      *
      * @param a one factor.
-     * @param b the other.
      */
     public long units(final long a, final long b) {
         return isOne() ? WideMath.product(a, b) : Long.signum(a) * Long.signum(b) * size(Math.abs(a), Math.abs(b));
@@ -43,7 +41,6 @@ public record Ratio(int decimals, long multiplier, long divisor) {
      * {@return the remainder of {@link #units}, times the divisor; the lowest 64 bits suffice to compute it}
      *
      * @param a one factor.
-     * @param b the other.
      */
     public long fraction(final long a, final long b) {
         final long units = units(a, b);
@@ -54,7 +51,6 @@ public record Ratio(int decimals, long multiplier, long divisor) {
      * {@return a × b converted to units, rounded up}
      *
      * @param a one factor.
-     * @param b the other.
      */
     public long unitsUp(final long a, final long b) {
         return units(a, b) + (isOne() || fraction(a, b) <= 0 ? 0 : 1);

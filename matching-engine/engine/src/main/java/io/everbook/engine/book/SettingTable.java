@@ -43,11 +43,9 @@ public final class SettingTable<T> {
     /**
      * One setting.
      *
-     * @param <T> the record that holds its value.
      * @param name the key in the venue file.
      * @param type the unit and range.
      * @param offset the position of the field in the schema.
-     * @param value reads the value from the record.
      * @param description a sentence for the manual.
      * @param affectsEntry whether a plain limit order needs the full entry check unless the value is the lowest.
      */
@@ -115,7 +113,6 @@ public final class SettingTable<T> {
      * Writes the words of the settings, without allocating.
      *
      * @param values the record.
-     * @param out receives the words.
      */
     public void write(final T values, final LongConsumer out) {
         for (int i = 0; i < byOffset.size(); i++) {

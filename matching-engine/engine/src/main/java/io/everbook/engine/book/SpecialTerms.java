@@ -154,8 +154,7 @@ public final class SpecialTerms {
      * Reads a word of a special order.
      *
      * @param order the order's slot.
-     * @param word  one of the constants of this class.
-     * @return its value.
+     * @param word one of the constants of this class.
      */
     public long get(final int order, final int word) {
         final int row = row(order);
@@ -169,7 +168,6 @@ public final class SpecialTerms {
      *
      * @param order the order's slot.
      * @param word one of the constants of this class.
-     * @param value the value to write.
      */
     public void set(final int order, final int word, final long value) {
         if (word == DISPLAY && value > 0 != get(order, DISPLAY) > 0) {
@@ -186,8 +184,7 @@ public final class SpecialTerms {
     /**
      * Adds a special order's words to a hash.
      *
-     * @param order  the order's slot.
-     * @param hasher the hasher to add to.
+     * @param order the order's slot.
      */
     public void addTo(final int order, final Hasher hasher) {
         for (int word = 0; word < WORDS; word++) {

@@ -219,7 +219,6 @@ public final class Stops {
      * Returns whether an order type is a trailing stop.
      *
      * @param type as a raw schema value.
-     * @return whether it is.
      */
     public static boolean isTrailing(final int type) {
         return type == OrderType.TRAILING_STOP.value() || type == OrderType.TRAILING_STOP_LIMIT.value();

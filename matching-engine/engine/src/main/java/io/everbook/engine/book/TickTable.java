@@ -21,7 +21,6 @@ public final class TickTable {
      * Creates a table, which is not validated.
      *
      * @param fromOfRow gives the lowest price of each row.
-     * @param sizeOfRow gives its tick size.
      */
     public TickTable(final IntToLongFunction fromOfRow, final IntToLongFunction sizeOfRow) {
         Arrays.setAll(from, fromOfRow);

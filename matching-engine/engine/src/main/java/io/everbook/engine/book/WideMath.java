@@ -1,8 +1,6 @@
 package io.everbook.engine.book;
 
-/**
- * Arithmetic on products of two {@code long} values, which can need 126 bits.
- */
+/** Arithmetic on products of two {@code long} values, which can need 126 bits. */
 public final class WideMath {
     private WideMath() {
     }
@@ -11,7 +9,6 @@ public final class WideMath {
      * {@return a product, or the largest number of its sign where it does not fit}
      *
      * @param a one factor.
-     * @param b the other.
      */
     public static long product(final long a, final long b) {
         return Math.multiplyHigh(a, b) == a * b >> 63 ? a * b : (a ^ b) < 0 ? -Long.MAX_VALUE : Long.MAX_VALUE;
@@ -21,7 +18,6 @@ public final class WideMath {
      * {@return floor(a × b / c) of numbers that are not negative, or Long.MAX_VALUE where that is more}
      *
      * @param a one factor.
-     * @param b the other.
      * @param c the divisor, above 0.
      */
     public static long cappedQuotient(final long a, final long b, final long c) {
@@ -33,7 +29,6 @@ public final class WideMath {
      * {@return floor(a × b / c) of numbers that are not negative, where it is known to fit}
      *
      * @param a one factor.
-     * @param b the other.
      * @param c the divisor, above 0.
      */
     public static long quotient(final long a, final long b, final long c) {

@@ -4,9 +4,7 @@ import io.everbook.engine.book.Instrument;
 import io.everbook.protocol.InstrumentState;
 import io.everbook.protocol.TimeInForce;
 
-/**
- * Defines which orders each instrument state accepts, and the permitted state transitions (STA-1, STA-2).
- */
+/** Defines which orders each instrument state accepts, and the permitted state transitions (STA-1, STA-2). */
 public final class InstrumentStates {
     private static final int AT_OPEN = TimeInForce.AT_OPEN.value();
     private static final int AT_CLOSE = TimeInForce.AT_CLOSE.value();

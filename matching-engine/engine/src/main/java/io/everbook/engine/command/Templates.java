@@ -7,9 +7,7 @@ import io.everbook.protocol.MassCancelDecoder;
 import io.everbook.protocol.NewOrderDecoder;
 import io.everbook.protocol.ProtectMarketMakerDecoder;
 
-/**
- * What the schema states about each command, in arrays that are indexed by template id.
- */
+/** What the schema states about each command, in arrays that are indexed by template id. */
 public final class Templates {
     private static final int COUNT = Template.LAST_COMMAND_ID + 1;
     private static final int[] BLOCK_LENGTHS = new int[COUNT];

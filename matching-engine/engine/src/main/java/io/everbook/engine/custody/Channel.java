@@ -32,7 +32,6 @@ public final class Channel {
         this.id = id;
     }
 
-    /** {@return the channel's id} */
     public int id() {
         return id;
     }
@@ -47,7 +46,6 @@ public final class Channel {
         session = sessionId;
     }
 
-    /** {@return the channel's state} */
     public ChannelState state() {
         return state;
     }

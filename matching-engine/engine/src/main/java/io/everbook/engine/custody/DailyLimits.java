@@ -32,7 +32,6 @@ public final class DailyLimits {
         return row == IdIndex.MISSING ? UNLIMITED : words.get(row + LIMIT);
     }
 
-    /** Sets an asset's limit. */
     public void limit(final int asset, final long limit) {
         words.set(row(asset) + LIMIT, limit);
     }

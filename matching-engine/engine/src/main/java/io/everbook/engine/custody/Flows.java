@@ -31,7 +31,6 @@ public final class Flows {
         return count;
     }
 
-    /** {@return the asset of a row} */
     public int asset(final int row) {
         return assets.get(row);
     }

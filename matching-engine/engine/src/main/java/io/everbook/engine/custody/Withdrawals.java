@@ -80,7 +80,6 @@ public final class Withdrawals {
         return this;
     }
 
-    /** {@return the state of a row} */
     public WithdrawalState state(final int row) {
         return WithdrawalState.get((short) get(row, Column.STATE));
     }
@@ -123,7 +122,6 @@ public final class Withdrawals {
         return set(DRAFT, Column.ASSET, asset).set(DRAFT, Column.AMOUNT, amount).set(DRAFT, Column.CHANNEL, channel);
     }
 
-    /** Sets the draft's destination. */
     public void draftDestination(final long word0, final long word1, final long word2, final long word3) {
         set(DRAFT, Column.DESTINATION_0, word0).set(DRAFT, Column.DESTINATION_1, word1)
             .set(DRAFT, Column.DESTINATION_2, word2).set(DRAFT, Column.DESTINATION_3, word3);

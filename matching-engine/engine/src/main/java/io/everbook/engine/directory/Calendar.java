@@ -70,7 +70,6 @@ public final class Calendar {
         return isValid;
     }
 
-    /** {@return the calendar's id} */
     public int id() {
         return block.calendar();
     }

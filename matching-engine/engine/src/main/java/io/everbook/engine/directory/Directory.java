@@ -20,7 +20,6 @@ public final class Directory {
         calendars = new Calendars(instruments, timers, timerKey);
     }
 
-    /** {@return the names of one kind} */
     public Names names(final NameKind kind) {
         return names[kind.value() - 1];
     }

@@ -6,9 +6,7 @@ import io.everbook.protocol.CommandAcceptedEncoder;
 import io.everbook.protocol.CommandAttributedEncoder;
 import io.everbook.protocol.MessageHeaderEncoder;
 
-/**
- * Encodes the events of key commands, and the audit event that identifies the key that sent a command.
- */
+/** Encodes the events of key commands, and the audit event that identifies the key that sent a command. */
 public final class AccessPublisher {
     private final EventFrame frame;
     private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();

@@ -11,9 +11,7 @@ import io.everbook.protocol.DefineAccountDecoder;
 import io.everbook.protocol.MessageHeaderEncoder;
 import io.everbook.protocol.SessionChangedEncoder;
 
-/**
- * Encodes the responses to commands about accounts and sessions. Every byte is written, padding too.
- */
+/** Encodes the responses to commands about accounts and sessions. Every byte is written, padding too. */
 public final class AccountPublisher {
     private final EventFrame frame;
     private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();

@@ -30,7 +30,6 @@ public final class CustodyPublisher {
     private final SafeReachedEncoder reached = new SafeReachedEncoder();
     private final TransferBookedEncoder booked = new TransferBookedEncoder();
 
-    /** Creates the publisher. */
     public CustodyPublisher(final EngineState state, final EventFrame frame) {
         this.state = state;
         this.frame = frame;

@@ -16,9 +16,7 @@ import io.everbook.protocol.SessionDefinedEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/**
- * Encodes the responses to definitions and to mass actions. Every byte is written, padding too.
- */
+/** Encodes the responses to definitions and to mass actions. Every byte is written, padding too. */
 public final class DefinitionPublisher {
     private final EventFrame frame;
     private final NameChangedEncoder nameChanged = new NameChangedEncoder();

@@ -18,7 +18,6 @@ public final class EnrolmentPublisher {
     private final SessionDefinedEncoder session = new SessionDefinedEncoder();
     private final SessionChangedEncoder settings = new SessionChangedEncoder();
 
-    /** Creates the publisher. */
     public EnrolmentPublisher(final EventFrame frame) {
         this.frame = frame;
     }

@@ -26,7 +26,6 @@ public final class ExtensionPublisher {
     private long overdrawnAt;
     private int copiesBeyondBudget;
 
-    /** Creates the publisher. */
     public ExtensionPublisher(final EngineState state, final EventFrame frame) {
         this.state = state;
         this.frame = frame;

@@ -19,9 +19,7 @@ import io.everbook.protocol.TradeBustedEncoder;
 import static io.everbook.engine.table.LittleEndian.putInt;
 import static io.everbook.engine.table.LittleEndian.putLong;
 
-/**
- * Encodes the events of balances, fees and busted trades. Every byte is written, padding too.
- */
+/** Encodes the events of balances, fees and busted trades. Every byte is written, padding too. */
 public final class LedgerPublisher {
     private final EngineState state;
     private final EventFrame frame;

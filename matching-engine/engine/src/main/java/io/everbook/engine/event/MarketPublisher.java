@@ -22,9 +22,7 @@ import io.everbook.protocol.PolicyKind;
 import io.everbook.protocol.StateReason;
 import io.everbook.protocol.UncrossedEncoder;
 
-/**
- * Encodes instrument events. Unsolicited events go to the operator's session.
- */
+/** Encodes instrument events. Unsolicited events go to the operator's session. */
 public final class MarketPublisher {
     private final EngineState state;
     private final EventFrame frame;

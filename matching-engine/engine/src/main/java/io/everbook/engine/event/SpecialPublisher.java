@@ -23,9 +23,7 @@ import io.everbook.protocol.Reason;
 import io.everbook.protocol.SelfTradePrevention;
 import io.everbook.protocol.Side;
 
-/**
- * Encodes the events that only special orders have, and those of prevented matches, repeats and replacements.
- */
+/** Encodes the events that only special orders have, and those of prevented matches, repeats and replacements. */
 public final class SpecialPublisher {
     private static final long NONE = SpecialTerms.NONE;
 

@@ -7,9 +7,7 @@ import io.everbook.protocol.MatchingPausedEncoder;
 import io.everbook.protocol.MatchingResumedEncoder;
 import io.everbook.protocol.MessageHeaderEncoder;
 
-/**
- * Encodes the events that notify the operator's session of paused work (WRK-1).
- */
+/** Encodes the events that notify the operator's session of paused work (WRK-1). */
 public final class WorkPublisher {
     private final EngineState state;
     private final EventFrame frame;

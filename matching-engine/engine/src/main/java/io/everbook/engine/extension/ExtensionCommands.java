@@ -26,7 +26,6 @@ public final class ExtensionCommands {
     private final ExtensionAdminCommandDecoder decoder = new ExtensionAdminCommandDecoder();
     private final View view = new View();
 
-    /** Creates the handler. */
     public ExtensionCommands(
         final EngineState state,
         final ExtensionCalls calls,

@@ -21,9 +21,7 @@ import io.everbook.protocol.SetDeadMansSwitchDecoder;
 
 import java.util.function.Consumer;
 
-/**
- * Cancels a session's orders after a disconnect (COD-1) or when its dead man's switch expires (DMS-1, DMS-3).
- */
+/** Cancels a session's orders after a disconnect (COD-1) or when its dead man's switch expires (DMS-1, DMS-3). */
 public final class AbsentSessions {
     /** The time that sessions have to reconnect after a cold start, which closes all connections at once. */
     private static final long COLD_START_GRACE_NS = 60_000_000_000L;
@@ -39,7 +37,6 @@ public final class AbsentSessions {
     private final Consumer<Session> onTimedOut = session -> unbind(session, true);
     private final Consumer<Session> onReopened = this::restartGrace;
 
-    /** Creates the handler. */
     public AbsentSessions(
         final EngineState state, final BulkCancellations bulkCancels, final AccountPublisher publisher,
         final AccessPublisher responses) {

@@ -12,9 +12,7 @@ import io.everbook.protocol.AdjustBalanceDecoder;
 import io.everbook.protocol.Reason;
 import io.everbook.protocol.TransferDecoder;
 
-/**
- * Records which key sent an administrative command, and holds the command for approval if it requires dual control.
- */
+/** Records which key sent an administrative command, and holds the command for approval if it requires dual control. */
 public final class DualControlCheck {
     private static final String NO_PERSON = "";
 

@@ -51,7 +51,6 @@ public final class KeyCommands {
     private final SetQuotaDecoder quota = new SetQuotaDecoder();
     private final RequireApprovalDecoder approval = new RequireApprovalDecoder();
 
-    /** Creates the handler. */
     public KeyCommands(
         final EngineState state, final AbsentSessions absent, final Enrolment enrolment,
         final AccessPublisher publisher) {

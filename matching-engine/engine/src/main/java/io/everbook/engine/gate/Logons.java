@@ -16,9 +16,7 @@ import io.everbook.protocol.LogonDecoder;
 import io.everbook.protocol.Reason;
 import io.everbook.protocol.TermStartedDecoder;
 
-/**
- * Handles unnumbered commands: connection and leadership term notifications, logons and test requests.
- */
+/** Handles unnumbered commands: connection and leadership term notifications, logons and test requests. */
 public final class Logons {
     private static final int GATEWAYS_CLIENT_IDS = 1_024;
 
@@ -32,7 +30,6 @@ public final class Logons {
     private final LogonDecoder logon = new LogonDecoder();
     private final TermStartedDecoder term = new TermStartedDecoder();
 
-    /** Creates the handler. */
     public Logons(
         final EngineState state,
         final CommandGate gate,

@@ -46,11 +46,6 @@ public final class AuctionPrice {
     private long highestWithBuyers;
     private long lowestWithSellers;
 
-    /**
-     * Creates it.
-     *
-     * @param slab that holds the orders.
-     */
     public AuctionPrice(final OrderSlab slab) {
         pairing = new Pairing(slab);
     }
@@ -59,9 +54,8 @@ public final class AuctionPrice {
      * Starts or continues a search. The book must not change until the search is finished.
      *
      * @param instrument whose orders are to trade.
-     * @param isExact    whether a volume beyond 63 bits is maximised exactly.
-     * @param budget     pays for each level.
-     * @return whether the search is finished.
+     * @param isExact whether a volume beyond 63 bits is maximised exactly.
+     * @param budget pays for each level.
      */
     public boolean find(final Instrument instrument, final boolean isExact, final Budget budget) {
         do {
@@ -79,8 +73,7 @@ public final class AuctionPrice {
     /**
      * Repeats that many steps on a restored book, so that a snapshot needs nothing else of the search.
      *
-     * @param instrument the instrument.
-     * @param steps      what {@link #progress()} returned.
+     * @param steps what {@link #progress()} returned.
      */
     public void restore(final Instrument instrument, final long steps) {
         for (long step = 0; step < steps && progress == step; step++) {

@@ -2,20 +2,15 @@ package io.everbook.engine.match;
 
 import io.everbook.engine.book.Instrument;
 
-/**
- * Receives each trade from the matcher, in order.
- */
+/** Receives each trade from the matcher, in order. */
 public interface Executions {
     /**
      * Is called when a taker has traded with a resting order. Both open quantities are already reduced, and neither
      * order is closed yet.
      *
-     * @param instrument the instrument.
      * @param tradeId the trade's number within the instrument.
      * @param aggressor the taker's slot.
      * @param maker the resting order's slot.
-     * @param price the trade price, which is the maker's.
-     * @param quantity the traded quantity.
      */
     void executed(Instrument instrument, long tradeId, int aggressor, int maker, long price, long quantity);
 
@@ -23,10 +18,8 @@ public interface Executions {
      * Applies the consequences of a trade with a special order or a quote, such as a new peak or the cancellation of
      * another order. A filled maker has already left the book.
      *
-     * @param instrument traded.
      * @param aggressor slot of the order that came.
      * @param maker slot of the order that rested.
-     * @param quantity the quantity of the trade.
      * @param showsNext whether an iceberg whose peak is gone shows the next at once.
      * @return whether the aggressor may continue; false: it has ended.
      */
@@ -40,10 +33,6 @@ public interface Executions {
      */
     void showNext(Instrument instrument, int maker);
 
-    /**
-     * An order has filled and left the book: its slot is to be freed.
-     *
-     * @param order the order's slot.
-     */
+    /** An order has filled and left the book: its slot is to be freed. */
     void filled(int order);
 }

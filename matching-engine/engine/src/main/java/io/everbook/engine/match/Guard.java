@@ -2,13 +2,10 @@ package io.everbook.engine.match;
 
 import io.everbook.engine.book.Instrument;
 
-/**
- * Decides, before a match, whether it may happen: self-trade prevention, the risk policy and the circuit breaker.
- */
+/** Decides, before a match, whether it may happen: self-trade prevention, the risk policy and the circuit breaker. */
 public interface Guard {
     /** The result of checking a match. */
     enum Verdict {
-        /** They trade. */
         TRADE,
         /** The book has changed, so the taker continues with the order that is now best. */
         AGAIN,
@@ -23,7 +20,6 @@ public interface Guard {
      *
      * @param aggressor slot of the order that came.
      * @param maker slot of the order that rests.
-     * @return whether it would.
      */
     boolean isPrevented(int aggressor, int maker);
 
@@ -31,7 +27,6 @@ public interface Guard {
      * Returns whether the oldest order of the best price trades before the others share (ALC-3).
      *
      * @param maker its slot.
-     * @return whether it is TOP.
      */
     default boolean isTop(final int maker) {
         return true;

@@ -83,8 +83,6 @@ public final class Liquidity {
      * @param limitKey the taker's limit, as a key of the opposite side.
      * @param owner the taker's owner key.
      * @param own how that owner's orders are counted.
-     * @param timeNs engine time.
-     * @return this.
      */
     public Liquidity begin(
         final Instrument instrument,
@@ -115,7 +113,6 @@ public final class Liquidity {
      * Ends the count at the first order with which the risk policy forbids a trade.
      *
      * @param most the largest quantity that the taker would trade.
-     * @return this.
      */
     public Liquidity riskChecked(final long most) {
         riskChecked = true;
@@ -202,7 +199,6 @@ public final class Liquidity {
      * Returns whether at least a quantity would trade; goes through the prices that are left.
      *
      * @param wanted above 0.
-     * @return whether it would.
      */
     public boolean holds(final long wanted) {
         long missing = wanted;

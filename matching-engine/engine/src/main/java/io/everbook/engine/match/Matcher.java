@@ -67,9 +67,7 @@ public final class Matcher {
     /**
      * Returns whether an order with a limit would trade, including with hidden orders.
      *
-     * @param instrument the instrument of the order.
      * @param side the side of the order, as a raw schema value.
-     * @param price its limit.
      * @return whether the best opposite price is at the limit or better.
      */
     public boolean wouldTrade(final Instrument instrument, final int side, final long price) {
@@ -80,7 +78,6 @@ public final class Matcher {
     /**
      * Matches an order until it reaches its limit, fills or spends the budget. The caller handles the remainder.
      *
-     * @param instrument the instrument.
      * @param aggressor the slot of the taker, which is not in the book.
      * @param limitKey the taker's limit, as a key of the opposite side.
      * @param guarded whether each match is checked.
@@ -104,12 +101,10 @@ public final class Matcher {
     /**
      * Continues a match, given what {@link #reached()} and {@link #isShared()} returned when it stopped.
      *
-     * @param instrument the instrument.
      * @param aggressor the taker's slot.
      * @param limitKey how far it may go, as a key of the opposite side.
      * @param guarded whether each match is checked.
      * @param reachedPrice the last price that it reached.
-     * @param isPriceShared whether that price is shared.
      * @return false if the taker has ended without filling.
      */
     public boolean resume(

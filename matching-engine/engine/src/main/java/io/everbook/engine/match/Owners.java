@@ -1,8 +1,6 @@
 package io.everbook.engine.match;
 
-/**
- * Determines which orders have the same owner (SMP-1), and which must not trade with each other (RSK-4).
- */
+/** Determines which orders have the same owner (SMP-1), and which must not trade with each other (RSK-4). */
 @FunctionalInterface
 public interface Owners {
     /**
@@ -17,8 +15,6 @@ public interface Owners {
      * Returns whether the taker of the current walk may trade with an order.
      *
      * @param maker slot of the order that rests.
-     * @param quantity to be traded.
-     * @return whether it may.
      */
     default boolean mayTrade(final int maker, final long quantity) {
         return true;

@@ -15,9 +15,7 @@ import io.everbook.protocol.InstrumentState;
 import io.everbook.protocol.Reason;
 import io.everbook.protocol.TimeInForce;
 
-/**
- * Validates an amendment in the order of SEQ-2 (AMD-1). Unchanged fields are not validated again.
- */
+/** Validates an amendment in the order of SEQ-2 (AMD-1). Unchanged fields are not validated again. */
 final class AmendCheck {
     private static final long NONE = OrderTerms.NONE;
     private static final int GTD = TimeInForce.GTD.value();

@@ -9,9 +9,7 @@ import io.everbook.protocol.AmendOrderDecoder;
 import io.everbook.protocol.AmendSpecialOrderDecoder;
 import io.everbook.protocol.TimeInForce;
 
-/**
- * A reusable holder for an order's values after an amendment, with flags for the fields that change.
- */
+/** A reusable holder for an order's values after an amendment, with flags for the fields that change. */
 final class Amendment {
     private static final long NONE = OrderTerms.NONE;
 

@@ -17,9 +17,7 @@ import io.everbook.protocol.OrderLegDecoder;
 import io.everbook.protocol.Reason;
 import io.everbook.protocol.TimeInForce;
 
-/**
- * Enters order lists (OCO-1, OTO-1, TPS-5). Either all legs are accepted or none is.
- */
+/** Enters order lists (OCO-1, OTO-1, TPS-5). Either all legs are accepted or none is. */
 public final class ListEntry {
     private static final int MOST = 3;
     private static final int GTC = TimeInForce.GTC.value();

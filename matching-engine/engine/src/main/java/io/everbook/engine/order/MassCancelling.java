@@ -34,7 +34,6 @@ public final class MassCancelling {
     private long firstEvent;
     private int cancelled;
 
-    /** Creates the handler. */
     public MassCancelling(
         final EngineState state,
         final OrderCloser closer,

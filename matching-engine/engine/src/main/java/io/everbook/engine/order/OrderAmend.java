@@ -43,7 +43,6 @@ public final class OrderAmend {
     private final AmendSpecialOrderDecoder special = new AmendSpecialOrderDecoder();
     private final Amendment to;
 
-    /** Creates the handler. */
     public OrderAmend(
         final EngineState state,
         final OrderFinder finder,

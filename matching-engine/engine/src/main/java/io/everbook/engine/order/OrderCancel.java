@@ -7,9 +7,7 @@ import io.everbook.engine.trade.OrderCloser;
 import io.everbook.protocol.EndReason;
 import io.everbook.protocol.Reason;
 
-/**
- * Cancels single orders, which is permitted in every instrument state.
- */
+/** Cancels single orders, which is permitted in every instrument state. */
 public final class OrderCancel {
     private final EngineState state;
     private final OrderFinder finder;
@@ -17,7 +15,6 @@ public final class OrderCancel {
     private final PendingCancels pending;
     private final AccessPublisher responses;
 
-    /** Creates the handler. */
     public OrderCancel(
         final EngineState state,
         final OrderFinder finder,

@@ -39,7 +39,6 @@ public final class OrderEntry {
     private final OrderTerms plain = OrderTerms.plain();
     private final OrderTerms terms = new OrderTerms();
 
-    /** Creates the handler. */
     public OrderEntry(
         final EngineState state,
         final EntryCheck check,

@@ -30,7 +30,6 @@ public final class OrderReplace {
     private final NewSpecialOrderDecoder order = new NewSpecialOrderDecoder();
     private final OrderTerms terms = new OrderTerms();
 
-    /** Creates the handler. */
     public OrderReplace(
         final EngineState state,
         final OrderFinder finder,

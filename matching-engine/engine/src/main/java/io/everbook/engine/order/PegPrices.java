@@ -10,9 +10,7 @@ import io.everbook.protocol.PegPrice;
 import io.everbook.protocol.Reason;
 import io.everbook.protocol.Side;
 
-/**
- * Computes the prices of pegged orders and sliding post-only orders from the book (PEG-1, PEG-2, PST-1).
- */
+/** Computes the prices of pegged orders and sliding post-only orders from the book (PEG-1, PEG-2, PST-1). */
 final class PegPrices {
     private static final long NONE = OrderTerms.NONE;
     private static final int BUY = Side.BUY.value();

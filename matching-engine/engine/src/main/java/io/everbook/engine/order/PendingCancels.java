@@ -28,7 +28,6 @@ public final class PendingCancels {
     private final OrderCloser closer;
     private final BulkCancellations bulkCancels;
 
-    /** Creates the component. */
     public PendingCancels(final EngineState state, final OrderCloser closer, final BulkCancellations bulkCancels) {
         this.state = state;
         this.slab = state.slab();

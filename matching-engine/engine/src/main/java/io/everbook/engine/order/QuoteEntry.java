@@ -43,7 +43,6 @@ public final class QuoteEntry {
     private final int[] named = new int[MOST];
     private int count;
 
-    /** Creates the handler. */
     public QuoteEntry(
         final EngineState state,
         final EntryCheck check,

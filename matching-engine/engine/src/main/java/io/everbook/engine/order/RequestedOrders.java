@@ -44,7 +44,6 @@ public final class RequestedOrders implements Requests.Checks {
     private final EventPublisher publisher;
     private final OrderTerms terms = OrderTerms.plain();
 
-    /** Creates the component. */
     public RequestedOrders(
         final EngineState state,
         final EntryCheck check,

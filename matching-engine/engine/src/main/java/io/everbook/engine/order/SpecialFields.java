@@ -6,9 +6,7 @@ import io.everbook.engine.command.OrderTerms;
 import io.everbook.protocol.Reason;
 import io.everbook.protocol.TimeInForce;
 
-/**
- * Validates the required and the mutually exclusive fields of special orders.
- */
+/** Validates the required and the mutually exclusive fields of special orders. */
 final class SpecialFields {
     private static final long NONE = OrderTerms.NONE;
     private static final int MAX_TRAILING = 9_999;

@@ -27,7 +27,6 @@ public final class CalendarSteps {
     private final StateTransitions transitions;
     private final BulkCancellations bulkCancels;
 
-    /** Creates the component. */
     public CalendarSteps(
         final EngineState state,
         final Phases phases,

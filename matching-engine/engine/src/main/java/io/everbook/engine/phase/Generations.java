@@ -22,7 +22,6 @@ public final class Generations {
     private final MoneyCommands money;
     private final EventFrame frame;
 
-    /** Creates the handler. */
     public Generations(
         final EngineState state, final ReopeningCommands reopening, final MoneyCommands money, final EventFrame frame) {
         this.money = money;

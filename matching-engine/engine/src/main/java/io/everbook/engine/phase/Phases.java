@@ -19,9 +19,7 @@ import io.everbook.protocol.Reason;
 import io.everbook.protocol.ScheduleInstrumentStateDecoder;
 import io.everbook.protocol.StateReason;
 
-/**
- * Performs instrument state transitions, by command or by schedule, and uncrosses when an auction ends (STA-2).
- */
+/** Performs instrument state transitions, by command or by schedule, and uncrosses when an auction ends (STA-2). */
 public final class Phases {
     /** The variables of a change of state. */
     private static final int NEXT_STATE = Auctions.FIRST_FREE_VARIABLE;

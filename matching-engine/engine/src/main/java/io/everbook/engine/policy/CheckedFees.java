@@ -4,9 +4,7 @@ import io.everbook.api.EverbookException;
 import io.everbook.api.FeePolicy;
 import io.everbook.protocol.PolicyKind;
 
-/**
- * Enforces the contract of a custom fee policy. An exception or an invalid fee is recorded, and no fee is charged.
- */
+/** Enforces the contract of a custom fee policy. An exception or an invalid fee is recorded, and no fee is charged. */
 final class CheckedFees implements FeePolicy {
     /** The bound on a fee, chosen so that the difference of two fees cannot overflow. */
     private static final long MAX = Long.MAX_VALUE / 4;

@@ -13,9 +13,7 @@ import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
-/**
- * Enforces the contract of a custom risk policy. An exception or an invalid result is recorded and has no effect.
- */
+/** Enforces the contract of a custom risk policy. An exception or an invalid result is recorded and has no effect. */
 public final class CheckedRisk implements RiskPolicy {
     private RiskPolicy policy;
     private boolean checksTrades;

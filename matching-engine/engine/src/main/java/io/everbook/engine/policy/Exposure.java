@@ -8,9 +8,7 @@ import io.everbook.engine.risk.FeeRates;
 import io.everbook.engine.risk.OpenQuantities;
 import io.everbook.protocol.Side;
 
-/**
- * The reusable view of an order that is passed to a risk policy. It is filled before each call.
- */
+/** The reusable view of an order that is passed to a risk policy. It is filled before each call. */
 public final class Exposure implements RiskOrder {
     private static final long NONE = NO_PRICE;
     private static final int BUY = Side.BUY.value();

@@ -31,7 +31,6 @@ public record PolicyRegister(
         allocation.requireFirst("allocation");
     }
 
-    /** {@return the policies of one kind} */
     public RegisteredPolicies<?> of(final PolicyKind kind) {
         return switch (kind) {
             case RISK -> risk;

@@ -17,7 +17,6 @@ import java.util.function.Function;
  * @param <T> the type of the policy or its factory.
  * @param name the initial policy's name, which is empty for the built-in policy.
  * @param first the initial policy, or null if there is none.
- * @param names the names of the later policies.
  * @param later the later policies, in the same order as their names.
  */
 public record RegisteredPolicies<T>(String name, T first, List<String> names, List<T> later) {

@@ -70,29 +70,17 @@ public final class Accounts {
         return count == bound && !hasFreeKey();
     }
 
-    /**
-     * {@return the key of an open account, or {@link #NONE}}
-     *
-     * @param id the account's id.
-     */
+    /** {@return the key of an open account, or {@link #NONE}} */
     public int keyOf(final int id) {
         return index.find(id) + 1;
     }
 
-    /**
-     * {@return the id of an account; 0 for {@link #NONE} and for a closed account}
-     *
-     * @param key the account's key.
-     */
+    /** {@return the id of an account; 0 for {@link #NONE} and for a closed account} */
     public int idOf(final int key) {
         return key == NONE ? 0 : get(key, ID);
     }
 
-    /**
-     * {@return the id of the participant that holds an account}
-     *
-     * @param key the account's key.
-     */
+    /** {@return the id of the participant that holds an account} */
     public int participant(final int key) {
         return get(key, PARTICIPANT);
     }
@@ -109,45 +97,28 @@ public final class Accounts {
     /**
      * {@return whether a key, which may be {@link #NONE}, belongs to an account of a participant}
      *
-     * @param key         the account's key.
      * @param participant the participant's id.
      */
     public boolean belongsTo(final int key, final int participant) {
         return key != NONE && participant(key) == participant;
     }
 
-    /**
-     * {@return the owner for self-trade prevention (SMP-1): equal within a trade group, never a participant's id}
-     *
-     * @param key the account's key.
-     */
+    /** {@return the owner for self-trade prevention (SMP-1): equal within a trade group, never a participant's id} */
     public long owner(final int key) {
         return get(key, TRADE_GROUP) == 0 ? ALONE | get(key, ID) : GROUP | get(key, TRADE_GROUP);
     }
 
-    /**
-     * {@return false after the kill switch (KIL-1)}
-     *
-     * @param key the account's key.
-     */
+    /** {@return false after the kill switch (KIL-1)} */
     public boolean isEnabled(final int key) {
         return get(key, SWITCH) == ON;
     }
 
-    /**
-     * {@return whether only the exchange may enable an account again}
-     *
-     * @param key the account's key.
-     */
+    /** {@return whether only the exchange may enable an account again} */
     public boolean isOffByExchange(final int key) {
         return get(key, SWITCH) == OFF_BY_EXCHANGE;
     }
 
-    /**
-     * Lets an account trade.
-     *
-     * @param key the account's key.
-     */
+    /** Lets an account trade. */
     public void switchOn(final int key) {
         set(key, SWITCH, ON);
     }
@@ -155,7 +126,6 @@ public final class Accounts {
     /**
      * Disables an account.
      *
-     * @param key        the account's key.
      * @param byExchange whether its own participant may not enable it again.
      */
     public void switchOff(final int key, final boolean byExchange) {
@@ -165,9 +135,7 @@ public final class Accounts {
     /**
      * Adds an enabled account whose id is not in use.
      *
-     * @param id          the account's id.
-     * @param participant the participant's id.
-     * @param tradeGroup  accounts that do not trade with each other; 0: none.
+     * @param tradeGroup accounts that do not trade with each other; 0: none.
      */
     public void add(final int id, final int participant, final int tradeGroup) {
         final int key = hasFreeKey() ? (int) freeKeys.firstKey() : ++count;
@@ -178,7 +146,6 @@ public final class Accounts {
     /**
      * Closes an account, which frees its id and its key.
      *
-     * @param key    the account's key.
      * @param trades the number of trades in the partition so far.
      */
     public void close(final int key, final long trades) {
@@ -190,18 +157,13 @@ public final class Accounts {
     /**
      * {@return whether the account that had a key at the time of a trade has been closed since}
      *
-     * @param key   the account's key.
      * @param trade the number of trades in the partition before this one.
      */
     public boolean isClosedSince(final int key, final long trade) {
         return trade < tradesAtClose.get(key);
     }
 
-    /**
-     * Writes four words per key, for the hash and the snapshot.
-     *
-     * @param out receives the words.
-     */
+    /** Writes four words per key, for the hash and the snapshot. */
     public void write(final LongConsumer out) {
         out.accept(count);
         for (int key = 1; key <= count; key++) {
@@ -212,12 +174,7 @@ public final class Accounts {
         }
     }
 
-    /**
-     * Reads what {@link #write} wrote into an empty set.
-     *
-     * @param in           supplies the words.
-     * @param participants all participants.
-     */
+    /** Reads what {@link #write} wrote into an empty set. */
     public void read(final LongSupplier in, final Participants participants) {
         for (long left = in.getAsLong(); left > 0; left--) {
             final int id = Words.within("an account's id", in, 0, Integer.MAX_VALUE);

@@ -124,7 +124,6 @@ public final class Assets {
      * Writes each asset that has any state, after a tag. The order is by id, because rows depend on restarts.
      *
      * @param tag the word that precedes each asset.
-     * @param out takes the words.
      */
     public void write(final int tag, final LongConsumer out) {
         if (sortedIds.length != count) {
@@ -142,11 +141,7 @@ public final class Assets {
         }
     }
 
-    /**
-     * Reads one asset, after its tag.
-     *
-     * @param in supplies the words.
-     */
+    /** Reads one asset, after its tag. */
     public void read(final LongSupplier in) {
         final int asset = Words.within("an asset's id", in, Integer.MIN_VALUE, Integer.MAX_VALUE);
         define(asset, Words.within("an asset's decimals", in, UNDEFINED, MAX_DECIMALS));

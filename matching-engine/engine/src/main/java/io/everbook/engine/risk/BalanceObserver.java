@@ -11,18 +11,11 @@ public interface BalanceObserver {
     /**
      * Makes a trade the cause of the following changes.
      *
-     * @param instrument the instrument's id.
-     * @param tradeId the trade's id.
      * @param isCorrection whether the trade is being busted or given another price.
      */
     void beginTrade(int instrument, long tradeId, boolean isCorrection);
 
-    /**
-     * Makes the fee of a trade the cause of the following changes.
-     *
-     * @param instrument the instrument's id.
-     * @param tradeId the trade's id.
-     */
+    /** Makes the fee of a trade the cause of the following changes. */
     void beginFee(int instrument, long tradeId);
 
     /**

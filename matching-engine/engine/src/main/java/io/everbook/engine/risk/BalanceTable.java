@@ -196,11 +196,7 @@ public final class BalanceTable implements Balances {
         rows.set(row, word, value);
     }
 
-    /**
-     * Sets the only observer. It is not part of the state.
-     *
-     * @param next the observer.
-     */
+    /** Sets the only observer. It is not part of the state. */
     public void observe(final BalanceObserver next) {
         observer = next;
     }
@@ -225,16 +221,11 @@ public final class BalanceTable implements Balances {
          * @param account the account's id.
          * @param asset the asset's id.
          * @param balance including the reserved part.
-         * @param reserved the reserved part.
          */
         void accept(int account, int asset, long balance, long reserved);
     }
 
-    /**
-     * Visits all rows in creation order.
-     *
-     * @param visitor receives each row.
-     */
+    /** Visits all rows in creation order. */
     public void forEach(final Visitor visitor) {
         for (int row = rows.first(); row != AccountRows.NONE; row = rows.next(row)) {
             final long key = rows.keyOf(row);

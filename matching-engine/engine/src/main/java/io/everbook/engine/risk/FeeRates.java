@@ -76,8 +76,6 @@ public final class FeeRates {
     /**
      * Visits the instruments, including 0, for which an account has rates, in the order in which they were first set.
      *
-     * @param account the account
-     * @param skip the number of instruments to skip
      * @param visitor returns false to stop
      * @return false if the visitor stopped
      */

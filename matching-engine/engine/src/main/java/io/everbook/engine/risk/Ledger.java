@@ -47,11 +47,7 @@ public final class Ledger {
         return allPositions;
     }
 
-    /**
-     * What accounts own.
-     *
-     * @return the balances.
-     */
+    /** What accounts own. */
     public BalanceTable balances() {
         return balances;
     }
@@ -66,11 +62,7 @@ public final class Ledger {
         return balances.assets();
     }
 
-    /**
-     * Sets whether sums are checked for overflow, as they are from logic version 7 on.
-     *
-     * @param checked whether to check.
-     */
+    /** Sets whether sums are checked for overflow, as they are from logic version 7 on. */
     public void checkAmounts(final boolean checked) {
         balances.check(checked);
     }
@@ -80,11 +72,7 @@ public final class Ledger {
         custody().withdrawals().hasShares(hasShares);
     }
 
-    /**
-     * What orders are charged.
-     *
-     * @return the rates.
-     */
+    /** What orders are charged. */
     public FeeRates rates() {
         return rates;
     }
@@ -111,11 +99,7 @@ public final class Ledger {
         return funds;
     }
 
-    /**
-     * The trades that can be busted.
-     *
-     * @return the trades.
-     */
+    /** The trades that can be busted. */
     public RecentTrades trades() {
         return trades;
     }
@@ -158,11 +142,7 @@ public final class Ledger {
         allPositions.removeAccount(account);
     }
 
-    /**
-     * Writes balances, rates, positions and the policy's own state, for hash and snapshot.
-     *
-     * @param out receives the words.
-     */
+    /** Writes balances, rates, positions and the policy's own state, for hash and snapshot. */
     public void write(final LongConsumer out) {
         balances.write(out);
         rates.write(out);
@@ -174,11 +154,7 @@ public final class Ledger {
         }
     }
 
-    /**
-     * Reads what was written, into an empty ledger.
-     *
-     * @param in supplies the words.
-     */
+    /** Reads what was written, into an empty ledger. */
     public void read(final LongSupplier in) {
         balances.read(in);
         rates.read(in);

@@ -15,9 +15,7 @@ public final class OpenQuantities {
     private final LongTable counted = new LongTable();
     private boolean capped;
 
-    /**
-     * Creates an empty instance.
-     */
+    /** Creates an empty instance. */
     public OpenQuantities() {
     }
 
@@ -28,7 +26,6 @@ public final class OpenQuantities {
      * @param account its account's id.
      * @param instrument its instrument's id.
      * @param side as a raw schema value.
-     * @param open of it.
      */
     public void count(final int order, final int account, final int instrument, final int side, final long open) {
         if (open != counted.get(order)) {
@@ -54,7 +51,6 @@ public final class OpenQuantities {
      * @param account its id.
      * @param instrument its id.
      * @param side as a raw schema value.
-     * @return the sum.
      */
     public long sum(final int account, final int instrument, final int side) {
         return sumLess(account, instrument, side, 0);
@@ -80,11 +76,7 @@ public final class OpenQuantities {
         return (long) row * SIDES + (side & 1);
     }
 
-    /**
-     * Sets whether the policy sees the largest value in place of one that wraps, as from logic version 7 on.
-     *
-     * @param caps whether to cap.
-     */
+    /** Sets whether the policy sees the largest value in place of one that wraps, as from logic version 7 on. */
     public void cap(final boolean caps) {
         capped = caps;
     }

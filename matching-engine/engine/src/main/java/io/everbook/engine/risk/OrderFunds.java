@@ -63,8 +63,7 @@ public final class OrderFunds {
      * Writes a word of an order that has a row.
      *
      * @param order the order's slot.
-     * @param word  one of the constants of this class.
-     * @param value the value to write.
+     * @param word one of the constants of this class.
      */
     public void set(final int order, final int word, final long value) {
         slab.funds(order, word, value);
@@ -74,7 +73,6 @@ public final class OrderFunds {
      * Writes an order's row, for hash and snapshot.
      *
      * @param order the order's slot.
-     * @param out receives the words.
      */
     public void write(final int order, final LongConsumer out) {
         for (int word = 0; word < WORDS; word++) {
@@ -86,7 +84,6 @@ public final class OrderFunds {
      * Reads what was written.
      *
      * @param order the order's slot.
-     * @param in supplies the words.
      */
     public void read(final int order, final LongSupplier in) {
         enter(order, 0);

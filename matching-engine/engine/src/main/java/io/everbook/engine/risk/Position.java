@@ -2,9 +2,7 @@ package io.everbook.engine.risk;
 
 import io.everbook.engine.table.IntTable;
 
-/**
- * An account's net position and live orders in one instrument (RED-1).
- */
+/** An account's net position and live orders in one instrument (RED-1). */
 public final class Position {
     private final int account;
     private final int instrument;
@@ -71,12 +69,7 @@ public final class Position {
         return reducing;
     }
 
-    /**
-     * Sums the live orders of a side, where an extension clears the instrument.
-     *
-     * @param buys the side.
-     * @return their open quantity.
-     */
+    /** Sums the live orders of a side, where an extension clears the instrument. */
     public long openQuantity(final boolean buys) {
         return buys ? buyQuantity : sellQuantity;
     }
@@ -85,7 +78,6 @@ public final class Position {
      * Sums the same orders at their limits.
      *
      * @param buys the side.
-     * @return their value.
      */
     public long openValue(final boolean buys) {
         return buys ? buyValue : sellValue;
@@ -96,7 +88,6 @@ public final class Position {
      *
      * @param buys the side.
      * @param open the change of the quantity.
-     * @param value the change of the value.
      */
     public void addOpen(final boolean buys, final long open, final long value) {
         if (buys) {

@@ -51,7 +51,6 @@ public final class Positions {
     /**
      * Continues that list.
      *
-     * @param position a position.
      * @return the next of the same account, or null.
      */
     public Position nextOf(final Position position) {
@@ -104,7 +103,6 @@ public final class Positions {
     /**
      * Sets the quantity of a position.
      *
-     * @param position the position.
      * @param quantity positive for long, negative for short.
      */
     public void set(final Position position, final long quantity) {

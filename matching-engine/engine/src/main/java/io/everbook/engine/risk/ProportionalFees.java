@@ -2,13 +2,8 @@ package io.everbook.engine.risk;
 
 import io.everbook.api.FeePolicy;
 
-/**
- * The built-in fee policy, which is proportional to the notional. Fees are rounded up and rebates down (FEE-1).
- */
+/** The built-in fee policy, which is proportional to the notional. Fees are rounded up and rebates down (FEE-1). */
 public final class ProportionalFees implements FeePolicy {
-    /**
-     * Creates it.
-     */
     public ProportionalFees() {
     }
 

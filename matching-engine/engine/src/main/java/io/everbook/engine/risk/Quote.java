@@ -145,8 +145,6 @@ public final class Quote {
     /**
      * Adds a trade.
      *
-     * @param timeNs   engine time.
-     * @param quantity the quantity of the trade.
      * @return whether it triggers the protection.
      */
     public boolean traded(final long timeNs, final long quantity) {
@@ -164,7 +162,6 @@ public final class Quote {
     /**
      * What was traded within the window.
      *
-     * @param timeNs engine time.
      * @return in quantity units; Long.MAX_VALUE where the sum is larger.
      */
     public long quantity(final long timeNs) {

@@ -8,16 +8,12 @@ import io.everbook.engine.table.Words;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
-/**
- * All quotes by session and instrument, in creation order. It allocates only when it grows.
- */
+/** All quotes by session and instrument, in creation order. It allocates only when it grows. */
 public final class Quotes {
     private final IdIndex index = new IdIndex();
     private final ObjectTable<Quote> quotes = new ObjectTable<>();
 
-    /**
-     * Creates an empty instance.
-     */
+    /** Creates an empty instance. */
     public Quotes() {
     }
 
@@ -36,9 +32,8 @@ public final class Quotes {
     /**
      * A session's quote in an instrument, made where it has none yet.
      *
-     * @param session    the session's slot.
+     * @param session the session's slot.
      * @param instrument the instrument's slot.
-     * @return the quote.
      */
     public Quote of(final int session, final int instrument) {
         final Quote found = find(session, instrument);
@@ -70,11 +65,7 @@ public final class Quotes {
         return (long) session << 32 | instrument;
     }
 
-    /**
-     * Writes the complete state, for hash and snapshot.
-     *
-     * @param out receives the words.
-     */
+    /** Writes the complete state, for hash and snapshot. */
     public void write(final LongConsumer out) {
         out.accept(quotes.size());
         for (int i = 0; i < quotes.size(); i++) {
@@ -85,7 +76,6 @@ public final class Quotes {
     /**
      * Reads what was written, into an empty set.
      *
-     * @param in supplies the words.
      * @param sessions how many there are.
      * @param instruments how many there are.
      */

@@ -66,11 +66,7 @@ public final class RecentTrades {
         return Math.max(floor, count - window);
     }
 
-    /**
-     * {@return the number of the trade in a row}
-     *
-     * @param row the trade's row.
-     */
+    /** {@return the number of the trade in a row} */
     public long number(final int row) {
         return count - row(count - row);
     }
@@ -95,10 +91,9 @@ public final class RecentTrades {
     /**
      * {@return the row of a new trade, whose id must be the highest of its instrument's slot}
      *
-     * @param instrument the instrument's slot.
-     * @param tradeId    the trade's id in its instrument.
-     * @param price      in price units.
-     * @param quantity   in quantity units.
+     * @param tradeId the trade's id in its instrument.
+     * @param price in price units.
+     * @param quantity in quantity units.
      */
     public int add(final int instrument, final long tradeId, final long price, final long quantity) {
         final long[] page = rows.claim(count);
@@ -111,11 +106,7 @@ public final class RecentTrades {
         return row(count++);
     }
 
-    /**
-     * {@return the id of the trade in a row}
-     *
-     * @param row the trade's row.
-     */
+    /** {@return the id of the trade in a row} */
     public long tradeId(final int row) {
         return Math.abs(get(row, ID));
     }
@@ -123,10 +114,8 @@ public final class RecentTrades {
     /**
      * Notes the order and the owner of one side.
      *
-     * @param row     the trade's row.
-     * @param side    0 for the buyer, 1 for the seller.
-     * @param orderId the order's id.
-     * @param owner   laid out as {@link #BUYER}.
+     * @param side 0 for the buyer, 1 for the seller.
+     * @param owner laid out as {@link #BUYER}.
      */
     public void party(final int row, final int side, final long orderId, final long owner) {
         final long[] page = rows.page(row);
@@ -161,7 +150,6 @@ public final class RecentTrades {
     /**
      * {@return a word of a trade}
      *
-     * @param row  the trade's row.
      * @param word one of the constants.
      */
     public long get(final int row, final int word) {
@@ -171,28 +159,18 @@ public final class RecentTrades {
     /**
      * Writes a word of a trade.
      *
-     * @param row   the trade's row.
-     * @param word  one of the constants.
-     * @param value the new value.
+     * @param word one of the constants.
      */
     public void set(final int row, final int word, final long value) {
         rows.page(row)[rows.offset(row) + word] = value;
     }
 
-    /**
-     * Marks a trade as busted. It keeps its place in the window.
-     *
-     * @param row the trade's row.
-     */
+    /** Marks a trade as busted. It keeps its place in the window. */
     public void bust(final int row) {
         set(row, ID, -get(row, ID));
     }
 
-    /**
-     * {@return false if the trade's postings were taken back (AST-3)}
-     *
-     * @param row the trade's row.
-     */
+    /** {@return false if the trade's postings were taken back (AST-3)} */
     public boolean isSettled(final int row) {
         return (get(row, INSTRUMENT) & UNSETTLED) == 0;
     }
@@ -200,7 +178,6 @@ public final class RecentTrades {
     /**
      * Notes whether the trade's postings stand.
      *
-     * @param row     the trade's row.
      * @param settled false if they were taken back.
      */
     public void settled(final int row, final boolean settled) {
@@ -210,7 +187,6 @@ public final class RecentTrades {
     /**
      * {@return the fee of one side}
      *
-     * @param row  the trade's row.
      * @param side 0 for the buyer, 1 for the seller.
      */
     public long fee(final int row, final int side) {
@@ -220,18 +196,13 @@ public final class RecentTrades {
     /**
      * {@return the rate at which one side was charged}
      *
-     * @param row  the trade's row.
      * @param side 0 for the buyer, 1 for the seller.
      */
     public int rate(final int row, final int side) {
         return side == 0 && hasBaseFee(row) ? 0 : (int) feeWord(row, RATE + side);
     }
 
-    /**
-     * {@return the buyer's fee in the base asset (FEE-2), which is posted for as long as the trade is}
-     *
-     * @param row the trade's row.
-     */
+    /** {@return the buyer's fee in the base asset (FEE-2), which is posted for as long as the trade is} */
     public long baseFee(final int row) {
         return hasBaseFee(row) ? feeWord(row, RATE) : 0;
     }
@@ -239,7 +210,6 @@ public final class RecentTrades {
     /**
      * Notes the buyer's fee in the base asset, after {@link #charge}.
      *
-     * @param row the trade's row.
      * @param fee in units of the base asset.
      */
     public void chargeBase(final int row, final long fee) {
@@ -259,9 +229,8 @@ public final class RecentTrades {
     /**
      * Notes the fee of one side. Once any trade is charged, both sides of every later trade must be.
      *
-     * @param row  the trade's row.
      * @param side 0 for the buyer, 1 for the seller.
-     * @param fee  negative for a rebate.
+     * @param fee negative for a rebate.
      * @param rate in millionths.
      */
     public void charge(final int row, final int side, final long fee, final int rate) {
@@ -288,11 +257,7 @@ public final class RecentTrades {
         return oldest() + (isWindowSet ? place : Math.floorMod(place - oldest(), DEFAULT));
     }
 
-    /**
-     * Writes the window for hash and snapshot. A negative first word marks a window that was set.
-     *
-     * @param out takes the words.
-     */
+    /** Writes the window for hash and snapshot. A negative first word marks a window that was set. */
     public void write(final LongConsumer out) {
         if (isWindowSet) {
             out.accept(-window);
@@ -324,10 +289,9 @@ public final class RecentTrades {
     /**
      * Reads what was written into an empty window, given how many instruments, sessions and accounts there are.
      *
-     * @param in          supplies the words.
      * @param instruments the bound of instrument slots.
-     * @param sessions    the bound of session slots.
-     * @param accounts    the highest account key.
+     * @param sessions the bound of session slots.
+     * @param accounts the highest account key.
      */
     public void read(final LongSupplier in, final int instruments, final int sessions, final int accounts) {
         readCounts(in);

@@ -13,11 +13,6 @@ import io.everbook.protocol.Side;
 public final class SpotRisk implements RiskPolicy {
     private final Balances balances;
 
-    /**
-     * Creates it.
-     *
-     * @param balances of the engine.
-     */
     public SpotRisk(final Balances balances) {
         this.balances = balances;
     }
@@ -55,12 +50,7 @@ public final class SpotRisk implements RiskPolicy {
         balances.add(order.account(), order.quoteAsset(), quoteChange(order, price, quantity));
     }
 
-    /**
-     * {@return what a trade adds to one side's balance of the base asset, and takes from the other side's}
-     *
-     * @param order that side.
-     * @param quantity the traded quantity.
-     */
+    /** {@return what a trade adds to one side's balance of the base asset, and takes from the other side's} */
     public static long baseChange(final RiskOrder order, final long quantity) {
         return order.baseUnits(bought(order, quantity));
     }

@@ -16,7 +16,6 @@ public final class SpotWithCheck implements RiskPolicy {
     /**
      * Creates the policy of one engine.
      *
-     * @param balances the engine's balances.
      * @param check is called with each order that the spot policy has accepted.
      */
     public SpotWithCheck(final Balances balances, final Function<RiskOrder, Reason> check) {

@@ -95,11 +95,7 @@ public final class ClientIdWindow {
         return NONE;
     }
 
-    /**
-     * {@return the newest row of the same order, which has several where it was renamed}
-     *
-     * @param row that the window holds.
-     */
+    /** {@return the newest row of the same order, which has several where it was renamed} */
     public long newestOfOrder(final long row) {
         long newest = last;
         while (get(newest, ORDER_ID) != get(row, ORDER_ID)) {
@@ -111,7 +107,6 @@ public final class ClientIdWindow {
     /**
      * {@return a word of a row}
      *
-     * @param row  that the window holds.
      * @param word one of the constants of this class.
      */
     public long get(final long row, final int word) {
@@ -121,9 +116,7 @@ public final class ClientIdWindow {
     /**
      * Writes a word of a row.
      *
-     * @param row   that the window holds.
-     * @param word  one of the constants of this class.
-     * @param value the value to write.
+     * @param word one of the constants of this class.
      */
     public void set(final long row, final int word, final long value) {
         rows[offset(row) + word] = value;
@@ -151,11 +144,7 @@ public final class ClientIdWindow {
         }
     }
 
-    /**
-     * Writes its size and its rows, the oldest first, for hash and snapshot.
-     *
-     * @param out receives the words.
-     */
+    /** Writes its size and its rows, the oldest first, for hash and snapshot. */
     public void write(final LongConsumer out) {
         out.accept(size());
         out.accept(last - first() + 1);
@@ -166,11 +155,7 @@ public final class ClientIdWindow {
         }
     }
 
-    /**
-     * Reads the rows that follow the size.
-     *
-     * @param in supplies the words.
-     */
+    /** Reads the rows that follow the size. */
     public void readRows(final LongSupplier in) {
         for (int left = Words.within("the ids of a window", in, 0, size()); left > 0; left--) {
             add(in.getAsLong(), in.getAsLong());

@@ -33,11 +33,7 @@ public final class Connections {
         this.bound = bound;
     }
 
-    /**
-     * How many are open.
-     *
-     * @return the count.
-     */
+    /** How many are open. */
     public int count() {
         return count;
     }
@@ -64,7 +60,6 @@ public final class Connections {
      * The connection of a place in the order.
      *
      * @param place an index below {@link #count()}.
-     * @return the connection.
      */
     public long idAt(final int place) {
         return ids.get(place);
@@ -104,7 +99,6 @@ public final class Connections {
     /**
      * Returns the key that authenticated a connection.
      *
-     * @param id the connection id.
      * @return the key id, or 0 for credentials from the configuration or a connection that is not open.
      */
     public int keyOf(final long id) {
@@ -112,12 +106,6 @@ public final class Connections {
         return place == IdIndex.MISSING ? 0 : keys.get(place);
     }
 
-    /**
-     * Returns whether a connection is open.
-     *
-     * @param id the id of the connection.
-     * @return whether it is.
-     */
     public boolean isOpen(final long id) {
         return index.find(id) != IdIndex.MISSING;
     }
@@ -125,7 +113,6 @@ public final class Connections {
     /**
      * Returns whether a connection is open and authenticated as a participant.
      *
-     * @param id the id of the connection.
      * @param participant to be checked against its own.
      * @return whether both are so.
      */
@@ -137,7 +124,6 @@ public final class Connections {
     /**
      * Opens a connection, if it is not open and the bound leaves room.
      *
-     * @param id the id of the connection.
      * @param participant it authenticated as.
      * @param key that it showed; 0: one of the configuration.
      */
@@ -147,11 +133,7 @@ public final class Connections {
         }
     }
 
-    /**
-     * Closes a connection, if it is open.
-     *
-     * @param id the id of the connection.
-     */
+    /** Closes a connection, if it is open. */
     public void close(final long id) {
         final int place = index.find(id);
         if (place != IdIndex.MISSING) {

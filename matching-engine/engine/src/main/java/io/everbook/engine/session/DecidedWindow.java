@@ -60,7 +60,6 @@ public final class DecidedWindow {
     /**
      * Stores a decided command, overwriting the oldest if the window is full.
      *
-     * @param number the number of the command.
      * @param digest the digest of its content.
      * @param sequence it was decided at.
      * @param result NONE if it was accepted.
@@ -77,22 +76,12 @@ public final class DecidedWindow {
         rows[row + ORDER] = orderId;
     }
 
-    /**
-     * The digest of a command it holds.
-     *
-     * @param number the number of the command.
-     * @return the digest.
-     */
+    /** The digest of a command it holds. */
     public long digest(final long number) {
         return rows[row(number) + DIGEST];
     }
 
-    /**
-     * The sequence at which a command it holds was decided.
-     *
-     * @param number the number of the command.
-     * @return the sequence.
-     */
+    /** The sequence at which a command it holds was decided. */
     public long sequence(final long number) {
         return rows[row(number) + DECISION] >>> RESULT_BITS;
     }
@@ -100,7 +89,6 @@ public final class DecidedWindow {
     /**
      * The order that a command it holds created or named.
      *
-     * @param number the number of the command.
      * @return the exchange order id, or 0.
      */
     public long orderId(final long number) {
@@ -110,7 +98,6 @@ public final class DecidedWindow {
     /**
      * The result of a command it holds.
      *
-     * @param number the number of the command.
      * @return NONE if it was accepted.
      */
     public Reason result(final long number) {

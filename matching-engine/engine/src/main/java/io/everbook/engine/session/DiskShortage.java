@@ -20,7 +20,6 @@ public final class DiskShortage {
      *
      * @param member the member's id
      * @param isShort whether it is short of space
-     * @param voting the number of voting members
      */
     public void put(final int member, final boolean isShort, final int voting) {
         members.remove(Integer.valueOf(member));
@@ -50,22 +49,14 @@ public final class DiskShortage {
         refusesOrders = false;
     }
 
-    /**
-     * Writes the complete state.
-     *
-     * @param out receives the words
-     */
+    /** Writes the complete state. */
     public void write(final LongConsumer out) {
         out.accept(refusesOrders ? 1 : 0);
         out.accept(members.size());
         members.forEach(out::accept);
     }
 
-    /**
-     * Reads what {@link #write} wrote.
-     *
-     * @param in supplies the words
-     */
+    /** Reads what {@link #write} wrote. */
     public void read(final LongSupplier in) {
         refusesOrders = Words.within("whether orders are refused", in, 0, 1) == 1;
         for (int left = Words.within("the members short of space", in, 1, SiteVersions.BOUND); left > 0; left--) {

@@ -30,11 +30,7 @@ public final class Leases {
         this.timers = timers;
     }
 
-    /**
-     * {@return the lease that a session's switch is tied to, or 0}
-     *
-     * @param session the session.
-     */
+    /** {@return the lease that a session's switch is tied to, or 0} */
     public long idOf(final Session session) {
         final Lease lease = of(session);
         return lease == null ? 0 : lease.id;
@@ -43,7 +39,6 @@ public final class Leases {
     /**
      * Restarts the countdown of every switch that is tied to a lease.
      *
-     * @param id the lease.
      * @param timeNs the time of the renewal.
      */
     public void renew(final long id, final long timeNs) {
@@ -57,8 +52,6 @@ public final class Leases {
     /**
      * Ties a switch that is set and not yet tied, and renews the lease.
      *
-     * @param session the session.
-     * @param id the lease.
      * @param timeoutNs how long after a renewal the switch fires.
      * @param timeNs the time of the renewal.
      */
@@ -75,20 +68,12 @@ public final class Leases {
         renew(id, timeNs);
     }
 
-    /**
-     * {@return when a tied switch is due unless its lease is renewed}
-     *
-     * @param session the session.
-     */
+    /** {@return when a tied switch is due unless its lease is renewed} */
     public long dueNs(final Session session) {
         return DueTimes.after(of(session).renewedNs, timeoutBySlot.get(session.slot()));
     }
 
-    /**
-     * Unties a session's switch if it is tied. The caller must then set the session's own timer.
-     *
-     * @param session the session.
-     */
+    /** Unties a session's switch if it is tied. The caller must then set the session's own timer. */
     public void untie(final Session session) {
         final Lease lease = of(session);
         if (lease == null) {
@@ -105,24 +90,14 @@ public final class Leases {
         }
     }
 
-    /**
-     * Writes a tied switch, for the hash and the snapshot.
-     *
-     * @param session the session.
-     * @param out receives the words.
-     */
+    /** Writes a tied switch, for the hash and the snapshot. */
     public void write(final Session session, final LongConsumer out) {
         out.accept(idOf(session));
         out.accept(timeoutBySlot.get(session.slot()));
         out.accept(of(session).renewedNs);
     }
 
-    /**
-     * Reads what {@link #write} wrote.
-     *
-     * @param session the session.
-     * @param in supplies the words.
-     */
+    /** Reads what {@link #write} wrote. */
     public void read(final Session session, final LongSupplier in) {
         untie(session);
         tie(session, Words.atLeast("a lease", in, 1), Words.atLeast("a tied switch's timeout", in, 1),

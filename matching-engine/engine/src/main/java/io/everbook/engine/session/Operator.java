@@ -1,8 +1,6 @@
 package io.everbook.engine.session;
 
-/**
- * The ids and settings of the operator, which exists before the first command and defines all other participants.
- */
+/** The ids and settings of the operator, which exists before the first command and defines all other participants. */
 public final class Operator {
     /** The participant that operates the exchange. */
     public static final int PARTICIPANT = 1;

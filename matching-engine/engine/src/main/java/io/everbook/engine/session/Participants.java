@@ -3,9 +3,7 @@ package io.everbook.engine.session;
 import io.everbook.engine.table.IdIndex;
 import io.everbook.engine.table.IntTable;
 
-/**
- * All participants, in the order in which they were defined.
- */
+/** All participants, in the order in which they were defined. */
 public final class Participants {
     private final IdIndex index = new IdIndex();
     private final IntTable ids = new IntTable();
@@ -21,11 +19,7 @@ public final class Participants {
         this.bound = bound;
     }
 
-    /**
-     * How many there are.
-     *
-     * @return the count.
-     */
+    /** How many there are. */
     public int count() {
         return count;
     }
@@ -48,12 +42,7 @@ public final class Participants {
         return count == bound;
     }
 
-    /**
-     * Returns whether a participant is defined.
-     *
-     * @param id the id of the participant.
-     * @return whether it is.
-     */
+    /** Returns whether a participant is defined. */
     public boolean contains(final int id) {
         return index.find(id) != IdIndex.MISSING;
     }
@@ -62,17 +51,12 @@ public final class Participants {
      * The id of the participant defined at a place in the order.
      *
      * @param place an index below {@link #count()}.
-     * @return the id.
      */
     public int at(final int place) {
         return ids.get(place);
     }
 
-    /**
-     * Adds a participant that is not there yet.
-     *
-     * @param id the id of the participant.
-     */
+    /** Adds a participant that is not there yet. */
     public void add(final int id) {
         ids.set(count, id);
         index.put(id, count);

@@ -1,8 +1,6 @@
 package io.everbook.engine.session;
 
-/**
- * The session roles of the schema, as bit masks.
- */
+/** The session roles of the schema, as bit masks. */
 public final class Role {
     /** Enters, amends and cancels orders. */
     public static final int TRADER = 1;
@@ -34,7 +32,6 @@ public final class Role {
      * The bits that a semantic type of the schema names.
      *
      * @param semanticType roles with spaces between, ANY, or LOG and SITE for none.
-     * @return the bits.
      */
     public static int bitsOf(final String semanticType) {
         int bits = 0;

@@ -99,17 +99,12 @@ public final class Session {
      * Returns whether it has at least one of the given roles.
      *
      * @param wanted bits, of which any suffices.
-     * @return whether it has.
      */
     public boolean hasAnyOf(final int wanted) {
         return (roles & wanted) != 0;
     }
 
-    /**
-     * Its last decided commands.
-     *
-     * @return the window.
-     */
+    /** Its last decided commands. */
     public DecidedWindow window() {
         return window;
     }
@@ -150,12 +145,7 @@ public final class Session {
         this.connection = connection;
     }
 
-    /**
-     * Returns whether it is logged on from this connection. It never is from 0, the log.
-     *
-     * @param other the connection.
-     * @return whether it is.
-     */
+    /** Returns whether it is logged on from this connection. It never is from 0, the log. */
     public boolean isBoundTo(final long other) {
         return connection != 0 && connection == other;
     }
@@ -215,11 +205,7 @@ public final class Session {
         return exchangesThrottle;
     }
 
-    /**
-     * Returns whether anything bounds its new orders.
-     *
-     * @return whether there is a {@link #throttle()}.
-     */
+    /** Returns whether anything bounds its new orders. */
     public boolean isThrottled() {
         return throttle != null;
     }
@@ -228,7 +214,6 @@ public final class Session {
      * Counts a new order if the throttles have room. The exchange's throttle counts in addition to a narrower one, so
      * that changing the latter does not reset its window.
      *
-     * @param timeNs engine time.
      * @return whether there was, while it {@link #isThrottled()}.
      */
     public boolean admitsOrder(final long timeNs) {
@@ -242,7 +227,6 @@ public final class Session {
      * Sets the participant's throttle. An unchanged setting keeps its count.
      *
      * @param limit how many within the window; 0: as many as the exchange allows.
-     * @param windowNs the window.
      */
     public void throttle(final int limit, final long windowNs) {
         final boolean asExchange = exchangesThrottle != null && exchangesThrottle.is(limit, windowNs);
@@ -253,7 +237,6 @@ public final class Session {
      * Sets the exchange's throttle, and removes the participant's.
      *
      * @param limit how many within the window; 0: any number.
-     * @param windowNs the window.
      */
     public void exchangesThrottle(final int limit, final long windowNs) {
         final Throttle before = exchangesThrottle == null ? throttle : exchangesThrottle;
@@ -265,11 +248,7 @@ public final class Session {
         return before != null && before.is(limit, windowNs) ? before : new Throttle(limit, windowNs);
     }
 
-    /**
-     * Returns the disconnect policy (COD-1).
-     *
-     * @return the policy.
-     */
+    /** Returns the disconnect policy (COD-1). */
     public DisconnectPolicy disconnectPolicy() {
         return disconnectPolicy;
     }
@@ -286,7 +265,6 @@ public final class Session {
     /**
      * Sets the policy for later disconnects.
      *
-     * @param policy the policy.
      * @param graceNs the grace period.
      */
     public void onDisconnect(final DisconnectPolicy policy, final long graceNs) {
@@ -331,11 +309,7 @@ public final class Session {
         deadMansSwitchNs = timeNs;
     }
 
-    /**
-     * Notes a logon.
-     *
-     * @param sequence the sequence of the command.
-     */
+    /** Notes a logon. */
     public void logonSequence(final long sequence) {
         logonSequence = sequence;
     }
@@ -344,7 +318,6 @@ public final class Session {
      * Returns whether the session has logged on or had a command decided after a sequence.
      *
      * @param sequence to look back to.
-     * @return whether it has, after that sequence.
      */
     public boolean isActiveSince(final long sequence) {
         return Math.max(logonSequence, lastCommandNumber == 0 ? 0 : window.sequence(lastCommandNumber)) > sequence;
@@ -403,7 +376,6 @@ public final class Session {
      * Advances the count of events by one.
      *
      * @param sequence that causes it.
-     * @return the event's number.
      */
     public long nextEvent(final long sequence) {
         lastEventSequence = sequence;
@@ -423,11 +395,7 @@ public final class Session {
         lastEventSequence = eventSequence;
     }
 
-    /**
-     * Writes the session's settings, for the hash and the snapshot.
-     *
-     * @param out receives the words.
-     */
+    /** Writes the session's settings, for the hash and the snapshot. */
     public void writePolicies(final LongConsumer out) {
         out.accept(account);
         out.accept(disconnectPolicy.value());
@@ -454,7 +422,6 @@ public final class Session {
     /**
      * Reads what {@link #writePolicies(LongConsumer)} wrote.
      *
-     * @param in supplies the words.
      * @param accounts how many there are.
      */
     public void readPolicies(final LongSupplier in, final int accounts) {
@@ -477,11 +444,7 @@ public final class Session {
         throttle = limit == 0 ? exchangesThrottle : Throttle.read(limit, in);
     }
 
-    /**
-     * Adds the rest of it to a hash.
-     *
-     * @param hasher the hasher to add to.
-     */
+    /** Adds the rest of it to a hash. */
     public void addTo(final Hasher hasher) {
         hasher.add(id).add(participant).add(roles).add(window.size()).add(connection);
         hasher.add(selfTradePrevention).add(lastCommandNumber).add(lastEventNumber).add(lastEventSequence);

@@ -10,9 +10,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.IntToLongFunction;
 
-/**
- * All sessions, in slots in the order in which they were defined.
- */
+/** All sessions, in slots in the order in which they were defined. */
 public final class Sessions {
     private final IdIndex index = new IdIndex();
     private final SessionIndex groups = new SessionIndex();
@@ -30,7 +28,6 @@ public final class Sessions {
      * Creates an empty set.
      *
      * @param bound the maximum number of sessions.
-     * @param timers the engine's timers.
      * @param switchKeys maps a session's id to the timer key of its dead man's switch.
      */
     public Sessions(final int bound, final DueTimes timers, final IntToLongFunction switchKeys) {
@@ -43,11 +40,7 @@ public final class Sessions {
         return leases;
     }
 
-    /**
-     * How many there are.
-     *
-     * @return the count.
-     */
+    /** How many there are. */
     public int count() {
         return count;
     }
@@ -73,7 +66,6 @@ public final class Sessions {
     /**
      * Finds a session by its id.
      *
-     * @param id the id of the session.
      * @return the session, or null.
      */
     public Session find(final int id) {
@@ -85,7 +77,6 @@ public final class Sessions {
      * The session of a slot.
      *
      * @param slot below {@link #count()}.
-     * @return the session.
      */
     public Session at(final int slot) {
         return sessions[slot];
@@ -94,11 +85,8 @@ public final class Sessions {
     /**
      * Adds a session that is not there yet.
      *
-     * @param id the id of the session.
-     * @param participant whose it is.
      * @param roles bits as the schema's set has them.
      * @param window how many decided commands it remembers.
-     * @return the session.
      */
     public Session add(final int id, final int participant, final int roles, final int window) {
         if (count == sessions.length) {
@@ -116,7 +104,6 @@ public final class Sessions {
     /**
      * Resizes a session's client id window and keeps the newest ids. A size of 0 removes it (ID-3).
      *
-     * @param session one of these.
      * @param size up to {@link ClientIdWindow#MOST}.
      */
     public void keepClientIds(final Session session, final int size) {
@@ -167,11 +154,7 @@ public final class Sessions {
         return groups.traders.count();
     }
 
-    /**
-     * {@return whether an account is the default account of any session}
-     *
-     * @param accountKey the account's key.
-     */
+    /** {@return whether an account is the default account of any session} */
     public boolean isDefaultAccount(final int accountKey) {
         return groups.byAccount.first(accountKey) != Groups.NONE;
     }
@@ -195,12 +178,7 @@ public final class Sessions {
         forEach(groups.inGrace, SessionIndex.ALL, action);
     }
 
-    /**
-     * Selects the sessions that have a default account, in slot order, for {@link #selected}.
-     *
-     * @param accountKey the account's key.
-     * @return their number.
-     */
+    /** Selects the sessions that have a default account, in slot order, for {@link #selected}. */
     public int selectOfAccount(final int accountKey) {
         return groups.byAccount.sort(accountKey);
     }

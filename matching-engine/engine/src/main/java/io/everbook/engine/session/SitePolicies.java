@@ -13,9 +13,7 @@ public final class SitePolicies {
     private long[] sites = new long[8];
     private int count;
 
-    /**
-     * Creates an empty list.
-     */
+    /** Creates an empty list. */
     public SitePolicies() {
     }
 
@@ -73,7 +71,6 @@ public final class SitePolicies {
      * Whether every member has reported a policy.
      *
      * @param policy the policy's hash.
-     * @param voting the members.
      * @return false if a member lacks it or has not reported yet.
      */
     public boolean allHave(final int policy, final SiteVersions voting) {
@@ -86,11 +83,7 @@ public final class SitePolicies {
         return all;
     }
 
-    /**
-     * Writes the complete state.
-     *
-     * @param out takes the words.
-     */
+    /** Writes the complete state. */
     public void write(final LongConsumer out) {
         out.accept(count);
         for (int i = 0; i < count; i++) {
@@ -99,11 +92,7 @@ public final class SitePolicies {
         }
     }
 
-    /**
-     * Reads what {@link #write} wrote into an empty list.
-     *
-     * @param in gives the words.
-     */
+    /** Reads what {@link #write} wrote into an empty list. */
     public void read(final LongSupplier in) {
         for (long left = in.getAsLong(); left > 0; left--) {
             add((int) in.getAsLong(), in.getAsLong());

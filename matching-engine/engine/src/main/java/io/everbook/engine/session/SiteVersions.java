@@ -16,17 +16,11 @@ public final class SiteVersions {
     private int count;
     private int voting;
 
-    /**
-     * Creates an empty list, of no votes.
-     */
+    /** Creates an empty list, of no votes. */
     public SiteVersions() {
     }
 
-    /**
-     * How many members are kept.
-     *
-     * @return the count.
-     */
+    /** How many members are kept. */
     public int count() {
         return count;
     }
@@ -63,7 +57,6 @@ public final class SiteVersions {
      * The newest version that the member at a place knows.
      *
      * @param place an index below {@link #count()}.
-     * @return the version.
      */
     public int versionAt(final int place) {
         return versions[place];
@@ -104,7 +97,6 @@ public final class SiteVersions {
     /**
      * Returns whether every member has reported that it supports a logic version.
      *
-     * @param version the logic version.
      * @return false if a member does not support it or has not reported yet.
      */
     public boolean allKnow(final int version) {
@@ -119,11 +111,7 @@ public final class SiteVersions {
         return true;
     }
 
-    /**
-     * Adds everything of it to a hash.
-     *
-     * @param hasher the hasher to add to.
-     */
+    /** Adds everything of it to a hash. */
     public void addTo(final Hasher hasher) {
         hasher.add(voting).add(count);
         for (int i = 0; i < count; i++) {

@@ -29,11 +29,7 @@ public final class Throttle {
         times = new long[limit];
     }
 
-    /**
-     * How many are taken within the window.
-     *
-     * @return the limit.
-     */
+    /** How many are taken within the window. */
     public int limit() {
         return times.length;
     }
@@ -50,8 +46,6 @@ public final class Throttle {
     /**
      * Whether this throttle has the given limit and window.
      *
-     * @param otherLimit of the other.
-     * @param otherWindowNs of the other.
      * @return whether both are its own.
      */
     public boolean is(final int otherLimit, final long otherWindowNs) {
@@ -70,12 +64,7 @@ public final class Throttle {
         return otherLimit > times.length / windows;
     }
 
-    /**
-     * Whether the window has room for one more.
-     *
-     * @param timeNs engine time.
-     * @return whether it has.
-     */
+    /** Whether the window has room for one more. */
     public boolean hasRoom(final long timeNs) {
         return count < times.length || times[oldest] <= timeNs - windowNs;
     }
@@ -83,7 +72,6 @@ public final class Throttle {
     /**
      * Counts one, if the window has room for it.
      *
-     * @param timeNs engine time.
      * @return whether it had.
      */
     public boolean admits(final long timeNs) {

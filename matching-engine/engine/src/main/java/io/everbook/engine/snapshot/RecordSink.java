@@ -2,9 +2,7 @@ package io.everbook.engine.snapshot;
 
 import org.agrona.DirectBuffer;
 
-/**
- * Receives a snapshot's records in order.
- */
+/** Receives a snapshot's records in order. */
 @FunctionalInterface
 public interface RecordSink {
     /** Receives one record, with its message header. The writer reuses the buffer for the next. */

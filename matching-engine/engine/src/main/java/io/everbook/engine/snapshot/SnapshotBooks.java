@@ -26,9 +26,7 @@ import io.everbook.protocol.SpecialOrderStateDecoder;
 import io.everbook.protocol.WithdrawnStateDecoder;
 import java.util.Arrays;
 
-/**
- * Reads the instruments, orders and free slots of a snapshot. The sessions must have been read first.
- */
+/** Reads the instruments, orders and free slots of a snapshot. The sessions must have been read first. */
 final class SnapshotBooks {
     private static final int NONE = OrderSlab.NONE;
     private static final int SCHEMA_VERSION = MessageHeaderDecoder.SCHEMA_VERSION;

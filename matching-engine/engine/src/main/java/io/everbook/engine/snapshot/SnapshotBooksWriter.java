@@ -23,9 +23,7 @@ import io.everbook.protocol.SpecialOrderStateEncoder;
 import io.everbook.protocol.WithdrawnStateEncoder;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/**
- * Writes the instruments and orders of a snapshot, including cancelled orders whose events are still pending.
- */
+/** Writes the instruments and orders of a snapshot, including cancelled orders whose events are still pending. */
 final class SnapshotBooksWriter {
     private static final int BUY = Side.BUY.value();
     private static final int SELL = Side.SELL.value();

@@ -8,9 +8,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
-/**
- * Iterates over a snapshot's records, checks that each has the expected type, and identifies the record in errors.
- */
+/** Iterates over a snapshot's records, checks that each has the expected type, and identifies the record in errors. */
 public final class SnapshotCursor {
     private final BooleanSupplier source;
     private final Supplier<DirectBuffer> buffer;

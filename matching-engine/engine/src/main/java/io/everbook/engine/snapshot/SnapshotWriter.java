@@ -21,9 +21,7 @@ import io.everbook.protocol.SnapshotEndEncoder;
 import io.everbook.protocol.SnapshotStartEncoder;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/**
- * Writes the state as SBE records, in the order that the schema gives; equal states give equal bytes.
- */
+/** Writes the state as SBE records, in the order that the schema gives; equal states give equal bytes. */
 public final class SnapshotWriter {
     /** This flag is stored with the logic version, so that a build that cannot read the names refuses the snapshot. */
     static final int POLICIES_NAMED = 1 << 16;

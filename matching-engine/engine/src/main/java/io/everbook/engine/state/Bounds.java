@@ -15,7 +15,6 @@ import io.everbook.protocol.PolicyKind;
  * @param maxSessions the limit of sessions, including the operator's.
  * @param maxConnections the limit of open connections; further ones are not registered.
  * @param maxInstruments the limit of instruments, including removed ones.
- * @param maxAccounts the limit of accounts.
  * @param logicVersion the logic version with which a new exchange starts.
  * @param amongSites whether there are other sites, whose later policies may differ.
  * @param beganStandalone whether the records before the first change of generation were decided without sites.

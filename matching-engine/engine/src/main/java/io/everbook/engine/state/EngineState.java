@@ -193,7 +193,6 @@ public final class EngineState extends EngineCounters {
         return policies;
     }
 
-    /** {@return the state of the extensions} */
     public ExtensionStates extensions() {
         return extensions;
     }

@@ -5,9 +5,7 @@ import io.everbook.engine.risk.Quote;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
-/**
- * Serialises quotes and the ledger as 64-bit words, for the state hash and snapshots.
- */
+/** Serialises quotes and the ledger as 64-bit words, for the state hash and snapshots. */
 public final class QuoteAndLedgerCodec {
     private QuoteAndLedgerCodec() {
     }

@@ -1,8 +1,6 @@
 package io.everbook.engine.state;
 
-/**
- * The kinds of engine timer. Timers that are due at the same time fire in this order.
- */
+/** The kinds of engine timer. Timers that are due at the same time fire in this order. */
 public enum Timer {
     /** The grace period after a disconnect ends, and the session's orders are cancelled (COD-1). */
     GRACE,

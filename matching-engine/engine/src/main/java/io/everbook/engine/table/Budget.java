@@ -20,11 +20,7 @@ public final class Budget {
     private long size = UNLIMITED;
     private long end = UNLIMITED;
 
-    /**
-     * Creates a budget that is unlimited until {@link #limit} is called.
-     *
-     * @param eventsPerRecord the budget of a limited record.
-     */
+    /** Creates a budget that is unlimited until {@link #limit} is called. */
     public Budget(final int eventsPerRecord) {
         limitedSize = (long) eventsPerRecord * EVENT;
     }
@@ -43,11 +39,7 @@ public final class Budget {
         events = published;
     }
 
-    /**
-     * Sets whether the following records have a limit.
-     *
-     * @param isLimited whether they have.
-     */
+    /** Sets whether the following records have a limit. */
     public void limit(final boolean isLimited) {
         size = isLimited ? limitedSize : UNLIMITED;
     }

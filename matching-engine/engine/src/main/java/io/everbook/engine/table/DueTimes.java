@@ -14,9 +14,7 @@ public final class DueTimes {
     private int count;
     private long firstNs = NEVER;
 
-    /**
-     * Creates an empty instance.
-     */
+    /** Creates an empty instance. */
     public DueTimes() {
     }
 

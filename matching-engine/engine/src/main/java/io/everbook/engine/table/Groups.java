@@ -86,7 +86,6 @@ public final class Groups {
      * from a snapshot. The copy is valid until the next call, even if the group changes.
      *
      * @param group the group's key.
-     * @return the number of members.
      */
     public int sort(final long group) {
         int count = 0;

@@ -12,9 +12,7 @@ public final class Hasher {
 
     private long hash;
 
-    /**
-     * Creates an accumulator.
-     */
+    /** Creates an accumulator. */
     public Hasher() {
     }
 
@@ -22,7 +20,6 @@ public final class Hasher {
      * Resets the hash.
      *
      * @param seed a value that distinguishes the kinds of hash.
-     * @return this.
      */
     public Hasher begin(final long seed) {
         hash = seed + PRIME_3;
@@ -33,7 +30,6 @@ public final class Hasher {
      * Adds a value.
      *
      * @param value next in order.
-     * @return this.
      */
     public Hasher add(final long value) {
         hash ^= Long.rotateLeft(value * PRIME_2, 31) * PRIME_1;
@@ -41,11 +37,7 @@ public final class Hasher {
         return this;
     }
 
-    /**
-     * The hash of what was added since it began; more can be added after.
-     *
-     * @return the hash.
-     */
+    /** The hash of what was added since it began; more can be added after. */
     public long value() {
         long h = hash;
         h = (h ^ (h >>> 33)) * PRIME_2;

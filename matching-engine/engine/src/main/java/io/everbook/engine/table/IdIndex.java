@@ -16,16 +16,13 @@ public final class IdIndex {
     /** The slot of each small id. */
     private int[] small = new int[0];
 
-    /**
-     * Creates an empty index.
-     */
+    /** Creates an empty index. */
     public IdIndex() {
     }
 
     /**
      * Finds an id.
      *
-     * @param id to find.
      * @return its slot, or {@link #MISSING}.
      */
     public int find(final long id) {
@@ -38,7 +35,6 @@ public final class IdIndex {
     /**
      * Puts an id, in place of its earlier slot if it has one.
      *
-     * @param id   to put.
      * @param slot where it is, 0 or above.
      */
     public void put(final long id, final int slot) {
@@ -58,11 +54,6 @@ public final class IdIndex {
         small[id] = slot;
     }
 
-    /**
-     * Removes an id that is there.
-     *
-     * @param id to remove.
-     */
     public void remove(final long id) {
         if (id >= 0 && id < small.length) {
             Invariant.that(small[(int) id] != MISSING, "id to remove is not in the index", id);

@@ -35,7 +35,6 @@ public final class IntTable {
      * Sets an entry. Allocates only if its page does not exist yet.
      *
      * @param index 0 or above.
-     * @param value the new value.
      */
     public void set(final long index, final int value) {
         if (index < first.length) {

@@ -10,8 +10,6 @@ public final class Invariant {
     /**
      * Requires two values to be equal.
      *
-     * @param what the name of the value.
-     * @param expected the required value.
      * @param actual the value found.
      * @throws IllegalStateException if they differ.
      */
@@ -24,8 +22,6 @@ public final class Invariant {
     /**
      * Requires a value to reach a minimum.
      *
-     * @param what the name of the value.
-     * @param least the minimum.
      * @param actual the value found.
      * @throws IllegalStateException if it is smaller.
      */
@@ -38,8 +34,6 @@ public final class Invariant {
     /**
      * Requires a condition to hold.
      *
-     * @param holds the condition.
-     * @param what its description.
      * @param value a value for the error message.
      * @throws IllegalStateException if it does not hold.
      */

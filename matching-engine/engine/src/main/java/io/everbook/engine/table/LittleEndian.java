@@ -19,7 +19,6 @@ public final class LittleEndian {
      * Reads an int64.
      *
      * @param address the address of its first byte.
-     * @return the value.
      */
     public static long getLong(final long address) {
         final long value = UnsafeApi.getLong(address);
@@ -30,7 +29,6 @@ public final class LittleEndian {
      * Reads an int32.
      *
      * @param address the address of its first byte.
-     * @return the value.
      */
     public static int getInt(final long address) {
         final int value = UnsafeApi.getInt(address);
@@ -41,19 +39,13 @@ public final class LittleEndian {
      * Reads a uint16.
      *
      * @param address the address of its first byte.
-     * @return the value.
      */
     public static int getUnsignedShort(final long address) {
         final short value = UnsafeApi.getShort(address);
         return (NATIVE ? value : Short.reverseBytes(value)) & 0xFFFF;
     }
 
-    /**
-     * Reads a uint8.
-     *
-     * @param address the address of the byte.
-     * @return the value.
-     */
+    /** Reads a uint8. */
     public static int getUnsignedByte(final long address) {
         return UnsafeApi.getByte(address) & 0xFF;
     }
@@ -62,7 +54,6 @@ public final class LittleEndian {
      * Writes an int64.
      *
      * @param address the address of its first byte.
-     * @param value   the value to write.
      */
     public static void putLong(final long address, final long value) {
         UnsafeApi.putLong(address, NATIVE ? value : Long.reverseBytes(value));
@@ -72,7 +63,6 @@ public final class LittleEndian {
      * Writes an int32.
      *
      * @param address the address of its first byte.
-     * @param value   the value to write.
      */
     public static void putInt(final long address, final int value) {
         UnsafeApi.putInt(address, NATIVE ? value : Integer.reverseBytes(value));
@@ -91,8 +81,7 @@ public final class LittleEndian {
     /**
      * Writes a uint8.
      *
-     * @param address the address of the byte.
-     * @param value   the value to write, its lower 8 bits.
+     * @param value the value to write, its lower 8 bits.
      */
     public static void putByte(final long address, final int value) {
         UnsafeApi.putByte(address, (byte) value);

@@ -36,11 +36,7 @@ public final class LongIndex {
         return size;
     }
 
-    /**
-     * {@return the value of a key, or {@link #MISSING}}
-     *
-     * @param key any.
-     */
+    /** {@return the value of a key, or {@link #MISSING}} */
     public int find(final long key) {
         final int node = node(key);
         return node == END ? MISSING : value(node);
@@ -49,7 +45,6 @@ public final class LongIndex {
     /**
      * Adds a key or replaces its value.
      *
-     * @param key   any.
      * @param value 0 or above.
      */
     public void put(final long key, final int value) {
@@ -70,7 +65,6 @@ public final class LongIndex {
     /**
      * Removes a key if it is present.
      *
-     * @param key any.
      * @return the value that it had, or {@link #MISSING}.
      */
     public int remove(final long key) {

@@ -36,7 +36,6 @@ public final class ObjectTable<T> {
      * Replaces an entry, or appends one if the index equals the size. The entry may be null.
      *
      * @param index 0 or above.
-     * @param entry the new entry.
      */
     public void set(final int index, final T entry) {
         if (index == size) {

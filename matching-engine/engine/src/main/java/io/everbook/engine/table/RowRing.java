@@ -44,39 +44,23 @@ public final class RowRing {
         pages = resized;
     }
 
-    /**
-     * {@return the page of a row, or null if none of its rows was claimed; only the lowest 31 bits count}
-     *
-     * @param row the row's number.
-     */
+    /** {@return the page of a row, or null if none of its rows was claimed; only the lowest 31 bits count} */
     public long[] page(final long row) {
         return pages[place(row)];
     }
 
-    /**
-     * {@return where a row starts in its page}
-     *
-     * @param row the row's number.
-     */
+    /** {@return where a row starts in its page} */
     public int offset(final long row) {
         return ((int) row & PAGE_ROWS - 1) * words;
     }
 
-    /**
-     * {@return the page of a row that is about to be written; a new row may hold the words of an expired one}
-     *
-     * @param row the row's number.
-     */
+    /** {@return the page of a row that is about to be written; a new row may hold the words of an expired one} */
     public long[] claim(final long row) {
         final long[] page = page(row);
         return page == null ? attach(row) : page;
     }
 
-    /**
-     * {@return the page of a row, like {@link #claim} but without reuse, so that rows can be filled in any order}
-     *
-     * @param row the row's number.
-     */
+    /** {@return the page of a row, like {@link #claim} but without reuse, so that rows can be filled in any order} */
     public long[] restore(final long row) {
         if (page(row) == null) {
             pages[place(row)] = new long[PAGE_ROWS * words];

@@ -3,9 +3,7 @@ package io.everbook.engine.table;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
-/**
- * A table of exact 128-bit sums, for totals whose parts each fit 64 bits. Entries start at 0. Not thread-safe.
- */
+/** A table of exact 128-bit sums, for totals whose parts each fit 64 bits. Entries start at 0. Not thread-safe. */
 public final class WideSums {
     /** A sum is its signed low word plus 2^64 times its carries. The second table stays empty until a sum overflows. */
     private final LongTable low = new LongTable();
@@ -78,7 +76,6 @@ public final class WideSums {
      * Writes a sum as two words.
      *
      * @param index which sum, from 0.
-     * @param out   takes the words.
      */
     public void write(final long index, final LongConsumer out) {
         out.accept(low.get(index));
@@ -89,7 +86,6 @@ public final class WideSums {
      * Reads what {@link #write} wrote.
      *
      * @param index which sum, from 0.
-     * @param in    supplies the words.
      */
     public void read(final long index, final LongSupplier in) {
         low.set(index, in.getAsLong());

@@ -5,9 +5,7 @@ import java.util.Arrays;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
-/**
- * Reads the words of a snapshot with range checks.
- */
+/** Reads the words of a snapshot with range checks. */
 public final class Words {
     private Words() {
     }
@@ -15,11 +13,8 @@ public final class Words {
     /**
      * Reads a small number.
      *
-     * @param what it is.
-     * @param in   gives it.
      * @param from the lowest allowed.
-     * @param to   the highest allowed.
-     * @return the number.
+     * @param to the highest allowed.
      * @throws IllegalStateException if it is outside.
      */
     public static int within(final String what, final LongSupplier in, final int from, final int to) {
@@ -31,10 +26,7 @@ public final class Words {
     /**
      * Reads a number.
      *
-     * @param what  it is.
-     * @param in    gives it.
      * @param least the lowest allowed.
-     * @return the number.
      * @throws IllegalStateException if it is below.
      */
     public static long atLeast(final String what, final LongSupplier in, final long least) {
@@ -43,12 +35,7 @@ public final class Words {
         return word;
     }
 
-    /**
-     * Writes a text in UTF-8, eight bytes a word.
-     *
-     * @param out  takes the words.
-     * @param text any.
-     */
+    /** Writes a text in UTF-8, eight bytes a word. */
     public static void writeText(final LongConsumer out, final String text) {
         final byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         out.accept(bytes.length);
@@ -64,10 +51,8 @@ public final class Words {
     /**
      * Reads what {@link #writeText} wrote.
      *
-     * @param what      it is, for the message.
-     * @param in        gives the words.
+     * @param what it is, for the message.
      * @param maxLength in bytes.
-     * @return the text.
      * @throws IllegalStateException if it is longer or malformed.
      */
     public static String text(final String what, final LongSupplier in, final int maxLength) {

@@ -31,7 +31,6 @@ public final class AuctionTrial {
     private final LongQueue refused = new LongQueue();
     private long trades;
 
-    /** Creates the component. */
     public AuctionTrial(final EngineState state, final ExtensionClearing clearing, final OrderCloser closer) {
         this.state = state;
         this.clearing = clearing;

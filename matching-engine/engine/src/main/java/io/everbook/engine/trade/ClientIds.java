@@ -24,7 +24,6 @@ public final class ClientIds {
     private final AccessPublisher responses;
     private final SetClientIdWindowDecoder decoder = new SetClientIdWindowDecoder();
 
-    /** Creates the handler. */
     public ClientIds(final EngineState state, final SpecialPublisher events, final AccessPublisher responses) {
         this.state = state;
         this.slab = state.slab();

@@ -22,7 +22,6 @@ public final class Corrections {
     private final PolicyFaults faults;
     private final Settlement settlement;
 
-    /** Creates it. */
     public Corrections(final EngineState state, final ExtensionClearing extension) {
         this.extension = extension;
         this.state = state;

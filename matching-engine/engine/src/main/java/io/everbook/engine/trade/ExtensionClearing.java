@@ -41,7 +41,6 @@ public final class ExtensionClearing {
     /** Whether the taker of the current match is a forced order, which pays no fee. */
     private boolean isTakerForced;
 
-    /** Creates the component. */
     public ExtensionClearing(final EngineState state, final ExtensionCalls calls) {
         this.state = state;
         this.calls = calls;
@@ -84,7 +83,6 @@ public final class ExtensionClearing {
         return calls.checkTrade(instrument, trade);
     }
 
-    /** {@return whether the extension that clears an instrument has failed} */
     public boolean hasFailed(final Instrument instrument) {
         return calls.hosts().of(instrument).hasFailed();
     }

@@ -37,7 +37,6 @@ public final class QuoteProtection {
     private final SetMarketMakerProtectionDecoder decoder = new SetMarketMakerProtectionDecoder();
     private boolean holding;
 
-    /** Creates the handler. */
     public QuoteProtection(
         final EngineState state, final OrderCloser closer, final QuotePublisher publisher,
         final AccessPublisher responses) {

@@ -43,7 +43,6 @@ public final class ReduceOnlyOrders {
     /** For each sorted order, the quantity of the ordinary orders between it and the one before. */
     private final long[] between = new long[sorted.length + 1];
 
-    /** Creates the handler. */
     public ReduceOnlyOrders(
         final EngineState state,
         final Reserves reserves,

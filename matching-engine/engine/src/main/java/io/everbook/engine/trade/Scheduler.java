@@ -35,7 +35,6 @@ public final class Scheduler {
         }
     }
 
-    /** Sets the handler of a step. */
     public void on(final Step step, final Handler handler) {
         handlers[step.ordinal()] = handler;
     }

@@ -59,8 +59,6 @@ public final class Frame {
      * Sets a variable.
      *
      * @param variable the variable's index.
-     * @param value    the value.
-     * @return this frame.
      */
     public Frame set(final int variable, final long value) {
         variables[variable] = value;
@@ -71,8 +69,6 @@ public final class Frame {
      * Sets a variable.
      *
      * @param variable the variable's index.
-     * @param value    the value.
-     * @return this frame.
      */
     public Frame set(final int variable, final boolean value) {
         return set(variable, value ? 1 : 0);

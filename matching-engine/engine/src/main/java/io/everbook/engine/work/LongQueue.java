@@ -20,20 +20,12 @@ public final class LongQueue {
         return tail == 0;
     }
 
-    /**
-     * Appends a number.
-     *
-     * @param value the value.
-     */
+    /** Appends a number. */
     public void add(final long value) {
         values.set(tail++, value);
     }
 
-    /**
-     * Removes the oldest number.
-     *
-     * @return what was removed.
-     */
+    /** Removes the oldest number. */
     public long take() {
         final long value = values.get(head++);
         if (head == tail) {
@@ -42,11 +34,7 @@ public final class LongQueue {
         return value;
     }
 
-    /**
-     * {@return whether a number is the newest}
-     *
-     * @param value the value.
-     */
+    /** {@return whether a number is the newest} */
     public boolean endsWith(final long value) {
         return tail > 0 && values.get(tail - 1) == value;
     }

@@ -47,12 +47,7 @@ public final class PendingWork {
     private boolean isBehind;
     private boolean bindsTakers;
 
-    /**
-     * Creates it with nothing pending.
-     *
-     * @param slab        the orders.
-     * @param instruments the instruments.
-     */
+    /** Creates it with nothing pending. */
     public PendingWork(final OrderSlab slab, final Instruments instruments) {
         this.slab = slab;
         this.instruments = instruments;
@@ -80,11 +75,7 @@ public final class PendingWork {
         isBehind = behind;
     }
 
-    /**
-     * {@return whether a command that changes an instrument or its book is rejected as BUSY}
-     *
-     * @param instrument the instrument.
-     */
+    /** {@return whether a command that changes an instrument or its book is rejected as BUSY} */
     public boolean blocks(final Instrument instrument) {
         return isBehind | instrument.isFrozen();
     }
@@ -119,20 +110,12 @@ public final class PendingWork {
         return current;
     }
 
-    /**
-     * {@return the paused task of a frozen instrument}
-     *
-     * @param instrument the instrument.
-     */
+    /** {@return the paused task of a frozen instrument} */
     public Task taskOf(final Instrument instrument) {
         return paused[instrument.slot()];
     }
 
-    /**
-     * {@return the time at which the running task started, given the engine's time}
-     *
-     * @param nowNs engine time.
-     */
+    /** {@return the time at which the running task started, given the engine's time} */
     public long taskTimeNs(final long nowNs) {
         return resumedStartNs == NOT_RESUMED ? nowNs : resumedStartNs;
     }
@@ -154,7 +137,6 @@ public final class PendingWork {
     /**
      * Freezes an instrument and queues the running task after all other paused tasks.
      *
-     * @param instrument the instrument.
      * @param nowNs engine time.
      */
     public void pause(final Instrument instrument, final long nowNs) {
@@ -170,11 +152,7 @@ public final class PendingWork {
         pending++;
     }
 
-    /**
-     * Makes the task that has waited longest the running one, until {@link #endResume}.
-     *
-     * @return its instrument.
-     */
+    /** Makes the task that has waited longest the running one, until {@link #endResume}. */
     public Instrument resume() {
         final Instrument instrument = frozen.remove();
         spareTasks.push(current);
@@ -194,8 +172,6 @@ public final class PendingWork {
      * Defers the deactivation of a frozen order to the end of its instrument's task. The first reason given applies,
      * unless the owner cancels the order, because that cancel awaits its result.
      *
-     * @param instrument the instrument.
-     * @param orderId the order's id.
      * @param reason the end reason, as a raw schema value.
      */
     public void defer(final Instrument instrument, final long orderId, final int reason) {
@@ -224,7 +200,6 @@ public final class PendingWork {
      * Defers a mass cancel to the end of the instrument's paused task, or else of the running task. There it
      * takes the place of an order id.
      *
-     * @param instrument the instrument.
      * @param filter a negative number that describes the orders.
      */
     public void deferAll(final Instrument instrument, final long filter) {
@@ -238,11 +213,7 @@ public final class PendingWork {
         return deferred.size() != 0;
     }
 
-    /**
-     * {@return whether a CancelOrder has been accepted for an order, and has not taken effect yet}
-     *
-     * @param orderId the order's id.
-     */
+    /** {@return whether a CancelOrder has been accepted for an order, and has not taken effect yet} */
     public boolean isCancelPending(final long orderId) {
         return deferred.find(orderId) == REQUESTED;
     }
@@ -267,7 +238,6 @@ public final class PendingWork {
      * Queues a job.
      *
      * @param step the kind of work.
-     * @return its frame.
      */
     public Frame addJob(final Step step) {
         jobs.add(spareJobs.isEmpty() ? new Frame() : spareJobs.pop());
@@ -291,11 +261,7 @@ public final class PendingWork {
         return plan;
     }
 
-    /**
-     * Notes that an instrument's best prices or state may have changed, if it has repricing pegs.
-     *
-     * @param instrument the instrument.
-     */
+    /** Notes that an instrument's best prices or state may have changed, if it has repricing pegs. */
     public void moved(final Instrument instrument) {
         if (instrument.followers().needsQueueing()) {
             instrument.followers().queued(true);
@@ -309,11 +275,7 @@ public final class PendingWork {
         return !moved.isEmpty();
     }
 
-    /**
-     * Removes the moved instrument with the lowest id.
-     *
-     * @return what was removed.
-     */
+    /** Removes the moved instrument with the lowest id. */
     public Instrument takeMoved() {
         final Instrument instrument = instruments.ofId((int) moved.take(0));
         instrument.followers().queued(false);
@@ -321,11 +283,7 @@ public final class PendingWork {
         return instrument;
     }
 
-    /**
-     * Writes everything that is pending, for the hash and the snapshot.
-     *
-     * @param out takes the words.
-     */
+    /** Writes everything that is pending, for the hash and the snapshot. */
     public void write(final LongConsumer out) {
         out.accept(frozen.size());
         for (final Instrument instrument : frozen) {
@@ -359,7 +317,6 @@ public final class PendingWork {
     /**
      * Reads what {@link #write} wrote, once the books are complete. Deferred orders are taken off the expiries.
      *
-     * @param in       gives the words.
      * @param expiries the expiry times of the restored orders.
      */
     public void read(final LongSupplier in, final DueTimes expiries) {

@@ -29,8 +29,6 @@ public final class RowHeap {
      * Sets a column of the row that {@link #add} inserts.
      *
      * @param column the column's index.
-     * @param value  the value.
-     * @return this heap.
      */
     public RowHeap with(final int column, final long value) {
         loose[column] = value;
@@ -52,7 +50,6 @@ public final class RowHeap {
      * Removes the smallest row.
      *
      * @param column the column's index.
-     * @return one of its columns.
      */
     public long take(final int column) {
         final long value = get(0, column);

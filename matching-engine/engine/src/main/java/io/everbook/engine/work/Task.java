@@ -51,7 +51,6 @@ public final class Task {
      * Adds a step that runs before all others.
      *
      * @param step the kind of work.
-     * @return its frame.
      */
     public Frame push(final Step step) {
         return frames[depth++].start(step);
@@ -89,11 +88,7 @@ public final class Task {
         return false;
     }
 
-    /**
-     * {@return kinds of steps as a bit set}
-     *
-     * @param steps the kinds.
-     */
+    /** {@return kinds of steps as a bit set} */
     public static long setOf(final Step... steps) {
         long set = 0;
         for (final Step step : steps) {
@@ -102,11 +97,7 @@ public final class Task {
         return set;
     }
 
-    /**
-     * {@return whether all steps that are running or still to come are of certain kinds}
-     *
-     * @param steps the kinds, from {@link #setOf}.
-     */
+    /** {@return whether all steps that are running or still to come are of certain kinds} */
     public boolean hasOnly(final long steps) {
         for (int i = 0; i < depth; i++) {
             if ((steps & 1L << frames[i].step().ordinal()) == 0) {

@@ -34,7 +34,6 @@ public final class TriggeredOrderQueue {
      * Notes a trade. A second trade at the same price cannot trigger anything that the first does not.
      *
      * @param previousPrice the reference price before the trade.
-     * @param price the trade's price.
      */
     public void traded(final long previousPrice, final long price) {
         if (untested.isEmpty() || untested.get(untested.size() - 1) != price) {
@@ -43,19 +42,13 @@ public final class TriggeredOrderQueue {
         }
     }
 
-    /**
-     * Queues a leg whose working order has filled, or the exit of a bracket after any fill.
-     *
-     * @param orderId the order's id.
-     */
+    /** Queues a leg whose working order has filled, or the exit of a bracket after any fill. */
     public void release(final long orderId) {
         add(2 * tested + untested.size(), 0, releases++, orderId, NONE);
     }
 
     /**
      * Queues an order that has been parked again. It comes last, so that no trade of this queue triggers it (TPS-6).
-     *
-     * @param orderId the order's id.
      */
     public void parkedAgain(final long orderId) {
         add(LAST, 0, releases++, orderId, NONE);
@@ -79,9 +72,7 @@ public final class TriggeredOrderQueue {
     /**
      * Queues a stop that the oldest untested trade triggers.
      *
-     * @param orderId the order's id.
      * @param stopPrice the price from which its distance is measured.
-     * @param entry its entry number.
      */
     public void elect(final long orderId, final long stopPrice, final long entry) {
         final long previous = untested.get(0);

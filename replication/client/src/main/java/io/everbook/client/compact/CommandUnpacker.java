@@ -56,7 +56,6 @@ public final class CommandUnpacker {
         return buffer;
     }
 
-    /** Returns the offset of the command. */
     public int offset() {
         return isCompact ? compact.offset(index) : plain.offset();
     }

@@ -31,9 +31,7 @@ public final class ConnectionToken implements ReservedValueSupplier {
 
     private final long value;
 
-    /**
-     * Draws a new token.
-     */
+    /** Draws a new token. */
     public ConnectionToken() {
         value = RANDOM.nextLong();
     }
@@ -47,7 +45,6 @@ public final class ConnectionToken implements ReservedValueSupplier {
      * Computes the alias that belongs to a token.
      *
      * @param token from a frame's reserved field.
-     * @return the alias.
      */
     public static String aliasOf(final long token) {
         try {

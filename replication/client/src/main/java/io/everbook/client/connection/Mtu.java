@@ -32,9 +32,6 @@ public final class Mtu {
     /**
      * Validates a setting.
      *
-     * @param key the setting's name.
-     * @param mtu its value.
-     * @return the value.
      * @throws EverbookException if it is out of range.
      */
     public static int checked(final String key, final int mtu) {
@@ -44,20 +41,12 @@ public final class Mtu {
         return mtu;
     }
 
-    /**
-     * {@return the longest datagram, which is a multiple of 32 bytes}
-     *
-     * @param mtu a setting.
-     */
+    /** {@return the longest datagram, which is a multiple of 32 bytes} */
     public static int aligned(final int mtu) {
         return mtu & -FrameDescriptor.FRAME_ALIGNMENT;
     }
 
-    /**
-     * {@return the longest frame; a longer datagram holds several}
-     *
-     * @param mtu a setting.
-     */
+    /** {@return the longest frame; a longer datagram holds several} */
     public static int frameLength(final int mtu) {
         return Math.min(aligned(mtu), MAX_FRAME);
     }

@@ -48,7 +48,6 @@ public final class RelayPacket {
     private RelayPacket() {
     }
 
-    /** {@return a buffer for packets} */
     public static ByteBuffer allocate(final int length) {
         return ByteBuffer.allocateDirect(length).order(ByteOrder.LITTLE_ENDIAN);
     }

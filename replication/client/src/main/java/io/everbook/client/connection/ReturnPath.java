@@ -41,7 +41,6 @@ public final class ReturnPath implements AutoCloseable {
         return "aeron:udp?endpoint=" + host + ":0|alias=" + token.alias();
     }
 
-    /** {@return the token} */
     public ConnectionToken token() {
         return token;
     }

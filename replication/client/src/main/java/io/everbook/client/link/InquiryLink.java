@@ -2,9 +2,7 @@ package io.everbook.client.link;
 
 import org.agrona.DirectBuffer;
 
-/**
- * A client's transport to the inquiry ports of all sites. No method blocks. It is used only by the client's thread.
- */
+/** A client's transport to the inquiry ports of all sites. No method blocks. It is used only by the client's thread. */
 public interface InquiryLink extends AutoCloseable {
     /** Returns the number of sites. The other methods identify a site by its index, from 0. */
     int sites();

@@ -24,7 +24,6 @@ public abstract class PagedQueries implements Queries {
     public record Page(byte[] rows, long next) {
     }
 
-    /** Creates the queries. */
     protected PagedQueries() {
     }
 

@@ -12,9 +12,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntConsumer;
 
-/**
- * The keys and quotas in force at one sequence, indexed for lookup. Thread safe.
- */
+/** The keys and quotas in force at one sequence, indexed for lookup. Thread safe. */
 public final class Keyring {
     /** The keyring while only the configuration defines credentials. */
     public static final Keyring NONE = new Keyring(AccessView.NONE, Map.of());
@@ -87,7 +85,6 @@ public final class Keyring {
         return key.id() == 0 ? key.participant() == owner : seat != null && key.opens(session, owner, seat.roles());
     }
 
-    /** {@return the participant's quota} */
     public Quota quota(final int participant) {
         final AccessView.Firm firm = firms.find(participant);
         return firm == null ? Quota.NONE : firm.quota();

@@ -20,7 +20,6 @@ public final class LocalKey {
     public LocalKey() {
     }
 
-    /** {@return the credentials of a participant} */
     public synchronized Credentials credentials(final int participant) {
         if (secret == null) {
             final byte[] random = new byte[LENGTH];

@@ -5,9 +5,7 @@ import io.everbook.site.aeron.validation.TokenBucket;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/**
- * Limits the rate of failed logons per address. It remembers the addresses that failed most recently. Thread safe.
- */
+/** Limits the rate of failed logons per address. It remembers the addresses that failed most recently. Thread safe. */
 public final class LogonThrottle {
     private static final int ADDRESSES = 1_024;
 

@@ -8,9 +8,7 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.stream.Stream;
 
-/**
- * Checks an address against the networks from which a key is accepted. Stateless.
- */
+/** Checks an address against the networks from which a key is accepted. Stateless. */
 public final class Networks {
     private Networks() {
     }

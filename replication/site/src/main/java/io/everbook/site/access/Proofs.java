@@ -42,7 +42,6 @@ public final class Proofs {
      * Parses the value of a setting.
      *
      * @param name of the setting, for messages.
-     * @param text its value.
      */
     public static Proofs parse(final String name, final String text) {
         final List<SecretDigest> secrets = new ArrayList<>();

@@ -21,9 +21,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
-/**
- * Reads a small text file in the encodings that editors use: UTF-8, or UTF-16 with a byte order mark. Thread safe.
- */
+/** Reads a small text file in the encodings that editors use: UTF-8, or UTF-16 with a byte order mark. Thread safe. */
 public final class SavedText {
     private static final Log LOGGER = Log.of(SavedText.class);
     private static final int LENGTH_MAX = 1 << 24;

@@ -72,7 +72,6 @@ public enum AeronField {
         UnsafeApi.putReferenceVolatile(owner, offset(owner, fits), value);
     }
 
-    /** Reads a {@code long} field. */
     public long getLong(final Object owner) {
         return UnsafeApi.getLong(owner, offset(owner, type == long.class));
     }
@@ -82,12 +81,10 @@ public enum AeronField {
         UnsafeApi.putLong(owner, offset(owner, type == long.class), value);
     }
 
-    /** Reads a {@code boolean} field. */
     public boolean getBoolean(final Object owner) {
         return UnsafeApi.getBoolean(owner, offset(owner, type == boolean.class));
     }
 
-    /** Reads an {@code int} field. */
     public int getInt(final Object owner) {
         return UnsafeApi.getInt(owner, offset(owner, type == int.class));
     }

@@ -8,9 +8,7 @@ import org.agrona.MutableDirectBuffer;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 
-/**
- * Every non-public method of Aeron Cluster that a site calls. Calls allocate, so none is made per command.
- */
+/** Every non-public method of Aeron Cluster that a site calls. Calls allocate, so none is made per command. */
 public enum AeronMethod {
     TRACK_CATCHUP("ConsensusModuleAgent", "trackCatchupCompletion", ClusterMember.class, long.class, short.class),
     REMOVE_ENTRY("RecordingLog", "removeEntry", long.class, int.class),

@@ -5,9 +5,7 @@ import io.everbook.api.EverbookException.Category;
 
 import java.util.stream.Stream;
 
-/**
- * Checks that the class path holds the release of Aeron whose internals a site relies on.
- */
+/** Checks that the class path holds the release of Aeron whose internals a site relies on. */
 public final class AeronRelease {
     /** The release against which the contract tests run. */
     public static final String SUPPORTED = "1.51.0";

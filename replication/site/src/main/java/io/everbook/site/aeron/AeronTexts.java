@@ -3,9 +3,7 @@ package io.everbook.site.aeron;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/**
- * Every text of Aeron's that a site interprets: error messages, class names in stack traces, labels and aliases.
- */
+/** Every text of Aeron's that a site interprets: error messages, class names in stack traces, labels and aliases. */
 public final class AeronTexts {
     /** The classes that read the Raft log. */
     public static final Set<String> LOG_READERS =

@@ -3,9 +3,7 @@ package io.everbook.site.aeron;
 import java.lang.reflect.Method;
 import java.util.Arrays;
 
-/**
- * The layout of a message, read from the decoder that SBE generated for it.
- */
+/** The layout of a message, read from the decoder that SBE generated for it. */
 public record SbeLayout(int schemaId, int templateId, int blockLength, int[] textsSince) {
     private static final String TEXT_MARK = "HeaderLength";
 

@@ -41,7 +41,6 @@ public final class Environment {
         return Set.copyOf(variables.keySet());
     }
 
-    /** Returns whether a variable sets one of the keys. */
     public static boolean sets(final String variable, final Collection<ConfigKey<?>> keys) {
         return keys.stream().anyMatch(key -> nameIn(variable, key).isPresent());
     }

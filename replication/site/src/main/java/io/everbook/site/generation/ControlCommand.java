@@ -13,7 +13,6 @@ import org.agrona.concurrent.UnsafeBuffer;
 public record ControlCommand(
     long id, DecreeKind kind, int target, int members, long namedAt, Attribution mandate, boolean comesFirst) {
 
-    /** {@return its command} */
     public DirectBuffer command(final int partition, final int generation, final int site) {
         final UnsafeBuffer buffer =
             new UnsafeBuffer(new byte[MessageHeaderEncoder.ENCODED_LENGTH + SiteDecreeEncoder.BLOCK_LENGTH]);

@@ -6,9 +6,7 @@ import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.Instant;
 
-/**
- * The file in which a drill records its last success, and from which the standby's status reports it. Stateless.
- */
+/** The file in which a drill records its last success, and from which the standby's status reports it. Stateless. */
 public final class DrillMarker {
     private static final String FILE = "proven";
 

@@ -19,7 +19,6 @@ import java.util.regex.Pattern;
  * @param number the generation's number, as defined by {@link Epoch}.
  * @param members a bit mask of site ids; the first generation takes its members from the configuration.
  * @param sequence of the last record before it.
- * @param chain of that record.
  * @param isPlanned whether the members before handed over, so that nothing was lost.
  * @param isOutage whether instruments halt when it begins.
  * @param mandate the attribution of a promotion; a planned migration has it in the hand-over record.

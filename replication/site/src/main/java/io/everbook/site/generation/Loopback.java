@@ -9,9 +9,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 
-/**
- * Finds free loopback endpoints for an isolated site, as drills and the warm-up use. Stateless.
- */
+/** Finds free loopback endpoints for an isolated site, as drills and the warm-up use. Stateless. */
 public final class Loopback {
     private static final String ADDRESS = "127.0.0.1";
     private static final int PORTS = 6;

@@ -10,7 +10,6 @@ public record SafeMarkCommand(int generation, long sequence, int standby) {
     /** Matches no state of the promotion right, so the engine ignores the mark if the level is no longer DISK. */
     public static final int DISK_ONLY = -2;
 
-    /** {@return its command} */
     public DirectBuffer command(final int partition) {
         final UnsafeBuffer buffer =
             new UnsafeBuffer(new byte[MessageHeaderEncoder.ENCODED_LENGTH + MarkSafeEncoder.BLOCK_LENGTH]);

@@ -5,9 +5,7 @@ import io.aeron.cluster.service.ClusterCounters;
 import io.everbook.site.aeron.log.LogRecording;
 import org.agrona.concurrent.status.CountersReader;
 
-/**
- * Measures the leader's commit latency by sampling two Aeron counters. Not thread safe.
- */
+/** Measures the leader's commit latency by sampling two Aeron counters. Not thread safe. */
 final class CommitWait {
     private static final int CLUSTER_ID = 0;
 

@@ -63,8 +63,6 @@ public final class DivergenceWatch {
     /**
      * Takes a report that the log brought.
      *
-     * @param report of a site.
-     * @param timeNs of the log.
      * @param leader the member that leads.
      * @throws EverbookException if this site must halt, saying where it differs and from whom.
      */
@@ -101,9 +99,7 @@ public final class DivergenceWatch {
         }
     }
 
-    /**
-     * Takes a complaint about other sites.
-     */
+    /** Takes a complaint about other sites. */
     @FunctionalInterface
     public interface Complaint {
         /**

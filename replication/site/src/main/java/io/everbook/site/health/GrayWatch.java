@@ -61,7 +61,6 @@ final class GrayWatch {
      * Evaluates the last second.
      *
      * @param nowNs of the monotonic clock.
-     * @param leads whether this site leads.
      * @param pauseNs the longest of this site.
      * @param roundTripNs the longest to a peer that responds.
      * @return whether the leader should hand over.

@@ -11,9 +11,7 @@ import java.util.function.IntToLongFunction;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/**
- * Keeps the latest status of each peer. Not thread safe.
- */
+/** Keeps the latest status of each peer. Not thread safe. */
 final class PeerViews {
     /** Metric, followed by a member's id: the round trip to it in microseconds. */
     static final String ROUND_TRIP = "roundTripUsTo";
@@ -61,7 +59,6 @@ final class PeerViews {
         return view == null || System.nanoTime() - view.atNs() > STALE_NS ? null : view.status();
     }
 
-    /** The statuses of the peers that respond. */
     List<PeerStatus> responding() {
         return views.values().stream().filter(view -> System.nanoTime() - view.atNs() <= STALE_NS).map(View::status)
             .toList();
@@ -83,7 +80,6 @@ final class PeerViews {
             .collect(Collectors.toMap(peer -> peer, roundTripNs::applyAsLong));
     }
 
-    /** The values of {@link #ROUND_TRIP}. */
     Map<String, Long> roundTripsUs() {
         return roundTripsNs().entrySet().stream().collect(Collectors.toMap(
             trip -> trip.getKey().toString(), trip -> TimeUnit.NANOSECONDS.toMicros(trip.getValue())));

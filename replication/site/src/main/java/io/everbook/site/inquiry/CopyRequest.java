@@ -11,8 +11,6 @@ import java.nio.charset.StandardCharsets;
  * @param fromSequence the first record to send; 0 requests the recording log; a negative value requests an engine
  *     snapshot, and is the complement of the byte offset.
  * @param toSequence of the last record asked for, or of the newest snapshot.
- * @param responseStream the stream for the response.
- * @param responseChannel the channel for the response.
  * @param credentials the requester's credentials.
  */
 public record CopyRequest(

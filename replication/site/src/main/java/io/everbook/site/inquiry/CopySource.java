@@ -13,9 +13,7 @@ import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.List;
 
-/**
- * Supplies the data of a copy request in chunks. Not thread safe.
- */
+/** Supplies the data of a copy request in chunks. Not thread safe. */
 interface CopySource extends AutoCloseable {
     /** About how many bytes a piece has. */
     int PIECE = 16 * 1_024;
@@ -35,9 +33,6 @@ interface CopySource extends AutoCloseable {
     default void close() {
     }
 
-    /**
-     * A file from an offset on.
-     */
     static CopySource file(final Path file, final long offset) {
         try {
             final FileChannel channel = FileChannel.open(file).position(offset);

@@ -8,9 +8,7 @@ import org.agrona.CloseHelper;
 
 import java.util.concurrent.TimeUnit;
 
-/**
- * One response in flight. It has its own publication and a deadline, and never blocks. Used by the inquiry thread.
- */
+/** One response in flight. It has its own publication and a deadline, and never blocks. Used by the inquiry thread. */
 abstract class InquiryJob implements AutoCloseable {
     static final int TERM_LENGTH = 1 << 19;
 

@@ -37,7 +37,6 @@ final class InquirySlots implements AutoCloseable {
      * Starts a job unless a running job accepts the request.
      *
      * @param goesOn offers the request to a running job.
-     * @param answer creates the new job.
      */
     void begin(final Predicate<InquiryJob> goesOn, final Supplier<InquiryJob> answer) {
         final boolean isAllowed = begun.take(System.nanoTime());

@@ -8,13 +8,10 @@ import java.nio.charset.StandardCharsets;
  * A decoded request to replay a session's events.
  *
  * @param correlationId echoed in the response.
- * @param session the session id.
  * @param fromEvent first event asked for.
  * @param toEvent last event asked for.
  * @param toSequence of the record that holds the last.
  * @param logonSequence of the session's newest accepted logon.
- * @param responseStream the stream for the response.
- * @param responseChannel the channel for the response.
  * @param credentials the requester's credentials.
  */
 record ReplayRequest(

@@ -6,9 +6,7 @@ import io.everbook.protocol.LogonAcceptedDecoder;
 import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.site.Participants;
 
-/**
- * Iterates over the events of one session within a record. Not thread safe.
- */
+/** Iterates over the events of one session within a record. Not thread safe. */
 final class SessionEvents {
     private final EventCursor events = new EventCursor();
     private final MessageHeaderDecoder messageHeader = new MessageHeaderDecoder();

@@ -105,7 +105,6 @@ public final class StatusInquiry implements AutoCloseable {
     /**
      * Sends a status request to one site.
      *
-     * @param member the site's id.
      * @return the request's correlation id, or {@link #NOT_SENT}.
      */
     public long ask(final int member) {

@@ -68,8 +68,6 @@ final class StatusJob extends InquiryJob {
      * Accepts another request from the same requester, in place of one that still waits for its response. A publication
      * for each repetition would slow down a requester that is already slow. Only a response that was sent extends
      * the deadline, so a publication that never connects is replaced.
-     *
-     * @return whether the request was accepted.
      */
     boolean takes(final String channel, final int stream, final long nextCorrelationId, final long nowNs) {
         if (stream != responseStream || !channel.equals(responseChannel)) {

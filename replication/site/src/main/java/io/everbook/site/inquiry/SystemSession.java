@@ -98,8 +98,7 @@ public final class SystemSession implements AutoCloseable {
     /**
      * Connects, keeps the connection, and moves it with the leader.
      *
-     * @param nowNs          of the monotonic clock.
-     * @param isLeaderKnown  whether there is a leader to connect to.
+     * @param nowNs of the monotonic clock.
      * @return true once connected.
      */
     public boolean poll(final long nowNs, final boolean isLeaderKnown) {
@@ -124,8 +123,6 @@ public final class SystemSession implements AutoCloseable {
     /**
      * Sends a report of this site's checksums.
      *
-     * @param moment of the site.
-     * @param state of the site.
      * @param policy the hash of one that it registers; 0: of none.
      * @return whether it was sent, which is no promise that it arrives.
      */
@@ -158,7 +155,6 @@ public final class SystemSession implements AutoCloseable {
     /**
      * Sends a step of a switchover.
      *
-     * @param moveId of the move.
      * @param target that is to lead.
      * @param step one of those of {@code LeaderMoves}.
      * @return whether it was sent, which is no promise that it arrives.

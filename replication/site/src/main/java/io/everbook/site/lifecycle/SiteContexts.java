@@ -59,9 +59,7 @@ import org.agrona.concurrent.SystemNanoClock;
 
 import java.util.stream.Collectors;
 
-/**
- * Builds the Aeron contexts of a member's components, with settings that let them share two cores.
- */
+/** Builds the Aeron contexts of a member's components, with settings that let them share two cores. */
 public final class SiteContexts {
     private static final Log LOGGER = Log.of(SiteContexts.class);
     private static final int ARCHIVE_RESPONSE_STREAM = 120;

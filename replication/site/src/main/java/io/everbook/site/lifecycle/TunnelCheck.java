@@ -20,9 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.TreeSet;
 
-/**
- * Checks that the other sites are reached through a tunnel, because sites do not encrypt their traffic themselves.
- */
+/** Checks that the other sites are reached through a tunnel, because sites do not encrypt their traffic themselves. */
 public final class TunnelCheck {
     private static final Path INTERFACES = Platform.sys("class/net");
     /** ARPHRD_NONE, as the interfaces of IPsec have it. */
@@ -44,8 +42,6 @@ public final class TunnelCheck {
     /**
      * Logs the result in one line, or nothing if the sites use loopback.
      *
-     * @param config of this site.
-     * @param reporter receives the name of the tunnel.
      * @param warnings receives the warning if there is no tunnel.
      * @throws EverbookException if this machine does not have the site's address.
      */

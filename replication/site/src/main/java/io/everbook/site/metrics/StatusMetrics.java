@@ -43,7 +43,6 @@ public final class StatusMetrics {
         return figures.getOrDefault(name, () -> 0).getAsLong();
     }
 
-    /** Replaces all metrics that have the prefix. */
     public void replace(final String prefix, final Map<String, Long> values) {
         groups.put(prefix, () -> values);
     }

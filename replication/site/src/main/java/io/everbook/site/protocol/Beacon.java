@@ -47,11 +47,10 @@ public record Beacon(
     /**
      * How much a site holds.
      *
-     * @param last        its last record.
      * @param logPosition where in the log its last record came from.
-     * @param synced      the last sequence that is known to be on its disk.
-     * @param logEnd      an upper bound for the end of its log.
-     * @param safe        the newest safe mark of its generation that it knows of, which may lie beyond its journal.
+     * @param synced the last sequence that is known to be on its disk.
+     * @param logEnd an upper bound for the end of its log.
+     * @param safe the newest safe mark of its generation that it knows of, which may lie beyond its journal.
      */
     public record Position(
         RecordId last, LogPosition logPosition, long synced, LogPosition committed, LogPosition logEnd, RecordId safe) {

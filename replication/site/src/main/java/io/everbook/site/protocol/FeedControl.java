@@ -2,9 +2,7 @@ package io.everbook.site.protocol;
 
 import java.util.concurrent.TimeUnit;
 
-/**
- * Keeps a feed from a suitable source open while a site copies records, and reports its progress.
- */
+/** Keeps a feed from a suitable source open while a site copies records, and reports its progress. */
 final class FeedControl {
     private static final long TIMEOUT_NS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final long AVOID_NS = TimeUnit.SECONDS.toNanos(1);

@@ -53,7 +53,6 @@ public final class GenerationState {
         return history.generation();
     }
 
-    /** The site's state. */
     public SiteProtocol.State state() {
         return state;
     }

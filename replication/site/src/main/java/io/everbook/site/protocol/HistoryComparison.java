@@ -5,9 +5,7 @@ import io.everbook.client.history.Lineage;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Compares this site's history with those in the other sites' beacons, to find a successor generation or a fork.
- */
+/** Compares this site's history with those in the other sites' beacons, to find a successor generation or a fork. */
 final class HistoryComparison {
     private final SiteView view;
     private final List<Beacon> rivals = new ArrayList<>();

@@ -7,9 +7,7 @@ import io.everbook.site.generation.SafeMarkCommand;
 
 import java.util.List;
 
-/**
- * Everything outside the state machine. All calls come from the thread that polls {@link SiteProtocol}.
- */
+/** Everything outside the state machine. All calls come from the thread that polls {@link SiteProtocol}. */
 public record Ports(Clock clock, Disk disk, Journal journal, Log log, Lists lists, Observer observer) {
     /** When a member may ask for votes. */
     public enum Candidacy {

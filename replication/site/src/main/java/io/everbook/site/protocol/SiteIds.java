@@ -29,7 +29,6 @@ public record SiteIds(Version version, List<Integer> ids, boolean hasSelf) {
         return id >= 0 && id < Epoch.SITES ? 1 << id : 0;
     }
 
-    /** The set of those sites. */
     public static int bits(final List<Integer> ids) {
         return ids.stream().mapToInt(SiteIds::bit).reduce(0, (a, b) -> a | b);
     }

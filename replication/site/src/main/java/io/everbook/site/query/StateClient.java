@@ -91,12 +91,10 @@ public final class StateClient implements AutoCloseable {
         return sequence;
     }
 
-    /** Reads all rows of a topic. */
     public List<Row> rows(final String topic, final String argument) {
         return pages(topic, argument).stream().flatMap(page -> Row.parse(page).stream()).toList();
     }
 
-    /** Reads all pages of a topic. */
     public List<byte[]> pages(final String topic, final String argument) {
         final List<byte[]> pages = new ArrayList<>();
         long cursor = 0;

@@ -32,7 +32,6 @@ public final class LogReach {
     /**
      * Checks this site's log against the start of the leader's log.
      *
-     * @param start of the leader's log.
      * @param caughtUp whether this site has caught up since it started. Until then its recording may have restarted at
      *     the leader's start position, after entries that it never received.
      * @throws AgentTerminationException if this site's log ends before.

@@ -62,8 +62,6 @@ public final class LogSeed {
     /**
      * Replaces the recordings in this site's archive with the peer's snapshot and log.
      *
-     * @param config of the site.
-     * @param peer to copy from.
      * @param contexts creates a context of this site's archive for each session.
      * @param committed a committed position of the log. The copy ends there, or at the snapshot if that is later.
      */

@@ -71,7 +71,6 @@ public final class PeerCopy implements AutoCloseable {
     /**
      * Appends the records that the peer has beyond the journal's last, each only where its checksum follows.
      *
-     * @param journal    to append to.
      * @param toSequence of the last wanted; fewer come where the peer has fewer, or does not answer.
      * @throws EverbookException if one does not follow.
      */

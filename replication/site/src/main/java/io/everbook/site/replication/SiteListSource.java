@@ -6,9 +6,7 @@ import org.agrona.MutableDirectBuffer;
 
 import java.util.Map;
 
-/**
- * The replication agent's view of the list of sites, which can change while the agent runs.
- */
+/** The replication agent's view of the list of sites, which can change while the agent runs. */
 public interface SiteListSource {
     /** The list in force. */
     SiteIds current();

@@ -58,9 +58,7 @@ public final class EgressPublisher {
         this.connections = connections;
     }
 
-    /**
-     * How many messages could not be sent.
-     */
+    /** How many messages could not be sent. */
     public long dropped() {
         return dropped;
     }
@@ -68,9 +66,8 @@ public final class EgressPublisher {
     /**
      * Takes the events of a record, to be sent with those before.
      *
-     * @param buffer     holding them; they are copied.
-     * @param offset     of the first.
-     * @param length     of all.
+     * @param buffer holding them; they are copied.
+     * @param offset of the first.
      * @param connection that the record's command came from.
      */
     public void publish(final DirectBuffer buffer, final int offset, final int length, final long connection) {
@@ -167,18 +164,14 @@ public final class EgressPublisher {
         dropped += result > 0 ? 0 : 1;
     }
 
-    /**
-     * Where messages go.
-     */
+    /** Where messages go. */
     @FunctionalInterface
     public interface Egress {
         /**
          * Offers a message to a connection.
          *
-         * @param connection the connection.
-         * @param buffer     holding the message.
-         * @param offset     of its first byte.
-         * @param length     in bytes.
+         * @param offset of its first byte.
+         * @param length in bytes.
          * @return as of {@link Publication#offer(DirectBuffer, int, int)}.
          */
         long offer(long connection, DirectBuffer buffer, int offset, int length);
@@ -187,7 +180,6 @@ public final class EgressPublisher {
         default void preconnect(final long nowNs, final LongPredicate isGateway) {
         }
 
-        /** A connection is closed. */
         default void close(final long connection) {
         }
 

@@ -52,10 +52,9 @@ public final class LeaderMoves {
     /**
      * The newest step.
      *
-     * @param id       of the move, 0 before the first.
-     * @param step     one of the three.
-     * @param target   that is to lead.
-     * @param sequence of the step's record.
+     * @param id of the move, 0 before the first.
+     * @param step one of the three.
+     * @param target that is to lead.
      */
     public record Step(long id, int step, int target, long sequence) {
     }

@@ -270,7 +270,6 @@ public final class SiteRecords implements AutoCloseable {
          * Opens the records.
          *
          * @param snapshot to start from, null to start from the log's beginning.
-         * @return the records.
          */
         SiteRecords open(ServiceSnapshot snapshot);
     }

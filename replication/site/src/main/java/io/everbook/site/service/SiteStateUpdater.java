@@ -18,9 +18,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
-/**
- * Publishes the progress of a site's records to its other threads. Used by the thread that applies the records.
- */
+/** Publishes the progress of a site's records to its other threads. Used by the thread that applies the records. */
 public final class SiteStateUpdater {
     private static final String LIMIT = "limit";
 

@@ -4,9 +4,7 @@ import io.everbook.site.metrics.StatusMetrics;
 
 import java.util.concurrent.TimeUnit;
 
-/**
- * Maintains the metrics about leader changes. Updated by the service's thread.
- */
+/** Maintains the metrics about leader changes. Updated by the service's thread. */
 public final class Terms {
     private long beganAt;
     private boolean leads;

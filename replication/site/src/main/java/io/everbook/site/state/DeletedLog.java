@@ -17,8 +17,7 @@ public final class DeletedLog {
     /**
      * Notes what is about to be deleted.
      *
-     * @param recordingId of the log.
-     * @param position    below which it goes.
+     * @param position below which it goes.
      */
     public void below(final long recordingId, final long position) {
         deleted = new Beginning(recordingId, position);

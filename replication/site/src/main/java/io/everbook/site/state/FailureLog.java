@@ -10,9 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 
-/**
- * Records why a site halted, through the logger and in a file of the site's directory. Safe for several threads.
- */
+/** Records why a site halted, through the logger and in a file of the site's directory. Safe for several threads. */
 public final class FailureLog {
     /** In a restart loop, the first reports name the original cause. */
     private static final int OLDEST_KEPT = 10;

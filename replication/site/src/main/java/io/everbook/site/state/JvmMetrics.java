@@ -6,9 +6,7 @@ import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.util.List;
 
-/**
- * Adds JVM metrics to a site's status. Stateless.
- */
+/** Adds JVM metrics to a site's status. Stateless. */
 public final class JvmMetrics {
     private JvmMetrics() {
     }

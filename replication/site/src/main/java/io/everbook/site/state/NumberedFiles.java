@@ -10,9 +10,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/**
- * Bounds the number of files or directories whose names differ in a number. Stateless.
- */
+/** Bounds the number of files or directories whose names differ in a number. Stateless. */
 final class NumberedFiles {
     private static final Log LOGGER = Log.of(NumberedFiles.class);
 

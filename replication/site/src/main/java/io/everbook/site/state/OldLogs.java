@@ -2,9 +2,7 @@ package io.everbook.site.state;
 
 import java.nio.file.Path;
 
-/**
- * The logs of past generations, which a site keeps in {@code log-N} for diagnosis only. Stateless.
- */
+/** The logs of past generations, which a site keeps in {@code log-N} for diagnosis only. Stateless. */
 public final class OldLogs {
     private static final int KEPT = 2;
 

@@ -31,17 +31,13 @@ public final class RoleProbe {
         this.counters = counters;
     }
 
-    /**
-     * Up to which position of the log this site knows it committed, 0 if it does not know.
-     */
+    /** Up to which position of the log this site knows it committed, 0 if it does not know. */
     public long commitPosition() {
         commitCounter = find(commitCounter, ConsensusModule.Configuration.COMMIT_POSITION_TYPE_ID);
         return commitCounter == CountersReader.NULL_COUNTER_ID ? 0 : counters.getCounterValue(commitCounter);
     }
 
-    /**
-     * One of the roles above: what the last election decided, or what this site is while one is on.
-     */
+    /** One of the roles above: what the last election decided, or what this site is while one is on. */
     public int role() {
         if (!find()) {
             return STARTING;
@@ -58,9 +54,7 @@ public final class RoleProbe {
         return settledOnce ? FOLLOWER : STARTING;
     }
 
-    /**
-     * Whether the leader is known, no election being on.
-     */
+    /** Whether the leader is known, no election being on. */
     public boolean isSettled() {
         return find() && isElectionClosed();
     }

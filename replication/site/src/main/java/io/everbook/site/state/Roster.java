@@ -16,7 +16,6 @@ import java.util.stream.Stream;
  *
  * @param members those that vote.
  * @param standbys all others, those of {@code cluster.standbys} first.
- * @param self this site's id.
  */
 public record Roster(List<SiteMember> members, List<SiteMember> standbys, int self) {
     /** The roster of the first generation. */

@@ -14,8 +14,6 @@ import java.nio.file.Path;
 /**
  * The state of the peer from which a site was seeded, against which the site is verified. The site keeps it in a file.
  *
- * @param peer the peer's name.
- * @param sequence of a record.
  * @param chain that record's checksum.
  * @param logStart where the peer's log begins.
  * @param logEnd the peer's commit position.

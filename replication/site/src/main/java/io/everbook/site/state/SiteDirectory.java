@@ -110,7 +110,6 @@ public final class SiteDirectory implements AutoCloseable {
         }
     }
 
-    /** The journal's directory. */
     public Path journal() {
         return root.resolve("journal");
     }
@@ -156,9 +155,7 @@ public final class SiteDirectory implements AutoCloseable {
         return fresh;
     }
 
-    /**
-     * Notes that the site may lack what it acknowledged, so that it votes only where a leader answers.
-     */
+    /** Notes that the site may lack what it acknowledged, so that it votes only where a leader answers. */
     public void markIncomplete() {
         if (Files.notExists(root.resolve("incomplete"))) {
             write("incomplete", bootId);
@@ -171,9 +168,7 @@ public final class SiteDirectory implements AutoCloseable {
         return files != null && files.length > 0;
     }
 
-    /**
-     * Notes that the site votes from now on, on this boot of the machine.
-     */
+    /** Notes that the site votes from now on, on this boot of the machine. */
     public void markRunning() {
         write("running", bootId);
         hasRun = true;

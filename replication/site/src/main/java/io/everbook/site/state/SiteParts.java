@@ -21,7 +21,6 @@ import java.util.function.UnaryOperator;
  * @param stopPoints fault injection points.
  * @param halt called after a fatal error.
  * @param out receives the status lines.
- * @param engines creates the engine.
  * @param wall the machine's clock.
  * @param journals opens the journal.
  * @param services decorates the clustered service; the identity in production.

@@ -281,12 +281,10 @@ public final class SiteState {
         fork = report;
     }
 
-    /** The clients that this site reaches. */
     public ClientReach clients() {
         return clients;
     }
 
-    /** The standbys that this site reaches. */
     public StandbyReach standbyReach() {
         return standbyReach;
     }
@@ -395,7 +393,6 @@ public final class SiteState {
         return maxConnections;
     }
 
-    /** The metrics of the site's components. */
     public StatusMetrics figures() {
         return metrics;
     }

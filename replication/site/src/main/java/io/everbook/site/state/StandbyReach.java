@@ -24,7 +24,6 @@ public final class StandbyReach {
     /**
      * Returns the standbys that are reached, and starts the measurements to any new one.
      *
-     * @param endpoints where the other sites receive beacons, by id.
      * @return one bit for each id.
      */
     public long reached(final Map<Integer, String> endpoints, final Peers beacons, final long nowNs) {

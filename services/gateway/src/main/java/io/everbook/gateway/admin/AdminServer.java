@@ -43,7 +43,6 @@ public final class AdminServer implements ProtocolServer {
     private final Refusals refusals;
     private boolean isDraining;
 
-    /** Creates the server. */
     public AdminServer(final GatewayContext gateway, final AdminSettings settings, final HmacSecrets secrets) {
         this.gateway = gateway;
         tokens = settings.tokens();

@@ -18,7 +18,6 @@ public final class CapacityWatch {
     private final Consumer<String> messages;
     private volatile Map<String, Double> shares = Map.of();
 
-    /** Creates the watch. */
     public CapacityWatch(final Consumer<String> messages) {
         this.messages = messages;
     }

@@ -33,7 +33,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
  * A checkpoint on disk: a ZIP file with a header, one JSON document for each {@link StatePart}, and an engine snapshot.
  * The documents' keys are the names of the records' components, so renaming a component changes the format.
  *
- * @param path   the file.
  * @param header its first entry.
  */
 record CheckpointFile(Path path, Header header) {

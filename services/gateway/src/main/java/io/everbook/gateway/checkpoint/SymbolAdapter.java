@@ -14,9 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 
-/**
- * Writes each symbol of a document once, and its index after that. A symbol that is read gets its configured name.
- */
+/** Writes each symbol of a document once, and its index after that. A symbol that is read gets its configured name. */
 final class SymbolAdapter extends TypeAdapter<Symbol> {
     private static final TypeAdapter<Symbol> WHOLE = new Gson().getAdapter(Symbol.class);
 

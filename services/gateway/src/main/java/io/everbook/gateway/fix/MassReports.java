@@ -16,9 +16,7 @@ import static io.everbook.gateway.fix.RequestRefusal.OTHER;
 import static io.everbook.gateway.fix.RequestRefusal.UNKNOWN_SYMBOL;
 import static io.everbook.gateway.fix.RequestRefusal.UNSUPPORTED;
 
-/**
- * Builds the responses to requests that concern many orders. A refusal is null if the request succeeded.
- */
+/** Builds the responses to requests that concern many orders. A refusal is null if the request succeeded. */
 final class MassReports {
     private static final int CANCELED_ALL = 4;
     private static final int REJECTED = 5;

@@ -17,9 +17,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.stream.Stream;
 
-/**
- * Parses frames with QuickFIX/J and validates them against the FIX 4.4 dictionary. User-defined fields are allowed.
- */
+/** Parses frames with QuickFIX/J and validates them against the FIX 4.4 dictionary. User-defined fields are allowed. */
 final class MessageParser {
     static final int NO_TAG = Integer.MIN_VALUE;
 

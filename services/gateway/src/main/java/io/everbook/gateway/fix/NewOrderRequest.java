@@ -13,9 +13,7 @@ import java.util.Arrays;
 import static io.everbook.gateway.fix.RequestRefusal.UNSUPPORTED;
 import static io.everbook.gateway.fix.RequestRefusal.require;
 
-/**
- * Translates a NewOrderSingle into a command. An instruction that the exchange cannot follow is refused.
- */
+/** Translates a NewOrderSingle into a command. An instruction that the exchange cannot follow is refused. */
 final class NewOrderRequest extends RequestFields {
     private static final int[] SPECIAL = {
         Tags.STOP_PX, Tags.MIN_QTY, Tags.MAX_FLOOR, Tags.EXPIRE_TIME, Tags.CASH_ORDER_QTY, Tags.PEG_OFFSET_VALUE,

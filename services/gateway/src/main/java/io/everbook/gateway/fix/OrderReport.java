@@ -13,9 +13,7 @@ import io.everbook.protocol.Side;
 
 import java.util.Objects;
 
-/**
- * Writes the state and the terms of an order as the fields of an ExecutionReport.
- */
+/** Writes the state and the terms of an order as the fields of an ExecutionReport. */
 final class OrderReport {
     private OrderReport() {
     }

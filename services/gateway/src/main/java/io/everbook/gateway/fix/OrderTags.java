@@ -1,8 +1,6 @@
 package io.everbook.gateway.fix;
 
-/**
- * The FIX tags of quotes, mass status requests and other order entry fields that {@link Tags} does not list.
- */
+/** The FIX tags of quotes, mass status requests and other order entry fields that {@link Tags} does not list. */
 final class OrderTags {
     static final int SECURITY_ID = 48;
     static final int QUOTE_ID = 117;

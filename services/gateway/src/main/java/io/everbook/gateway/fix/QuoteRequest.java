@@ -32,9 +32,7 @@ import static io.everbook.gateway.fix.RequestRefusal.UNSUPPORTED;
 import static io.everbook.gateway.fix.RequestRefusal.require;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-/**
- * Translates a MassQuote or a QuoteCancel into the engine's mass quotes.
- */
+/** Translates a MassQuote or a QuoteCancel into the engine's mass quotes. */
 final class QuoteRequest extends RequestFields {
     QuoteRequest(final Symbols symbols, final Message message) {
         super(symbols, message);

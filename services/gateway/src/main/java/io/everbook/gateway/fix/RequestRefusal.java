@@ -2,9 +2,7 @@ package io.everbook.gateway.fix;
 
 import io.everbook.protocol.Reason;
 
-/**
- * Thrown when the gateway rejects a request without sending its command to the exchange.
- */
+/** Thrown when the gateway rejects a request without sending its command to the exchange. */
 final class RequestRefusal extends RuntimeException {
     static final int UNKNOWN_SYMBOL = 1;
     static final int LIMIT_EXCEEDED = 3;

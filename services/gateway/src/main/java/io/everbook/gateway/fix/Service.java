@@ -6,9 +6,7 @@ import quickfix.UnsupportedMessageType;
 
 import java.util.function.IntConsumer;
 
-/**
- * The application behind a FIX session: order entry, a drop copy, or market data.
- */
+/** The application behind a FIX session: order entry, a drop copy, or market data. */
 interface Service {
     /** The MsgSeqNum that the client must send next, or 0 if unknown. A Logon is checked before {@link #open}. */
     default int nextIncoming() {

@@ -1,8 +1,6 @@
 package io.everbook.gateway.fix;
 
-/**
- * The FIX tags that the gateway reads or writes.
- */
+/** The FIX tags that the gateway reads or writes. */
 final class Tags {
     static final int ACCOUNT = 1;
     static final int AVG_PX = 6;

@@ -5,9 +5,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/**
- * Logs warnings that clients can cause: each text once a minute, and a limited number of texts in that minute.
- */
+/** Logs warnings that clients can cause: each text once a minute, and a limited number of texts in that minute. */
 final class ThrottledLog {
     static final int LINES_MAX = 100;
     static final long PERIOD_NS = TimeUnit.MINUTES.toNanos(1);

@@ -2,9 +2,7 @@ package io.everbook.gateway.history;
 
 import java.util.concurrent.TimeUnit;
 
-/**
- * Says why a history query has no result. The message is for customers, and the cause for the operator.
- */
+/** Says why a history query has no result. The message is for customers, and the cause for the operator. */
 public final class HistoryException extends RuntimeException {
     private static final long serialVersionUID = 1;
 

@@ -28,7 +28,6 @@ public interface PerpetualHistory {
     /** Returns an account's amounts other than zero. A null kind selects all. */
     List<Income> income(Holder holder, int instrument, IncomeKind kind, Page page);
 
-    /** Returns funding rates. */
     List<FundingRate> fundingRates(int instrument, Page page);
 
     /** Returns the orders that were requested for an account in the given instruments. A null origin selects all. */

@@ -18,9 +18,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/**
- * Handles the JSON queries about a customer's current orders and balances. It is used only by the gateway's thread.
- */
+/** Handles the JSON queries about a customer's current orders and balances. It is used only by the gateway's thread. */
 final class AccountApi {
     private final GatewayContext gateway;
     private final ExchangeView exchange;

@@ -1,8 +1,6 @@
 package io.everbook.gateway.json;
 
-/**
- * The errors of the JSON API, each with its HTTP status and Binance's error code.
- */
+/** The errors of the JSON API, each with its HTTP status and Binance's error code. */
 public enum ApiError {
     UNAVAILABLE(503, -1001),
     TOO_MANY_REQUESTS(429, -1003),
@@ -54,7 +52,6 @@ public enum ApiError {
         return code;
     }
 
-    /** Returns this error with a message. */
     public ApiException of(final String message) {
         return new ApiException(this, message, null);
     }

@@ -3,9 +3,7 @@ package io.everbook.gateway.json;
 import com.google.gson.JsonObject;
 import io.everbook.protocol.Reason;
 
-/**
- * Thrown to end a JSON request with an error response.
- */
+/** Thrown to end a JSON request with an error response. */
 public final class ApiException extends RuntimeException {
     private static final long serialVersionUID = 1;
 

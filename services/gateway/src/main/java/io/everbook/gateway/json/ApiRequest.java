@@ -9,9 +9,7 @@ import io.netty.channel.Channel;
 
 import java.util.function.UnaryOperator;
 
-/**
- * The state of one HTTP or WebSocket request until its response is sent. It is used only by the gateway's thread.
- */
+/** The state of one HTTP or WebSocket request until its response is sent. It is used only by the gateway's thread. */
 public abstract class ApiRequest {
     public final Params params = new Params();
     final Channel connection;

@@ -14,9 +14,7 @@ import java.math.BigDecimal;
 import java.util.Arrays;
 import java.util.stream.Stream;
 
-/**
- * Handles the requests for the definitions and trading rules of symbols. It is used only by the gateway's thread.
- */
+/** Handles the requests for the definitions and trading rules of symbols. It is used only by the gateway's thread. */
 final class ExchangeInfoApi {
     /** The engine's limit on trailing. */
     private static final int TRAILING_MAX = 9_999;

@@ -71,7 +71,6 @@ public final class HistoryReplies {
             failure -> call.failUntranslated(error(failure)));
     }
 
-    /** Replies with a result from the database. */
     public void fromDatabase(final ApiRequest call, final Function<HistoryReader, JsonElement> result) {
         fromDatabase(call, result, HistoryReplies::error);
     }

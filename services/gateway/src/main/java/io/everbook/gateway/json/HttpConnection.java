@@ -39,9 +39,7 @@ import java.util.regex.Pattern;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-/**
- * An HTTP connection, which processes its requests one at a time and in order. It runs on the gateway's thread.
- */
+/** An HTTP connection, which processes its requests one at a time and in order. It runs on the gateway's thread. */
 final class HttpConnection extends Peer<FullHttpRequest> {
     private static final long TIMEOUT_S = 10;
     private static final long IDLE_NS = TimeUnit.SECONDS.toNanos(120);

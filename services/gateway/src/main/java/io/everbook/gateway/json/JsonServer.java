@@ -24,9 +24,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/**
- * The JSON endpoint, which serves HTTP and WebSocket on one port. It runs on the gateway's thread.
- */
+/** The JSON endpoint, which serves HTTP and WebSocket on one port. It runs on the gateway's thread. */
 public final class JsonServer implements ProtocolServer {
     private final Set<Peer<?>> peers = new LinkedHashSet<>();
     private final Deadlines<Peer<?>> timeouts = new Deadlines<>();

@@ -15,9 +15,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Handles the requests for books, and encodes market data. It is used only by the gateway's thread.
- */
+/** Handles the requests for books, and encodes market data. It is used only by the gateway's thread. */
 final class MarketApi {
     private static final int LEVELS = 100;
     private static final int LEVELS_MAX = 5_000;

@@ -12,9 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/**
- * Reads the parameters that market data requests have in common. This class is stateless.
- */
+/** Reads the parameters that market data requests have in common. This class is stateless. */
 final class MarketParams {
     private static final Pattern ZONE = Pattern.compile("([-+ ]?)(\\d{1,2})(?::([0-5]\\d))?");
     private static final Pattern WINDOW = Pattern.compile("([1-9]|[1-5]\\d)m|([1-9]|1\\d|2[0-3])h|[1-7]d");

@@ -13,9 +13,7 @@ import io.everbook.protocol.Reason;
 import java.util.List;
 import java.util.Set;
 
-/**
- * The checks that depend on a session's orders. {@link Submission} decides when they run.
- */
+/** The checks that depend on a session's orders. {@link Submission} decides when they run. */
 final class OrderChecks {
     private final ExchangeView exchange;
     private final RequestCorrelator correlator;

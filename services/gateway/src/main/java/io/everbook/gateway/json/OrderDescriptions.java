@@ -24,7 +24,6 @@ public final class OrderDescriptions implements ExchangeViewListener {
         return statuses.of(order).name();
     }
 
-    /** Returns an order's type. */
     public static String type(final Order order) {
         return OrderJsonEncoder.type(order.terms());
     }

@@ -17,9 +17,7 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/**
- * The parameters of a request. One that no handler reads is an error, so that nothing is ignored.
- */
+/** The parameters of a request. One that no handler reads is an error, so that nothing is ignored. */
 public final class Params {
     static final Pattern WHOLE = Pattern.compile("\\d{1,18}");
     /** Larger times are microseconds: this is the year 5138 in milliseconds, and 1973 in microseconds. */

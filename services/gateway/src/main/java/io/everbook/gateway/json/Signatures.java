@@ -14,9 +14,7 @@ import java.util.regex.Pattern;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-/**
- * Authenticates a request and checks its timestamp.
- */
+/** Authenticates a request and checks its timestamp. */
 final class Signatures {
     static final String OUTSIDE = "Timestamp for this request is outside of the recvWindow.";
     static final long WINDOW_MAX_NS = TimeUnit.SECONDS.toNanos(60);

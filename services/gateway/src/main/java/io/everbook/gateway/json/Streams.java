@@ -29,9 +29,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
-/**
- * Publishes the WebSocket market data streams to their subscribers. It is used only by the gateway's thread.
- */
+/** Publishes the WebSocket market data streams to their subscribers. It is used only by the gateway's thread. */
 final class Streams implements ExchangeViewListener {
     // These instrument ids stand for the streams of all symbols.
     private static final int ALL_SPOT = 0;

@@ -12,9 +12,7 @@ import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * The order or list that a request names by the exchange's id, the client's id, or both.
- */
+/** The order or list that a request names by the exchange's id, the client's id, or both. */
 public final class Target {
     private static final Pattern FORCED = Pattern.compile("(?:adl_|settlement_)?autoclose-(\\d{1,18})");
 

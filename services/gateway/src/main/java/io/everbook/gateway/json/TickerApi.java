@@ -10,9 +10,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 
-/**
- * Handles the requests for tickers and the average price. It is used only by the gateway's thread.
- */
+/** Handles the requests for tickers and the average price. It is used only by the gateway's thread. */
 final class TickerApi {
     private static final int SYMBOLS_MAX = 100;
 

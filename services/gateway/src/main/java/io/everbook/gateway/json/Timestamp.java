@@ -2,9 +2,7 @@ package io.everbook.gateway.json;
 
 import java.util.concurrent.TimeUnit;
 
-/**
- * A time in a JSON tree. It prints as milliseconds and keeps its microseconds for clients that ask for them.
- */
+/** A time in a JSON tree. It prints as milliseconds and keeps its microseconds for clients that ask for them. */
 public final class Timestamp extends Number {
     private static final long serialVersionUID = 1;
 

@@ -84,7 +84,6 @@ public final class UserSubscribers {
         return accounts.isEmpty();
     }
 
-    /** Whether a session has a subscriber. */
     public boolean hasSession(final int session) {
         return bySession.containsKey(session);
     }
@@ -105,7 +104,6 @@ public final class UserSubscribers {
         return Collections.unmodifiableSet(byAccount.keySet());
     }
 
-    /** Sends an event to the subscribers of a session. */
     public void sendToSession(final int session, final JsonObject event) {
         bySession.getOrDefault(session, Set.of()).forEach(each -> each.send(event));
     }

@@ -16,7 +16,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
  *
  * @param isFutures whether it opens the futures stream instead of the spot stream.
  * @param issuedMs when it was issued, in milliseconds since the Unix epoch.
- * @param name the name of the API key.
  */
 public record ListenKey(boolean isFutures, int session, long issuedMs, String name) {
     private static final HexFormat HEX = HexFormat.of();

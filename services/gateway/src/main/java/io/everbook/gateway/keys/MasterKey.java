@@ -66,7 +66,6 @@ public final class MasterKey {
         return KeyCommandParser.isHmac(customer) ? customer.proof().substring(start, start + 2 * ID_LENGTH) : null;
     }
 
-    /** {@return the public id} */
     public String id() {
         return id;
     }

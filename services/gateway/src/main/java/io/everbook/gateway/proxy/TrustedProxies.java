@@ -54,7 +54,6 @@ public final class TrustedProxies {
         return networks.isEmpty();
     }
 
-    /** {@return whether the address is that of a trusted proxy} */
     public boolean contains(final InetAddress address) {
         return networks.stream().anyMatch(network -> network.contains(address.getAddress()));
     }

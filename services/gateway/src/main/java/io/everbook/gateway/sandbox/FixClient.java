@@ -7,9 +7,7 @@ import java.time.format.DateTimeFormatter;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-/**
- * A minimal FIX client without session logic. Fields are separated by vertical bars.
- */
+/** A minimal FIX client without session logic. Fields are separated by vertical bars. */
 public final class FixClient extends SocketClient {
     private static final DateTimeFormatter TIME =
         DateTimeFormatter.ofPattern("yyyyMMdd-HH:mm:ss.SSS").withZone(ZoneOffset.UTC);

@@ -10,9 +10,7 @@ import java.util.stream.Stream;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-/**
- * A minimal client for the JSON API over WebSocket. Its frames use a masking key of 0.
- */
+/** A minimal client for the JSON API over WebSocket. Its frames use a masking key of 0. */
 public final class JsonClient extends SocketClient {
     private static final int TEXT = 0x81;
     private static final int CLOSE = 0x88;

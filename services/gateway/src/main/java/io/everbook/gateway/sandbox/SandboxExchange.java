@@ -16,9 +16,7 @@ import org.agrona.CloseHelper;
 import java.nio.file.Path;
 import java.util.function.Consumer;
 
-/**
- * An embedded exchange with a gateway, for experiments and tests.
- */
+/** An embedded exchange with a gateway, for experiments and tests. */
 public final class SandboxExchange implements AutoCloseable {
     private final EmbeddedExchange exchange;
     private final Gateway gateway;
@@ -68,12 +66,10 @@ public final class SandboxExchange implements AutoCloseable {
         }
     }
 
-    /** Returns the exchange. */
     public EmbeddedExchange exchange() {
         return exchange;
     }
 
-    /** Returns the gateway. */
     public Gateway gateway() {
         return gateway;
     }

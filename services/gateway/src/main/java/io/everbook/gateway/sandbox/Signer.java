@@ -14,9 +14,7 @@ import java.util.HexFormat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-/**
- * Signs logons and requests with a customer's private key, as a client application would.
- */
+/** Signs logons and requests with a customer's private key, as a client application would. */
 public final class Signer {
     private final byte[] encoded;
     private final boolean isHmac;

@@ -12,9 +12,7 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.Socket;
 
-/**
- * A blocking client socket to a gateway on this host. One thread may read while another writes.
- */
+/** A blocking client socket to a gateway on this host. One thread may read while another writes. */
 public abstract class SocketClient implements AutoCloseable {
     private static final int TIMEOUT_MS = 15_000;
 

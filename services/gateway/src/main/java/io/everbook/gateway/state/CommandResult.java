@@ -7,7 +7,6 @@ import io.everbook.protocol.Side;
  * The result of a session's command, as read from its record.
  *
  * @param id the execution id of the terminal response.
- * @param template the command's template id.
  * @param sendTimeNs when the command was sent, by the sender's clock.
  * @param memo the command's memo; empty if it has none.
  * @param eventsBefore the number of the session's last event before the terminal response.

@@ -29,9 +29,7 @@ import java.util.UUID;
 
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
-/**
- * Extracts the {@link CommandResult} from the events of a record. It is used only by the gateway's thread.
- */
+/** Extracts the {@link CommandResult} from the events of a record. It is used only by the gateway's thread. */
 final class CommandResultReader implements EventListener {
     private static final int BLOCK = MessageHeaderDecoder.ENCODED_LENGTH;
 

@@ -3,11 +3,7 @@ package io.everbook.gateway.state;
 import java.math.BigDecimal;
 import java.util.regex.Pattern;
 
-/**
- * Converts exactly between the engine's integer units and the decimal numbers that customers use.
- *
- * @param places the number of decimal places.
- */
+/** Converts exactly between the engine's integer units and the decimal numbers that customers use. */
 public record Decimals(int places) {
     private static final Pattern NUMBER = Pattern.compile("-?(\\d{1,20}(\\.\\d{0,20})?|\\.\\d{1,20})");
 

@@ -5,7 +5,6 @@ package io.everbook.gateway.state;
  *
  * @param id the event's execution id, the same at every site.
  * @param order the order after the change.
- * @param before the order's name before the change.
  * @param fill the fill of a trade, bust or correction; otherwise null.
  * @param isAnswer whether this is the response to the record's command.
  */

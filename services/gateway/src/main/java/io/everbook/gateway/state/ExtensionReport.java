@@ -7,10 +7,9 @@ import java.util.List;
 /**
  * An extension's event, merged with its duplicates.
  *
- * @param id       the execution id.
- * @param account  0 unless the event is addressed to an account.
- * @param sessions the sessions that have received it.
- * @param event    null unless it is an event of perpetuals.
+ * @param id the execution id.
+ * @param account 0 unless the event is addressed to an account.
+ * @param event null unless it is an event of perpetuals.
  */
 public record ExtensionReport(long id, int account, int participant, List<Integer> sessions, PerpetualEvent event) {
 }

@@ -10,9 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/**
- * Maintains the {@link Market} of every instrument. It is used only by the gateway's thread.
- */
+/** Maintains the {@link Market} of every instrument. It is used only by the gateway's thread. */
 final class Markets {
     private final StateTable<Market, Market.State> markets;
     private final List<ExchangeViewListener> listeners;

@@ -11,12 +11,11 @@ import java.util.UUID;
 /**
  * The current terms of an order. Prices and the display quantity are {@link #NONE} where it has none.
  *
- * @param name         the client order id as the customer wrote it.
- * @param clientId     the client order id as the engine holds it.
- * @param type         as entered or amended; a stop keeps its type when it is triggered.
- * @param listId       the id of the first order of its list; 0 if it is in none.
+ * @param name the client order id as the customer wrote it.
+ * @param type as entered or amended; a stop keeps its type when it is triggered.
+ * @param listId the id of the first order of its list; 0 if it is in none.
  * @param expireTimeNs 0 if it has no expiry time.
- * @param attributes   memo fields that stay with the order; see {@link #attribute}.
+ * @param attributes memo fields that stay with the order; see {@link #attribute}.
  */
 public record OrderTerms(
     String name, UUID clientId, Side side, OrderType type, TimeInForce timeInForce, boolean isPostOnly, long price,

@@ -9,9 +9,7 @@ import io.everbook.protocol.PegPrice;
 import java.math.BigDecimal;
 import java.util.UUID;
 
-/**
- * Builds the {@link Order} of a live order from the engine's state, when the records that entered it are not read.
- */
+/** Builds the {@link Order} of a live order from the engine's state, when the records that entered it are not read. */
 final class SnapshotOrders {
     private SnapshotOrders() {
     }

@@ -8,9 +8,8 @@ import java.util.function.Supplier;
 /**
  * A named part of the state that a checkpoint holds.
  *
- * @param <T>     an immutable record, which another thread writes to the checkpoint.
- * @param name    the part's key in the checkpoint.
- * @param type    the class of the record.
+ * @param <T> an immutable record, which another thread writes to the checkpoint.
+ * @param name the part's key in the checkpoint.
  * @param capture fixes the current state, and returns what completes its copy on any thread.
  * @param restore sets the state, before the first record is read.
  * @param salvage receives the state of a checkpoint that cannot be resumed, before any other is restored.

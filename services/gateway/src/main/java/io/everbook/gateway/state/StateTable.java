@@ -17,7 +17,6 @@ import java.util.function.Supplier;
  * table again to change it.
  *
  * @param <V> the value, which reading must not change.
- * @param <S> its immutable copy.
  */
 public final class StateTable<V, S> {
     private final Int2ObjectHashMap<Row> byId = new Int2ObjectHashMap<>();

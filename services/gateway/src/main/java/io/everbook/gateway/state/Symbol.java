@@ -9,12 +9,9 @@ import java.util.stream.Collectors;
 /**
  * An instrument's name and decimal places, as presented to customers.
  *
- * @param id the engine's instrument id.
  * @param name a name such as BTC/USDT, or the id if the instrument has no symbol.
  * @param base the base asset's name; empty if the instrument has no symbol.
  * @param quote the quote asset's name.
- * @param price the decimals of prices.
- * @param quantity the decimals of quantities.
  * @param baseUnits the decimals of base asset balances.
  * @param quoteUnits the decimals of quote asset balances, fees and amounts.
  */

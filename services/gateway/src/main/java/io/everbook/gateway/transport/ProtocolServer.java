@@ -3,9 +3,7 @@ package io.everbook.gateway.transport;
 import io.everbook.gateway.state.ExchangeViewListener;
 import io.netty.channel.Channel;
 
-/**
- * Serves one protocol on one port. It is used only by the gateway's thread.
- */
+/** Serves one protocol on one port. It is used only by the gateway's thread. */
 public interface ProtocolServer extends ExchangeViewListener {
     /** The reason that customers and health checks are given during a drain. */
     String DRAINING = "the gateway is shutting down";

@@ -45,7 +45,6 @@ public final class RequestMetrics {
     public RequestMetrics() {
     }
 
-    /** {@return the requests of one protocol and kind} */
     public Series of(final Protocol protocol, final Kind kind) {
         return series.get(protocol.ordinal() * KINDS + kind.ordinal());
     }
@@ -87,12 +86,10 @@ public final class RequestMetrics {
             }
         }
 
-        /** {@return the protocol} */
         public Protocol protocol() {
             return protocol;
         }
 
-        /** {@return the kind} */
         public Kind kind() {
             return kind;
         }

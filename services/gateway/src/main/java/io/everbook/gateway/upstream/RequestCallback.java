@@ -5,9 +5,7 @@ import io.everbook.gateway.state.Order;
 
 import java.util.function.Predicate;
 
-/**
- * The submitter of a command. It receives exactly one outcome, on the gateway's thread.
- */
+/** The submitter of a command. It receives exactly one outcome, on the gateway's thread. */
 public interface RequestCallback {
     /** What is to happen to a command that is next in its session. */
     enum Verdict {

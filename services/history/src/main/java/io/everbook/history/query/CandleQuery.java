@@ -10,9 +10,7 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/**
- * Builds one page of candles of any interval from the stored seconds, minutes, hours and days.
- */
+/** Builds one page of candles of any interval from the stored seconds, minutes, hours and days. */
 final class CandleQuery {
     private static final long[] LENGTHS = {Candles.DAY, Candles.HOUR, Candles.MINUTE};
     /** An interval of more stored candles than this is read in parts, each from the coarsest series that fits. */

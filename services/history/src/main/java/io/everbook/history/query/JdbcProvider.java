@@ -5,9 +5,7 @@ import io.everbook.history.HistoryDatabase;
 
 import java.util.function.Supplier;
 
-/**
- * Offers the history database to gateways, which find this class as a service.
- */
+/** Offers the history database to gateways, which find this class as a service. */
 public final class JdbcProvider implements HistoryReader.Provider {
     /** Creates the service. */
     public JdbcProvider() {

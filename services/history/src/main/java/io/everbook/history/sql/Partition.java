@@ -19,7 +19,6 @@ public record Partition(
     /** Readers treat a partition as dropped once it is exported. */
     public enum State { OPEN, FULL, EXPORTED, DROPPED }
 
-    /** Reads a row of {@link #ALL}. */
     public static Partition read(final ResultSet row) throws SQLException {
         final State state = State.valueOf(row.getString("state"));
         final boolean isOpen = state == State.OPEN;

@@ -47,7 +47,6 @@ public final class WriterAgent implements ExchangeViewListener, AutoCloseable {
     private long checkedNs = committedNs;
     private boolean hasCaughtUp;
 
-    /** Creates an agent with a new exchange view. */
     public WriterAgent(
         final Sql sql, final Timeline timeline, final ExchangeView exchange, final RecordSource source,
         final Progress progress, final Consumer<String> messages, final long partitionRecords) {

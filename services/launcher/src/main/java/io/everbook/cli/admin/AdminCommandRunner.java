@@ -18,9 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/**
- * A mixin that logs on as an operator, sends admin commands one at a time and prints the outcome of each.
- */
+/** A mixin that logs on as an operator, sends admin commands one at a time and prints the outcome of each. */
 public final class AdminCommandRunner {
     @Mixin
     private SiteOptions sites;
@@ -43,19 +41,12 @@ public final class AdminCommandRunner {
      *
      * @param what the description for the output.
      * @param command the command to send.
-     * @return this runner.
      */
     public AdminCommandRunner step(final String what, final Command<?> command) {
         return lateStep(what, () -> command);
     }
 
-    /**
-     * Adds a command that is created after the logon, because it contains the time.
-     *
-     * @param what the description.
-     * @param command creates the command.
-     * @return this.
-     */
+    /** Adds a command that is created after the logon, because it contains the time. */
     public AdminCommandRunner lateStep(final String what, final Supplier<Command<?>> command) {
         steps.put(what, command);
         return this;
@@ -65,8 +56,6 @@ public final class AdminCommandRunner {
      * Replaces the usual explanation of a rejection.
      *
      * @param outcome the reject reason.
-     * @param text the explanation.
-     * @return this.
      */
     public AdminCommandRunner explain(final Reason outcome, final String text) {
         explanations.put(outcome, outcome + ": " + text);
@@ -82,7 +71,6 @@ public final class AdminCommandRunner {
      * Queries the status of all sites.
      *
      * @param timeoutMs how long to wait for responses.
-     * @return the statuses by site id.
      */
     public Map<Integer, PeerStatus> statuses(final long timeoutMs) {
         return sites.statuses(person.credentials(), timeoutMs);
@@ -93,11 +81,7 @@ public final class AdminCommandRunner {
         return sites.state(person.credentials());
     }
 
-    /**
-     * Sends the commands until one is rejected, and returns the exit code. A pending approval does not stop it.
-     *
-     * @return the exit code.
-     */
+    /** Sends the commands until one is rejected, and returns the exit code. A pending approval does not stop it. */
     public int run() {
         final List<Map<String, String>> results = new ArrayList<>();
         boolean done = true;

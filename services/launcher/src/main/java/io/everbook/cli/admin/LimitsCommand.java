@@ -18,9 +18,7 @@ import java.util.concurrent.Callable;
 import java.util.function.ObjIntConsumer;
 import java.util.stream.Collectors;
 
-/**
- * {@code everbook limits} shows or raises the engine's capacity limits.
- */
+/** {@code everbook limits} shows or raises the engine's capacity limits. */
 @Command(name = "limits", description = "Show the engine's capacity limits, or raise them. A limit cannot be lowered.")
 public final class LimitsCommand implements Callable<Integer> {
     private static final long TIMEOUT_MS = 5_000;
@@ -56,9 +54,6 @@ public final class LimitsCommand implements Callable<Integer> {
         }
     }
 
-    /**
-     * Creates the command.
-     */
     public LimitsCommand() {
     }
 

@@ -7,9 +7,7 @@ import io.everbook.client.ClientConfig;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/**
- * A mixin with the credentials, session and reason of an admin command.
- */
+/** A mixin with the credentials, session and reason of an admin command. */
 public final class OperatorOptions {
     @Mixin
     private OwnCredentials credentials;
@@ -27,7 +25,6 @@ public final class OperatorOptions {
     public OperatorOptions() {
     }
 
-    /** {@return the operator's credentials} */
     public OwnCredentials credentials() {
         return credentials;
     }

@@ -63,7 +63,6 @@ public final class OperatorSession implements AutoCloseable, EventListener, Clie
      *
      * @param config the sites, the session and the credentials.
      * @param reason the reason for the commands that follow.
-     * @return the session.
      */
     public static OperatorSession open(final ClientConfig config, final Explain reason) {
         final OperatorSession session = new OperatorSession();
@@ -82,7 +81,6 @@ public final class OperatorSession implements AutoCloseable, EventListener, Clie
     /**
      * Returns NONE if the command is accepted. A command that is rejected as BUSY is repeated for a while.
      *
-     * @param command the command to send.
      * @return the outcome.
      */
     public Reason send(final Command<?> command) {
@@ -138,7 +136,6 @@ public final class OperatorSession implements AutoCloseable, EventListener, Clie
     /**
      * Sends commands as fast as the window allows.
      *
-     * @param commands the commands to send.
      * @return their outcomes in order.
      */
     public List<Reason> sendAll(final List<Command<?>> commands) {
@@ -185,7 +182,6 @@ public final class OperatorSession implements AutoCloseable, EventListener, Clie
      * Describes an outcome and the action to take.
      *
      * @param outcome the engine's response.
-     * @return the text for the operator.
      */
     public static String explain(final Reason outcome) {
         return switch (outcome) {

@@ -15,9 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 
-/**
- * {@code everbook reopen} submits or controls a plan that returns instruments to trading in stages.
- */
+/** {@code everbook reopen} submits or controls a plan that returns instruments to trading in stages. */
 @Command(name = "reopen",
     description = "Return instruments to trading in stages, after an outage or at the start of the day.")
 public final class ReopenCommand implements Callable<Integer> {
@@ -46,9 +44,6 @@ public final class ReopenCommand implements Callable<Integer> {
         private Steering steering;
     }
 
-    /**
-     * Creates the command.
-     */
     public ReopenCommand() {
     }
 

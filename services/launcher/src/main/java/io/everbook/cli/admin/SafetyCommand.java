@@ -39,7 +39,6 @@ public final class SafetyCommand implements Callable<Integer> {
     /** The schema's enum also has values that are not levels. */
     private enum Level { DISK, STANDBY }
 
-    /** Creates the command. */
     public SafetyCommand() {
     }
 

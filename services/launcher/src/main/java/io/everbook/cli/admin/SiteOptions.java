@@ -51,11 +51,7 @@ public final class SiteOptions {
         return isConfigured() ? SiteConfig.load(config).sites() : SiteMember.parseAll(members);
     }
 
-    /**
-     * {@return the voting members, or null without a configuration, because a list of addresses does not mark them}
-     *
-     * @param leader the leader's status.
-     */
+    /** {@return the voting members, or null without a configuration, because a list of addresses does not mark them} */
     public List<SiteMember> voters(final PeerStatus leader) {
         return isConfigured() ? leader.members(SiteConfig.load(config)) : null;
     }
@@ -68,9 +64,7 @@ public final class SiteOptions {
     /**
      * Returns a client configuration. A null host stands for the site's own address.
      *
-     * @param site a site's configuration.
      * @param host this machine's address.
-     * @return a new configuration.
      */
     public static ClientConfig client(final SiteConfig site, final String host) {
         return client(site.sites(), host == null ? site.host() : host).partition(site.engine().partition())
@@ -88,7 +82,6 @@ public final class SiteOptions {
      *
      * @param credentials the operator's key.
      * @param timeoutMs how long to wait for responses.
-     * @return the statuses by site id.
      */
     public Map<Integer, PeerStatus> statuses(final OwnCredentials credentials, final long timeoutMs) {
         final long timeoutNs = TimeUnit.MILLISECONDS.toNanos(timeoutMs);

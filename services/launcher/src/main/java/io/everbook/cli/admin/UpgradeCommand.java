@@ -9,17 +9,12 @@ import picocli.CommandLine.Mixin;
 
 import java.util.Collection;
 
-/**
- * {@code everbook upgrade commit} activates the newest logic version that this build supports.
- */
+/** {@code everbook upgrade commit} activates the newest logic version that this build supports. */
 @Command(name = "upgrade",
     description = "Switch a running cluster to a newer logic version (version of the matching rules).")
 public final class UpgradeCommand {
     private static final long TIMEOUT_MS = 5_000;
 
-    /**
-     * Creates the command.
-     */
     public UpgradeCommand() {
     }
 

@@ -25,7 +25,6 @@ import picocli.CommandLine.Parameters;
 public final class VenueCommand {
     private static final int MAX_KEPT_SHOWN = 20;
 
-    /** Creates the command. */
     public VenueCommand() {
     }
 

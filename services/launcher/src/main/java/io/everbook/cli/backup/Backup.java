@@ -25,9 +25,6 @@ public final class Backup {
      *
      * @param firstSequence the first sequence of the journal.
      * @param sequence the sequence of the last record.
-     * @param checksum the checksum of that record.
-     * @param timeNs the time of that record.
-     * @param generation the generation of that record.
      * @param stateHash the engine's full hash after that record.
      * @param records the number of records that were replayed.
      * @param engine the engine after that record.
@@ -47,8 +44,6 @@ public final class Backup {
     /**
      * Lists a target and selects its default branch.
      *
-     * @param store the target.
-     * @return the backup.
      * @throws EverbookException if the target fails, holds no backup, has an unknown format, or has no default branch.
      */
     public static Backup open(final ObjectStore store) {
@@ -113,7 +108,6 @@ public final class Backup {
      * @param toSequence the last sequence, or {@link Long#MAX_VALUE} for no limit.
      * @param toTimeNs the latest time of a record, or {@link Long#MAX_VALUE} for no limit.
      * @param fromNewestSnapshot whether to leave out the objects before the newest snapshot within the limits.
-     * @return the result.
      * @throws DamagedBackupException if a necessary object is missing or damaged, or the replay differs.
      */
     public Unpacked unpack(

@@ -54,7 +54,6 @@ public final class BackupCommand implements Callable<Integer> {
 
     private String lastWarning;
 
-    /** Creates the command. */
     public BackupCommand() {
     }
 

@@ -42,7 +42,6 @@ public final class BackupWriter {
      * Creates a writer.
      *
      * @param directory the directory of a site or an embedded exchange, which may be running.
-     * @param store the target.
      * @param warnings receives problems that do not stop the backup.
      */
     public BackupWriter(final Path directory, final ObjectStore store, final Consumer<String> warnings) {

@@ -24,11 +24,7 @@ public final class DirectoryStore implements ObjectStore {
     private final Path root;
     private final long reserveBytes;
 
-    /**
-     * Creates a handle. The first write creates the directory, but not its parent, which may be a missing mount.
-     *
-     * @param root the directory.
-     */
+    /** Creates a handle. The first write creates the directory, but not its parent, which may be a missing mount. */
     public DirectoryStore(final Path root) {
         this(root, 0);
     }

@@ -23,7 +23,6 @@ public interface ObjectStore {
      * remain, so writers whose contents for a name can conflict must first agree on one.
      *
      * @param name the object's name, with at most one slash.
-     * @param content the object's bytes.
      * @return false if the object existed, in which case it is unchanged.
      */
     boolean create(String name, byte[] content);
@@ -31,7 +30,6 @@ public interface ObjectStore {
     /**
      * Reads an object.
      *
-     * @param name the object's name.
      * @return its bytes, or null if it does not exist.
      */
     byte[] read(String name);
@@ -40,7 +38,6 @@ public interface ObjectStore {
      * Reads and parses an object. A target that keeps versions returns the newest one that the parser accepts.
      *
      * @param <T> the type of the result.
-     * @param name the object's name.
      * @param parser throws an {@link io.everbook.api.EverbookException} if the bytes are damaged.
      * @return the parser's result, or null if the object does not exist.
      */
@@ -57,12 +54,7 @@ public interface ObjectStore {
      */
     List<String> list(String folder);
 
-    /**
-     * Deletes an object with all its versions, if it exists and is not locked.
-     *
-     * @param name the object's name.
-     * @return the result.
-     */
+    /** Deletes an object with all its versions, if it exists and is not locked. */
     Deletion delete(String name);
 
     /** {@return the fingerprint of the key that encrypts the objects, or null if they are not encrypted} */

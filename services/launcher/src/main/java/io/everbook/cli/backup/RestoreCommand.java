@@ -90,7 +90,6 @@ public final class RestoreCommand implements Callable<Integer> {
     @Mixin
     private Report report;
 
-    /** Creates the command. */
     public RestoreCommand() {
     }
 

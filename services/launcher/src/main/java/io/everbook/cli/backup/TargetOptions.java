@@ -50,7 +50,6 @@ public final class TargetOptions {
             + " encryption).")
     private Path keyFile;
 
-    /** Creates the options. */
     public TargetOptions() {
     }
 
@@ -58,7 +57,6 @@ public final class TargetOptions {
      * Opens a target without contacting it.
      *
      * @param target a directory, or {@code s3://BUCKET/PREFIX}.
-     * @return the target.
      * @throws EverbookException if a setting is missing or invalid.
      */
     public ObjectStore open(final String target) {

@@ -16,16 +16,11 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
-/**
- * {@code everbook config check} predicts the effect of restarting a site with a configuration file.
- */
+/** {@code everbook config check} predicts the effect of restarting a site with a configuration file. */
 @Command(name = "config", description = "Check a configuration file against the running cluster.")
 public final class ConfigCommand {
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(3);
 
-    /**
-     * Creates the command.
-     */
     public ConfigCommand() {
     }
 

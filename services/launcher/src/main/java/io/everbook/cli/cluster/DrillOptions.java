@@ -17,9 +17,7 @@ import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.ToIntFunction;
 
-/**
- * A mixin for commands that can run as repeated drills and record each result.
- */
+/** A mixin for commands that can run as repeated drills and record each result. */
 final class DrillOptions {
     @Option(names = "--every", defaultValue = "PT1H", paramLabel = "DURATION",
         description = "Interval between drills, as an ISO 8601 duration such as PT30S or PT24H (default:"

@@ -64,9 +64,6 @@ public final class PromoteCommand implements Callable<Integer> {
     @Mixin
     private Report report;
 
-    /**
-     * Creates the command.
-     */
     public PromoteCommand() {
     }
 

@@ -47,9 +47,6 @@ public final class QuarantineCommand implements Callable<Integer> {
     @Mixin
     private Report report;
 
-    /**
-     * Creates the command.
-     */
     public QuarantineCommand() {
     }
 

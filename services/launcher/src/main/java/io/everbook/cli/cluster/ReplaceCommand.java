@@ -18,9 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 
-/**
- * {@code everbook replace} adds, removes and moves sites while the exchange runs.
- */
+/** {@code everbook replace} adds, removes and moves sites while the exchange runs. */
 @Command(name = "replace",
     description = "Replace, add or remove sites while the exchange runs. Exits with 1 if a step fails; run the same"
         + " command again to resume.")
@@ -65,9 +63,6 @@ public final class ReplaceCommand implements Callable<Integer> {
     @Mixin
     private Report report;
 
-    /**
-     * Creates the command.
-     */
     public ReplaceCommand() {
     }
 

@@ -16,9 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/**
- * Predicts from the sites' statuses what would happen if one site restarted with a given configuration.
- */
+/** Predicts from the sites' statuses what would happen if one site restarted with a given configuration. */
 record RestartPreview(SiteConfig config, Map<Integer, PeerStatus> answers) {
     /** Returns the differences from the other sites and from the site's own running configuration. */
     List<Difference> differences() {

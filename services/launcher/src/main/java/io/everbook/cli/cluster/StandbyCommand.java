@@ -9,15 +9,10 @@ import picocli.CommandLine.Option;
 
 import java.util.List;
 
-/**
- * {@code everbook standby} transfers the promotion right, or overrides the members' wait for a standby.
- */
+/** {@code everbook standby} transfers the promotion right, or overrides the members' wait for a standby. */
 @Command(name = "standby",
     description = "Transfer the promotion right, or let members start while a standby is unreachable.")
 public final class StandbyCommand {
-    /**
-     * Creates the command.
-     */
     public StandbyCommand() {
     }
 

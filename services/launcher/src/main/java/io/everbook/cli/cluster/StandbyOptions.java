@@ -13,9 +13,7 @@ import picocli.CommandLine.Option;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/**
- * A mixin with the target site, local address, credentials and reason of an admin request.
- */
+/** A mixin with the target site, local address, credentials and reason of an admin request. */
 final class StandbyOptions {
     @Option(names = "--config", paramLabel = "FILE", required = true,
         description = "Configuration file of the target site. A member's file selects the standby that has the"

@@ -31,9 +31,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/**
- * {@code everbook status} prints the role, epoch, positions, lag and readiness of every site.
- */
+/** {@code everbook status} prints the role, epoch, positions, lag and readiness of every site. */
 @Command(
     name = "status",
     description = "Show the role, epoch, sequence, lag and readiness of every site. Exits with 1 if there is no"
@@ -66,9 +64,6 @@ public final class StatusCommand implements Callable<Integer> {
 
     private List<SiteMember> listed;
 
-    /**
-     * Creates the command.
-     */
     public StatusCommand() {
     }
 

@@ -75,9 +75,6 @@ public final class SwitchoverCommand implements Callable<Integer> {
     @Mixin
     private DrillOptions drills;
 
-    /**
-     * Creates the command.
-     */
     public SwitchoverCommand() {
     }
 

@@ -34,7 +34,6 @@ public final class CsvFile {
     /**
      * Reads every row.
      *
-     * @param file the file to read.
      * @param columns the column names, or an empty list for a table of numbers without a header.
      * @param required the number of leading entries of {@code columns} that the file must have.
      * @param parse converts a row.

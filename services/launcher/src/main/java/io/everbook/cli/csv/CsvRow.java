@@ -68,7 +68,6 @@ public final class CsvRow {
     /**
      * Reads a cell as text.
      *
-     * @param column the name of the column.
      * @return the text, which is empty if the row ends before the column.
      */
     public String text(final String column) {
@@ -76,12 +75,7 @@ public final class CsvRow {
         return place < 0 || place >= cells.length ? "" : cells[place].replace('\u00a0', ' ').strip();
     }
 
-    /**
-     * Reads a cell as a 64-bit integer.
-     *
-     * @param column the name of the column.
-     * @return the value.
-     */
+    /** Reads a cell as a 64-bit integer. */
     public long number(final String column) {
         return number(column, text(column));
     }
@@ -89,19 +83,13 @@ public final class CsvRow {
     /**
      * Reads an optional cell as a 64-bit integer.
      *
-     * @param column the name of the column.
      * @return the value, or 0 if the cell is empty.
      */
     public long numberOrZero(final String column) {
         return text(column).isEmpty() ? 0 : number(column);
     }
 
-    /**
-     * Reads a cell as a 32-bit integer.
-     *
-     * @param column the name of the column.
-     * @return the value.
-     */
+    /** Reads a cell as a 32-bit integer. */
     public int index(final String column) {
         final long index = number(column);
         if (index != (int) index) {
@@ -114,7 +102,6 @@ public final class CsvRow {
      * Reads all cells as integers. An empty cell is read as 0.
      *
      * @param group the row must consist of complete groups of this many cells.
-     * @return the values.
      */
     public long[] numbers(final int group) {
         final int count = cells.length - cells.length % group;
@@ -128,9 +115,8 @@ public final class CsvRow {
     /**
      * Reads a cell that holds one of a set of words, ignoring case.
      *
-     * @param column   the name of the column.
      * @param meanings the value of each word, with the words in upper case.
-     * @param <T>      the type of the values.
+     * @param <T> the type of the values.
      * @return the value of the word in the cell.
      */
     public <T> T choice(final String column, final Map<String, T> meanings) {
@@ -145,28 +131,18 @@ public final class CsvRow {
      * Indexes enum constants for {@link #choice}.
      *
      * @param constants the constants to accept.
-     * @param <E>       the enum type.
-     * @return the constants by name.
+     * @param <E> the enum type.
      */
     public static <E extends Enum<E>> Map<String, E> byName(final Set<E> constants) {
         return constants.stream().collect(Collectors.toMap(Enum::name, constant -> constant));
     }
 
-    /**
-     * {@return whether the header names an optional column, and this row has a value in it}
-     *
-     * @param column the column's name.
-     */
+    /** {@return whether the header names an optional column, and this row has a value in it} */
     public boolean has(final String column) {
         return layout.names(column) && !text(column).isEmpty();
     }
 
-    /**
-     * {@return a decimal amount in its smallest units, without rounding}
-     *
-     * @param column the column's name.
-     * @param decimals the decimals of the unit.
-     */
+    /** {@return a decimal amount in its smallest units, without rounding} */
     public BigInteger units(final String column, final int decimals) {
         final String text = text(column).replace('\u2212', '-');
         final BigDecimal amount =
@@ -202,7 +178,6 @@ public final class CsvRow {
     /**
      * {@return an exception that gives a cell's place and value, and what was expected instead}
      *
-     * @param column the column's name.
      * @param expected describes the valid values.
      */
     public IllegalArgumentException unexpected(final String column, final String expected) {

@@ -16,7 +16,6 @@ public final class CsvText {
     /**
      * {@return the text if it is harmless, and otherwise its bytes in hexadecimal}
      *
-     * @param text the text.
      * @param bytes the bytes that it stands for.
      */
     public static String safe(final String text, final byte[] bytes) {

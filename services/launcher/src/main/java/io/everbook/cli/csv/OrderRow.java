@@ -15,7 +15,6 @@ import java.util.Map;
  * @param time the time as written in the file.
  * @param action the type of command.
  * @param orderId the id of the new or affected order.
- * @param side the order's side.
  * @param price the limit price.
  * @param quantity the quantity to enter or remove.
  * @param resting the resting order that an IOC is expected to match, otherwise 0.
@@ -31,9 +30,7 @@ public record OrderRow(
     long quantity,
     long resting,
     InstrumentState state) {
-    /**
-     * The accepted spellings of a side.
-     */
+    /** The accepted spellings of a side. */
     public static final Map<String, Side> SIDES =
         Map.of("B", Side.BUY, "BUY", Side.BUY, "S", Side.SELL, "SELL", Side.SELL);
 
@@ -55,7 +52,6 @@ public record OrderRow(
         MARKET,
         /** Moves the instrument to the state given in the order id column. */
         STATE,
-        /** Cancels an order. */
         CANCEL,
         /** Reduces an order's quantity and keeps its priority. */
         REDUCE,

@@ -16,7 +16,6 @@ public final class CancelCommand implements Callable<Integer> {
     @Mixin
     private AdminCommandRunner runner;
 
-    /** Creates the command. */
     public CancelCommand() {
     }
 

@@ -12,7 +12,6 @@ import picocli.CommandLine.Parameters;
 @Command(name = "channel", synopsisSubcommandLabel = "COMMAND",
     description = "List, suspend or restore the channels of wallet services.")
 public final class ChannelCommand {
-    /** Creates the command. */
     public ChannelCommand() {
     }
 

@@ -38,7 +38,6 @@ public final class ClosingOnlyCommand implements Callable<Integer> {
         }
     }
 
-    /** Creates the command. */
     public ClosingOnlyCommand() {
     }
 

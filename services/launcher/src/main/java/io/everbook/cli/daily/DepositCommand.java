@@ -23,7 +23,6 @@ public final class DepositCommand implements Callable<Integer> {
     @Mixin
     private TransferOptions transfer;
 
-    /** Creates the command. */
     public DepositCommand() {
     }
 

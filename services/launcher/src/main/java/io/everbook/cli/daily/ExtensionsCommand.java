@@ -17,7 +17,6 @@ public final class ExtensionsCommand {
     private static final String UNREPORTED = "it needs logic version 7, and every site must be running with the name in"
         + " engine.extensions";
 
-    /** Creates the command. */
     public ExtensionsCommand() {
     }
 

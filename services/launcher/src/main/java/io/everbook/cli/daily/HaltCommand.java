@@ -20,7 +20,6 @@ public final class HaltCommand implements Callable<Integer> {
     @Mixin
     private AdminCommandRunner runner;
 
-    /** Creates the command. */
     public HaltCommand() {
     }
 

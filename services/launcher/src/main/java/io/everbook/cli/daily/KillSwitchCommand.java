@@ -24,7 +24,6 @@ public final class KillSwitchCommand implements Callable<Integer> {
 
     private enum Setting { ON, OFF }
 
-    /** Creates the command. */
     public KillSwitchCommand() {
     }
 

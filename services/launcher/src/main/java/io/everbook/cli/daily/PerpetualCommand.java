@@ -19,7 +19,6 @@ import java.util.concurrent.TimeUnit;
 @Command(name = "perpetual", synopsisSubcommandLabel = "COMMAND",
     description = "Show, fund, price or settle perpetual futures. The venue file lists them.")
 public final class PerpetualCommand {
-    /** Creates the command. */
     public PerpetualCommand() {
     }
 

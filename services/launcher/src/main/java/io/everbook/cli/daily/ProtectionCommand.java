@@ -19,7 +19,6 @@ import java.util.function.Function;
 public final class ProtectionCommand {
     private static final String SESSION = "Id of the market maker's session.";
 
-    /** Creates the command. */
     public ProtectionCommand() {
     }
 

@@ -27,7 +27,6 @@ public final class ResumeCommand implements Callable<Integer> {
     @Mixin
     private AdminCommandRunner runner;
 
-    /** Creates the command. */
     public ResumeCommand() {
     }
 

@@ -16,7 +16,6 @@ import java.util.stream.Stream;
 @Command(name = "show", synopsisSubcommandLabel = "COMMAND",
     description = "Look up an order, an account, a balance or a book in the running exchange.")
 public final class ShowCommand {
-    /** Creates the command. */
     public ShowCommand() {
     }
 

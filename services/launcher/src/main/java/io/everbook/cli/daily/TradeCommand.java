@@ -13,7 +13,6 @@ import picocli.CommandLine.Parameters;
 public final class TradeCommand {
     private static final String TRADE = "Id of the trade within the instrument.";
 
-    /** Creates the command. */
     public TradeCommand() {
     }
 

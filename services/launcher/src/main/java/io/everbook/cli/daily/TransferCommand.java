@@ -25,7 +25,6 @@ public final class TransferCommand implements Callable<Integer> {
     @Mixin
     private TransferOptions transfer;
 
-    /** Creates the command. */
     public TransferCommand() {
     }
 

@@ -17,9 +17,7 @@ import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 
-/**
- * {@code everbook doctor} checks a site's host, disks and network, and suggests fixes.
- */
+/** {@code everbook doctor} checks a site's host, disks and network, and suggests fixes. */
 @Command(name = "doctor",
     description = "Check this host and its connectivity to the other sites, and suggest fixes. The site may be running"
         + " or stopped. Exits with 1 if a check fails.")
@@ -40,7 +38,6 @@ public final class DoctorCommand implements Callable<Integer> {
     @Mixin
     private Report report;
 
-    /** Creates the command. */
     public DoctorCommand() {
     }
 

@@ -4,9 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/**
- * Collects the results of the checks.
- */
+/** Collects the results of the checks. */
 final class Findings {
     private final List<Finding> all = new ArrayList<>();
 

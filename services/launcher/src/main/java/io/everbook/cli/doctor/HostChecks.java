@@ -9,9 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.util.List;
 
-/**
- * Checks the kernel settings, the memory, the JDK and the permissions of the configuration file.
- */
+/** Checks the kernel settings, the memory, the JDK and the permissions of the configuration file. */
 final class HostChecks {
     private static final long MEMORY_KIB = 1 << 20;
 

@@ -17,9 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * The checks' access to the host. Tests override what they cannot configure, such as kernel limits.
- */
+/** The checks' access to the host. Tests override what they cannot configure, such as kernel limits. */
 class Machine {
     private static final int SYNCS = 20;
     private static final int PAGE = 4_096;

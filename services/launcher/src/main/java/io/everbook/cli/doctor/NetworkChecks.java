@@ -33,9 +33,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/**
- * Checks the site's own address and ports, and each peer's reachability, round-trip time, clock and settings.
- */
+/** Checks the site's own address and ports, and each peer's reachability, round-trip time, clock and settings. */
 final class NetworkChecks {
     private static final long ASK_NS = TimeUnit.MILLISECONDS.toNanos(1_500);
     private static final long PATHS_NS = TimeUnit.SECONDS.toNanos(3);

@@ -20,9 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/**
- * Prints order books at a limited rate, with the asks above the bids. Not thread-safe.
- */
+/** Prints order books at a limited rate, with the asks above the bids. Not thread-safe. */
 final class BookPrinter implements MarketDataListener {
     private final Map<Integer, FollowedInstrument> instruments = new TreeMap<>();
     private final Report report;

@@ -27,9 +27,7 @@ import picocli.CommandLine.Option;
 import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
 
-/**
- * {@code everbook drop-copy} is a sample subscriber that prints a firm's execution reports and balance changes.
- */
+/** {@code everbook drop-copy} is a sample subscriber that prints a firm's execution reports and balance changes. */
 @Command(
     name = "drop-copy",
     description = "Subscribe to a firm's execution reports and balance changes, and print them. Exits with 1 if the"
@@ -70,9 +68,6 @@ public final class DropCopyCommand implements Callable<Integer>, DropCopyBalance
     private long balanceChanges;
     private long extensionEvents;
 
-    /**
-     * Creates the command.
-     */
     public DropCopyCommand() {
     }
 

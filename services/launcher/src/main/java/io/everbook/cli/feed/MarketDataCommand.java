@@ -51,9 +51,6 @@ public final class MarketDataCommand implements Callable<Integer> {
     @Mixin
     private Report report;
 
-    /**
-     * Creates the command.
-     */
     public MarketDataCommand() {
     }
 

@@ -19,9 +19,7 @@ import picocli.CommandLine.Option;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
-/**
- * A mixin that connects a subscriber to a site's readers, by IPC or by UDP through an embedded media driver.
- */
+/** A mixin that connects a subscriber to a site's readers, by IPC or by UDP through an embedded media driver. */
 final class SubscriberOptions {
     private static final long IDLE_MAX_NS = 1_000_000;
 

@@ -41,9 +41,7 @@ import java.util.stream.Stream;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-/**
- * {@code everbook history export} writes the end-of-day files of one day from the history database.
- */
+/** {@code everbook history export} writes the end-of-day files of one day from the history database. */
 @Command(name = "export", description = "Write a day's trades, balances and fees as CSV files.")
 final class ExportCommand implements Callable<Integer> {
     @Spec

@@ -34,7 +34,6 @@ public final class HistoryCommand implements Callable<Integer> {
     @Mixin
     private Report report;
 
-    /** Creates the command. */
     public HistoryCommand() {
     }
 

@@ -17,9 +17,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * Builds and validates a site's configuration before it is written.
- */
+/** Builds and validates a site's configuration before it is written. */
 final class ConfigDraft {
     static final String MEMBERS = "cluster.members";
     static final String STANDBYS = "cluster.standbys";

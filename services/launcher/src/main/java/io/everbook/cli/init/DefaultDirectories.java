@@ -9,7 +9,6 @@ import java.util.Map;
 /**
  * The default locations of a user's site files.
  *
- * @param configurations the directory of the configuration files.
  * @param data the parent of the data directories.
  * @param driverPrefix the prefix of media driver directory names, which keeps users apart in a shared parent.
  */

@@ -13,8 +13,6 @@ import java.nio.file.attribute.UserPrincipal;
  * The configuration and key of a gateway on a site's host. They have their own directory, so that the pattern
  * {@code *.properties} matches only the site's file.
  *
- * @param directory the directory of the configuration and the key.
- * @param data the gateway's data directory.
  * @param owner the user that runs the gateway, or null for the current user.
  */
 record GatewayFiles(Path directory, Path data, UserPrincipal owner) {

@@ -86,9 +86,6 @@ public final class InitCommand implements Callable<Integer> {
     @Mixin
     private Report report;
 
-    /**
-     * Creates the command.
-     */
     public InitCommand() {
     }
 

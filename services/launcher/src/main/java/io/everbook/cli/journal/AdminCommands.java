@@ -8,9 +8,7 @@ import io.everbook.protocol.QueryChannelDecoder;
 
 import java.util.Map;
 
-/**
- * Maps the names of the schema's admin commands to their template ids and back.
- */
+/** Maps the names of the schema's admin commands to their template ids and back. */
 public final class AdminCommands {
     private static final Map<Integer, String> NAMES = Schema.load().commands(
         template -> isAdministrative(template) && template != ExplainDecoder.TEMPLATE_ID
@@ -29,7 +27,6 @@ public final class AdminCommands {
      * Looks up an admin command.
      *
      * @param name the command's name, ignoring case.
-     * @return its template id.
      * @throws EverbookException if the name is unknown; the message lists the valid names.
      */
     public static int template(final String name) {
@@ -41,7 +38,6 @@ public final class AdminCommands {
     /**
      * Returns the name of an admin command.
      *
-     * @param template the template id.
      * @return the name, or the id as text if this build does not know it.
      */
     public static String name(final int template) {

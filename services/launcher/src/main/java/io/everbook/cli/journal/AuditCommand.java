@@ -16,9 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 
-/**
- * {@code everbook audit} lists admin commands with their sender, time, reason and outcome.
- */
+/** {@code everbook audit} lists admin commands with their sender, time, reason and outcome. */
 @Command(name = "audit",
     description = "List the admin commands in a journal, each with its sender, reason and outcome.")
 public final class AuditCommand implements Callable<Integer> {
@@ -37,9 +35,6 @@ public final class AuditCommand implements Callable<Integer> {
 
     private final List<AuditEntry> entries = new ArrayList<>();
 
-    /**
-     * Creates the command.
-     */
     public AuditCommand() {
     }
 

@@ -9,13 +9,9 @@ import java.util.regex.Pattern;
 /**
  * One successful or failed operator action.
  *
- * @param sequence the sequence of its record.
- * @param time the time of the action.
  * @param by the name of the key, or a description of the other credentials used.
  * @param proposer the first sender under dual control, otherwise empty.
  * @param session the sending session, or 0.
- * @param command the command's name.
- * @param fields the command's fields as text.
  * @param outcome DONE, or the reject reason.
  * @param reason the operator's reason, or empty.
  * @param labels the names and decimal values of those fields that have one.

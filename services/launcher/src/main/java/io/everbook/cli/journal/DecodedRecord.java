@@ -20,10 +20,7 @@ import org.agrona.DirectBuffer;
 /**
  * A journal record decoded into the field names of the schema.
  *
- * @param header the fields of its header.
- * @param command the command.
  * @param events what the command caused, in order.
- * @param checksum of the record.
  */
 record DecodedRecord(Map<?, ?> header, DecodedMessage command, List<DecodedMessage> events, long checksum) {
     private static final int HEADER_LENGTH = MessageHeaderDecoder.ENCODED_LENGTH;

@@ -10,9 +10,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/**
- * The output formats of {@code everbook journal dump}.
- */
+/** The output formats of {@code everbook journal dump}. */
 enum DumpFormat {
     /** Aligned rows with the most important fields. */
     TABLE {

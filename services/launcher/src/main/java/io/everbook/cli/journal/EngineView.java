@@ -32,7 +32,6 @@ final class EngineView {
      * Captures the engine's current state.
      *
      * @param schema the schema to decode with.
-     * @param engine the engine.
      * @param instrument the only instrument to include, or null for all.
      * @param orders whether to include individual orders.
      */

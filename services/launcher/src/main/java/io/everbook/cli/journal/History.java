@@ -167,7 +167,6 @@ public final class History implements AutoCloseable {
     /**
      * Brings an engine forward to a sequence, and calls back after each record that it has reproduced.
      *
-     * @param engine an engine of this history.
      * @param until the last sequence to apply.
      * @param afterRecord is called between records.
      */

@@ -15,9 +15,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/**
- * {@code everbook journal archive} copies completed journal files to an archive, once or continuously.
- */
+/** {@code everbook journal archive} copies completed journal files to an archive, once or continuously. */
 @Command(
     name = "archive",
     description = "Compress the journal's completed files into an archive directory. From then on, retention deletes"
@@ -47,9 +45,6 @@ public final class JournalArchiveCommand implements Callable<Integer> {
 
     private long first;
 
-    /**
-     * Creates the command.
-     */
     public JournalArchiveCommand() {
     }
 

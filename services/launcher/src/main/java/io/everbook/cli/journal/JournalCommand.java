@@ -5,9 +5,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/**
- * {@code everbook journal} groups the journal tools. None of them modifies the records that it reads.
- */
+/** {@code everbook journal} groups the journal tools. None of them modifies the records that it reads. */
 @Command(
     name = "journal",
     description = "Verify, print, compare, copy and archive journals. These commands never modify the records of the"
@@ -20,9 +18,6 @@ public final class JournalCommand implements Runnable {
     @Spec
     private CommandSpec spec;
 
-    /**
-     * Creates the command.
-     */
     public JournalCommand() {
     }
 

@@ -37,9 +37,6 @@ public final class JournalCopyCommand implements Callable<Integer> {
     @Mixin
     private Report report;
 
-    /**
-     * Creates the command.
-     */
     public JournalCopyCommand() {
     }
 

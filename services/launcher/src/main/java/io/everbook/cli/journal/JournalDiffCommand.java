@@ -17,9 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 
-/**
- * {@code everbook journal diff} shows the first record in which journals differ, field by field.
- */
+/** {@code everbook journal diff} shows the first record in which journals differ, field by field. */
 @Command(
     name = "diff",
     description = "Compare journals byte for byte and show the first record that differs. Exits with 1 if they differ.")
@@ -36,9 +34,6 @@ public final class JournalDiffCommand implements Callable<Integer> {
 
     private Schema schema;
 
-    /**
-     * Creates the command.
-     */
     public JournalDiffCommand() {
     }
 

@@ -19,9 +19,7 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
 
-/**
- * {@code everbook journal dump} prints records, up to the last one that existed when it started.
- */
+/** {@code everbook journal dump} prints records, up to the last one that existed when it started. */
 @Command(
     name = "dump",
     description = "Print the records of a journal, optionally filtered.")
@@ -49,9 +47,6 @@ public final class JournalDumpCommand implements Callable<Integer> {
     private Set<String> columns;
     private long shown;
 
-    /**
-     * Creates the command.
-     */
     public JournalDumpCommand() {
     }
 

@@ -54,9 +54,6 @@ public final class JournalReplayCommand implements Callable<Integer> {
     @Mixin
     private Report report;
 
-    /**
-     * Creates the command.
-     */
     public JournalReplayCommand() {
     }
 

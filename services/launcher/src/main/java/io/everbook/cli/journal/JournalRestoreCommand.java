@@ -11,9 +11,7 @@ import picocli.CommandLine.Parameters;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 
-/**
- * {@code everbook journal restore} rebuilds a journal from an archive and verifies its checksum chain.
- */
+/** {@code everbook journal restore} rebuilds a journal from an archive and verifies its checksum chain. */
 @Command(
     name = "restore",
     description = "Restore a journal from an archive and verify its checksums.")
@@ -28,9 +26,6 @@ public final class JournalRestoreCommand implements Callable<Integer> {
     @Mixin
     private Report report;
 
-    /**
-     * Creates the command.
-     */
     public JournalRestoreCommand() {
     }
 

@@ -47,9 +47,6 @@ public final class JournalVerifyCommand implements Callable<Integer> {
 
     private Schema schema;
 
-    /**
-     * Creates the command.
-     */
     public JournalVerifyCommand() {
     }
 

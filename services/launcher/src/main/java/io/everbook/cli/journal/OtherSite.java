@@ -10,9 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/**
- * Compares a journal with another site's journal, which is assumed to be correct.
- */
+/** Compares a journal with another site's journal, which is assumed to be correct. */
 final class OtherSite {
     private final Schema schema;
     private final Path journal;

@@ -5,9 +5,7 @@ import java.util.Set;
 import uk.co.real_logic.sbe.ir.Signal;
 import uk.co.real_logic.sbe.ir.Token;
 
-/**
- * Collects field paths from message layouts, in the format of {@link DecodedMessage#forEach} and without padding.
- */
+/** Collects field paths from message layouts, in the format of {@link DecodedMessage#forEach} and without padding. */
 final class PathCollector {
     private final Set<String> paths;
 

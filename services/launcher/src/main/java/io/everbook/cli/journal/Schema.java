@@ -49,11 +49,6 @@ final class Schema {
         this.ir = ir;
     }
 
-    /**
-     * Reads the schema.
-     *
-     * @return the schema.
-     */
     static Schema load() {
         try (InputStream stream = MessageHeaderDecoder.class.getResourceAsStream(RESOURCE)) {
             final MessageSchema schema = XmlSchemaParser.parse(

@@ -10,8 +10,6 @@ import java.util.concurrent.TimeUnit;
 /**
  * An engine time on the command line: an instant such as {@code 2026-03-01T09:30:00.5Z}, or nanoseconds since the Unix
  * epoch, such as {@code 1772357400500000000ns}.
- *
- * @param timeNs nanoseconds since the epoch.
  */
 public record TimeArgument(long timeNs) {
     private static final String UNIT = "ns";
@@ -39,7 +37,6 @@ public record TimeArgument(long timeNs) {
 
     /** Reads the value of an option. */
     public static final class Converter implements ITypeConverter<TimeArgument> {
-        /** Creates the converter. */
         public Converter() {
         }
 

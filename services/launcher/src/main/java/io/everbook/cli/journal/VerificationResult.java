@@ -9,7 +9,6 @@ import java.util.Map;
 /**
  * The first fault in a journal.
  *
- * @param fault the fault.
  * @param differences the expected and actual value of each affected field by path, or empty if they are unknown.
  */
 record VerificationResult(JournalFault fault, Map<String, List<String>> differences) {

@@ -47,7 +47,6 @@ public final class ReconcileCommand implements Callable<Integer> {
     @Mixin
     private Report report;
 
-    /** Creates the command. */
     public ReconcileCommand() {
     }
 

@@ -57,7 +57,6 @@ public final class StatementCommand implements Callable<Integer> {
     private record Closing(Amounts amounts, Map<Integer, Long> balances, List<Object[]> positions) {
     }
 
-    /** Creates the command. */
     public StatementCommand() {
     }
 

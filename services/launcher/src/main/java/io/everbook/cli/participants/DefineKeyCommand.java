@@ -18,9 +18,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
-/**
- * {@code everbook participants key} registers a key for a participant.
- */
+/** {@code everbook participants key} registers a key for a participant. */
 @Command(
     name = "key",
     description = "Register a key for a participant. An existing key of the same name is replaced, and its connections"

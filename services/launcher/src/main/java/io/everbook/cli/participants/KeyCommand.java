@@ -24,9 +24,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.Callable;
 
-/**
- * {@code everbook key} generates a participant's credentials and the value with which the sites verify them.
- */
+/** {@code everbook key} generates a participant's credentials and the value with which the sites verify them. */
 @Command(
     name = "key",
     description = "Generate a participant's private key, and the public 'auth' line with which the sites verify it.")
@@ -57,9 +55,6 @@ public final class KeyCommand implements Callable<Integer> {
     @Mixin
     private Report report;
 
-    /**
-     * Creates the command.
-     */
     public KeyCommand() {
     }
 

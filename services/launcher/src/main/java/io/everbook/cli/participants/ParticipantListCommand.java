@@ -29,9 +29,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * {@code everbook participants list} prints the participants, sessions and keys in a site's key file.
- */
+/** {@code everbook participants list} prints the participants, sessions and keys in a site's key file. */
 @Command(name = "list",
     description = "List the participants with their sessions, keys and quotas. Run this on a site's host.")
 final class ParticipantListCommand implements Callable<Integer> {

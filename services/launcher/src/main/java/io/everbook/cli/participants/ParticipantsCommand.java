@@ -18,18 +18,13 @@ import picocli.CommandLine.Parameters;
 import java.util.List;
 import java.util.Set;
 
-/**
- * {@code everbook participants} manages authentication, authorisation and quotas on a running cluster.
- */
+/** {@code everbook participants} manages authentication, authorisation and quotas on a running cluster. */
 @Command(
     name = "participants",
     description = "Manage participants and their sessions, keys and quotas on a running cluster. Exits with 1 if a"
         + " change is rejected or awaits approval.",
     subcommands = {DefineKeyCommand.class, ParticipantListCommand.class, RecoverKeyCommand.class})
 public final class ParticipantsCommand {
-    /**
-     * Creates the command.
-     */
     public ParticipantsCommand() {
     }
 

@@ -18,7 +18,6 @@ import java.nio.file.Path;
 public final class SecretCommand {
     private static final String NEW_FILE = "New file for the secret, readable only by its owner.";
 
-    /** Creates the command. */
     public SecretCommand() {
     }
 

@@ -34,9 +34,6 @@ public final class ClassesCommand implements Callable<Integer> {
     @Mixin
     private Report report;
 
-    /**
-     * Creates the command.
-     */
     public ClassesCommand() {
     }
 

@@ -18,9 +18,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 
-/**
- * {@code everbook console} runs the monitoring server until the process is stopped.
- */
+/** {@code everbook console} runs the monitoring server until the process is stopped. */
 @Command(name = "console", description = "Serve Prometheus metrics, health checks and a status page for the cluster.")
 public final class ConsoleCommand implements Callable<Integer> {
     @Option(names = "--config", paramLabel = "FILE", required = true,

@@ -14,9 +14,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 
-/**
- * {@code everbook gateway} runs a FIX and JSON gateway until the process is stopped.
- */
+/** {@code everbook gateway} runs a FIX and JSON gateway until the process is stopped. */
 @Command(name = "gateway", description = "Run a FIX and JSON gateway that connects to the cluster.")
 public final class GatewayCommand implements Callable<Integer> {
     @Option(names = "--config", paramLabel = "FILE", required = true,
@@ -30,7 +28,6 @@ public final class GatewayCommand implements Callable<Integer> {
     @Mixin
     private Report report;
 
-    /** Creates the command. */
     public GatewayCommand() {
     }
 

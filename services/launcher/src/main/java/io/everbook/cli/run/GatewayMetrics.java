@@ -19,9 +19,7 @@ import java.util.function.ToLongFunction;
 import java.util.stream.DoubleStream;
 import java.util.stream.LongStream;
 
-/**
- * Exposes a gateway's status as Prometheus metrics and health checks.
- */
+/** Exposes a gateway's status as Prometheus metrics and health checks. */
 final class GatewayMetrics {
     private final PrometheusRegistry registry = new PrometheusRegistry();
     private final Supplier<GatewayStatus> status;

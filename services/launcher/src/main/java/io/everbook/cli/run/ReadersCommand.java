@@ -18,9 +18,7 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 
-/**
- * {@code everbook readers} runs a site's journal readers in a separate process.
- */
+/** {@code everbook readers} runs a site's journal readers in a separate process. */
 @Command(
     name = "readers",
     description = "Run a site's journal readers (outcomes, market data and drop copy) in a separate process on the"
@@ -36,9 +34,6 @@ public final class ReadersCommand implements Callable<Integer> {
     @Mixin
     private Report report;
 
-    /**
-     * Creates the command.
-     */
     public ReadersCommand() {
     }
 
@@ -72,8 +67,6 @@ public final class ReadersCommand implements Callable<Integer> {
      * Starts readers that report their failures on standard error.
      *
      * @param site the site whose journal they read.
-     * @param kinds the readers to start.
-     * @return the running readers.
      */
     public static Readers launch(final SiteConfig site, final Set<ReaderKind> kinds) {
         return Readers.launch(ReadersConfig.of(site, kinds).messages(Log.of(Readers.class)::warn).conclude());

@@ -18,9 +18,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 
-/**
- * {@code everbook site} runs one site until the process is stopped, and prints a line at each state change.
- */
+/** {@code everbook site} runs one site until the process is stopped, and prints a line at each state change. */
 @Command(
     name = "site",
     description = "Run a site: a voting member or a standby.")
@@ -49,9 +47,6 @@ public final class SiteCommand implements Callable<Integer> {
     @Mixin
     private Report report;
 
-    /**
-     * Creates the command.
-     */
     public SiteCommand() {
     }
 

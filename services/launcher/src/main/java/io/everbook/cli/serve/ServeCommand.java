@@ -39,9 +39,7 @@ import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 
-/**
- * {@code everbook serve} runs a sandbox exchange and a gateway in one process, for trying out FIX and JSON clients.
- */
+/** {@code everbook serve} runs a sandbox exchange and a gateway in one process, for trying out FIX and JSON clients. */
 @Command(
     name = "serve",
     description = "Run a sandbox exchange in one process, with FIX and JSON on loopback, two spot instruments, a"
@@ -93,7 +91,6 @@ public final class ServeCommand implements Callable<Integer> {
             + " start, and the sessions' accounts receive funds.")
     private Path venue;
 
-    /** Creates the command. */
     public ServeCommand() {
     }
 

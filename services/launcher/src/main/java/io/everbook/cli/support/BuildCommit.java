@@ -2,9 +2,7 @@ package io.everbook.cli.support;
 
 import java.nio.file.Path;
 
-/**
- * Finds the git commit of the running program, so that a report can be reproduced. Stateless.
- */
+/** Finds the git commit of the running program, so that a report can be reproduced. Stateless. */
 public final class BuildCommit {
     private BuildCommit() {
     }

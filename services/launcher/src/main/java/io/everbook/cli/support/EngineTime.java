@@ -4,11 +4,7 @@ import io.everbook.site.PeerStatus;
 
 import java.time.Instant;
 
-/**
- * Compares engine time with the clock of the leader, for {@code status} and {@code doctor}.
- *
- * @param leader the leader's status.
- */
+/** Compares engine time with the clock of the leader, for {@code status} and {@code doctor}. */
 public record EngineTime(PeerStatus leader) {
     /** What to do if engine time is ahead. */
     public static final String FIX = "see \"Engine time is ahead\" in docs/operate/troubleshooting.md";

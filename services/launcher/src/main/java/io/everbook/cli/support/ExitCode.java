@@ -1,8 +1,6 @@
 package io.everbook.cli.support;
 
-/**
- * The exit codes of all commands.
- */
+/** The exit codes of all commands. */
 public final class ExitCode {
     /** The command succeeded and all checks passed. */
     public static final int DONE = 0;

@@ -1,8 +1,6 @@
 package io.everbook.cli.support;
 
-/**
- * Detects optional modules of the Java runtime. Thread-safe.
- */
+/** Detects optional modules of the Java runtime. Thread-safe. */
 public final class JavaRuntime {
     /** The message to print if {@link #hasCompiler()} is false. */
     public static final String NO_COMPILER = "outcomes need a JDK, and this Java has no compiler (jdk.compiler)";

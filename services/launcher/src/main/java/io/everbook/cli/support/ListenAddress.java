@@ -6,9 +6,7 @@ import picocli.CommandLine.TypeConversionException;
 
 import java.net.InetSocketAddress;
 
-/**
- * Parses a listen address of the form {@code [IP:]PORT}. The default IP address is loopback.
- */
+/** Parses a listen address of the form {@code [IP:]PORT}. The default IP address is loopback. */
 public final class ListenAddress implements ITypeConverter<InetSocketAddress> {
     /** Creates an instance for the command-line parser. */
     public ListenAddress() {

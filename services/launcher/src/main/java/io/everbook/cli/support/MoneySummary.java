@@ -12,11 +12,7 @@ public final class MoneySummary {
     private MoneySummary() {
     }
 
-    /**
-     * {@return whether a site's build and logic version have a safe mark}
-     *
-     * @param status the site's status.
-     */
+    /** {@return whether a site's build and logic version have a safe mark} */
     public static boolean isIn(final PeerStatus status) {
         return status.money() != null && Feature.SAFE_MARK.isIn(status.logicVersion());
     }

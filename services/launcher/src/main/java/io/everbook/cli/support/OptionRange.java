@@ -3,9 +3,7 @@ package io.everbook.cli.support;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 
-/**
- * Validates numeric options, so that a value out of range is reported as a usage error before the command starts.
- */
+/** Validates numeric options, so that a value out of range is reported as a usage error before the command starts. */
 public final class OptionRange {
     private OptionRange() {
     }

@@ -8,18 +8,14 @@ import picocli.CommandLine.Option;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
-/**
- * A mixin that reads credentials from a file or the environment, which keeps them out of the process list.
- */
+/** A mixin that reads credentials from a file or the environment, which keeps them out of the process list. */
 public final class OwnCredentials {
     @Option(names = "--credentials-file", paramLabel = "FILE",
         description = "File that contains PARTICIPANT:SECRET, as written by 'everbook key --to' (default: the"
             + " credentials in the environment variable EVERBOOK_CREDENTIALS).")
     private Path file;
 
-    /**
-     * Creates the mixin.
-     */
+    /** Creates the mixin. */
     public OwnCredentials() {
     }
 

@@ -23,9 +23,7 @@ public final class Report {
     @Option(names = "--json", description = "Print the result as one JSON object on the last line.")
     private boolean json;
 
-    /**
-     * Creates an empty report.
-     */
+    /** Creates an empty report. */
     public Report() {
     }
 
@@ -56,9 +54,7 @@ public final class Report {
     /**
      * Sets a field of the JSON object; fields keep the order in which they were first set.
      *
-     * @param key   of the field.
      * @param value a number, text, boolean, list or map of these.
-     * @return this.
      */
     public Report field(final String key, final Object value) {
         fields.put(key, value);
@@ -77,7 +73,6 @@ public final class Report {
      * Encodes a value as JSON on one line.
      *
      * @param value a number, text, boolean, list or map of these.
-     * @return the text.
      */
     public static String toJson(final Object value) {
         return Json.of(value);

@@ -13,11 +13,7 @@ public final class RequestIds {
     private RequestIds() {
     }
 
-    /**
-     * {@return the id as text if it is plain, and otherwise as a UUID}
-     *
-     * @param id the request id.
-     */
+    /** {@return the id as text if it is plain, and otherwise as a UUID} */
     public static String text(final UUID id) {
         final String text = ClientOrderId.text(id);
         return PLAIN.matcher(text).matches() ? text : id.toString();

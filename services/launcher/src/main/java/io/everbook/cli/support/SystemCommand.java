@@ -11,9 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/**
- * Runs external programs and waits for them to exit. Thread-safe.
- */
+/** Runs external programs and waits for them to exit. Thread-safe. */
 public final class SystemCommand {
     private SystemCommand() {
     }

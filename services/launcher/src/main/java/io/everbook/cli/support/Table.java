@@ -9,9 +9,7 @@ import java.util.StringJoiner;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/**
- * Formats rows as aligned columns, in colour on a terminal. Not thread-safe.
- */
+/** Formats rows as aligned columns, in colour on a terminal. Not thread-safe. */
 public final class Table {
     private final List<List<String>> rows = new ArrayList<>();
     private final List<Tone> tones = new ArrayList<>();

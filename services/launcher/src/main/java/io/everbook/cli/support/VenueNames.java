@@ -15,12 +15,7 @@ import java.util.stream.Stream;
 public final class VenueNames {
     private final Map<NameKind, Map<Integer, String>> names = new EnumMap<>(NameKind.class);
 
-    /**
-     * An id and its name, which may be null. It prints as the name, or else as the id.
-     *
-     * @param id the id
-     * @param name the name
-     */
+    /** An id and its name, which may be null. It prints as the name, or else as the id. */
     public record Named(int id, String name) {
         @Override
         public String toString() {
@@ -34,34 +29,17 @@ public final class VenueNames {
             .forEach(kind -> names.put(kind, new HashMap<>()));
     }
 
-    /**
-     * Adds an engine's names.
-     *
-     * @param venue the engine's view
-     * @return this
-     */
+    /** Adds an engine's names. */
     public VenueNames addAll(final VenueView venue) {
         names.forEach((kind, byId) -> venue.named(kind).forEach(id -> byId.put(id, venue.name(kind, id))));
         return this;
     }
 
-    /**
-     * Sets a name. An empty one removes it.
-     *
-     * @param kind what is named
-     * @param id the id
-     * @param name the name
-     */
+    /** Sets a name. An empty one removes it. */
     public void put(final NameKind kind, final int id, final String name) {
         names.get(kind).compute(id, (key, before) -> name.isEmpty() ? null : name);
     }
 
-    /**
-     * {@return an id with its name}
-     *
-     * @param kind what is named
-     * @param id the id
-     */
     public Named of(final NameKind kind, final int id) {
         return new Named(id, names.get(kind).get(id));
     }
@@ -69,31 +47,19 @@ public final class VenueNames {
     /**
      * {@return the id that a name stands for, or else a number}
      *
-     * @param kind what is named
      * @param nameOrId a name or a decimal id
      */
     public Optional<Integer> find(final NameKind kind, final String nameOrId) {
         return named(kind, nameOrId).or(() -> number(nameOrId));
     }
 
-    /**
-     * {@return the id that a name stands for}
-     *
-     * @param kind what is named
-     * @param name the name
-     */
+    /** {@return the id that a name stands for} */
     public Optional<Integer> named(final NameKind kind, final String name) {
         return names.get(kind).entrySet().stream().filter(entry -> isSame(kind, entry.getValue(), name))
             .map(Map.Entry::getKey).findAny();
     }
 
-    /**
-     * {@return whether two texts are the same name}
-     *
-     * @param kind what is named
-     * @param name the name
-     * @param other the other name
-     */
+    /** {@return whether two texts are the same name} */
     public static boolean isSame(final NameKind kind, final String name, final String other) {
         return !name.isEmpty() && NameSyntax.key(kind, name).equals(NameSyntax.key(kind, other));
     }
@@ -115,7 +81,6 @@ public final class VenueNames {
      * {@return an amount of units as a decimal}
      *
      * @param units the amount in units
-     * @param places the number of decimal places
      */
     public static String decimal(final long units, final int places) {
         return BigDecimal.valueOf(units, places).toPlainString();

@@ -60,9 +60,6 @@ public final class NetworkCommand implements Callable<Integer> {
     @Mixin
     private Report report;
 
-    /**
-     * Creates the command.
-     */
     public NetworkCommand() {
     }
 

@@ -46,10 +46,8 @@ final class TunnelFiles {
     /**
      * Returns a host's public key, which is given, derived from a stored private key, or newly generated.
      *
-     * @param host the host's name.
      * @param given the key from the command line, or null.
      * @param wanted whether this host's files are being generated.
-     * @return the public key.
      */
     String publicKey(final String host, final String given, final boolean wanted) {
         final String stored = root == null || !Files.exists(path(host, "key")) ? null : read(path(host, "key"));

@@ -22,9 +22,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * The hosts of the tunnel and their addresses, validated before any file is written.
- */
+/** The hosts of the tunnel and their addresses, validated before any file is written. */
 final class TunnelPlan {
     private static final int MIN_IPV6_MTU = 1_280;
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]*");
@@ -36,10 +34,8 @@ final class TunnelPlan {
     /**
      * Validates addresses and endpoints.
      *
-     * @param config the configuration of any site.
      * @param sites the members and standbys.
      * @param endpoints the public endpoint of every site, by name.
-     * @param clients the tunnel address of every client, by name.
      * @throws EverbookException if a value is missing or invalid.
      */
     TunnelPlan(

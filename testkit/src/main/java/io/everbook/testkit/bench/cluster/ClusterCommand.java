@@ -36,9 +36,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
-/**
- * Implements {@code everbook bench cluster}, which measures running sites with an open loop at increasing rates.
- */
+/** Implements {@code everbook bench cluster}, which measures running sites with an open loop at increasing rates. */
 @Command(
     name = "cluster",
     description = "Measure the latency of your running sites at a series of rates. This writes to their journals.")
@@ -94,7 +92,6 @@ public final class ClusterCommand implements Callable<Integer> {
     @Option(names = "--yes", description = "Run the benchmark. Without this option, only describe what it would do.")
     private boolean confirmed;
 
-    /** Creates the command. */
     public ClusterCommand() {
     }
 

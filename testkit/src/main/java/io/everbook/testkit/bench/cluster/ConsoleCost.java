@@ -14,9 +14,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.DoubleSupplier;
 import java.util.function.Supplier;
 
-/**
- * Measures the throughput of three sites alternately with and without a console that is scraped every second.
- */
+/** Measures the throughput of three sites alternately with and without a console that is scraped every second. */
 final class ConsoleCost {
     private final ReplicationSettings settings;
     private final Report report;

@@ -8,9 +8,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/**
- * Measures the CPU time that processes, or the threads of a site, use during an interval.
- */
+/** Measures the CPU time that processes, or the threads of a site, use during an interval. */
 final class CpuMeter {
     private static final double NS_PER_US = 1_000;
     private static final double HUNDREDTHS = 100;
@@ -62,11 +60,7 @@ final class CpuMeter {
         return new CpuMeter(() -> ThreadTimes.of(pid));
     }
 
-    /**
-     * {@return the CPU microseconds per command since the last call or the start, by process name}
-     *
-     * @param commands the number of commands.
-     */
+    /** {@return the CPU microseconds per command since the last call or the start, by process name} */
     Map<String, Double> perCommand(final double commands) {
         final Map<String, Long> now = readings.get();
         final Map<String, Double> used = new LinkedHashMap<>();

@@ -13,9 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/**
- * The baseline: three members with a site's Aeron settings that run the {@link EchoService}.
- */
+/** The baseline: three members with a site's Aeron settings that run the {@link EchoService}. */
 final class EchoCluster extends MeasuredCluster {
     private final MessageSizes sizes;
 

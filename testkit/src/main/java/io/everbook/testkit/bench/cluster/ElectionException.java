@@ -2,9 +2,7 @@ package io.everbook.testkit.bench.cluster;
 
 import io.everbook.api.EverbookException;
 
-/**
- * Thrown when a leader change invalidates a measurement.
- */
+/** Thrown when a leader change invalidates a measurement. */
 final class ElectionException extends EverbookException {
     private static final long serialVersionUID = 1L;
 

@@ -14,9 +14,7 @@ import io.everbook.protocol.Reason;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/**
- * Sends a flow through an {@link ExchangeClient} with batching. The loss of the leader ends the measurement.
- */
+/** Sends a flow through an {@link ExchangeClient} with batching. The loss of the leader ends the measurement. */
 final class ExchangeSession implements LoadSession, EventListener, ClientObserver {
     private final ExchangeClient client;
     private final Supplier<Command<?>> flow;

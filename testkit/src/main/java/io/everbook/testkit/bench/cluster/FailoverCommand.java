@@ -92,9 +92,6 @@ public final class FailoverCommand implements Callable<Integer> {
         description = "Seed for the pauses of --calm on the map (default: ${DEFAULT-VALUE}).")
     private long seed;
 
-    /**
-     * Creates the command.
-     */
     public FailoverCommand() {
     }
 

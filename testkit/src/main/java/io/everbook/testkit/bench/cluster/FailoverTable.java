@@ -28,7 +28,6 @@ final class FailoverTable {
     /**
      * Prepares the measurement.
      *
-     * @param report receives the results.
      * @param rate commands per second.
      * @param steadyMs the trading time before each kill.
      * @param settings additional configuration properties for every site.

@@ -31,12 +31,7 @@ public final class FirstOrders {
         this.report = report;
     }
 
-    /**
-     * Runs the benchmark.
-     *
-     * @param report receives the results.
-     * @param warmUpMs the value of {@code site.warmUp}.
-     */
+    /** Runs the benchmark. */
     public static void measure(final Report report, final int warmUpMs) {
         try (LoadDriver driver = new LoadDriver()) {
             final FirstOrders trial = new FirstOrders(driver, report);

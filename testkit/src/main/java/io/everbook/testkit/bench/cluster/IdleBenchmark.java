@@ -6,9 +6,7 @@ import io.everbook.testkit.process.Rig;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Measures the CPU usage of three idle sites, and the latency of the first command after the idle period.
- */
+/** Measures the CPU usage of three idle sites, and the latency of the first command after the idle period. */
 final class IdleBenchmark {
     private static final double WARM_UP_SECONDS = 10;
     /** The JIT compilers keep working for some seconds after the load has ended. */

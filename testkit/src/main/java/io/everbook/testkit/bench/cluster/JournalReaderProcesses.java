@@ -13,9 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/**
- * Runs one journal reader process for each site.
- */
+/** Runs one journal reader process for each site. */
 final class JournalReaderProcesses implements AutoCloseable {
     private static final long START_MS = 30_000;
     private static final long CATCH_UP_MS = 30_000;
@@ -23,12 +21,7 @@ final class JournalReaderProcesses implements AutoCloseable {
     private final List<ChildProcess> processes = new ArrayList<>();
     private final List<SiteProcess> sites;
 
-    /**
-     * Starts the readers.
-     *
-     * @param sites the sites whose journals to read.
-     * @param workspace the directories of the sites.
-     */
+    /** Starts the readers. */
     JournalReaderProcesses(final List<SiteProcess> sites, final Workspace workspace) {
         this.sites = sites;
         for (final SiteProcess site : sites) {

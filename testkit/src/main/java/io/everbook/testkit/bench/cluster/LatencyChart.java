@@ -5,9 +5,7 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
-/**
- * Draws latency percentiles on a logarithmic axis against the achieved throughput, as SVG.
- */
+/** Draws latency percentiles on a logarithmic axis against the achieved throughput, as SVG. */
 final class LatencyChart {
     private static final int LEFT = 84;
     private static final int RIGHT = 720;

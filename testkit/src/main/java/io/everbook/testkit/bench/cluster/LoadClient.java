@@ -96,7 +96,6 @@ final class LoadClient implements AutoCloseable {
      * for a full window counts. Commands that are still unsent after twice the duration are given up, and recorded with
      * the time that they have waited, which is a lower bound.
      *
-     * @param seconds the duration.
      * @param rate commands per second.
      * @return one time in nanoseconds for each scheduled command.
      */

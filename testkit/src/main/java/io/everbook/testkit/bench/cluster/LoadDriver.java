@@ -11,9 +11,7 @@ import org.agrona.CloseHelper;
 import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 
-/**
- * The load generator's embedded media driver, which has the same settings as a site's driver.
- */
+/** The load generator's embedded media driver, which has the same settings as a site's driver. */
 final class LoadDriver implements AutoCloseable {
     private static final int TERM_LENGTH = 1 << 20;
     private final Workspace workspace = new Workspace("bench-load", null);

@@ -47,7 +47,6 @@ abstract class MeasuredCluster {
     /**
      * Starts the cluster, measures it and stops it.
      *
-     * @return the results.
      * @throws ElectionException if the leader changed during the measurement.
      */
     final RoundResult measure() {
@@ -57,7 +56,6 @@ abstract class MeasuredCluster {
     /**
      * Starts the cluster, runs it at full load without batching, and stops it.
      *
-     * @param seconds the duration.
      * @return responses per second.
      * @throws ElectionException if the leader changed meanwhile.
      */
@@ -70,7 +68,6 @@ abstract class MeasuredCluster {
      *
      * @param task with a client whose load has begun.
      * @param <T> the result type.
-     * @return the result.
      * @throws ElectionException if the leader changed meanwhile.
      */
     final <T> T loaded(final BiFunction<LoadClient, Rig, T> task) {

@@ -109,9 +109,6 @@ public final class ReplicationCommand implements Callable<Integer> {
     @Option(names = "--map", description = "Only measure on the realistic map.")
     private boolean onlyMap;
 
-    /**
-     * Creates the command.
-     */
     public ReplicationCommand() {
     }
 

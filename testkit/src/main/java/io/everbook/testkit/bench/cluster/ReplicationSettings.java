@@ -10,7 +10,6 @@ import java.util.Set;
 /**
  * The settings of a comparison between the exchange and the echo baseline.
  *
- * @param rounds the number of rounds.
  * @param warmUpSeconds the warm-up time of each side in each round.
  * @param seconds the duration of each throughput measurement.
  * @param window the commands in flight while throughput is measured.

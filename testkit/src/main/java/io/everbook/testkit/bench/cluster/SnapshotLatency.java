@@ -37,7 +37,6 @@ public final class SnapshotLatency {
      * Starts three sites and measures them.
      *
      * @param snapshots the number of snapshots of each kind, each of which takes ten seconds.
-     * @return the results.
      */
     public static SnapshotLatency measure(final int snapshots) {
         final SnapshotLatency answers = new SnapshotLatency(snapshots);

@@ -22,7 +22,6 @@ final class StabilityBenchmark {
     /**
      * Prepares the benchmark.
      *
-     * @param report receives the results.
      * @param sites additional configuration properties for every site.
      */
     StabilityBenchmark(final Report report, final Map<String, String> sites) {
@@ -33,7 +32,6 @@ final class StabilityBenchmark {
     /**
      * Runs the benchmark.
      *
-     * @param minutes the duration.
      * @return the number of elections.
      */
     int run(final double minutes) {

@@ -4,9 +4,7 @@ import java.io.PrintWriter;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/**
- * Prints each step of a benchmark with the elapsed time. Unlike a progress bar, it also works without a terminal.
- */
+/** Prints each step of a benchmark with the elapsed time. Unlike a progress bar, it also works without a terminal. */
 final class StepLog implements Consumer<String> {
     private final long startNs = System.nanoTime();
     private final PrintWriter err;

@@ -11,9 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/**
- * Reads a site's CPU time per thread from Linux. Each thread corresponds to one stage of a command.
- */
+/** Reads a site's CPU time per thread from Linux. Each thread corresponds to one stage of a command. */
 final class ThreadTimes {
     private static final String OTHERS = "others";
     /** The prefixes of the thread names. A single-threaded driver is named after its directory. */

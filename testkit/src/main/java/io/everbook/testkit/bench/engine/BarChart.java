@@ -5,9 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/**
- * Draws a grouped bar chart as SVG, with one bar per series in each group and the value above each bar.
- */
+/** Draws a grouped bar chart as SVG, with one bar per series in each group and the value above each bar. */
 final class BarChart {
     private static final String[] COLOURS = {"#1b6ca8", "#4fb0e5", "#b3541e", "#e39a6d", "#8a8a8a"};
     /** Legend texts for the series whose names, which are also JSON keys, do not explain themselves. */
@@ -39,10 +37,8 @@ final class BarChart {
     /**
      * Draws a chart.
      *
-     * @param title the title.
      * @param groups values by series, by the name under them.
      * @param series in the order of their bars, at most five.
-     * @param format the format of a value.
      * @return the SVG document.
      */
     static String draw(

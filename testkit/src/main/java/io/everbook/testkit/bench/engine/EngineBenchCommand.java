@@ -73,9 +73,6 @@ public final class EngineBenchCommand implements Callable<Integer> {
     private final Map<String, Map<String, Double>> latencies = new LinkedHashMap<>();
     private long started;
 
-    /**
-     * Creates the command.
-     */
     public EngineBenchCommand() {
     }
 

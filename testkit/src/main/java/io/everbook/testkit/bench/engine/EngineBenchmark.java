@@ -18,9 +18,7 @@ import java.util.function.Consumer;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 
-/**
- * Benchmarks all engines on one flow. In each fork the engines run in turn, each in its own JVM.
- */
+/** Benchmarks all engines on one flow. In each fork the engines run in turn, each in its own JVM. */
 final class EngineBenchmark {
     static final String CORE = "core";
     static final String FULL_PATH = "front-door";

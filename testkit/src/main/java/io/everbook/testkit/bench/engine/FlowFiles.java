@@ -8,9 +8,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/**
- * Finds the order flows of the benchmarks by name. It also declares the option {@code --data}.
- */
+/** Finds the order flows of the benchmarks by name. It also declares the option {@code --data}. */
 public final class FlowFiles {
     /** The end of the name of a file with the orders of a real market. */
     public static final String MARKET_SUFFIX = "-orders.csv.gz";
@@ -33,7 +31,6 @@ public final class FlowFiles {
     /**
      * Finds a flow.
      *
-     * @param flow the name of the flow.
      * @return the file of a recorded flow, or the name of a generated one.
      * @throws EverbookException if the file is missing.
      */

@@ -32,7 +32,6 @@ public final class PipelineBenchCommand implements Callable<Integer> {
     @Mixin
     private PipelineOptions options;
 
-    /** Creates the command. */
     public PipelineBenchCommand() {
     }
 

@@ -7,9 +7,7 @@ import picocli.CommandLine.Option;
 import java.nio.file.Path;
 import java.util.List;
 
-/**
- * The options of {@code bench pipeline}, which the command and its child process share.
- */
+/** The options of {@code bench pipeline}, which the command and its child process share. */
 public final class PipelineOptions {
     /** Bounds the memory and the journal of a latency round at a high rate. */
     private static final int MAX_LATENCY_COMMANDS = 20_000_000;
@@ -62,7 +60,6 @@ public final class PipelineOptions {
     @Option(names = "--alone", description = "Measure only Everbook, for example under a profiler.")
     private boolean alone;
 
-    /** Creates the options. */
     public PipelineOptions() {
     }
 

@@ -68,7 +68,6 @@ public final class ExchangeBenchCommand implements Callable<Integer> {
         description = "The first of the site's six UDP ports on loopback (default: ${DEFAULT-VALUE}).")
     private int port;
 
-    /** Creates the command. */
     public ExchangeBenchCommand() {
     }
 

@@ -16,9 +16,7 @@ import picocli.CommandLine.Spec;
 
 import java.util.concurrent.Callable;
 
-/**
- * {@code everbook bench gateway}: the latency, throughput, memory and start time of a gateway.
- */
+/** {@code everbook bench gateway}: the latency, throughput, memory and start time of a gateway. */
 @Command(
     name = "gateway",
     description =
@@ -64,9 +62,7 @@ public final class GatewayBenchCommand implements Callable<Integer> {
             + " (default: ${DEFAULT-VALUE}).")
     private int trades;
 
-    /**
-     * For picocli.
-     */
+    /** For picocli. */
     public GatewayBenchCommand() {
     }
 

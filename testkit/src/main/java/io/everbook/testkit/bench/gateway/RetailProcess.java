@@ -45,7 +45,6 @@ public final class RetailProcess {
     /**
      * Runs the process.
      *
-     * @param args its directory.
      * @throws IOException if the standard input cannot be read.
      * @throws InterruptedException if it is interrupted.
      */

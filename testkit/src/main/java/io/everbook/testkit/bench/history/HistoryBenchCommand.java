@@ -54,7 +54,6 @@ public final class HistoryBenchCommand implements Callable<Integer> {
         description = "Rows of the larger tables; the smaller ones have a tenth (default: ${DEFAULT-VALUE}).")
     private int rows;
 
-    /** Creates the command. */
     public HistoryBenchCommand() {
     }
 

@@ -24,11 +24,9 @@ public final class BusyWriter {
     /**
      * Starts the process and waits until it is writing.
      *
-     * @param journal the directory of the journal.
      * @param records the number of existing records.
      * @param recordsAFile how many of them a file holds.
      * @param logs directory of the process's output.
-     * @return the process.
      */
     static ChildProcess start(final Path journal, final long records, final long recordsAFile, final Path logs) {
         final AtomicBoolean writes = new AtomicBoolean();

@@ -73,9 +73,6 @@ public final class JournalBenchCommand implements Callable<Integer> {
 
     private final Map<String, List<Double>> rates = new LinkedHashMap<>();
 
-    /**
-     * Creates the command.
-     */
     public JournalBenchCommand() {
     }
 

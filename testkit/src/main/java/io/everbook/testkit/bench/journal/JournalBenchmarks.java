@@ -25,9 +25,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.BiConsumer;
 
-/**
- * The individual journal measurements. Each uses its own directory and deletes it afterwards.
- */
+/** The individual journal measurements. Each uses its own directory and deletes it afterwards. */
 final class JournalBenchmarks {
     private static final int PRECISION = 3;
     private static final long SEED = 7;
@@ -125,7 +123,6 @@ final class JournalBenchmarks {
      * Measures commands per second alternately with a paused reader process and after that process has exited. Both use
      * the same journal, because starting processes and deleting files affect the machine more than a reader does.
      *
-     * @param rounds the number of rounds.
      * @param rates receives the two rates of each round, the one with the reader first.
      */
     void besidePausedReader(final int rounds, final BiConsumer<Double, Double> rates) {

@@ -8,9 +8,7 @@ import io.everbook.protocol.OrderAcceptedDecoder;
 
 import java.nio.file.Path;
 
-/**
- * Counts the accepted orders in a journal and keeps the ids of the newest ones. Not thread-safe.
- */
+/** Counts the accepted orders in a journal and keeps the ids of the newest ones. Not thread-safe. */
 final class JournalOrders {
     /** This is fewer than the number of closed orders that an outcome store retains by default. */
     private static final int KEPT = 1 << 17;
@@ -25,12 +23,7 @@ final class JournalOrders {
     private JournalOrders() {
     }
 
-    /**
-     * Reads a journal from end to end.
-     *
-     * @param directory the directory of the journal.
-     * @return its orders.
-     */
+    /** Reads a journal from end to end. */
     static JournalOrders read(final Path directory) {
         final JournalOrders orders = new JournalOrders();
         try (JournalReader reader = JournalReader.open(directory)) {

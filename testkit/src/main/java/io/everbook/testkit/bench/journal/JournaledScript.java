@@ -24,11 +24,7 @@ final class JournaledScript implements AutoCloseable {
     private final JournalWriter journal;
     private final CommandPipeline pipeline;
 
-    /**
-     * Creates a journal and applies the commands that precede the repeated block.
-     *
-     * @param directory the directory of the journal.
-     */
+    /** Creates a journal and applies the commands that precede the repeated block. */
     JournaledScript(final Path directory) {
         this(directory, StopPoints.NONE);
     }
@@ -36,7 +32,6 @@ final class JournaledScript implements AutoCloseable {
     /**
      * Creates a journal and applies the commands that precede the repeated block.
      *
-     * @param directory the directory of the journal.
      * @param stopPoints called before and after each append.
      */
     JournaledScript(final Path directory, final StopPoints stopPoints) {
@@ -49,11 +44,7 @@ final class JournaledScript implements AutoCloseable {
         return JournalConfig.builder().directory(directory).conclude();
     }
 
-    /**
-     * Applies the next commands.
-     *
-     * @param commands the number of commands.
-     */
+    /** Applies the next commands. */
     void play(final long commands) {
         for (long i = 0; i < commands; i++) {
             process(Script.TRADER_CONNECTION, block.next());

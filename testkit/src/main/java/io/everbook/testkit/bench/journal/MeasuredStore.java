@@ -7,19 +7,12 @@ import io.everbook.outcome.OutcomeStore;
 import java.nio.file.Path;
 import java.util.function.Consumer;
 
-/**
- * An outcome store with default settings, which must stay open throughout a measurement. Not thread-safe.
- */
+/** An outcome store with default settings, which must stay open throughout a measurement. Not thread-safe. */
 final class MeasuredStore implements AutoCloseable {
     private final OutcomeStore store;
     private String lastMessage = "no error was reported";
 
-    /**
-     * Creates the store, which opens in its first duty cycle.
-     *
-     * @param directory the directory of the store.
-     * @param journal directory of the journal.
-     */
+    /** Creates the store, which opens in its first duty cycle. */
     MeasuredStore(final Path directory, final Path journal) {
         this(directory, journal, builder -> { });
     }
@@ -27,8 +20,6 @@ final class MeasuredStore implements AutoCloseable {
     /**
      * Creates a store with a modified setting.
      *
-     * @param directory the directory of the store.
-     * @param journal directory of the journal.
      * @param setting modifies the store's settings.
      */
     MeasuredStore(final Path directory, final Path journal, final Consumer<OutcomeConfig.Builder> setting) {

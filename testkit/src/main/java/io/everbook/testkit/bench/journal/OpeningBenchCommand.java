@@ -80,9 +80,6 @@ public final class OpeningBenchCommand implements Callable<Integer> {
         description = "Directory on the disk to measure (default: a temporary directory).")
     private Path directory;
 
-    /**
-     * Creates the command.
-     */
     public OpeningBenchCommand() {
     }
 

@@ -10,9 +10,7 @@ import io.everbook.testkit.process.Waiting;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/**
- * A journal reader process that is suspended while it tails the journal.
- */
+/** A journal reader process that is suspended while it tails the journal. */
 final class PausedReader implements AutoCloseable {
     private static final long START_MS = 30_000;
     private final ChildProcess process;
@@ -20,7 +18,6 @@ final class PausedReader implements AutoCloseable {
     /**
      * Starts the reader, waits until it tails the journal, and suspends it.
      *
-     * @param journal directory of the journal.
      * @param logs directory of the process's output.
      */
     PausedReader(final Path journal, final Path logs) {

@@ -27,7 +27,6 @@ final class StoreBenchmark implements AutoCloseable {
      * Makes the journal.
      *
      * @param root a directory on the disk to measure.
-     * @param commands the number of commands.
      */
     StoreBenchmark(final Path root, final long commands) {
         this.commands = commands;

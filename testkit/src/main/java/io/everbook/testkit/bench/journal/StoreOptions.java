@@ -9,9 +9,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/**
- * The command-line options of the outcome store benchmarks.
- */
+/** The command-line options of the outcome store benchmarks. */
 final class StoreOptions {
     private static final int MAX_RATE = 1_000_000;
     private static final int MAX_SECONDS = 60;
@@ -41,9 +39,7 @@ final class StoreOptions {
     /**
      * Runs the benchmarks.
      *
-     * @param disk a directory on the disk to measure.
      * @param records the length of the journal from which a store is built.
-     * @return the results of each benchmark, by name.
      */
     Map<String, Map<String, Object>> measure(final Path disk, final long records) {
         final Map<String, Map<String, Object>> figures = new LinkedHashMap<>();

@@ -32,13 +32,7 @@ final class StoreQueries implements AutoCloseable {
     private final JournalOrders orders;
     private final long sequence;
 
-    /**
-     * Opens the store for queries.
-     *
-     * @param directory the directory of the store.
-     * @param commands the number of commands.
-     * @param orders the orders of the journal.
-     */
+    /** Opens the store for queries. */
     StoreQueries(final Path directory, final long commands, final JournalOrders orders) {
         this.commands = commands;
         this.orders = orders;

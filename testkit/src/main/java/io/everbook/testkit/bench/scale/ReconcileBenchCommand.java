@@ -43,7 +43,6 @@ public final class ReconcileBenchCommand implements Callable<Integer> {
     private record Result(long balances, long wallMs, long cpuMs, long peakResidentMb) {
     }
 
-    /** Creates the command. */
     public ReconcileBenchCommand() {
     }
 

@@ -11,10 +11,9 @@ import java.util.function.Supplier;
 /**
  * One case of {@link ScaleCommand}.
  *
- * @param name     selects it on the command line.
- * @param size     the smaller of its two sizes.
- * @param unit     what its work is counted in.
- * @param engine   the engine's settings.
+ * @param name selects it on the command line.
+ * @param size the smaller of its two sizes.
+ * @param unit what its work is counted in.
  * @param scenario builds the state and the work.
  */
 record ScaleCase(String name, int size, String unit, Supplier<EngineConfig> engine, Scenario scenario) {

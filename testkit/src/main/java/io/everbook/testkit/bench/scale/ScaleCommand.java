@@ -63,7 +63,6 @@ public final class ScaleCommand implements Callable<Integer> {
 
     private boolean passed = true;
 
-    /** Creates the command. */
     public ScaleCommand() {
     }
 

@@ -31,9 +31,6 @@ public final class SnapshotCommand implements Callable<Integer> {
         description = "Directory on the disk to measure (default: a temporary directory).")
     private Path parent;
 
-    /**
-     * Creates the command.
-     */
     public SnapshotCommand() {
     }
 

@@ -16,9 +16,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
-/**
- * The command-line options that set the number and the size of the measured snapshots.
- */
+/** The command-line options that set the number and the size of the measured snapshots. */
 public final class SnapshotOptions {
     @Spec(Spec.Target.MIXEE)
     private CommandSpec command;
@@ -45,7 +43,6 @@ public final class SnapshotOptions {
      * Measures the snapshots in a new directory, which is deleted afterwards.
      *
      * @param parent a directory on the disk to measure, or null for the temporary directory.
-     * @return the results.
      * @throws IOException if the directory cannot be created.
      */
     public SnapshotResult measure(final Path parent) throws IOException {

@@ -7,7 +7,6 @@ import java.util.Map;
  * The results of the snapshot pause benchmark.
  *
  * @param orders the number of resting orders.
- * @param snapshots the number of snapshots.
  * @param middle the snapshot with the median pause.
  * @param worst the snapshot with the longest pause.
  * @param undisturbedNs the time of the slowest command without a snapshot.

@@ -27,7 +27,6 @@ public final class JournalFollower {
     /**
      * Follows a journal.
      *
-     * @param args the directory of the journal.
      * @throws IOException if standard input fails.
      */
     public static void main(final String[] args) throws IOException {

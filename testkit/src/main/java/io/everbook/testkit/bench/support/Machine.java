@@ -9,9 +9,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/**
- * Describes the machine, the JDK and the commit, which every benchmark report includes.
- */
+/** Describes the machine, the JDK and the commit, which every benchmark report includes. */
 public final class Machine {
     private static final Path CPU_INFO = Platform.proc("cpuinfo");
     private static final String UNKNOWN = "unknown";
@@ -19,11 +17,7 @@ public final class Machine {
     private Machine() {
     }
 
-    /**
-     * Adds the fields {@code machine}, {@code jdk} and {@code commit} to a report.
-     *
-     * @param report the report.
-     */
+    /** Adds the fields {@code machine}, {@code jdk} and {@code commit} to a report. */
     public static void describe(final Report report) {
         final Map<String, String> facts = facts();
         facts.forEach(report::field);

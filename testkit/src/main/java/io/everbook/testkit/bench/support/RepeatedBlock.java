@@ -11,9 +11,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
 
-/**
- * Repeats the script's command block endlessly, with new client order ids in each repetition.
- */
+/** Repeats the script's command block endlessly, with new client order ids in each repetition. */
 public final class RepeatedBlock {
     private final UnsafeBuffer[] block = Script.block().stream().map(RepeatedBlock::offHeap)
         .toArray(UnsafeBuffer[]::new);
@@ -24,11 +22,7 @@ public final class RepeatedBlock {
     public RepeatedBlock() {
     }
 
-    /**
-     * {@return an off-heap copy of some bytes}
-     *
-     * @param bytes the bytes to copy.
-     */
+    /** {@return an off-heap copy of some bytes} */
     public static UnsafeBuffer offHeap(final byte... bytes) {
         final UnsafeBuffer buffer = new UnsafeBuffer(ByteBuffer.allocateDirect(bytes.length));
         buffer.putBytes(0, bytes);

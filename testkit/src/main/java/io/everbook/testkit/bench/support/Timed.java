@@ -51,11 +51,7 @@ public record Timed(Histogram latency, long tookNs) {
         return count * (double) TimeUnit.SECONDS.toNanos(1) / tookNs;
     }
 
-    /**
-     * {@return a value rounded to three decimal places}
-     *
-     * @param value the value to round.
-     */
+    /** {@return a value rounded to three decimal places} */
     public static double rounded(final double value) {
         return Math.round(value * THOUSANDTHS) / THOUSANDTHS;
     }

@@ -176,9 +176,7 @@ public final class LoopDisk implements AutoCloseable {
         }
     }
 
-    /**
-     * Frees what was filled.
-     */
+    /** Frees what was filled. */
     public void free() {
         delete(directory.resolve(FILLER));
     }
@@ -225,9 +223,7 @@ public final class LoopDisk implements AutoCloseable {
         SystemCommand.run("mount", "-o", "remount,abort", directory.toString());
     }
 
-    /**
-     * Repairs a disk that failed. Processes that use it must have ended or be about to.
-     */
+    /** Repairs a disk that failed. Processes that use it must have ended or be about to. */
     public void repair() {
         cutPower();
         SystemCommand.run("sh", "-c", "e2fsck -f -p \"$0\" || [ $? -eq 1 ]", survivor.toString());

@@ -43,10 +43,8 @@ public final class MalformedMessages implements AutoCloseable {
     /**
      * Creates the sender without sending anything.
      *
-     * @param site the target.
      * @param from the local address to send from. When all sites use the loopback address, another address in
      *     127.0.0.0/8 makes the sender appear as an unknown host.
-     * @param seed the seed of the messages.
      */
     public MalformedMessages(final SiteMember site, final String from, final long seed) {
         this(site, SitePort.OWN, from, seed);
@@ -77,7 +75,6 @@ public final class MalformedMessages implements AutoCloseable {
     /**
      * Sends messages to every port at a limited rate.
      *
-     * @param toEachPort the number of messages for each port.
      * @param perSecond the maximum rate for each port.
      * @return how many were sent to all ports together.
      */

@@ -30,8 +30,6 @@ final class AddressPlan {
     /**
      * The host that sent a packet.
      *
-     * @param pool the pool that holds the packet.
-     * @param slot the packet's slot.
      * @return the host's index, negative or too large if it is none.
      */
     static int source(final PacketPool pool, final int slot) {
@@ -41,8 +39,6 @@ final class AddressPlan {
     /**
      * The host that a packet goes to.
      *
-     * @param pool the pool that holds the packet.
-     * @param slot the packet's slot.
      * @return the host's index, negative or too large if it is none.
      */
     static int destination(final PacketPool pool, final int slot) {

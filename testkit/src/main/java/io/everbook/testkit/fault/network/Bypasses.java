@@ -8,9 +8,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * The links that the kernel routes directly, which costs much less CPU time than the relay. Not thread-safe.
- */
+/** The links that the kernel routes directly, which costs much less CPU time than the relay. Not thread-safe. */
 final class Bypasses {
     private final Set<Link> open = new HashSet<>();
     private final String router;

@@ -23,8 +23,6 @@ public interface LibC {
     /**
      * Opens a file.
      *
-     * @param path the path of the file.
-     * @param flags the open flags.
      * @return the descriptor, or -1.
      */
     int open(String path, int flags);
@@ -33,7 +31,6 @@ public interface LibC {
      * Controls a device.
      *
      * @param fd the file descriptor.
-     * @param request the request code.
      * @param address the address of the request's argument.
      * @return 0, or -1.
      */
@@ -63,7 +60,6 @@ public interface LibC {
      * Waits until a descriptor is ready or the time is over.
      *
      * @param descriptors address of an array of {@code struct pollfd}.
-     * @param count the number of descriptors.
      * @param timeout address of a {@code struct timespec}, 0 for as long as it takes.
      * @param signals address of a signal mask, or 0.
      * @return how many are ready, or -1.

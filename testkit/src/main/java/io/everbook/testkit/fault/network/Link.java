@@ -8,13 +8,11 @@ import java.util.List;
  * A one-way network path between two hosts.
  *
  * @param from the sending host.
- * @param to the receiving host.
  */
 public record Link(String from, String to) {
     /**
      * Every link between two groups of hosts, both ways.
      *
-     * @param some   one group.
      * @param others the other, which shares no host with the first.
      * @return the links, none from a host to itself.
      */

@@ -7,7 +7,6 @@ import java.util.List;
  *
  * @param forwarded packets that reached the receiver's interface, including duplicates.
  * @param dropped packets lost for any reason.
- * @param duplicated duplicates created.
  * @param reordered packets that a later packet overtook.
  */
 public record LinkCounts(long forwarded, long dropped, long duplicated, long reordered) {

@@ -36,7 +36,6 @@ public record LinkFault(
     /**
      * {@return a fault that delays packets}
      *
-     * @param delay the delay of every packet.
      * @param jitter the maximum uniform variation in either direction.
      */
     public static LinkFault delayed(final Duration delay, final Duration jitter) {
@@ -90,11 +89,7 @@ public record LinkFault(
         return new LinkFault(false, 0, 0, 0, 0, 0, 0, bytesPerSecond, queueBytes, 0);
     }
 
-    /**
-     * {@return the combination of two faults, with summed delays and probabilities and the lower bandwidth}
-     *
-     * @param other fault.
-     */
+    /** {@return the combination of two faults, with summed delays and probabilities and the lower bandwidth} */
     public LinkFault and(final LinkFault other) {
         final LinkFault narrower = narrower(other) ? this : other;
         return new LinkFault(

@@ -66,7 +66,6 @@ public final class LinkFaults {
      * Drops all packets in one direction.
      *
      * @param from the sending host.
-     * @param to the receiving host.
      * @return the handle that lifts the fault.
      */
     public ActiveLinkFault cut(final String from, final String to) {
@@ -76,7 +75,6 @@ public final class LinkFaults {
     /**
      * Cuts a host off from all others, both ways.
      *
-     * @param host the host to isolate.
      * @return the handle that lifts the fault.
      */
     public ActiveLinkFault isolate(final String host) {
@@ -86,8 +84,6 @@ public final class LinkFaults {
     /**
      * Cuts two groups off from each other, both ways. Hosts in neither group reach both, as bridges do.
      *
-     * @param some one group.
-     * @param others the other.
      * @return the handle that lifts the fault.
      */
     public ActiveLinkFault partition(final Collection<String> some, final Collection<String> others) {
@@ -97,7 +93,6 @@ public final class LinkFaults {
     /**
      * Partitions the hosts into two groups that can both still reach one bridge host.
      *
-     * @param host the bridge.
      * @param group one group; the remaining hosts form the other.
      * @return the handle that lifts the fault.
      */
@@ -110,7 +105,6 @@ public final class LinkFaults {
     /**
      * Pulls a host's cable: its interface loses its carrier.
      *
-     * @param host the host whose cable it is.
      * @return the handle that lifts the fault.
      */
     public ActiveLinkFault unplug(final String host) {
@@ -142,11 +136,7 @@ public final class LinkFaults {
         sends.heal();
     }
 
-    /**
-     * Counts since the network was made.
-     *
-     * @return the counts of every link.
-     */
+    /** Counts since the network was made. */
     public Map<Link, LinkCounts> counts() {
         final List<String> words = List.of(relay.ask(RelayControl.COUNTS).split(" "));
         final Map<Link, LinkCounts> counts = new LinkedHashMap<>();

@@ -47,12 +47,7 @@ final class Namespaces implements AutoCloseable {
         return "v" + host;
     }
 
-    /**
-     * {@return a command line that runs a command in a network namespace, with shared files and mounts}
-     *
-     * @param namespace the namespace to run it in.
-     * @param command the command to run.
-     */
+    /** {@return a command line that runs a command in a network namespace, with shared files and mounts} */
     static List<String> inside(final String namespace, final List<String> command) {
         final List<String> line = new ArrayList<>(List.of("nsenter", "--net=" + DIRECTORY.resolve(namespace), "--"));
         line.addAll(command);
@@ -77,9 +72,7 @@ final class Namespaces implements AutoCloseable {
         batch(hostLines(host), "-n", of(hosts.get(host)));
     }
 
-    /**
-     * Removes the namespaces; processes that still run inside keep theirs until they end.
-     */
+    /** Removes the namespaces; processes that still run inside keep theirs until they end. */
     @Override
     public void close() {
         remove(all().stream().filter(name -> Files.exists(DIRECTORY.resolve(name))).toList());

@@ -32,11 +32,7 @@ final class PacketPool {
         return freeCount == 0;
     }
 
-    /**
-     * Takes a free slot; there must be one.
-     *
-     * @return the slot.
-     */
+    /** Takes a free slot; there must be one. */
     int claim() {
         return free[--freeCount];
     }

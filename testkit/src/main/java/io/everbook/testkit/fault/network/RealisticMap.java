@@ -42,7 +42,6 @@ public final class RealisticMap {
      *
      * @param links the links of the network.
      * @param sites the names of the sites, members first.
-     * @param clients the name of the clients' host.
      */
     public static void impose(final LinkFaults links, final List<String> sites, final String clients) {
         for (int one = 0; one < sites.size(); one++) {

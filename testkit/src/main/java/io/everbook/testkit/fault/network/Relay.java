@@ -56,7 +56,6 @@ final class Relay {
      * Takes one packet from the wire.
      *
      * @param nowNs the time.
-     * @return whether there was one.
      */
     boolean receive(final long nowNs) {
         final int slot = pool.claim();

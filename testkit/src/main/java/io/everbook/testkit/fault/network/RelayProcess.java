@@ -10,9 +10,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Starts the relay process and exchanges command and response lines with it. Thread-safe.
- */
+/** Starts the relay process and exchanges command and response lines with it. Thread-safe. */
 final class RelayProcess implements AutoCloseable {
     private static final long ANSWER_MS = 20_000;
     private static final long POLITE_MS = 2_000;
@@ -33,7 +31,6 @@ final class RelayProcess implements AutoCloseable {
      * Starts the relay and waits until it is ready.
      *
      * @param command line.
-     * @return the running process.
      */
     static RelayProcess start(final List<String> command) {
         try {
@@ -59,7 +56,6 @@ final class RelayProcess implements AutoCloseable {
      * Sends a query and waits for the response.
      *
      * @param question a {@link RelayControl} command.
-     * @return the response.
      */
     synchronized String ask(final String question) {
         try {

@@ -59,7 +59,6 @@ final class RelayedLink {
     /**
      * When a packet is to be forwarded.
      *
-     * @param number the number of the packet.
      * @param nowNs the arrival time.
      * @param length the length in bytes.
      * @return the time, not before now, or {@link #LOST}.

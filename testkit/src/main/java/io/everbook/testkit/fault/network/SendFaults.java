@@ -44,7 +44,6 @@ public final class SendFaults {
     /**
      * Removes a host's network interface and its address.
      *
-     * @param host the name of the host.
      * @return the handle that restores the interface.
      */
     public ActiveLinkFault loseInterface(final String host) {
@@ -70,7 +69,6 @@ public final class SendFaults {
      * Makes the firewall of every host drop long incoming packets. Unlike the other faults, this one is silent.
      *
      * @param length the longest IP packet that passes, in bytes.
-     * @return the fault.
      */
     public ActiveLinkFault dropAbove(final int length) {
         hosts.forEach(host -> filter(host,

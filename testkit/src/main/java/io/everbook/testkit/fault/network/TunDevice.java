@@ -30,12 +30,7 @@ final class TunDevice implements Wire {
         this.fd = fd;
     }
 
-    /**
-     * Attaches to a device, which is made if it is not there.
-     *
-     * @param name the name of the device.
-     * @return the device.
-     */
+    /** Attaches to a device, which is made if it is not there. */
     static TunDevice attach(final String name) {
         final UnsafeBuffer request = new UnsafeBuffer(ByteBuffer.allocateDirect(REQUEST_LENGTH));
         request.putStringWithoutLengthAscii(0, name);

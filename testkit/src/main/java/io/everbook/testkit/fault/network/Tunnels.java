@@ -43,8 +43,6 @@ public final class Tunnels {
     /**
      * Takes the tunnel between two hosts away, at both ends.
      *
-     * @param one one host.
-     * @param other host.
      * @return the handle that lifts the fault.
      */
     public ActiveLinkFault cut(final String one, final String other) {
@@ -58,11 +56,7 @@ public final class Tunnels {
         });
     }
 
-    /**
-     * Rotates a host's key in the documented order, in which its peers learn the new key first.
-     *
-     * @param host the host whose key it is.
-     */
+    /** Rotates a host's key in the documented order, in which its peers learn the new key first. */
     public void changeKey(final String host) {
         final int index = hosts.indexOf(host);
         final String old = publicKeys[index];
@@ -77,7 +71,6 @@ public final class Tunnels {
     /**
      * Puts a host behind a firewall.
      *
-     * @param host the name of the host.
      * @param rules as {@code everbook network} writes them.
      */
     public void guard(final String host, final String rules) {

@@ -1,8 +1,6 @@
 package io.everbook.testkit.fault.network;
 
-/**
- * The device from which the relay reads packets and to which it writes them. Addresses refer to off-heap memory.
- */
+/** The device from which the relay reads packets and to which it writes them. Addresses refer to off-heap memory. */
 interface Wire {
     /**
      * Reads one packet, if there is one.

@@ -80,7 +80,6 @@ public final class AlertDrill {
      *
      * @param directory the directory for its files, or null for a temporary one.
      * @param keep whether to keep the files after a successful run.
-     * @param report receives the result for each alert.
      * @return the exit code.
      */
     public static int run(final Path directory, final boolean keep, final Report report) {

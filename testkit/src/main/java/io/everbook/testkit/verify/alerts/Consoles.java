@@ -13,9 +13,7 @@ import java.net.Proxy;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 
-/**
- * Starts a console for the sites of a test and fetches its pages.
- */
+/** Starts a console for the sites of a test and fetches its pages. */
 public final class Consoles {
     private static final int TIMEOUT_MS = 5_000;
 

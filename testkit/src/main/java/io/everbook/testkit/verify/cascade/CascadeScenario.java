@@ -56,10 +56,9 @@ public final class CascadeScenario {
     /**
      * Runs the scenario once.
      *
-     * @param rounds    the number of time measurements at each size, which may be 0.
+     * @param rounds the number of time measurements at each size, which may be 0.
      * @param directory for the run's files, or null for a temporary one.
-     * @param keep      whether a correct run keeps its files.
-     * @param report    receives the result.
+     * @param keep whether a correct run keeps its files.
      * @return the exit code.
      */
     public int run(final int rounds, final Path directory, final boolean keep, final Report report) {

@@ -4,9 +4,7 @@ import io.everbook.protocol.OrderExecutedDecoder;
 
 import java.util.List;
 
-/**
- * Compares every numbered event and every signal that the clients received with the journal.
- */
+/** Compares every numbered event and every signal that the clients received with the journal. */
 final class EventCheck {
     private final HistoryFacts history;
     private final DecisionCheck decisions;

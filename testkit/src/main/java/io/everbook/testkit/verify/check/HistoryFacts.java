@@ -12,9 +12,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;
 
-/**
- * Reads a client history and indexes it by session. Signals are indexed by sequence.
- */
+/** Reads a client history and indexes it by session. Signals are indexed by sequence. */
 final class HistoryFacts {
     private final Int2ObjectHashMap<SessionFacts> sessions = new Int2ObjectHashMap<>();
     private final Long2ObjectHashMap<List<SignalSeen>> signals = new Long2ObjectHashMap<>();

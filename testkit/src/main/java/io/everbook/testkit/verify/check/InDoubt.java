@@ -3,8 +3,6 @@ package io.everbook.testkit.verify.check;
 /**
  * A command that was in doubt at some point, and how its session learned the outcome.
  *
- * @param session the session id.
- * @param number the command number.
  * @param asked how the command was resolved.
  * @param sequence the sequence at which it was decided, or 0 if unknown.
  * @param result 0 if it was accepted, otherwise the reject reason.

@@ -1,8 +1,6 @@
 package io.everbook.testkit.verify.check;
 
-/**
- * The invariants that every run on real sites checks. They are described in {@code docs/internals/testing.md}.
- */
+/** The invariants that every run on real sites checks. They are described in {@code docs/internals/testing.md}. */
 public enum Invariant {
     /** Every acknowledged command is in each surviving site's journal exactly once. */
     I1,

@@ -38,10 +38,8 @@ final class Journals {
     /**
      * Reads the journals to the end of the longest.
      *
-     * @param directories the directories of the journals, by site.
      * @param level the sites that must have reached {@code upTo}.
      * @param upTo the sequence that those sites must have reached.
-     * @param onRecord receives each record of the longest journal.
      * @return the last sequence.
      */
     long read(

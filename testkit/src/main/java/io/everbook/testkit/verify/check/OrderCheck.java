@@ -7,9 +7,7 @@ import org.agrona.collections.Int2ObjectHashMap;
 import java.util.EnumSet;
 import java.util.Set;
 
-/**
- * Checks that sequences, timestamps, epochs and instrument states are consistent from one record to the next.
- */
+/** Checks that sequences, timestamps, epochs and instrument states are consistent from one record to the next. */
 final class OrderCheck {
     private static final Set<InstrumentState> TAKING_ORDERS =
         EnumSet.of(InstrumentState.CONTINUOUS, InstrumentState.OPENING_AUCTION, InstrumentState.POST_ONLY);

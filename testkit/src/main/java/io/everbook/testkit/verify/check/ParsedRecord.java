@@ -26,9 +26,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * A decoded journal record. One instance is reused for all records.
- */
+/** A decoded journal record. One instance is reused for all records. */
 final class ParsedRecord extends EventTap {
     private final EventDispatcher dispatcher = new EventDispatcher();
     private final MessageHeaderDecoder message = new MessageHeaderDecoder();

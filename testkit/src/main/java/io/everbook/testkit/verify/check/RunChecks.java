@@ -11,9 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.LongPredicate;
 
-/**
- * Runs all checks on the client history and the journals of a run.
- */
+/** Runs all checks on the client history and the journals of a run. */
 public final class RunChecks {
     /** The session of a client in another process, which is not part of the history. */
     public static final int GUEST_SESSION = 119;
@@ -39,8 +37,6 @@ public final class RunChecks {
      * The input of the checks.
      *
      * @param history file of the clients' history.
-     * @param journals the journals of the sites, by name.
-     * @param snapshots the snapshots of the sites, by name.
      * @param level the sites that must have reached {@code upTo}.
      * @param upTo the sequence that those sites must have reached.
      * @param engine the sites' bounds of the engine.
@@ -53,7 +49,6 @@ public final class RunChecks {
         /**
          * {@return the evidence in a run's workspace}
          *
-         * @param workspace the directories of the run.
          * @param sites the sites that took part.
          * @param level the sites that must have reached {@code upTo}.
          * @param upTo the sequence that those sites must have reached.
@@ -77,18 +72,12 @@ public final class RunChecks {
     /**
      * Counts of fills. Each trade has one fill for each side.
      *
-     * @param all all fills.
      * @param passive the fills of resting orders.
      * @param different the fills that a client missed or received with different content.
      */
     public record Fills(long all, long passive, long different) {
     }
 
-    /**
-     * Runs the checks.
-     *
-     * @param evidence the evidence to check.
-     */
     public void check(final Evidence evidence) {
         history = HistoryFacts.read(evidence.history(), tally);
         final DecisionCheck decisions = new DecisionCheck(history, tally);
@@ -116,20 +105,12 @@ public final class RunChecks {
         fills = new Fills(record.fills(), record.passiveFills(), events.fillsDifferent());
     }
 
-    /**
-     * Commands that were acknowledged and are not in the journal as acknowledged.
-     *
-     * @return the count.
-     */
+    /** Commands that were acknowledged and are not in the journal as acknowledged. */
     public long lost() {
         return lost;
     }
 
-    /**
-     * Commands and orders that were decided more than once.
-     *
-     * @return the count.
-     */
+    /** Commands and orders that were decided more than once. */
     public long duplicated() {
         return duplicated;
     }
@@ -159,11 +140,7 @@ public final class RunChecks {
             .flatMap(session -> session.inDoubtAt(timeNs)).toList();
     }
 
-    /**
-     * The last sequence of the longest journal.
-     *
-     * @return the sequence.
-     */
+    /** The last sequence of the longest journal. */
     public long lastSequence() {
         return lastSequence;
     }

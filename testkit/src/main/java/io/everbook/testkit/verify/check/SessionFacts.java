@@ -13,9 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/**
- * Everything that the clients of one session sent and received, according to the history.
- */
+/** Everything that the clients of one session sent and received, according to the history. */
 final class SessionFacts {
     private final Long2ObjectHashMap<Submission> newest = new Long2ObjectHashMap<>();
     private final List<Submission> submissions = new ArrayList<>();
@@ -53,9 +51,7 @@ final class SessionFacts {
         return submissions;
     }
 
-    /**
-     * Whether its clients promise to miss no event.
-     */
+    /** Whether its clients promise to miss no event. */
     boolean missesNothing() {
         return missesNothing;
     }
@@ -70,9 +66,7 @@ final class SessionFacts {
         return eventNumber < 1 || eventNumber > seenHashes.size() ? 0 : seenHashes.getLong((int) eventNumber - 1);
     }
 
-    /**
-     * Whether a client sent this command under this number.
-     */
+    /** Whether a client sent this command under this number. */
     boolean sent(final long number, final long digest) {
         final Submission submission = newest.get(number);
         return submission != null && submission.isOrWas(digest) || probes.contains(digest * 31 + number);

@@ -13,9 +13,7 @@ final class SessionModel {
     private long connection;
     private long lastEvent;
 
-    /**
-     * What was decided on a command number.
-     */
+    /** What was decided on a command number. */
     record Decision(long sequence, int result, long digest) {
     }
 

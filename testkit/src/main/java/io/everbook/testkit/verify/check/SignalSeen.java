@@ -3,8 +3,6 @@ package io.everbook.testkit.verify.check;
 /**
  * A signal that a client received.
  *
- * @param session the client's session.
- * @param template the signal's template id.
  * @param hash the hash of the signal's bytes.
  */
 record SignalSeen(int session, int template, long hash) {

@@ -1,8 +1,6 @@
 package io.everbook.testkit.verify.check;
 
-/**
- * A submitted command and the response that its session received. Times come from {@link System#nanoTime()}.
- */
+/** A submitted command and the response that its session received. Times come from {@link System#nanoTime()}. */
 final class Submission {
     final int session;
     final long number;
@@ -22,10 +20,7 @@ final class Submission {
     /**
      * Records a submission.
      *
-     * @param session the session id.
-     * @param number the command number.
      * @param client the client that submitted it.
-     * @param digest the digest of the command.
      * @param tag the tag of a new order, else 0.
      * @param sentNs the time of submission.
      * @param earlier submission under the same number; null if there is none.

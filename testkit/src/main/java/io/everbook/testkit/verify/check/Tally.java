@@ -8,9 +8,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/**
- * Counts the checks and violations of each invariant, and keeps the first violations as examples. Not thread-safe.
- */
+/** Counts the checks and violations of each invariant, and keeps the first violations as examples. Not thread-safe. */
 public final class Tally {
     private static final int KEPT = 20;
     private final Map<Invariant, Count> counts = new EnumMap<>(Invariant.class);
@@ -23,9 +21,7 @@ public final class Tally {
         private boolean isSpared;
     }
 
-    /**
-     * Creates an empty tally.
-     */
+    /** Creates an empty tally. */
     public Tally() {
         Stream.of(Invariant.values()).forEach(invariant -> counts.put(invariant, new Count()));
     }
@@ -33,7 +29,6 @@ public final class Tally {
     /**
      * Counts one check.
      *
-     * @param invariant the invariant.
      * @param holds whether it held.
      * @param otherwise the description of the violation.
      * @return whether it held.
@@ -52,7 +47,6 @@ public final class Tally {
      *
      * @param invariant the invariant that the bound belongs to.
      * @param holds whether the bound was met.
-     * @param otherwise the description of the violation.
      */
     public void checkTiming(final Invariant invariant, final boolean holds, final Supplier<String> otherwise) {
         if (!check(invariant, holds, otherwise)) {
@@ -60,12 +54,7 @@ public final class Tally {
         }
     }
 
-    /**
-     * How often an invariant did not hold for a reason other than timing.
-     *
-     * @param invariant the invariant.
-     * @return the count.
-     */
+    /** How often an invariant did not hold for a reason other than timing. */
     public long incorrect(final Invariant invariant) {
         return counts.get(invariant).violated - counts.get(invariant).late;
     }
@@ -80,12 +69,7 @@ public final class Tally {
         return counts.values().stream().allMatch(count -> count.late == 0);
     }
 
-    /**
-     * Counts checks that held.
-     *
-     * @param invariant the invariant.
-     * @param count the number of checks.
-     */
+    /** Counts checks that held. */
     public void checked(final Invariant invariant, final long count) {
         counts.get(invariant).checked += count;
     }
@@ -99,12 +83,7 @@ public final class Tally {
         counts.get(invariant).isSpared = true;
     }
 
-    /**
-     * Records a violation without counting a check.
-     *
-     * @param invariant the invariant.
-     * @param what the description of the violation.
-     */
+    /** Records a violation without counting a check. */
     public void violated(final Invariant invariant, final String what) {
         final Count count = counts.get(invariant);
         count.violated++;
@@ -113,21 +92,12 @@ public final class Tally {
         }
     }
 
-    /**
-     * How often an invariant was checked.
-     *
-     * @param invariant the invariant.
-     * @return the count.
-     */
+    /** How often an invariant was checked. */
     public long checked(final Invariant invariant) {
         return counts.get(invariant).checked;
     }
 
-    /**
-     * {@return the number of violations of an invariant}
-     *
-     * @param invariant the invariant.
-     */
+    /** {@return the number of violations of an invariant} */
     public long violated(final Invariant invariant) {
         return counts.get(invariant).violated;
     }

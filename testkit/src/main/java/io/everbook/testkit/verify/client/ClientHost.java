@@ -11,9 +11,7 @@ import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/**
- * The host of a run's clients. It provides their media driver and the settings for connecting to the sites.
- */
+/** The host of a run's clients. It provides their media driver and the settings for connecting to the sites. */
 public final class ClientHost {
     /** The host's name. */
     public static final String NAME = "clients";

@@ -15,9 +15,7 @@ import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/**
- * The main class of a {@link ClientProcess}. It uses only APIs that exist in the first release.
- */
+/** The main class of a {@link ClientProcess}. It uses only APIs that exist in the first release. */
 public final class ClientProcessMain implements EventListener {
     private static final long INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(20);
     private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(2);

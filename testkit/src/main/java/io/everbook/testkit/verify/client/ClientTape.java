@@ -14,9 +14,7 @@ import io.everbook.testkit.flow.EventTap;
 import io.everbook.testkit.flow.Fill;
 import io.everbook.testkit.flow.SeenEvent;
 
-/**
- * Records everything that one client of a session receives.
- */
+/** Records everything that one client of a session receives. */
 class ClientTape extends EventTap implements ClientObserver, LossListener {
     private static final int NO_ANSWER = -1;
     private final SessionRecorder recorder;

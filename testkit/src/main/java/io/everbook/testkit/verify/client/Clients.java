@@ -79,9 +79,7 @@ public final class Clients implements AutoCloseable {
         loop.start();
     }
 
-    /**
-     * Defines everything through the operator's session, then lets the others log on.
-     */
+    /** Defines everything through the operator's session, then lets the others log on. */
     public void define() {
         host.market().definitions().forEach(this::administer);
         loop.call(() -> all.addAll(traded) && all.addAll(unruly));
@@ -90,7 +88,6 @@ public final class Clients implements AutoCloseable {
     /**
      * Sends an operator command during trading and waits for the response.
      *
-     * @param command the command to send.
      * @throws EverbookException if it is rejected.
      */
     public void administer(final Command<?> command) {
@@ -161,11 +158,7 @@ public final class Clients implements AutoCloseable {
         return rate;
     }
 
-    /**
-     * How many commands were submitted so far.
-     *
-     * @return the count.
-     */
+    /** How many commands were submitted so far. */
     public long sent() {
         return sent;
     }
@@ -297,7 +290,6 @@ public final class Clients implements AutoCloseable {
      * Stops polling a session for a time.
      *
      * @param which the index of the session.
-     * @param forNs the duration.
      */
     public void leaveUnread(final int which, final long forNs) {
         loop.perform(() -> at(which).leaveUnread(forNs));
@@ -307,17 +299,12 @@ public final class Clients implements AutoCloseable {
      * Makes a session send as fast as it can.
      *
      * @param which the index of the session.
-     * @param forNs the duration.
      */
     public void flood(final int which, final long forNs) {
         loop.perform(() -> at(which).flood(forNs));
     }
 
-    /**
-     * Makes all sessions send as fast as they can.
-     *
-     * @param forNs the duration.
-     */
+    /** Makes all sessions send as fast as they can. */
     public void floodByAll(final long forNs) {
         loop.perform(() -> traded.forEach(session -> session.flood(forNs)));
     }

@@ -41,12 +41,7 @@ public final class Market {
         this.flows = flows;
     }
 
-    /**
-     * Creates a market with two misbehaving sessions and repeated halts.
-     *
-     * @param seed the seed of the run.
-     * @return the market.
-     */
+    /** Creates a market with two misbehaving sessions and repeated halts. */
     public static Market lively(final long seed) {
         return new Market(seed, false, session -> new GeneratedFlow(seed, session));
     }
@@ -54,7 +49,6 @@ public final class Market {
     /**
      * {@return a market with only well-behaved sessions}
      *
-     * @param seed the seed of the run.
      * @param flows creates a session's flow from its zero-based index and its id.
      */
     public static Market orderly(final long seed, final IntFunction<OrderFlow> flows) {
@@ -82,11 +76,7 @@ public final class Market {
         return (int) SESSIONS.stream().map(Market::participantOf).distinct().count();
     }
 
-    /**
-     * {@return the participant that owns a session}
-     *
-     * @param session the session id.
-     */
+    /** {@return the participant that owns a session} */
     public static int participantOf(final int session) {
         return session == Genesis.OPERATOR_SESSION ? Genesis.OPERATOR_PARTICIPANT : session / SESSIONS_PER_PARTICIPANT;
     }

@@ -40,7 +40,6 @@ final class RawConnection implements AutoCloseable, EgressListener {
          * Called for each received message.
          *
          * @param buffer contains the message.
-         * @param offset the offset of the message.
          * @param length the length in bytes.
          */
         void onMessage(DirectBuffer buffer, int offset, int length);

@@ -1,10 +1,7 @@
 package io.everbook.testkit.verify.client;
 
-/**
- * A session that a run drives. Used only by the client thread.
- */
+/** A session that a run drives. Used only by the client thread. */
 interface SessionActor extends AutoCloseable {
-    /** {@return the session's recorder} */
     SessionRecorder recorder();
 
     /**

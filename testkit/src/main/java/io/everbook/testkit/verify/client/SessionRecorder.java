@@ -124,7 +124,6 @@ final class SessionRecorder {
     /**
      * Records the response to a command.
      *
-     * @param number the number of the command.
      * @param result 0 if accepted.
      * @param nowNs the time.
      */
@@ -147,7 +146,6 @@ final class SessionRecorder {
      * Handles a logon. Later commands of other clients are not in the log, and never will be unless those clients log
      * on again.
      *
-     * @param client the client that logged on.
      * @param lastCommandNumber the number of the last decided command.
      */
     void loggedOn(final int client, final long lastCommandNumber) {
@@ -179,7 +177,6 @@ final class SessionRecorder {
      * The lowest open command.
      *
      * @param otherwise the value to return if no command is open.
-     * @return its number.
      */
     long firstOpen(final long otherwise) {
         return openOfClient.values().stream().filter(open -> !open.isEmpty()).mapToLong(TreeMap::firstKey)
@@ -194,7 +191,6 @@ final class SessionRecorder {
      * Open commands sent before a time.
      *
      * @param timeNs a {@link System#nanoTime()} value.
-     * @return the count.
      */
     long openSince(final long timeNs) {
         return openOfClient.values().stream().flatMap(open -> open.values().stream())

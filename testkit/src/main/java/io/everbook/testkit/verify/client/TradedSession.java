@@ -97,7 +97,6 @@ final class TradedSession implements SessionActor {
     /**
      * Sends a command in addition to the flow.
      *
-     * @param command the command to send.
      * @return whether it was accepted for sending.
      */
     boolean send(final Command<?> command) {
@@ -123,20 +122,12 @@ final class TradedSession implements SessionActor {
         }
     }
 
-    /**
-     * Stops polling the client for a time.
-     *
-     * @param forNs the duration.
-     */
+    /** Stops polling the client for a time. */
     void leaveUnread(final long forNs) {
         unreadUntilNs = System.nanoTime() + forNs;
     }
 
-    /**
-     * Sends as fast as possible for a time.
-     *
-     * @param forNs the duration.
-     */
+    /** Sends as fast as possible for a time. */
     void flood(final long forNs) {
         floodUntilNs = System.nanoTime() + forNs;
     }

@@ -5,9 +5,7 @@ import io.everbook.protocol.MessageHeaderEncoder;
 import io.everbook.protocol.TestRequestEncoder;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/**
- * Encodes the session messages that have no command number.
- */
+/** Encodes the session messages that have no command number. */
 final class UncountedMessages {
     private static final int PARTITION = 1;
 

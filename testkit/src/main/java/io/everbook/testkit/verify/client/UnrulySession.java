@@ -104,9 +104,7 @@ final class UnrulySession implements SessionActor {
         connect();
     }
 
-    /**
-     * Drops the connection.
-     */
+    /** Drops the connection. */
     void disconnect() {
         loggedOn = false;
         if (connection != null) {

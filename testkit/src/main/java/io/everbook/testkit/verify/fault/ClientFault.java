@@ -12,9 +12,7 @@ final class ClientFault extends Fault {
     private static final int SESSIONS = 64;
     private final Deed deed;
 
-    /**
-     * What happens to a session.
-     */
+    /** What happens to a session. */
     @FunctionalInterface
     private interface Deed {
         void happen(Clients clients, int session, long forNs);

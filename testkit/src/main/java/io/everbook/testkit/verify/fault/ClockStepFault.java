@@ -2,9 +2,7 @@ package io.everbook.testkit.verify.fault;
 
 import java.util.SplittableRandom;
 
-/**
- * Steps a site's wall clock forwards or backwards by up to an hour, and later corrects it.
- */
+/** Steps a site's wall clock forwards or backwards by up to an hour, and later corrects it. */
 final class ClockStepFault extends Fault {
     private static final long[] STEPS_MS = {-3_600_000, -2_000, -100, 100, 2_000, 3_600_000};
 

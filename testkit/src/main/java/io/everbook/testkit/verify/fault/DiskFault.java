@@ -24,13 +24,10 @@ final class DiskFault extends Fault {
     private boolean struck;
     private long seededNs;
 
-    /**
-     * What happens to a disk.
-     */
+    /** What happens to a disk. */
     private enum Disaster {
         /** All or half of the unsynced data is lost. */
         POWER_CUT,
-        /** The disk is full. */
         FULL,
         /** Nothing can be written. */
         READ_ONLY,

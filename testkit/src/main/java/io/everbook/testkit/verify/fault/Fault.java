@@ -49,17 +49,12 @@ public abstract class Fault {
         return true;
     }
 
-    /**
-     * Injects the fault.
-     *
-     * @param targets the targets of the run.
-     */
+    /** Injects the fault. */
     public abstract void strike(FaultTargets targets);
 
     /**
      * Called repeatedly while the fault is active.
      *
-     * @param targets the targets of the run.
      * @param lastNs how long it has lasted.
      */
     public void tick(final FaultTargets targets, final long lastNs) {
@@ -70,27 +65,15 @@ public abstract class Fault {
         return true;
     }
 
-    /**
-     * Removes the fault.
-     *
-     * @param targets the targets of the run.
-     */
+    /** Removes the fault. */
     public abstract void lift(FaultTargets targets);
 
-    /**
-     * {@return whether the target has recovered}
-     *
-     * @param targets the targets of the run.
-     */
+    /** {@return whether the target has recovered} */
     public boolean isOver(final FaultTargets targets) {
         return victim == null ? targets.clients().answered() > answeredAtLift : isCaughtUp(targets, victim);
     }
 
-    /**
-     * Removes the fault and records the time for {@link #isOver}.
-     *
-     * @param targets the targets of the run.
-     */
+    /** Removes the fault and records the time for {@link #isOver}. */
     public final void end(final FaultTargets targets) {
         lift(targets);
         answeredAtLift = targets.clients().answered();

@@ -14,7 +14,6 @@ import java.util.stream.Stream;
  * background fault, such as packet loss, is active alongside it.
  */
 public enum FaultKind {
-    /** The leader's process is killed. */
     KILL_LEADER(Where.SITE, KillFault::ofLeader),
     /** A follower's process is killed. */
     KILL_FOLLOWER(Where.SITE, KillFault::ofFollower),
@@ -24,7 +23,6 @@ public enum FaultKind {
     KILL_BEFORE_APPEND(Where.SITE, KillFault::beforeAppend),
     /** A site is killed after it has appended a command to its journal, but before it publishes the events. */
     KILL_AFTER_APPEND(Where.SITE, KillFault::afterAppend),
-    /** A site is killed while it writes a snapshot. */
     KILL_IN_SNAPSHOT(Where.SITE, KillFault::inSnapshot),
     /** A site is killed, and again while it recovers. */
     KILL_IN_RECOVERY(Where.SITE, KillFault::againInRecovery),
@@ -40,7 +38,6 @@ public enum FaultKind {
     PAUSE_FOLLOWER(Where.SITE, PauseFault::longOfFollower),
     /** The leader gets a third of its CPU time. */
     SLOW_PROCESSOR(Where.SITE, PauseFault::slowProcessor),
-    /** The leader is cut off from all other hosts. */
     ISOLATE_LEADER(Where.SITE, NetworkFault::isolateLeader),
     /** The leader is cut off from the other sites, and still reached by clients. */
     ISOLATE_LEADER_FROM_SITES(Where.SITE, NetworkFault::isolateLeaderFromSites),
@@ -142,7 +139,6 @@ public enum FaultKind {
     NEW_TUNNEL_KEY(Where.STAGED, NetworkFault::changeKey, NetworkFault.REFUSED),
     /** All machines lose their power at once. */
     ALL_POWER_CUT(Where.STAGED, AllPowerFault::of, DiskFault.EXPECTED),
-    /** All sites restart with clocks that are behind. */
     ALL_CLOCKS_BEHIND(Where.STAGED, AllClocksBehindFault::new),
     /** A site comes back with an old copy of its disk. */
     OLD_DISK(Where.STAGED, OldDiskFault::of),
@@ -151,9 +147,7 @@ public enum FaultKind {
     /** A command that no engine can decide. */
     POISON(Where.STAGED, PoisonFault::of, "FATAL .* in a message, .*");
 
-    /**
-     * Where a kind is used.
-     */
+    /** Where a kind is used. */
     private enum Where {
         /** In random runs, on one site at a time. */
         SITE,
@@ -177,7 +171,6 @@ public enum FaultKind {
     /**
      * {@return the kind of random fault with a given label}
      *
-     * @param label the label.
      * @throws IllegalArgumentException if there is none.
      */
     public static FaultKind of(final String label) {
@@ -234,7 +227,6 @@ public enum FaultKind {
      * Whether another kind must not overlap this one. A loss names its commands only to the client that sent them, so
      * clients are not replaced during a promotion; and an isolated standby cannot copy what a surviving member holds.
      *
-     * @param other a kind of {@link #ofOthers()}.
      * @return true if the two must not overlap.
      */
     public boolean excludes(final FaultKind other) {
@@ -261,11 +253,7 @@ public enum FaultKind {
         return maker.apply(random);
     }
 
-    /**
-     * {@return whether this fault is expected to cause an error line in a site's log}
-     *
-     * @param line the line of the log.
-     */
+    /** {@return whether this fault is expected to cause an error line in a site's log} */
     public boolean explains(final String line) {
         return explains.stream().anyMatch(pattern -> pattern.matcher(line).matches());
     }

@@ -75,12 +75,7 @@ public final class FaultTargets implements AutoCloseable {
     /**
      * Collects the targets of a run.
      *
-     * @param sites the running sites.
      * @param links the links of the network that the sites are on.
-     * @param clients the running clients.
-     * @param workspace the directories of the run.
-     * @param disks the disks of the sites, by name.
-     * @param cpuShares the CPU shares of the hosts.
      */
     public FaultTargets(final Rig sites, final LinkFaults links, final Clients clients, final Workspace workspace,
         final Map<String, LoopDisk> disks, final CpuShares cpuShares) {
@@ -131,9 +126,7 @@ public final class FaultTargets implements AutoCloseable {
         return sites.sites();
     }
 
-    /**
-     * Asks every site for its state.
-     */
+    /** Asks every site for its state. */
     public void askStates() {
         sites.askStates();
     }
@@ -145,11 +138,7 @@ public final class FaultTargets implements AutoCloseable {
         return leader;
     }
 
-    /**
-     * The newest epoch that a site knows; every election begins one.
-     *
-     * @return the epoch.
-     */
+    /** The newest epoch that a site knows; every election begins one. */
     public long epoch() {
         return sites().stream().mapToLong(site -> site.state().epoch()).max().orElseThrow();
     }
@@ -179,7 +168,6 @@ public final class FaultTargets implements AutoCloseable {
      *
      * @param more the arguments that follow the addresses.
      * @param lines receives the sender's output.
-     * @return the sender's process.
      */
     public ChildProcess startAttacker(final List<String> more, final Consumer<String> lines) {
         final List<String> command = new ArrayList<>(new JavaCommand().flag("-Xmx128m").flag("-XX:+UseSerialGC")
@@ -194,7 +182,6 @@ public final class FaultTargets implements AutoCloseable {
     /**
      * Runs a command of the launcher with {@code --json}, as an operator does.
      *
-     * @param host the name of the host.
      * @param words the program arguments.
      * @return the last output line once the command has exited, or an empty object if it is not JSON.
      */
@@ -213,11 +200,6 @@ public final class FaultTargets implements AutoCloseable {
         }, task -> new Thread(task, "operator").start());
     }
 
-    /**
-     * {@return a host's address}
-     *
-     * @param host the name of the host.
-     */
     public String address(final String host) {
         return sites.hosts().address(host);
     }
@@ -226,8 +208,6 @@ public final class FaultTargets implements AutoCloseable {
      * Sends malformed messages from the client host to all ports of a site. The sender uses only spare CPU time,
      * because a real one would have its own machine.
      *
-     * @param site the target.
-     * @param seconds the duration.
      * @param perSecond the rate for each port.
      * @return the sender's process, which exits after that duration.
      */
@@ -242,7 +222,6 @@ public final class FaultTargets implements AutoCloseable {
     /**
      * Runs a command of the launcher on a site's machine, with that site's configuration.
      *
-     * @param at   the site.
      * @param line the command and its options, separated by spaces.
      * @return its report.
      */
@@ -254,7 +233,6 @@ public final class FaultTargets implements AutoCloseable {
     /**
      * Edits a site's configuration file.
      *
-     * @param site the site whose file it is.
      * @param change applied to its properties.
      */
     public void edit(final SiteProcess site, final Consumer<Properties> change) {
@@ -317,9 +295,7 @@ public final class FaultTargets implements AutoCloseable {
         return sites.hosts().attackerAddress(host);
     }
 
-    /**
-     * Starts a program on a host; what it prints is not kept.
-     */
+    /** Starts a program on a host; what it prints is not kept. */
     Process run(final String host, final List<String> command) {
         try {
             return new ProcessBuilder(sites.hosts().inside(host, command)).redirectErrorStream(true)
@@ -345,11 +321,7 @@ public final class FaultTargets implements AutoCloseable {
         return sites().stream().filter(other -> other != site).map(SiteProcess::name).toList();
     }
 
-    /**
-     * Kills a site outright.
-     *
-     * @param site the site.
-     */
+    /** Kills a site outright. */
     public void kill(final SiteProcess site) {
         meantToBeDown.add(site.name());
         site.killNow();
@@ -370,11 +342,7 @@ public final class FaultTargets implements AutoCloseable {
         meantToBeDown.remove(site.name());
     }
 
-    /**
-     * Allows a site to exit without failing the run.
-     *
-     * @param site the site.
-     */
+    /** Allows a site to exit without failing the run. */
     public void mayEnd(final SiteProcess site) {
         meantToBeDown.add(site.name());
     }
@@ -387,7 +355,6 @@ public final class FaultTargets implements AutoCloseable {
     /**
      * Sends a signal.
      *
-     * @param site the site.
      * @param name the signal, such as STOP.
      */
     public void signal(final SiteProcess site, final String name) {
@@ -397,18 +364,13 @@ public final class FaultTargets implements AutoCloseable {
     /**
      * Raises a site's priority so that it never waits for a CPU, until {@link #giveWay} or its exit.
      *
-     * @param site the site.
      * @return false if this process may not grant that.
      */
     public boolean goFirst(final SiteProcess site) {
         return SystemCommand.succeeds("chrt", "--all-tasks", "--fifo", "--pid", "1", Long.toString(site.pid()));
     }
 
-    /**
-     * Runs a site at idle priority until it exits.
-     *
-     * @param site the site.
-     */
+    /** Runs a site at idle priority until it exits. */
     public void giveWay(final SiteProcess site) {
         SystemCommand.run("chrt", "--all-tasks", "--idle", "--pid", "0", Long.toString(site.pid()));
     }
@@ -426,11 +388,7 @@ public final class FaultTargets implements AutoCloseable {
         }
     }
 
-    /**
-     * How many snapshots were taken.
-     *
-     * @return the count.
-     */
+    /** How many snapshots were taken. */
     public int snapshotsTaken() {
         return snapshotsTaken;
     }

@@ -19,7 +19,6 @@ final class HeldElection {
     /**
      * Isolates the leader, and runs an action when another member has won. The leader is then connected again.
      *
-     * @param targets the targets of the run.
      * @param leader the present leader.
      * @param step the step at which the winner waits for the action.
      * @param action receives the winner. It must be quick, because the other members' timeouts are running.

@@ -23,8 +23,6 @@ public interface Impairment {
     /**
      * Impairs a site.
      *
-     * @param targets the targets of the run.
-     * @param site the site.
      * @return the action that repairs the site.
      */
     Runnable impose(FaultTargets targets, SiteProcess site);

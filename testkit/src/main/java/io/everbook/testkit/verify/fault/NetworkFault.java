@@ -13,9 +13,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
-/**
- * A fault of the network links between sites, or between the clients and a site.
- */
+/** A fault of the network links between sites, or between the clients and a site. */
 final class NetworkFault extends Fault {
     /** Matches the errors that a site may log when its kernel refuses to send. */
     static final String REFUSED =
@@ -31,17 +29,13 @@ final class NetworkFault extends Fault {
     private ActiveLinkFault inForce;
     private boolean up;
 
-    /**
-     * Makes the fault.
-     */
+    /** Makes the fault. */
     @FunctionalInterface
     private interface Cut {
         ActiveLinkFault make(NetworkFault fault, FaultTargets targets);
     }
 
-    /**
-     * Makes a fault between two sites.
-     */
+    /** Makes a fault between two sites. */
     @FunctionalInterface
     private interface Severance {
         ActiveLinkFault make(LinkFaults links, String leader, String follower);

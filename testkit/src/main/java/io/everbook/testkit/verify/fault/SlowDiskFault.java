@@ -3,9 +3,7 @@ package io.everbook.testkit.verify.fault;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Simulates a slow disk by repeatedly blocking all writes to a site's file system.
- */
+/** Simulates a slow disk by repeatedly blocking all writes to a site's file system. */
 final class SlowDiskFault extends Fault {
     private static final long MIN_STALL_MS = 40;
     private static final long MAX_STALL_MS = 160;

@@ -3,9 +3,7 @@ package io.everbook.testkit.verify.gateway;
 import java.util.List;
 import java.util.Map;
 
-/**
- * The clients of one gateway protocol. They trade with each other at a steady rate, whatever fails.
- */
+/** The clients of one gateway protocol. They trade with each other at a steady rate, whatever fails. */
 interface Customers extends AutoCloseable {
     int COUNT = 20;
     int RATE = 1_000;

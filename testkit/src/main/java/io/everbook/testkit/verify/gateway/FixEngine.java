@@ -8,9 +8,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.function.Function;
 
-/**
- * An unmodified third-party FIX engine that runs initiator sessions. Fields are separated by bars. Thread safe.
- */
+/** An unmodified third-party FIX engine that runs initiator sessions. Fields are separated by bars. Thread safe. */
 interface FixEngine extends AutoCloseable {
     String DICTIONARY = "io/everbook/gateway/fix/FIX44.xml";
 

@@ -54,11 +54,9 @@ public final class GatewayFailover {
     /**
      * Runs a scenario.
      *
-     * @param name      the name of the scenario.
-     * @param kills     the number of kills; at least a gateway, a leader and a provider are killed.
+     * @param kills the number of kills; at least a gateway, a leader and a provider are killed.
      * @param directory the directory for its files, or null for a temporary one.
-     * @param keep      whether to keep the files of a valid run.
-     * @param report    receives the result.
+     * @param keep whether to keep the files of a valid run.
      * @return the exit code.
      */
     public static int run(

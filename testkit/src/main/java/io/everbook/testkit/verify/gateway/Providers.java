@@ -68,9 +68,7 @@ public final class Providers implements AutoCloseable {
     /**
      * Prepares the sites without starting them.
      *
-     * @param workspace the directories of the run.
      * @param java the command line of the processes.
-     * @param further the names of additional sites.
      */
     public Providers(final Workspace workspace, final JavaCommand java, final String... further) {
         this(workspace, java, Stream.concat(NAMES.stream(), Stream.of(further)).toList());
@@ -90,7 +88,6 @@ public final class Providers implements AutoCloseable {
      * Starts the sites and gateways. The operator also gets a signing key, which is authorised for all drop copies.
      *
      * @param traders the number of traders to define.
-     * @param gatewayCount the number of gateways to start.
      */
     public void start(final int traders, final int gatewayCount) {
         rig.start();
@@ -128,10 +125,6 @@ public final class Providers implements AutoCloseable {
     /**
      * Opens a Java client.
      *
-     * @param participant the participant id.
-     * @param session the session id.
-     * @param secret the participant's secret.
-     * @param listener receives the session's events.
      * @return the client, which the caller must close.
      */
     public ExchangeClient client(
@@ -246,11 +239,7 @@ public final class Providers implements AutoCloseable {
         return ports[2 * at + 1];
     }
 
-    /**
-     * {@return the signer of a participant's requests}
-     *
-     * @param participant the participant id.
-     */
+    /** {@return the signer of a participant's requests} */
     public Signer signer(final int participant) {
         return signers.get(participant);
     }

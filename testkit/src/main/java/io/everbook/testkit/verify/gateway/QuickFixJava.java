@@ -20,9 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
-/**
- * QuickFIX/J in this process. Its sessions sign their Logons.
- */
+/** QuickFIX/J in this process. Its sessions sign their Logons. */
 final class QuickFixJava extends ApplicationAdapter implements FixEngine {
     static final String NAME = "QuickFIX/J";
 

@@ -1,8 +1,6 @@
 package io.everbook.testkit.verify.history;
 
-/**
- * The types of history entry. Each constant lists the meaning of the entry's six numbers.
- */
+/** The types of history entry. Each constant lists the meaning of the entry's six numbers. */
 public enum EntryKind {
     /** A command was submitted: its number, digest, template, tag, 0, 0. */
     SUBMITTED,

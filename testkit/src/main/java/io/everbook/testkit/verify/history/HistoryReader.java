@@ -8,9 +8,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
-/**
- * Reads the entries of a history file in the order in which they were written. Not thread-safe.
- */
+/** Reads the entries of a history file in the order in which they were written. Not thread-safe. */
 public final class HistoryReader implements AutoCloseable {
     private static final int CLIENT_MASK = 0xFFFFFF;
     private static final int KIND_MASK = 0xFF;
@@ -49,11 +47,6 @@ public final class HistoryReader implements AutoCloseable {
         return true;
     }
 
-    /**
-     * The kind of the entry.
-     *
-     * @return the kind.
-     */
     public EntryKind kind() {
         return KINDS[(int) (buffer.getLong(start) & KIND_MASK)];
     }
@@ -77,7 +70,6 @@ public final class HistoryReader implements AutoCloseable {
      * One of the entry's numbers.
      *
      * @param index from 0 to 5.
-     * @return the number.
      */
     public long number(final int index) {
         return buffer.getLong(start + (index + 2) * Long.BYTES);

@@ -43,7 +43,6 @@ public final class HistoryWriter implements AutoCloseable {
      * Writes an entry.
      *
      * @param kind the type of entry.
-     * @param session the session id.
      * @param client the client of the session, counted from 1.
      * @param timeNs a {@link System#nanoTime()} value.
      * @param numbers as many as the kind has; the rest are 0.
@@ -64,9 +63,7 @@ public final class HistoryWriter implements AutoCloseable {
         }
     }
 
-    /**
-     * Hands what is buffered to the operating system.
-     */
+    /** Hands what is buffered to the operating system. */
     public void flush() {
         buffer.flip();
         try {

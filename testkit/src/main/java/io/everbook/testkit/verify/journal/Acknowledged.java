@@ -21,11 +21,7 @@ final class Acknowledged {
         return sequences.get(key(session, number));
     }
 
-    /**
-     * Removes the commands above a session's last number, which are lost and whose numbers will be reused.
-     *
-     * @return the number of commands removed.
-     */
+    /** Removes the commands above a session's last number, which are lost and whose numbers will be reused. */
     long forgetAbove(final int session, final long last) {
         final int before = sequences.size();
         sequences.keySet().removeIf(key -> key >>> 40 == session && (key & (1L << 40) - 1) > last);

@@ -7,9 +7,7 @@ import io.everbook.testkit.process.JavaCommand;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Builds the command lines of {@link CrashedExchange} processes.
- */
+/** Builds the command lines of {@link CrashedExchange} processes. */
 final class ChildCommand {
     private static final String UNFORCED_MAIN = "io.everbook.testkit.verify.journal.UnforcedExchange";
     private static final List<String> OWN_PIDS = List.of("unshare", "--pid", "--fork", "--kill-child", "--mount-proc");

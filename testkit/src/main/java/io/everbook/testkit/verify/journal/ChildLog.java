@@ -26,9 +26,7 @@ final class ChildLog {
         return file;
     }
 
-    /**
-     * To be called before a child begins.
-     */
+    /** To be called before a child begins. */
     void begin() {
         start = bytes().length;
     }

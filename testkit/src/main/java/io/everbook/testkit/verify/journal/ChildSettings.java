@@ -9,7 +9,6 @@ import java.util.concurrent.TimeUnit;
 /**
  * The command-line arguments of a {@link CrashedExchange}.
  *
- * @param directory the directory of the exchange.
  * @param seed the seed of the order flow.
  * @param durability the durability mode.
  * @param point the stop point at which the process is suspended, or null for none.
@@ -28,9 +27,7 @@ record ChildSettings(
     private static final long FLOOR = 16L << 20;
     private static final int FAST = 4_000;
 
-    /**
-     * A child that writes until it is killed, under a clock that rolls the journal's file about once a second.
-     */
+    /** A child that writes until it is killed, under a clock that rolls the journal's file about once a second. */
     static ChildSettings endless(final Path directory, final long seed, final Durability durability) {
         return new ChildSettings(
             directory, seed, durability, null, 0, 1, wallNs(), FAST, FLOOR, Long.MAX_VALUE, Disturbance.NONE);

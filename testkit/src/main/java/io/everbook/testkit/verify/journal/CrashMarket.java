@@ -10,9 +10,7 @@ import io.everbook.testkit.flow.FlowInstruments;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * The instruments and sessions of the child's exchange, shared by the child and the checks.
- */
+/** The instruments and sessions of the child's exchange, shared by the child and the checks. */
 final class CrashMarket {
     static final EngineConfig ENGINE =
         EngineConfig.builder().logicVersion(MatchingEngine.LOGIC_VERSION).maxOrders(1 << 16).conclude();

@@ -30,7 +30,6 @@ public final class CrashVerification {
     /**
      * Creates the verification.
      *
-     * @param report receives the results.
      * @param err receives the reason if the checks cannot run.
      */
     public CrashVerification(final Report report, final PrintWriter err) {
@@ -49,7 +48,6 @@ public final class CrashVerification {
      * @param kills the number of process kills.
      * @param cuts the number of power cuts for each durability mode.
      * @param seed the seed of all random choices, which does not determine timing.
-     * @param workspace the directories of the run.
      * @return the exit code.
      */
     public int run(final int kills, final int cuts, final long seed, final Workspace workspace) {

@@ -51,21 +51,12 @@ public final class CrashedExchange implements StopPoints {
         left = settings.passes();
     }
 
-    /**
-     * Runs the process.
-     *
-     * @param args the settings.
-     */
+    /** Runs the process. */
     public static void main(final String[] args) {
         run(args, EmbeddedExchange::open);
     }
 
-    /**
-     * Runs the process with a custom way to open the exchange.
-     *
-     * @param args the settings.
-     * @param opener opens the exchange.
-     */
+    /** Runs the process with a custom way to open the exchange. */
     public static void run(final String[] args, final Function<EmbeddedConfig, EmbeddedExchange> opener) {
         new CrashedExchange(ChildSettings.of(args)).run(opener);
     }

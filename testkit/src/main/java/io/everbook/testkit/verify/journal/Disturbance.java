@@ -2,9 +2,7 @@ package io.everbook.testkit.verify.journal;
 
 import java.util.concurrent.TimeUnit;
 
-/**
- * Everyday operational disturbances that an exchange must tolerate.
- */
+/** Everyday operational disturbances that an exchange must tolerate. */
 enum Disturbance {
     /** No disturbance. */
     NONE(0),

@@ -12,9 +12,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/**
- * A running {@link CrashedExchange} process and its output. The process is killed if it exceeds a timeout.
- */
+/** A running {@link CrashedExchange} process and its output. The process is killed if it exceeds a timeout. */
 final class ExchangeChild implements AutoCloseable {
     private static final long LIFE_S = 120;
 

@@ -95,9 +95,7 @@ final class JournalAudit {
         return lost;
     }
 
-    /**
-     * How many commands of the flow the journal holds that were not acknowledged.
-     */
+    /** How many commands of the flow the journal holds that were not acknowledged. */
     long unacknowledged() {
         return unacknowledged;
     }

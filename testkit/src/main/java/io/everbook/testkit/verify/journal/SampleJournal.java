@@ -5,9 +5,7 @@ import io.everbook.api.EverbookException;
 
 import java.nio.file.Path;
 
-/**
- * Creates a cleanly closed, single-file journal for the corruption and forgery checks.
- */
+/** Creates a cleanly closed, single-file journal for the corruption and forgery checks. */
 final class SampleJournal {
     static final int COMMANDS = 3_000;
 

@@ -8,9 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 
-/**
- * Leaves a copy of the newest journal file in the same directory, as an operator might before an experiment.
- */
+/** Leaves a copy of the newest journal file in the same directory, as an operator might before an experiment. */
 final class StrayFile {
     private static final List<String> NAMES = List.of("%s (1).cq4", "backup.cq4", "Copy of %s.cq4");
 

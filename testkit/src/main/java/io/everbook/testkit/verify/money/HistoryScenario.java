@@ -63,7 +63,6 @@ public final class HistoryScenario {
      * Runs the scenario once.
      *
      * @param keep whether to keep the files of a valid run.
-     * @param report receives the results.
      * @return the exit code.
      */
     public int run(final boolean keep, final Report report) {

@@ -57,7 +57,6 @@ public final class RestoreScenario {
      * Runs the scenario once.
      *
      * @param keep whether to keep the files of a valid run.
-     * @param report receives the result.
      * @return the exit code.
      */
     public int run(final boolean keep, final Report report) {

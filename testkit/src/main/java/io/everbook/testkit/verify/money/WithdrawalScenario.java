@@ -42,7 +42,6 @@ public final class WithdrawalScenario {
      *
      * @param promotions the number of rounds, each of which has one promotion.
      * @param keep whether to keep the files of a valid run.
-     * @param report receives the result.
      * @return the exit code.
      */
     public int run(final int promotions, final boolean keep, final Report report) {

@@ -7,9 +7,7 @@ import io.everbook.testkit.verify.fault.FaultKind;
 
 import java.util.concurrent.TimeUnit;
 
-/**
- * A handle to an injected fault, with which a script ends the fault and waits for recovery.
- */
+/** A handle to an injected fault, with which a script ends the fault and waits for recovery. */
 public final class ActiveFault {
     /** The maximum time by which the end of a fault is postponed. */
     public static final long RIPE_NS = TimeUnit.SECONDS.toNanos(20);
@@ -35,11 +33,6 @@ public final class ActiveFault {
         return fault.target();
     }
 
-    /**
-     * The kind of fault.
-     *
-     * @return the kind.
-     */
     public FaultKind kind() {
         return kind;
     }
@@ -49,12 +42,7 @@ public final class ActiveFault {
         return record;
     }
 
-    /**
-     * Keeps the fault active for a given time.
-     *
-     * @param ms the duration.
-     * @return this.
-     */
+    /** Keeps the fault active for a given time. */
     public ActiveFault last(final long ms) {
         context.steady(ms);
         return this;
@@ -72,20 +60,12 @@ public final class ActiveFault {
         return !lifted;
     }
 
-    /**
-     * Keeps the fault active for its planned duration.
-     *
-     * @return this.
-     */
+    /** Keeps the fault active for its planned duration. */
     public ActiveFault last() {
         return last(TimeUnit.NANOSECONDS.toMillis(fault.holdNs()));
     }
 
-    /**
-     * Removes the fault.
-     *
-     * @return this.
-     */
+    /** Removes the fault. */
     public ActiveFault lift() {
         if (!lifted) {
             context.watch(fault::isRipe, TimeUnit.NANOSECONDS.toMillis(RIPE_NS));

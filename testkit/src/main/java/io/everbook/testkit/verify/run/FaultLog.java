@@ -11,9 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/**
- * The list of faults that a run has injected.
- */
+/** The list of faults that a run has injected. */
 public final class FaultLog {
     private final List<FaultRecord> records = new ArrayList<>();
     private final Supplier<Map<String, Integer>> logLengths;
@@ -34,11 +32,8 @@ public final class FaultLog {
     /**
      * Records an injected fault.
      *
-     * @param kind the kind of the fault.
-     * @param fault the fault.
      * @param inFlight the number of commands in flight at that moment.
      * @param window the log window that was opened before the injection.
-     * @return the record.
      */
     FaultRecord struck(
         final FaultKind kind, final Fault fault, final int inFlight, final LogWindow window) {
@@ -52,12 +47,7 @@ public final class FaultLog {
         return record;
     }
 
-    /**
-     * How many lines a site has written to its error output.
-     *
-     * @param site the name of the site.
-     * @return the count.
-     */
+    /** How many lines a site has written to its error output. */
     int logLength(final String site) {
         return logLengths.get().get(site);
     }
@@ -76,11 +66,7 @@ public final class FaultLog {
         return records;
     }
 
-    /**
-     * {@return whether a fault on a site or on its links is active or in recovery}
-     *
-     * @param site the name of the site.
-     */
+    /** {@return whether a fault on a site or on its links is active or in recovery} */
     boolean harms(final String site) {
         return records.stream().anyMatch(record -> !record.isOver() && record.target().equals(site));
     }
@@ -121,15 +107,12 @@ public final class FaultLog {
     /**
      * {@return whether an injected fault explains an error line}
      *
-     * @param site the name of the site.
      * @param number the number of the line, counted from 0.
-     * @param line the line of the log.
      */
     public boolean explain(final String site, final int number, final String line) {
         return records.stream().anyMatch(record -> record.explains(site, number, line));
     }
 
-    /** {@return all faults as JSON objects} */
     public List<Map<String, Object>> json() {
         return records.stream().map(record -> record.json(originNs)).toList();
     }

@@ -7,9 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/**
- * The record of one injected fault. Times come from {@link System#nanoTime()}.
- */
+/** The record of one injected fault. Times come from {@link System#nanoTime()}. */
 public final class FaultRecord {
     private static final long UNSET = Long.MAX_VALUE;
     private static final long START_NS = TimeUnit.SECONDS.toNanos(15);
@@ -26,11 +24,8 @@ public final class FaultRecord {
     /**
      * Records an injected fault.
      *
-     * @param kind the kind of the fault.
-     * @param target the target of the fault.
      * @param inFlight the number of commands in flight at that moment.
      * @param overlapping whether another fault was active.
-     * @param window the window of the sites' logs.
      */
     FaultRecord(
         final FaultKind kind, final String target, final int inFlight, final boolean overlapping,
@@ -86,11 +81,6 @@ public final class FaultRecord {
         return overNs != UNSET;
     }
 
-    /**
-     * The kind of fault.
-     *
-     * @return the kind.
-     */
     public FaultKind kind() {
         return kind;
     }

@@ -3,9 +3,7 @@ package io.everbook.testkit.verify.run;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/**
- * The range of lines that each site wrote to its error output while a fault was active or in recovery.
- */
+/** The range of lines that each site wrote to its error output while a fault was active or in recovery. */
 final class LogWindow {
     private final Map<String, Integer> first;
     private final Supplier<Map<String, Integer>> lengths;

@@ -24,7 +24,6 @@ final class Majority {
      * Records one sample.
      *
      * @param nowNs the time.
-     * @param healthy the number of healthy sites.
      * @param sites the total number of sites.
      */
     void sample(final long nowNs, final long healthy, final int sites) {
@@ -38,11 +37,7 @@ final class Majority {
         sampledNs = nowNs;
     }
 
-    /**
-     * {@return the continuous parts of a period in which a majority was healthy}
-     *
-     * @param time the period.
-     */
+    /** {@return the continuous parts of a period in which a majority was healthy} */
     Stream<TimeSpan> during(final TimeSpan time) {
         final Stream<TimeSpan> last = lasts ? Stream.of(new TimeSpan(sinceNs, sampledNs)) : Stream.empty();
         return Stream.concat(ended.stream(), last).filter(span -> time.sharedNs(span) > 0)

@@ -24,11 +24,7 @@ final class OutageBounds {
         }
     }
 
-    /**
-     * {@return the longest failover time reported during a period in milliseconds, or 0 if there was no report}
-     *
-     * @param time the period.
-     */
+    /** {@return the longest failover time reported during a period in milliseconds, or 0 if there was no report} */
     long longestMs(final TimeSpan time) {
         long longest = 0;
         for (int i = 0; i < promises.size(); i++) {

@@ -45,7 +45,6 @@ final class PositionWatch {
     /**
      * Checks that a site's journal contains every sequence that the site reported.
      *
-     * @param site the name of the site.
      * @param lastSequence the last sequence in its journal.
      */
     void end(final String site, final long lastSequence) {

@@ -54,8 +54,6 @@ public final class RunContext {
      * Creates the context.
      *
      * @param seed the seed for random choices.
-     * @param targets the targets of faults.
-     * @param clients the running clients.
      * @param tally counts checks and violations.
      * @param faults records the injected faults.
      * @param hostStalls the stalls of the test machine.
@@ -76,12 +74,10 @@ public final class RunContext {
         this.positions = new PositionWatch(tally);
     }
 
-    /** {@return the targets of faults} */
     public FaultTargets targets() {
         return targets;
     }
 
-    /** {@return the clients} */
     public Clients clients() {
         return clients;
     }
@@ -91,12 +87,7 @@ public final class RunContext {
         return random;
     }
 
-    /**
-     * Injects a fault with commands in flight. Its periodic action runs on every call of {@link #poll()}.
-     *
-     * @param kind the kind of the fault.
-     * @return the active fault.
-     */
+    /** Injects a fault with commands in flight. Its periodic action runs on every call of {@link #poll()}. */
     public ActiveFault strike(final FaultKind kind) {
         return strike(kind, kind.make(random.split()));
     }
@@ -104,8 +95,6 @@ public final class RunContext {
     /**
      * Injects a given fault, as {@link #strike(FaultKind)} does.
      *
-     * @param kind the kind of the fault.
-     * @param fault the fault.
      * @return the handle of the fault.
      */
     public ActiveFault strike(final FaultKind kind, final Fault fault) {
@@ -120,10 +109,7 @@ public final class RunContext {
     /**
      * Injects a given fault.
      *
-     * @param kind the kind of the fault.
-     * @param fault the fault.
      * @param burst commands that every session sends right before; 0 for none.
-     * @return the active fault.
      */
     public ActiveFault strike(final FaultKind kind, final Fault fault, final int burst) {
         final LogWindow window = faults.openWindow();
@@ -189,7 +175,6 @@ public final class RunContext {
     /**
      * Checks the outages so far against their limits.
      *
-     * @param into counts the checks.
      * @return the longest counted outage in milliseconds, by kind of fault.
      */
     public Map<String, Long> checkOutages(final Tally into) {
@@ -248,7 +233,6 @@ public final class RunContext {
     /**
      * Waits until another site leads.
      *
-     * @param old leader.
      * @param what the preceding event, for the failure message.
      */
     public void requireOtherLeader(final String old, final String what) {
@@ -256,12 +240,7 @@ public final class RunContext {
             old + " still leads " + BOUND_MS + " ms after " + what);
     }
 
-    /**
-     * How many lines a site has written to its log of errors.
-     *
-     * @param site the site.
-     * @return the count.
-     */
+    /** How many lines a site has written to its log of errors. */
     public int logLength(final SiteProcess site) {
         return faults.logLength(site.name());
     }
@@ -275,7 +254,6 @@ public final class RunContext {
     /**
      * Counts a check that the script performs.
      *
-     * @param invariant the invariant.
      * @param holds whether it held.
      * @param otherwise the description of the violation.
      */
@@ -319,7 +297,6 @@ public final class RunContext {
      * Records a measurement for the report.
      *
      * @param name the name, which is also its key in the JSON report.
-     * @param value the measured value.
      */
     public void measured(final String name, final Object value) {
         figures.put(name, value);
@@ -341,11 +318,7 @@ public final class RunContext {
         return figures;
     }
 
-    /**
-     * Allows a site to stay unhealthy until the end of the run.
-     *
-     * @param site the name of the site.
-     */
+    /** Allows a site to stay unhealthy until the end of the run. */
     public void excuse(final String site) {
         excused.add(site);
     }
@@ -358,7 +331,6 @@ public final class RunContext {
     /**
      * Checks that a healthy site holds every sequence that it reported.
      *
-     * @param site the name of the site.
      * @param lastSequence the last sequence in its journal.
      */
     public void endPositions(final String site, final long lastSequence) {
@@ -370,11 +342,7 @@ public final class RunContext {
         return targets.sites().stream().filter(site -> !excused.contains(site.name())).toList();
     }
 
-    /**
-     * Records a violation.
-     *
-     * @param what the description of the violation.
-     */
+    /** Records a violation. */
     public void complain(final String what) {
         tally.violated(Invariant.RUN, what);
     }
@@ -382,7 +350,6 @@ public final class RunContext {
     /**
      * Counts a liveness check.
      *
-     * @param holds whether it does.
      * @param otherwise the description of the violation.
      */
     public void requireLive(final boolean holds, final Supplier<String> otherwise) {

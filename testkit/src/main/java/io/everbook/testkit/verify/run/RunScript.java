@@ -1,8 +1,6 @@
 package io.everbook.testkit.verify.run;
 
-/**
- * The steps that a run performs once its order flow has started.
- */
+/** The steps that a run performs once its order flow has started. */
 @FunctionalInterface
 public interface RunScript {
     /**

@@ -4,9 +4,7 @@ import io.everbook.testkit.verify.fault.FaultKind;
 import io.everbook.testkit.verify.run.ActiveFault;
 import io.everbook.testkit.verify.run.RunContext;
 
-/**
- * The common steps of the gray failure scenarios, in which the leader is running but degraded.
- */
+/** The common steps of the gray failure scenarios, in which the leader is running but degraded. */
 final class GrayLeader {
     private static final long LASTS_MS = 12_000;
     private static final long SECOND_MS = 1_000;

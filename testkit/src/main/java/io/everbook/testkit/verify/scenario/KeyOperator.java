@@ -6,9 +6,7 @@ import io.everbook.api.RevokeKey;
 import io.everbook.site.access.NewKey;
 import io.everbook.testkit.verify.run.RunContext;
 
-/**
- * Sends operator commands that change the keys of a participant while it trades.
- */
+/** Sends operator commands that change the keys of a participant while it trades. */
 final class KeyOperator {
     private static final int PARTICIPANT = 11;
 

@@ -2,9 +2,7 @@ package io.everbook.testkit.verify.scenario;
 
 import io.everbook.testkit.verify.run.RunContext;
 
-/**
- * Measures responses per second before and during a fault.
- */
+/** Measures responses per second before and during a fault. */
 final class Rates {
     private static final long BEFORE_MS = 3_000;
     private final RunContext context;

@@ -15,81 +15,43 @@ import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/**
- * The scenarios of {@code everbook verify --scenario}. Each constant links to the class that describes it.
- */
+/** The scenarios of {@code everbook verify --scenario}. Each constant links to the class that describes it. */
 public enum Scenario {
-    /** {@link ProviderLost}. */
     PROVIDER_LOST(ProviderLost::new),
-    /** {@link NoControlPlane}. */
     NO_CONTROL_PLANE(NoControlPlane::new),
-    /** {@link AllPowerLost}. */
     ALL_POWER_LOST(AllPowerLost::new, null, Map.of("durability", "DISK_QUORUM")),
-    /** {@link SecondProviderLost}. */
     SECOND_PROVIDER_LOST(SecondProviderLost::new),
-    /** {@link GraySlowCpu}. */
     GRAY_SLOW_PROCESSOR(GraySlowCpu::new),
-    /** {@link GrayDelay}. */
     GRAY_DELAY(GrayDelay::new),
-    /** {@link GrayLoss}. */
     GRAY_LOSS(GrayLoss::new),
-    /** {@link LostRoute}. */
     LOST_ROUTE(LostRoute::new),
-    /** {@link NarrowPath}. */
     NARROW_PATH(NarrowPath::new),
-    /** {@link ClientNetworkLost}. */
     FRONT_DOOR_LOST(ClientNetworkLost::new),
-    /** {@link ClientLinkLost}. */
     CLIENT_LINK_LOST(ClientLinkLost::new),
-    /** {@link WinnerWithOneFollower}. */
     ONE_FOLLOWER(WinnerWithOneFollower::new),
-    /** {@link LeaderLostInRejoin}. */
     LEADER_LOST_IN_REJOIN(LeaderLostInRejoin::new),
-    /** {@link RestartAfterLostBallots}. */
     LOST_BALLOTS(RestartAfterLostBallots::new),
-    /** {@link StuckInSnapshot}. */
     STUCK_IN_SNAPSHOT(StuckInSnapshot::new),
-    /** {@link InTunnels}. */
     TUNNELS(InTunnels::new),
-    /** {@link UnauthenticatedTraffic}. */
     STRANGERS(UnauthenticatedTraffic::new, null, Map.of("readers", "market-data,drop-copy")),
-    /** {@link KeysChanged}. */
     KEYS_CHANGED(KeysChanged::new),
-    /** {@link BusyNeighbour}. */
     BUSY_NEIGHBOUR(BusyNeighbour::new),
-    /** {@link StalledConsumer}. */
     STALLED_CONSUMER(StalledConsumer::new),
-    /** {@link FloodBySession}. */
     FLOOD_BY_SESSION(FloodBySession::new),
-    /** {@link StaleSite}. */
     STALE_SITE(StaleSite::new),
-    /** {@link OldDisk}. */
     OLD_DISK(OldDisk::new),
-    /** {@link SessionPhase}. */
     SESSION_PHASE(SessionPhase::new),
-    /** {@link OtherConfiguration}. */
     OTHER_CONFIGURATION(OtherConfiguration::new),
-    /** {@link ClockSteps}. */
     CLOCK_STEPS(ClockSteps::new),
-    /** {@link PoisonCommand}. */
     POISON_COMMAND(PoisonCommand::new, "POISONED", Map.of()),
-    /** {@link ThreeProviders}. */
     THREE_PROVIDERS(ThreeProviders::new),
-    /** {@link QuorumLost}. */
     QUORUM_LOST(QuorumLost::new),
-    /** {@link MoveAndBack}. */
     PLANNED_MOVE(MoveAndBack::new),
-    /** {@link Superseded}. */
     SUPERSEDED(Superseded::new),
-    /** {@link FarStandby}. */
     FAR_STANDBY(FarStandby::new),
-    /** {@link PreferredMemberCutOff}. */
     PREFERRED_CUT_OFF(PreferredMemberCutOff::new, null, Map.of("cluster.leaders", "aws-tokyo")),
-    /** {@link StagedReopening}. */
     REOPEN(StagedReopening::new),
-    /** {@link Growing}. */
     GROWING(Growing::new, null, Map.of("timers.profile", "LAN", "site.warmUp", "1000")),
-    /** {@link RollingUpgrade}. */
     ROLLING_UPGRADE(RollingUpgrade::new);
 
     /** This yields 1,000 decided commands per second, because misbehaving sessions also send duplicates. */
@@ -192,7 +154,6 @@ public enum Scenario {
         };
     }
 
-    /** {@return a new instance of the scenario's script} */
     public RunScript play() {
         return plays.get();
     }
@@ -205,7 +166,6 @@ public enum Scenario {
     /**
      * {@return the scenario with a given label}
      *
-     * @param label the label.
      * @throws IllegalArgumentException if there is none of that name.
      */
     public static Scenario of(final String label) {

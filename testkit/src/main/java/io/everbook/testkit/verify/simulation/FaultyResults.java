@@ -32,8 +32,7 @@ public final class FaultyResults {
      * Compares only the numbers of the generations.
      *
      * @param result what the product has computed.
-     * @param owner  the patched object.
-     * @param peer   the other site.
+     * @param owner the patched object.
      * @return the result to use.
      */
     public static Lineage.Relation relationTo(final Lineage.Relation result, final Object owner, final Beacon peer) {
@@ -48,8 +47,7 @@ public final class FaultyResults {
      * Ignores the records of a standby.
      *
      * @param result what the product has computed.
-     * @param owner  the patched object.
-     * @param heard  the other site.
+     * @param owner the patched object.
      * @return the result to use.
      */
     public static boolean hasHistory(final boolean result, final Object owner, final Peers.Received heard) {
@@ -62,8 +60,7 @@ public final class FaultyResults {
      * Ignores the memory of a standby.
      *
      * @param result what the product has computed.
-     * @param owner  the patched object.
-     * @param peer   the other site.
+     * @param owner the patched object.
      * @return the result to use.
      */
     public static LogPosition rememberedBy(final LogPosition result, final Object owner, final Beacon peer) {

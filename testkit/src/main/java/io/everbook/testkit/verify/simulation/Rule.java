@@ -76,7 +76,6 @@ public enum Rule {
     DAMAGED_HOLDER("PromotionRight", "hasLostRecords", true),
     /** What a site has synced counts only if its checksum agrees. */
     CHECKSUM_OF_SYNCED("SiteView", "hasOtherRecords", true),
-    /** A late election waits for the standbys. */
     LATE_ELECTION("StandbyFence", "isElectionLate", true),
     /** A takeover waits until the members have stopped voting. */
     MEMBERS_STOPPED("Takeover", "hasStopped", false),
@@ -106,7 +105,6 @@ public enum Rule {
      * Called by the methods of the rules.
      *
      * @param result what the method is about to return; true if it has no result and is about to run.
-     * @param ordinal of the rule.
      * @return what the method returns instead, or whether it runs.
      */
     public static boolean decide(final boolean result, final int ordinal) {

@@ -10,9 +10,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/**
- * Follows the documented recovery procedures once the faults have ended, starting with the least drastic.
- */
+/** Follows the documented recovery procedures once the faults have ended, starting with the least drastic. */
 final class Runbook {
     private static final int LOOK_TICKS = 5;
     /** Longer than removed sites wait between their probes. */

@@ -22,7 +22,6 @@ public final class SimulationReport {
     /**
      * Prepares the run.
      *
-     * @param report   receives the result.
      * @param progress receives a line now and then during a long run.
      */
     public SimulationReport(final Report report, final PrintWriter progress) {
@@ -33,9 +32,8 @@ public final class SimulationReport {
     /**
      * Simulates consecutive seeds.
      *
-     * @param firstSeed the first seed.
-     * @param seeds     how many seeds to run at most.
-     * @param planted   the name of a bug that must be found, {@code all}, or null to run the protocol as it is.
+     * @param seeds how many seeds to run at most.
+     * @param planted the name of a bug that must be found, {@code all}, or null to run the protocol as it is.
      * @return the exit code.
      * @throws EverbookException if there is no bug of that name.
      */

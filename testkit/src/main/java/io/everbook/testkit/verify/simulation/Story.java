@@ -15,7 +15,6 @@ import java.util.function.UnaryOperator;
 enum Story {
     /** Only random steps. */
     NONE(0, plot -> plot),
-    /** A standby is promoted that is behind. */
     DISASTER(1, plot -> plot.maybe(0, Action.JOURNAL_STALL, Role.ANY, 0).maybe(0, Action.PASS_RIGHT, Role.HOLDER, 0)
         .then(0, Action.STANDBYS_CUT_OFF, Role.ANY, 0).then(5, Action.QUORUM_DOWN, Role.ANY, 0)
         .maybe(0, Action.WALLET_CRASH, Role.ANY, 0).then(5, Action.PROMOTE, Role.ANY, 0)),

@@ -71,12 +71,10 @@ public final class Host implements ExtensionHost {
         return instance;
     }
 
-    /** {@return the factory that created it} */
     public ExtensionFactory factory() {
         return factory;
     }
 
-    /** {@return the extension's state} */
     public ExtensionState stored() {
         return stored;
     }

@@ -44,7 +44,6 @@ public final class Requests {
         Reason entryFault(Request order);
     }
 
-    /** Sets the checks. */
     public void checkWith(final Checks given) {
         checks = given;
     }

@@ -57,12 +57,10 @@ public final class ExtensionState {
         failed = true;
     }
 
-    /** {@return its tables} */
     public Tables tables() {
         return tables;
     }
 
-    /** {@return its timers} */
     public ExtensionTimers timers() {
         return timers;
     }

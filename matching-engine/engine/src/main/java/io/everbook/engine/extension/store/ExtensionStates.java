@@ -46,12 +46,10 @@ public final class ExtensionStates {
         return place;
     }
 
-    /** {@return the owner of an instrument that has one} */
     public ExtensionState ownerOf(final Instrument instrument) {
         return all[placeOf(instrument.ownership().extension())];
     }
 
-    /** {@return whether an account is the fund of an extension} */
     public boolean isFund(final int account) {
         final int id = ExtensionIds.extensionOfAccount(account);
         return placeOf(id) < count && account == ExtensionIds.account(id, ExtensionIds.FUND);

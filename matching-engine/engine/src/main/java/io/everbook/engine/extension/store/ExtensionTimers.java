@@ -42,7 +42,6 @@ public final class ExtensionTimers {
         return heap.firstNs();
     }
 
-    /** {@return the key of that timer} */
     public long firstKey() {
         return heap.firstKey();
     }

@@ -59,7 +59,6 @@ public final class ConsensusSessions {
         limit.attachTo(manager);
     }
 
-    /** The tracker of each session's source. */
     public SessionSourceTracker sourceTracker() {
         return sourceTracker;
     }
@@ -73,7 +72,6 @@ public final class ConsensusSessions {
     /**
      * Restores the sessions when the election ends or restarts.
      *
-     * @param leads whether this site leads.
      * @param nowNs of the cluster's clock.
      */
     void putBack(final boolean leads, final long nowNs) {

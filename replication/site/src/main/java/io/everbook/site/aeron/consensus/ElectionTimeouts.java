@@ -109,7 +109,6 @@ final class ElectionTimeouts {
     /**
      * Sets the module's timeouts for the current state.
      *
-     * @param state of the election.
      * @param quorum whether a quorum canvasses.
      * @param isLeaderLost whether the leader that this member follows or joins is known to be lost.
      * @param nowNs of the cluster's clock.

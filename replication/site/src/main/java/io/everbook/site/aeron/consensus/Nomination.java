@@ -61,8 +61,7 @@ public final class Nomination {
     /**
      * Creates it.
      *
-     * @param roster     of the generation.
-     * @param timers     of the site.
+     * @param roster of the generation.
      * @param lastLeader the id of the last leader before this site's first election, -1 if there was none.
      */
     public Nomination(final Roster roster, final SiteTimers timers, final IntSupplier lastLeader) {
@@ -76,7 +75,6 @@ public final class Nomination {
     /**
      * Lets one member request votes first in the election that is starting. Thread safe.
      *
-     * @param member the site's id.
      * @param inForce the timers that apply now.
      */
     public void prefer(final int member, final long nowNs, final SiteTimers inForce) {
@@ -101,11 +99,7 @@ public final class Nomination {
         isFounding = true;
     }
 
-    /**
-     * Records the winner before the log reports it. Members that count from different leaders would split the vote.
-     *
-     * @param leader its id.
-     */
+    /** Records the winner before the log reports it. Members that count from different leaders would split the vote. */
     void elected(final int leader) {
         elected = leader;
         isFounding = false;
@@ -173,7 +167,6 @@ public final class Nomination {
      * Returns the only member that may request votes now.
      *
      * @param nowNs of the monotonic clock.
-     * @param quorumCanvasses whether this site canvasses and others with it.
      * @param ballotNs how long a ballot lasts.
      * @return a member's id, or {@link Aeron#NULL_VALUE} if any member may.
      */

@@ -30,7 +30,6 @@ final class PreVoteCheck {
      * Samples the members' canvass messages.
      *
      * @param nowNs of the monotonic clock.
-     * @param isCanvassing whether this site canvasses.
      * @return whether this site and enough others for a quorum are canvassing.
      */
     boolean isQuorum(final long nowNs, final boolean isCanvassing) {

@@ -8,7 +8,6 @@ import io.everbook.site.SiteTimers;
  * @param acceptedNs when the newest accepted probe was sent.
  * @param failures the number of later probes that were refused or timed out.
  * @param failingSinceNs when the first of those was sent.
- * @param isRefused whether the last of those was refused.
  */
 record ProbeResults(long acceptedNs, int failures, long failingSinceNs, boolean isRefused) {
     /** So many timeouts in a row are not packet loss, and cannot all be due to one pause of this site. */

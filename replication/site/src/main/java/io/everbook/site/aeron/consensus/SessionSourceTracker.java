@@ -38,8 +38,7 @@ public final class SessionSourceTracker implements ParticipantAuthenticator.Sess
     /**
      * Finds the connections in the consensus module.
      *
-     * @param sessionManager of the module.
-     * @param sessions       the open ones.
+     * @param sessions the open ones.
      */
     @SuppressWarnings("unchecked") // ClusterSession is not public
     void attachTo(final Object sessionManager, final List<ClusterClientSession> sessions) {

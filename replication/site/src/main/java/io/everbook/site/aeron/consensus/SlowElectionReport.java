@@ -31,7 +31,6 @@ final class SlowElectionReport {
         enteredNs = nowNs;
     }
 
-    /** The election left a state. */
     void left(final long state, final long nowNs) {
         if (states++ < MOST_STATES) {
             course.add(ElectionState.get(state) + " " + TimerProfile.millis(nowNs - enteredNs));

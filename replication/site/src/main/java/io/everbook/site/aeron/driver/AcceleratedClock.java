@@ -33,10 +33,6 @@ public final class AcceleratedClock implements NanoClock {
      * Sets this clock on a driver and scales its timeouts. Only the interval of status messages stays accelerated,
      * because they show a sender that a receiver is connected. The driver requires a timer interval below the client
      * liveness timeout without regard to the different clocks, which limits the interval to one second.
-     *
-     * @param context of the driver.
-     * @param timers of the site.
-     * @return the context.
      */
     public static MediaDriver.Context give(final MediaDriver.Context context, final SiteTimers timers) {
         return context

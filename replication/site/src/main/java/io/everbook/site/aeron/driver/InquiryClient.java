@@ -8,9 +8,7 @@ import io.everbook.site.state.DeletedLog;
 import io.everbook.site.state.FatalSiteError;
 import io.everbook.site.state.SiteErrors;
 
-/**
- * Creates the Aeron clients that send and serve inquiries. Stateless.
- */
+/** Creates the Aeron clients that send and serve inquiries. Stateless. */
 public final class InquiryClient {
     private static final Log LOGGER = Log.of(InquiryClient.class);
 

@@ -16,9 +16,6 @@ import java.util.Optional;
 /**
  * Compares an MTU setting with what a path carries, in the words that both a site and {@code doctor} use.
  *
- * @param key the setting's name.
- * @param mtu its value.
- * @param path a description of the path.
  * @param longest the longest UDP payload that the path is known to carry, in bytes.
  */
 public record PathMtu(String key, int mtu, String path, int longest) {

@@ -7,9 +7,7 @@ import io.everbook.journal.Platform;
 
 import java.nio.file.Path;
 
-/**
- * Launches media drivers whose buffers the machine's other users cannot read. Stateless.
- */
+/** Launches media drivers whose buffers the machine's other users cannot read. Stateless. */
 public final class PrivateDrivers {
     private PrivateDrivers() {
     }

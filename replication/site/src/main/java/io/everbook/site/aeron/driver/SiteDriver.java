@@ -27,9 +27,7 @@ import java.net.StandardSocketOptions;
 import java.nio.channels.DatagramChannel;
 import java.util.concurrent.ThreadFactory;
 
-/**
- * Configures a site's media driver: its clock, its buffers, and its send and receive endpoints. Stateless.
- */
+/** Configures a site's media driver: its clock, its buffers, and its send and receive endpoints. Stateless. */
 public final class SiteDriver {
     /** The frame length of the log. It is no setting; see {@link DatagramSender}. */
     public static final int MTU_LENGTH = Mtu.MAX_FRAME;

@@ -1,8 +1,6 @@
 package io.everbook.site.aeron.driver;
 
-/**
- * Ids of the inquiry streams that the media driver treats specially.
- */
+/** Ids of the inquiry streams that the media driver treats specially. */
 public final class StreamIds {
     /** Requests to a site's inquiry port. */
     public static final int INQUIRY = 20;

@@ -21,9 +21,7 @@ import static io.aeron.cluster.ConsensusModule.Configuration.CONSENSUS_STREAM_ID
 import static io.aeron.cluster.ConsensusModule.Configuration.LOG_STREAM_ID_DEFAULT;
 import static io.aeron.cluster.client.AeronCluster.Configuration.INGRESS_STREAM_ID_DEFAULT;
 
-/**
- * A receive endpoint whose sockets wake the media driver when a packet arrives. Used by the driver's thread.
- */
+/** A receive endpoint whose sockets wake the media driver when a packet arrives. Used by the driver's thread. */
 class WakingReceiver extends DatagramReceiver {
     private final Optional<SocketSleeper> sleeper;
 

@@ -17,9 +17,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
-/**
- * The setting {@code site.cpus}, which gives each thread on the command path a CPU. Immutable.
- */
+/** The setting {@code site.cpus}, which gives each thread on the command path a CPU. Immutable. */
 public final class CpuPlan {
     private static final Log LOGGER = Log.of(CpuPlan.class);
     private static final Pattern RANGE = Pattern.compile("(\\d{1,4})(?:-(\\d{1,4}))?");

@@ -3,9 +3,7 @@ package io.everbook.site.aeron.idle;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntSupplier;
 
-/**
- * The idle strategy of a thread that waits only for other threads of its site, and can therefore park.
- */
+/** The idle strategy of a thread that waits only for other threads of its site, and can therefore park. */
 public final class ParkingSleeper extends Sleeper {
     private static final int MOST_PIECES = 8;
 
@@ -14,8 +12,6 @@ public final class ParkingSleeper extends Sleeper {
     /**
      * Creates the idle strategy of a component.
      *
-     * @param waker of the site.
-     * @param part of it.
      * @param concerned supplies the components to wake after this one has done work.
      */
     public ParkingSleeper(final ThreadWaker waker, final int part, final IntSupplier concerned) {

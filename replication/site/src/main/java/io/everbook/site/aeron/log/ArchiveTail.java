@@ -52,7 +52,6 @@ public final class ArchiveTail {
      * @param directory of the archive, which no other process uses.
      * @param context makes its settings.
      * @param onCut called before a fragment is truncated.
-     * @return the running archive.
      */
     public static Archive launch(final Path directory, final Supplier<Archive.Context> context, final Runnable onCut) {
         final File catalog = directory.resolve(CATALOG).toFile();

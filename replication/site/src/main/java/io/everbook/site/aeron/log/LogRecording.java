@@ -62,11 +62,7 @@ public final class LogRecording implements AutoCloseable {
         return ask(purge::run);
     }
 
-    /**
-     * Records the log snapshots that are due.
-     *
-     * @return the number of snapshots recorded.
-     */
+    /** Records the log snapshots that are due. */
     public int record(final LogSnapshots snapshots) {
         return ask(snapshots::record);
     }

@@ -36,11 +36,7 @@ public final class LogSnapshots {
     /**
      * A snapshot in the archive.
      *
-     * @param term      in which the log had come there.
-     * @param position  of the log.
-     * @param timeNs    of the log.
-     * @param service   its recording.
-     * @param consensus its recording.
+     * @param term in which the log had come there.
      */
     private record Recorded(RecordingLog.Entry term, long position, long timeNs, long service, long consensus) {
     }
@@ -50,7 +46,6 @@ public final class LogSnapshots {
      *
      * @param rule by which they are taken.
      * @param cluster directory of the recording log.
-     * @param journal directory of the journal.
      */
     public LogSnapshots(final SnapshotRule rule, final Path cluster, final Path journal) {
         intervalNs = TimeUnit.MILLISECONDS.toNanos(rule.intervalMs());
@@ -91,7 +86,6 @@ public final class LogSnapshots {
      * Submits the captured state for a snapshot. Called by the service's thread.
      *
      * @param last sequence that it holds.
-     * @param state of the log.
      */
     public void take(final long last, final LogState state) {
         sequence = last;

@@ -62,21 +62,13 @@ public final class LogStateRecorder {
         this.term = term;
     }
 
-    /**
-     * Records the service's snapshot.
-     *
-     * @return the recording's id.
-     */
+    /** Records the service's snapshot. */
     long service() {
         return record(ClusteredServiceContainer.Configuration.snapshotChannel(),
             ClusteredServiceContainer.Configuration.snapshotStreamId(), this::writeService);
     }
 
-    /**
-     * Records the consensus module's snapshot.
-     *
-     * @return the recording's id.
-     */
+    /** Records the consensus module's snapshot. */
     long consensus() {
         return record(ConsensusModule.Configuration.snapshotChannel(),
             ConsensusModule.Configuration.snapshotStreamId(), this::writeConsensus);

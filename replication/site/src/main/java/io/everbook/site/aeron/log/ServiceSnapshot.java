@@ -22,7 +22,6 @@ import org.agrona.concurrent.UnsafeBuffer;
  * @param epoch of that moment.
  * @param logPosition of the newest log message it covers.
  * @param engineSequence of the newest engine snapshot that was finished then, which names its file; 0: none.
- * @param engineHash of the state it holds.
  * @param nextConnection above every connection that was opened until then.
  */
 public record ServiceSnapshot(

@@ -126,7 +126,6 @@ public final class ConnectionOwners {
     /**
      * A term begins, which this site leads.
      *
-     * @param termId the term's id.
      * @param channels the response channel of each connection.
      */
     public void begin(final long termId, final Map<Long, String> channels) {
@@ -143,8 +142,7 @@ public final class ConnectionOwners {
     /**
      * A connection is about to be opened.
      *
-     * @param connection its number.
-     * @param image      the session of the stream by which it logged on; null if that is not known.
+     * @param image the session of the stream by which it logged on; null if that is not known.
      */
     public void open(final long connection, final Integer image) {
         final Long2ObjectHashMap<Owner> next = new Long2ObjectHashMap<>(all);

@@ -69,10 +69,7 @@ public class GuardedEndpoint extends ReceiveChannelEndpoint {
     /**
      * Creates an endpoint for a port that no cluster uses.
      *
-     * @param channel to receive on.
      * @param dispatcher that takes what is let through.
-     * @param status of the channel.
-     * @param context of the driver.
      */
     public GuardedEndpoint(
         final UdpChannel channel,
@@ -86,10 +83,7 @@ public class GuardedEndpoint extends ReceiveChannelEndpoint {
      * Creates an endpoint for a site.
      *
      * @param owners of the cluster's connections.
-     * @param channel to receive on.
      * @param dispatcher that takes what is let through.
-     * @param status of the channel.
-     * @param context of the driver.
      */
     protected GuardedEndpoint(
         final ConnectionOwners owners,
@@ -114,7 +108,6 @@ public class GuardedEndpoint extends ReceiveChannelEndpoint {
      * Accepts the announcements of requesters behind NAT.
      *
      * @param known the driver's routes, set before the endpoint is used.
-     * @return this.
      */
     public final GuardedEndpoint relaying(final RelayRoutes known) {
         routes = known;
@@ -232,9 +225,6 @@ public class GuardedEndpoint extends ReceiveChannelEndpoint {
     /**
      * Sends a NAK at once.
      *
-     * @param connections to send it to.
-     * @param session of the image.
-     * @param stream of the image.
      * @param termId of the gap.
      * @param termOffset at which the gap begins.
      * @param length of the gap in bytes.
@@ -268,8 +258,6 @@ public class GuardedEndpoint extends ReceiveChannelEndpoint {
     /**
      * Passes on a heartbeat far outside the window, in place of a packet that cannot be validated. If the driver has no
      * such image, it asks the sender for a setup frame. If it has one, it ignores the heartbeat.
-     *
-     * @return whether the driver has the image.
      */
     private boolean probe(
         final DataHeaderFlyweight header, final InetSocketAddress source, final int transport, final long nowNs) {

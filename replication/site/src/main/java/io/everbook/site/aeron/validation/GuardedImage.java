@@ -9,9 +9,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.concurrent.TimeUnit;
 
-/**
- * The state that an endpoint keeps for one image. Used by the driver's receiver.
- */
+/** The state that an endpoint keeps for one image. Used by the driver's receiver. */
 final class GuardedImage {
     /** Bounds the wait for a requested image, which is not created if its last subscriber has just left. */
     private static final long PENDING_LIFE_NS = TimeUnit.SECONDS.toNanos(5);

@@ -46,11 +46,7 @@ public final class Refusals {
         }
     }
 
-    /**
-     * How many there were; any thread may ask.
-     *
-     * @return the count.
-     */
+    /** How many there were; any thread may ask. */
     public long count() {
         return count;
     }

@@ -32,7 +32,6 @@ public final class ResponseChannels {
      * Reduces a response channel to its endpoint.
      *
      * @param channel that a request names.
-     * @param stream  that it names.
      * @return a UDP channel with no parameter but the endpoint and a token's alias, which selects a return path.
      * @throws EverbookException if no response may go there.
      */

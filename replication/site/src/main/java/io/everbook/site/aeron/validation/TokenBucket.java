@@ -2,9 +2,7 @@ package io.everbook.site.aeron.validation;
 
 import java.util.concurrent.TimeUnit;
 
-/**
- * A token bucket rate limiter with a burst size and a refill rate. Not thread safe.
- */
+/** A token bucket rate limiter with a burst size and a refill rate. Not thread safe. */
 public final class TokenBucket {
     private final long burstNs;
     private final long costNs;
@@ -26,7 +24,6 @@ public final class TokenBucket {
      * Takes a token, if one is left.
      *
      * @param nowNs of any monotonic clock, always the same.
-     * @return whether one was left.
      */
     public boolean take(final long nowNs) {
         if (!used || paidUntilNs - nowNs < 0) {
