@@ -45,7 +45,7 @@ class VenueFileTest {
         tick: 0.5          | tick:                | found no value
         tick: 0.01         | tick: 0,01           | write numbers without commas
         tick: 0.01         | tick:0.01            | a space after the colon
-        lot: 0.001         | tick: 1              | already given on line 20
+        lot: 0.001         | tick: 1              | already given on line 21
         lot: 0.001         | lot: 1e-9            | a multiple of 0.00000001
         1_000_000          | 1e30                 | a number from 1 to 92233720368547758.07
         taker: 5bps        | taker: 0.05          | such as 0.05% or 5bps

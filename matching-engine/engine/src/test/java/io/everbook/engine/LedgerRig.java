@@ -10,7 +10,6 @@ import io.everbook.api.SetFees;
 import java.util.List;
 
 import static io.everbook.engine.EngineRig.OPERATOR;
-import static io.everbook.engine.MatchingEngine.LOGIC_VERSION;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
@@ -33,7 +32,7 @@ final class LedgerRig {
     }
 
     static LedgerRig spot() {
-        return new LedgerRig(EngineConfig.builder().logicVersion(LOGIC_VERSION).spotRisk().conclude());
+        return new LedgerRig(EngineConfig.builder().logicVersion(1).spotRisk().conclude());
     }
 
     private void account(final int id, final int participant, final int session) {
