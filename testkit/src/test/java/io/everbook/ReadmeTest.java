@@ -1,6 +1,8 @@
 package io.everbook;
 
 import io.everbook.api.JvmFlags;
+import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -62,6 +64,7 @@ class ReadmeTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldResolveEveryLinkAndAnchor() throws IOException {
         assertThat(String.join("\n", brokenLinks(ROOT))).isEmpty();
     }

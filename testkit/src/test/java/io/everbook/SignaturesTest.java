@@ -8,6 +8,8 @@ import com.tngtech.archunit.core.domain.JavaMember;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import io.everbook.api.internal.Internal;
+import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -27,6 +29,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Holds the libraries' public signatures against those written down beside their code: what a release had, every later
  * one has. Of the messages the schema says the same, and the api's own tests hold it.
  */
+@Tag(Suite.MEDIUM)
 class SignaturesTest {
     private static final Path ROOT = Path.of(System.getProperty("everbook.root"));
     private static final Set<JavaModifier> TOLD = Set.of(

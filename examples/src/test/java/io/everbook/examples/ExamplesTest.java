@@ -21,7 +21,9 @@ import io.everbook.publish.Readers;
 import io.everbook.publish.ReadersConfig;
 import io.everbook.site.ReaderKind;
 import io.everbook.site.access.NewKey;
+import io.everbook.testing.Suite;
 import io.everbook.testkit.PolicyCheck;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -49,6 +51,7 @@ class ExamplesTest {
     private final List<String> warnings = new CopyOnWriteArrayList<>();
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldTradeInDecimalsAndFindTheOrdersAfterARestart() throws Exception {
         final Path file = Files.writeString(directory.resolve("properties"), "site.dir=" + directory.resolve("data"));
 
@@ -77,6 +80,7 @@ class ExamplesTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldLimitTheValueOfAnOrderOnceASpotExchangeHasSwitchedToTheCheck() {
         new PolicyCheck(EngineConfig.builder().namedPolicy("risk", "SPOT_1M").conclude()).commands(500).run();
         final NewOrder buy = new NewOrder().instrument(7).account(2).side(Side.BUY).limit(1_000);
@@ -111,6 +115,7 @@ class ExamplesTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldCheckTheExtensionAndBookABlockTrade() throws Exception {
         assertQuoted("integrate/extensions.md", Output.of(BlockTradeExchange::main, directory),
             "proposed: account 2 buys 500 at 1002", "accepted: account 2 buys 500 at 1002",
@@ -160,6 +165,7 @@ class ExamplesTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldPrintBestPricesUntilTheFeedStops() throws Exception {
         Output.of(DirectTrade::main, directory);
         final String driver = directory.resolve("driver").toString();
@@ -177,6 +183,7 @@ class ExamplesTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldTradeThroughAGatewayByFixAndJson() throws Exception {
         try (SandboxExchange exchange = new SandboxExchange(
             directory, SandboxMarket.gatewayConfig(directory.resolve("gateway"), 0, 0), System.err::println)) {

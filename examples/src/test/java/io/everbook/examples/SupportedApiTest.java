@@ -4,6 +4,8 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaMember;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import io.everbook.client.ExchangeClient;
+import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -15,6 +17,7 @@ import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Checks that the examples use only the generated codecs and the members that a signatures.txt lists. */
+@Tag(Suite.MEDIUM)
 class SupportedApiTest {
     private static final Path ROOT = Path.of(System.getProperty("everbook.root"));
 

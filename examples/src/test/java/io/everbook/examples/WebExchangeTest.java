@@ -1,5 +1,7 @@
 package io.everbook.examples;
 
+import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,6 +21,7 @@ class WebExchangeTest {
     private Path directory;
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldPlaceCancelQueryAndStoreFills() throws Exception {
         final Path properties = Files.writeString(directory.resolve("exchange.properties"),
             "site.dir=" + directory.resolve("exchange") + "\nengine.risk=SPOT");

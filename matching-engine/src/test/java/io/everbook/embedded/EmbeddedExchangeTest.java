@@ -21,6 +21,7 @@ import io.everbook.protocol.OrderExecutedDecoder;
 import io.everbook.protocol.Reason;
 import io.everbook.protocol.Side;
 import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -72,6 +73,7 @@ class EmbeddedExchangeTest {
 
     @ParameterizedTest
     @EnumSource(Durability.class)
+    @Tag(Suite.MEDIUM)
     void shouldWriteTheSameJournalForBatchesAsForSingleCommands(final Durability durability) {
         final long seed = Suite.seed();
         final long[] alone = play(durability, seed, 0);

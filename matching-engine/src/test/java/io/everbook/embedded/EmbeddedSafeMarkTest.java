@@ -22,6 +22,8 @@ import io.everbook.journal.JournalCopy;
 import io.everbook.journal.JournalCut;
 import io.everbook.protocol.WithdrawalState;
 import io.everbook.protocol.WithdrawalUpdatedDecoder;
+import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -57,6 +59,7 @@ class EmbeddedSafeMarkTest implements EventListener {
     /** The worst power cut leaves only what was synced when the wallet service saw the release. */
     @ParameterizedTest
     @CsvSource({"PROCESS, false", "PROCESS, true", "DISK, false"})
+    @Tag(Suite.MEDIUM)
     void shouldKeepAReleasedWithdrawalThroughAPowerCut(final Durability durability, final boolean commits) {
         try (EmbeddedExchange exchange = EmbeddedExchange.open(config("live").durability(durability).conclude())) {
             request(exchange).submit(new CommitWithdrawal().terms(TERMS));

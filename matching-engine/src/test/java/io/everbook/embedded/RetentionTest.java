@@ -14,6 +14,7 @@ import io.everbook.journal.RecordsRemovedException;
 import io.everbook.journal.RegisteredReaders;
 import io.everbook.testing.Suite;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -48,6 +49,7 @@ class RetentionTest {
     private long place;
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldOpenAReaderWhileFilesAreBeingDeleted(@TempDir final Path journal) {
         final int files = 50;
         writeOneRecordPerFile(journal, files);
@@ -86,6 +88,7 @@ class RetentionTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldReportTheRecordsOfAFirstFileThatHasLostItsContent(@TempDir final Path journal) throws IOException {
         writeOneRecordPerFile(journal, 4);
         try (JournalWriter writer = openWriter(journal)) {
@@ -120,6 +123,7 @@ class RetentionTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldDeleteWhatTwoSnapshotsCoverAndStartFromWhatIsLeft() {
         final long hash;
         try (EmbeddedExchange exchange = open(new Retention(0, 2))) {
@@ -166,6 +170,7 @@ class RetentionTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @Tag(Suite.MEDIUM)
     void shouldDeleteNothingForAClockThatIsAYearAheadUnlessTimeIsSimulated(final boolean simulated) {
         nowNs = TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis()) - TimeUnit.DAYS.toNanos(10);
         try (EmbeddedExchange exchange = open(new Retention(TimeUnit.DAYS.toNanos(30), 1, simulated))) {
@@ -194,6 +199,7 @@ class RetentionTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldTellAReaderThatAsksForWhatIsGone() {
         try (EmbeddedExchange exchange = open(new Retention(0, 1)); JournalReader late = readerOnceThereAreRecords()) {
             final long before = late.nextSequence();

@@ -48,6 +48,7 @@ class SnapshotFileTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldRestoreWithoutACopyOfTheFileInMemory() throws IOException {
         final int words = 4_000_000;
         final Path file = snapshot(words);

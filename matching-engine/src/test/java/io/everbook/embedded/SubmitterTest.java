@@ -28,6 +28,7 @@ import org.agrona.concurrent.AgentInvoker;
 import org.agrona.concurrent.AgentRunner;
 import org.agrona.concurrent.AgentTerminationException;
 import org.agrona.concurrent.YieldingIdleStrategy;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -260,6 +261,7 @@ class SubmitterTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldTellEachSessionItsEventsOnceAndInOrderWhateverThreadsSubmit() {
         final int[] sessions = {11, 12, 13};
         final long[] heard = new long[sessions.length];
@@ -348,6 +350,7 @@ class SubmitterTest {
 
     @ParameterizedTest
     @MethodSource("mistakes")
+    @Tag(Suite.MEDIUM)
     void shouldContinueWhateverAListenerAndTheHandlerOfMessagesDo(final Runnable mistake) {
         try (EmbeddedExchange exchange = open(config().messages(message -> mistake.run()))) {
             final Submitter submitter = exchange.submitter(11, onAccepted(mistake));
@@ -373,6 +376,7 @@ class SubmitterTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldReportAListenerThatBlocksInAnyOtherWay() {
         final CompletableFuture<String> warning = new CompletableFuture<>();
         try (EmbeddedExchange exchange = open(config().messages(warning::complete))) {

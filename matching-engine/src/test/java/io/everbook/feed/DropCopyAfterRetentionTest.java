@@ -12,6 +12,7 @@ import io.everbook.testing.Suite;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -68,6 +69,7 @@ class DropCopyAfterRetentionTest {
 
     @Test
     @Rule("DRP-1")
+    @Tag(Suite.MEDIUM)
     void shouldReportAfterTheSnapshotAsIfNothingHadBeenDeleted() {
         final long from = whole.executionAt(snapshot + 1);
         for (final int account : new int[] {0, MarketHours.ACCOUNT}) {
@@ -79,6 +81,7 @@ class DropCopyAfterRetentionTest {
 
     /** Of an order that was there before the journal's first record and gone before the snapshot, little is known. */
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldReportFromTheJournalsFirstRecordOnWithNothingWrong() {
         final long from = whole.executionAt(first);
         final List<UnsafeBuffer> expected = whole.reports(from, null, 0);
@@ -138,6 +141,7 @@ class DropCopyAfterRetentionTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldPassOverADamagedSnapshotAndSayWhatIsMissing() throws IOException {
         final Path damaged = Files.createDirectories(directory.resolve("damaged"));
         for (final Path file : files(kept.snapshots())) {

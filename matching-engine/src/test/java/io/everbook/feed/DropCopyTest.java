@@ -14,6 +14,7 @@ import io.everbook.testing.Suite;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -65,6 +66,7 @@ class DropCopyTest {
 
     @Test
     @Rule("DRP-1")
+    @Tag(Suite.MEDIUM)
     void shouldReportEveryOrderEventAndRejectThroughLoss() {
         subscribe(1, 0, 0, report -> lines.add(OrderLines.of(report)));
         run(1_000);
@@ -77,6 +79,7 @@ class DropCopyTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldReportOfOneFirmOrOfOneSessionAlone() {
         subscribe(1, 2, 0, report -> lines.add(OrderLines.of(report)));
         run(600);
@@ -164,6 +167,7 @@ class DropCopyTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldSubscribeAgainWhereThePublisherBeganAnew() {
         subscribe(1, 0, 0, report -> lines.add(OrderLines.of(report)));
         run(300);

@@ -13,6 +13,7 @@ import io.everbook.protocol.StateReason;
 import io.everbook.testing.Suite;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -60,6 +61,7 @@ class MarketDataTest {
 
     @ParameterizedTest
     @ValueSource(ints = {10, 50, 100})
+    @Tag(Suite.MEDIUM)
     void shouldJoinLateAndRecoverWhatIsLostByIncrementsAlone(final int lossPerMille) {
         network = new LossyNetwork(seed, lossPerMille, 20, 500_000);
         open(MarketDataPublisher.RETRANSMISSION_BYTES_DEFAULT, () -> {

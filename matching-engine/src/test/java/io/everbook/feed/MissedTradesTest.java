@@ -12,6 +12,7 @@ import io.everbook.protocol.Side;
 import io.everbook.testing.Suite;
 import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -108,6 +109,7 @@ class MissedTradesTest {
 
     @Test
     @Rule("MDT-1")
+    @Tag(Suite.MEDIUM)
     void shouldFetchTheTradesThatWereToldWhileItWasAway() {
         open(null);
         for (int i = 0; i < 3; i++) {
@@ -125,6 +127,7 @@ class MissedTradesTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldSayWhatTheJournalHoldsNoMoreAndFetchTheRest() {
         open(new Retention(TimeUnit.HOURS.toNanos(3), 1));
         follow();

@@ -11,8 +11,10 @@ import io.everbook.protocol.ExecType;
 import io.everbook.protocol.ExecutionReportDecoder;
 import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.protocol.Side;
+import io.everbook.testing.Suite;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -47,6 +49,7 @@ class OldBustTest {
 
     @Test
     @Rule("BST-2")
+    @Tag(Suite.MEDIUM)
     void shouldCorrectStatisticsAndReportBothSides() {
         market.operator().submit(new SetBustWindow().trades(LATER_TRADES + 1));
         for (int i = 0; i < LATER_TRADES; i++) {

@@ -16,6 +16,7 @@ import io.everbook.testing.Suite;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -121,6 +122,7 @@ class ReportedOrdersTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldTellTheSameWhereItGoesBack() {
         final Map<Long, UnsafeBuffer> straight = new HashMap<>();
         market.reports(1, null, 0).forEach(message -> straight.put(id(message), unlinked(message)));

@@ -12,6 +12,7 @@ import io.everbook.protocol.FeedTradeDecoder;
 import io.everbook.protocol.Side;
 import io.everbook.testing.Suite;
 import org.agrona.DirectBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,6 +27,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * MDT-1 with orders that show in part or not at all, and in calls: the books made of the journal's events against the
  * engine's own, order by order.
  */
+@Tag(Suite.MEDIUM)
 class SpecialOrdersTest {
     private static final int COMMANDS = 6_000;
     private static final int COMPARED_EVERY = 5;

@@ -19,8 +19,10 @@ import io.everbook.protocol.PegPrice;
 import io.everbook.protocol.SelfTradePrevention;
 import io.everbook.protocol.Side;
 import io.everbook.protocol.TimeInForce;
+import io.everbook.testing.Suite;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -111,6 +113,7 @@ class SpecialReportsTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldLearnAccountsAgainWhereItGoesBackToOrdersThatEndedLongAgo() {
         defineAccounts();
         submit(TRADER, new NewOrder().limit(90).quantity(9).account(ACCOUNT).timeInForce(TimeInForce.IOC));

@@ -8,6 +8,7 @@ import net.openhft.chronicle.queue.ExcerptAppender;
 import net.openhft.chronicle.queue.impl.single.SingleChronicleQueue;
 import net.openhft.chronicle.queue.impl.single.SingleChronicleQueueBuilder;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,6 +45,7 @@ class DirectAppenderTest {
 
     @ParameterizedTest
     @EnumSource(JournalCycle.class)
+    @Tag(Suite.MEDIUM)
     void shouldWriteTheSameFilesAsChronicleOverBlocksRollsAndReopening(final JournalCycle cycle) throws IOException {
         for (int opening = 0; opening < 3; opening++) {
             appendToBoth(cycle, 1_500, 700, 100);
@@ -51,6 +53,7 @@ class DirectAppenderTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldWriteTheSameFilesAsChronicleOverTheEndOfAnIndexArray() throws IOException {
         appendToBoth(JournalCycle.DAILY, RECORDS_PER_INDEX_ARRAY + 100, Integer.MAX_VALUE, 100_000);
     }

@@ -2,12 +2,14 @@ package io.everbook.journal;
 
 import io.everbook.api.EverbookException;
 import io.everbook.api.Xxh64;
+import io.everbook.testing.Suite;
 import net.openhft.chronicle.bytes.Bytes;
 import net.openhft.chronicle.queue.ExcerptAppender;
 import net.openhft.chronicle.queue.ExcerptTailer;
 import net.openhft.chronicle.queue.impl.single.SingleChronicleQueue;
 import net.openhft.chronicle.wire.DocumentContext;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -132,6 +134,7 @@ class JournalDamageTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldNotTakeAJournalWithoutItsLastFileForAShorterOne() throws IOException {
         records.intervalNs(TimeUnit.MINUTES.toNanos(7)).write(directory, COUNT);
         final JournalException last = place(COUNT);
@@ -142,6 +145,7 @@ class JournalDamageTest {
 
     /** Files in the middle are looked at when a record of theirs is asked for, so that opening takes no longer. */
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldNameAFileInTheMiddleThatCannotBeReadWhereItIsReached() throws IOException {
         records.intervalNs(TimeUnit.MINUTES.toNanos(7)).write(directory, COUNT);
         final String unreadable = place(DAMAGED).file();

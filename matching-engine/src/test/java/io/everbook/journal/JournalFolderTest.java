@@ -1,5 +1,7 @@
 package io.everbook.journal;
 
+import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,6 +31,7 @@ class JournalFolderTest {
     /** Names that sort before, among and behind the journal's own, one as a journal of days would have it. */
     @ParameterizedTest
     @ValueSource(strings = {"%s (1).cq4", "%s - Copy.cq4", "Copy of %s.cq4", "backup.cq4", "0.cq4", "20991231F.cq4"})
+    @Tag(Suite.MEDIUM)
     void shouldLeaveAloneWhatIsNoneOfItsFiles(final String name) throws IOException {
         records.write(directory, 20);
         final Path own = QueueFiles.cycleFiles(directory).get(0);

@@ -2,10 +2,12 @@ package io.everbook.journal;
 
 import io.everbook.api.EverbookException;
 import io.everbook.protocol.RecordHeaderEncoder;
+import io.everbook.testing.Suite;
 import net.openhft.chronicle.core.Jvm;
 import net.openhft.chronicle.core.onoes.ExceptionKey;
 import net.openhft.chronicle.core.onoes.LogLevel;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -100,6 +102,7 @@ class JournalTest {
     @Test
     @Timeout(60)
     @EnabledOnOs(value = OS.LINUX, disabledReason = "only Linux takes advice about pages")
+    @Tag(Suite.MEDIUM)
     void shouldGetSinglePagesUntilItWritesFast() throws IOException {
         try (JournalWriter writer = JournalWriter.open(SampleRecords.config(directory))) {
             records.append(writer, 1, 20);
@@ -215,6 +218,7 @@ class JournalTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1 << 20, 16 << 20, 21_000_001})
+    @Tag(Suite.MEDIUM)
     void shouldAppendTheEnginesLargestRecordsWithAnyBlockSize(final long blockSize) {
         final UnsafeBuffer largest = new UnsafeBuffer(ByteBuffer.allocateDirect(4 << 20));
         final int length = largest.capacity() - RecordLayout.CHECKSUM_LENGTH;

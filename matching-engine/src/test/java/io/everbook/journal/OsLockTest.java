@@ -1,6 +1,8 @@
 package io.everbook.journal;
 
 import io.everbook.api.JvmFlags;
+import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -34,6 +36,7 @@ class OsLockTest {
     Path directory;
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldStayHeldForOthersWhenThisProcessTriesAgain() throws Exception {
         final Path file = directory.resolve("one.lock");
         try (OsLock lock = OsLock.tryAcquire(file)) {
@@ -47,6 +50,7 @@ class OsLockTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldKeepARegisteredReaderLockedWhenItsPositionIsRead() throws Exception {
         final Path file = directory.resolve(RegisteredReaders.DIRECTORY).resolve("one.position");
         new SampleRecords().write(directory, 10);
@@ -59,6 +63,7 @@ class OsLockTest {
 
     @Test
     @EnabledOnOs(OS.LINUX)
+    @Tag(Suite.MEDIUM)
     void shouldStayHeldAgainstPosixLocksWhenThisProcessReadsTheFile() throws Exception {
         final Path file = directory.resolve("one.lock");
         try (OsLock lock = OsLock.tryAcquire(file)) {
@@ -91,6 +96,7 @@ class OsLockTest {
 
     @Test
     @EnabledOnOs(OS.LINUX)
+    @Tag(Suite.MEDIUM)
     void shouldRefuseASecondWriterThoughTheLockFilesWereDeleted() throws Exception {
         try (JournalWriter writer = JournalWriter.open(SampleRecords.config(directory))) {
             deleteLockFiles();
@@ -100,6 +106,7 @@ class OsLockTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldStopAWriterThatHasLostItsLockBeforeItOverwritesARecord() throws Exception {
         final SampleRecords records = new SampleRecords();
         try (JournalWriter writer = JournalWriter.open(SampleRecords.config(directory))) {

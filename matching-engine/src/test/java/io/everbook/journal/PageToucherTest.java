@@ -1,7 +1,9 @@
 package io.everbook.journal;
 
+import io.everbook.testing.Suite;
 import org.agrona.BufferUtil;
 import org.agrona.IoUtil;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -48,6 +50,7 @@ class PageToucherTest {
     @Test
     @Timeout(30)
     @EnabledOnOs(value = OS.LINUX, disabledReason = "only Linux takes advice about pages")
+    @Tag(Suite.MEDIUM)
     void shouldKeepAheadOfAFastWriterAlsoAfterItHasPaused() throws IOException, InterruptedException {
         final Path file = directory.resolve("mapped");
         final MappedByteBuffer mapping = IoUtil.mapNewFile(file.toFile(), LENGTH, false);

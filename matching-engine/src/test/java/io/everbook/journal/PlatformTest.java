@@ -7,9 +7,11 @@ import io.everbook.embedded.EmbeddedConfig;
 import io.everbook.embedded.EmbeddedExchange;
 import io.everbook.outcome.OutcomeConfig;
 import io.everbook.outcome.OutcomeStore;
+import io.everbook.testing.Suite;
 import io.everbook.testing.Tools;
 import net.openhft.posix.PosixAPI;
 import net.openhft.posix.internal.PosixAPIHolder;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -27,6 +29,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** Embeds an exchange and an outcome store in a JVM that lacks parts of the platform. */
 @Timeout(120)
+@Tag(Suite.MEDIUM)
 class PlatformTest {
     private static final String PORTABLE = "-D" + Platform.PORTABLE + "=true";
     private static final String WARNING = "native calls are not available";

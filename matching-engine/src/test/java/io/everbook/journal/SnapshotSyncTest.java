@@ -6,6 +6,8 @@ import io.everbook.api.TradingSession;
 import io.everbook.embedded.EmbeddedConfig;
 import io.everbook.embedded.EmbeddedExchange;
 import io.everbook.engine.Genesis;
+import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,6 +21,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
  * A snapshot has the journal forced to the disk, whatever the durability: what is missing of that after a power cut is
  * damage, not a torn end.
  */
+@Tag(Suite.MEDIUM)
 class SnapshotSyncTest {
     private static final int COMMANDS = 600;
     private static final int DAMAGED = 60;

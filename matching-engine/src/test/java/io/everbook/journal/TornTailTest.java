@@ -1,6 +1,7 @@
 package io.everbook.journal;
 
 import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,6 +37,7 @@ class TornTailTest {
 
     @ParameterizedTest
     @CsvSource({"1, false", "400, false", "3000, false", "3000, true"})
+    @Tag(Suite.MEDIUM)
     void shouldKeepWhatWasForcedWhateverPagesAreThere(final long intervalMs, final boolean compact) throws IOException {
         if (compact) {
             records.compact();
@@ -75,6 +77,7 @@ class TornTailTest {
 
     /** What one cut left is what the next one tears. */
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldKeepAsMuchAfterEveryFurtherCut() throws IOException {
         final long seed = Suite.seed();
         System.out.println("torn again and again: seed " + seed);

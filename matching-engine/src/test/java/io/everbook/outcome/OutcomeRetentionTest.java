@@ -12,6 +12,7 @@ import io.everbook.protocol.OutcomeAnswerDecoder;
 import io.everbook.protocol.QueryResult;
 import io.everbook.testing.Suite;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -46,6 +47,7 @@ class OutcomeRetentionTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldHaveKeptWhatItHasYetToApply() {
         try (EmbeddedExchange exchange = open(); OutcomeStore store = new OutcomeStore(config)) {
             final RandomFlow flow = new RandomFlow(exchange, seed);
@@ -72,6 +74,7 @@ class OutcomeRetentionTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldBeMadeAgainWhenTheJournalLostItsEnd() {
         final Path copy = directory.resolve("copy");
         try (EmbeddedExchange exchange = open()) {
@@ -97,6 +100,7 @@ class OutcomeRetentionTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldKnowAllWhereTheBeginningWentAfterItWasApplied() {
         final JournalTruth whole = play(2_000, 2_000);
         try (OutcomeStore store = new OutcomeStore(config)) {

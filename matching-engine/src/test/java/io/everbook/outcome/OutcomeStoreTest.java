@@ -9,6 +9,7 @@ import io.everbook.protocol.OutcomeStatus;
 import io.everbook.testing.Suite;
 import org.agrona.concurrent.AgentRunner;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -35,6 +36,7 @@ class OutcomeStoreTest {
 
     @Test
     @Rule("OUT-1")
+    @Tag(Suite.MEDIUM)
     void shouldAgreeWithTheJournalWhileItFollows() throws Exception {
         final OutcomeConfig config = rig.store().conclude();
         try (EmbeddedExchange exchange = rig.open();
@@ -55,6 +57,7 @@ class OutcomeStoreTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldKeepTheNewestByCount() {
         final OutcomeConfig config = rig.store()
             .outcomesPerSession(256).tradesPerInstrument(128).endedOrdersKept(100).conclude();

@@ -22,8 +22,10 @@ import io.everbook.protocol.Reason;
 import io.everbook.protocol.SelfTradePrevention;
 import io.everbook.protocol.Side;
 import io.everbook.protocol.TradeAnswerDecoder;
+import io.everbook.testing.Suite;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -100,6 +102,7 @@ class SpecialOutcomesTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldTellWhatSelfTradePreventionTookOff() {
         submit(TRADER, new NewOrder().limit(100).quantity(5));
         submit(TRADER, special.reset().side(Side.SELL).limit(100).quantity(2)

@@ -5,6 +5,7 @@ import net.openhft.chronicle.core.values.LongValue;
 import net.openhft.chronicle.values.Values;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -20,6 +21,7 @@ import java.util.stream.Stream;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+@Tag(Suite.MEDIUM)
 class StoreMapTest {
     private static final int ENTRIES = 1_000;
     private static final int MAX_READERS = 50;

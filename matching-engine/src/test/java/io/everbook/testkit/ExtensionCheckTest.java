@@ -13,6 +13,8 @@ import io.everbook.api.extension.TradeView;
 import io.everbook.api.extension.Verdict;
 import io.everbook.engine.EngineConfig;
 import io.everbook.protocol.Reason;
+import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -72,6 +74,7 @@ class ExtensionCheckTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldPassASoundExtensionAndReachItsCalls() {
         final Set<String> calls = Collections.synchronizedSet(new TreeSet<>());
         final ExtensionCheck check = check(host -> (Extension) Proxy.newProxyInstance(

@@ -6,6 +6,8 @@ import io.everbook.api.RiskOrder;
 import io.everbook.api.RiskPolicy;
 import io.everbook.engine.EngineConfig;
 import io.everbook.protocol.Reason;
+import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -78,6 +80,7 @@ class PolicyCheckTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"NONE", "SPOT", "POSITION"})
+    @Tag(Suite.MEDIUM)
     void shouldPassTheBuiltInPolicies(final String risk) {
         assertThat(check(EngineConfig.builder().namedPolicy("risk", risk)).run()).isPositive();
     }

@@ -19,6 +19,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -174,6 +175,7 @@ class VenueFileTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldCheckALimitThatCannotBeRaisedBeforeAnyChange() {
         final long sequence = RIG.engine().sequence();
         final String assets = IntStream.range(0, 65_534).mapToObj(i -> " A" + i + ": {decimals: 0}\n")
@@ -205,6 +207,7 @@ class VenueFileTest {
 
     /** The engine must accept whatever the checks accept, or an error would be found only after other changes. */
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldApplyAChangedFileWhollyOrNotAtAll() {
         final long seed = Suite.seed();
         final Random random = new Random(seed);

@@ -30,6 +30,7 @@ import io.everbook.protocol.NameKind;
 import io.everbook.protocol.Reason;
 import io.everbook.protocol.Side;
 import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -243,6 +244,7 @@ class VenueTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldReadSectionsThatSpanPages() {
         apply("assets: {Q: {decimals: 2}, " + repeat(600, "A#: {decimals: 0}") + "}\ninstruments: {"
             + repeat(600, "A#/Q: {tick: 1, lot: 1, fees: {maker: 0, taker: #bps}}") + "}\nfirms: {7: {accounts: ["
@@ -263,6 +265,7 @@ class VenueTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldLetTwoPersonsApplyAtTheSameTimeAndLeaveNoProposal() {
         final String file = underDualControl() + "\nassets: {Q: {decimals: 2}, " + repeat(50, "A#: {decimals: 0}")
             + "}\ninstruments: {" + repeat(50, "A#/Q: {tick: 1, lot: 1}") + "}";
@@ -299,6 +302,7 @@ class VenueTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldTradeWithTheFilesFeesInAnEmbeddedExchange(@TempDir final Path directory) {
         try (EmbeddedExchange exchange = EmbeddedExchange.open(EmbeddedConfig.builder().directory(directory)
             .durability(Durability.DISK).engine(EngineConfig.builder().spotRisk().conclude()).conclude())) {

@@ -1,6 +1,8 @@
 package io.everbook.jmh.engine;
 
+import io.everbook.testing.Suite;
 import io.everbook.testkit.replay.FlowReport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -27,6 +29,7 @@ class EngineKindTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag(Suite.MEDIUM)
     void shouldAnswerAsTheOthersDo(final EngineKind racer) {
         System.out.println("seed " + SEED);
 

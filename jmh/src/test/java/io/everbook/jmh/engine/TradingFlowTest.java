@@ -2,6 +2,8 @@ package io.everbook.jmh.engine;
 
 import io.everbook.cli.Everbook;
 import io.everbook.cli.support.ExitCode;
+import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,6 +22,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Everbook, exchange-core and Parity agree on the flow {@code trading}. The known hash also keeps the flow unchanged,
  * so that benchmark results stay comparable.
  */
+@Tag(Suite.MEDIUM)
 class TradingFlowTest {
     private static final String SHA_256 = "8344daa31b20c2caa5aaf8deaa5ec6d68cd4a29e972c2afe05c14a438cc7e7a9";
     private static final Flow TRADING = Flows.of("trading");

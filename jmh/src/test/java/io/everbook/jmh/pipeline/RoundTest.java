@@ -2,9 +2,11 @@ package io.everbook.jmh.pipeline;
 
 import io.everbook.api.Durability;
 import io.everbook.jmh.engine.CyclicFlow;
+import io.everbook.testing.Suite;
 import org.HdrHistogram.Histogram;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -59,6 +61,7 @@ class RoundTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldMakeTheExpectedTradesAndJournalThemOnEveryExchange() throws IOException {
         for (final Contender contender : List.of(
             Contender.everbook(directory, Durability.PROCESS, Variant.SINGLE),

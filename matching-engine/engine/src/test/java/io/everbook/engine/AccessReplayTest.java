@@ -10,6 +10,8 @@ import io.everbook.api.SetQuota;
 import io.everbook.api.Xxh64;
 import io.everbook.protocol.CloseReason;
 import io.everbook.protocol.Side;
+import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -23,6 +25,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Random keys, logons, disconnects and generations, most of which the reference engine does not model. The expected
  * digests of all events and hashes were recorded with the release of logic version 6, which used scans, not indexes.
  */
+@Tag(Suite.MEDIUM)
 class AccessReplayTest {
     private static final EngineConfig CONFIG = EngineConfig.builder().logicVersion(6).conclude().amongSites();
     private static final int[] PARTICIPANTS = {1, 10, 20};

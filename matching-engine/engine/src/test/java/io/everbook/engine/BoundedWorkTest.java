@@ -28,7 +28,9 @@ import io.everbook.protocol.Steering;
 import io.everbook.protocol.TimeInForce;
 import java.util.ArrayList;
 import java.util.List;
+import io.everbook.testing.Suite;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static io.everbook.engine.EngineRig.OPERATOR;
@@ -160,6 +162,7 @@ class BoundedWorkTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldOpenBelowManyStopsAndLetThemJoinInOrderOfEntry() {
         for (int i = 0; i < MANY; i++) {
             rig.send(SELLER, sale(10).stop(500 + i % 97 * 5));
@@ -177,6 +180,7 @@ class BoundedWorkTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldTradeNothingUntilAllExpiredOrdersHaveLeftTheBook() {
         for (int i = 0; i < MANY; i++) {
             rig.send(SELLER, sale(10).limit(100).goodTill(2_000));
@@ -191,6 +195,7 @@ class BoundedWorkTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldHaltAndReopenManyInstrumentsOverSeveralRecords() {
         for (int id = 10; id < 10 + MANY; id++) {
             rig.instrument(id);
@@ -203,6 +208,7 @@ class BoundedWorkTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldComputeReservesAnewOverSeveralRecordsAfterAChangeOfPolicy() {
         open(EngineConfig.builder().logicVersion(LOGIC_VERSION).risk("FIRST", SpotRisk::new)
             .laterRisk("FREE", balances -> new FreeRisk()));
@@ -220,6 +226,7 @@ class BoundedWorkTest {
 
     @Test
     @Rule("WRK-3")
+    @Tag(Suite.MEDIUM)
     void shouldRefuseAnOrderWhoseCheckWouldReadTooMuchOfTheBook() {
         rig.send(OPERATOR, new ChangeSetting().key(SettingKey.MAX_LIVE_ORDERS).value(100_000));
         for (int level = 1; level <= 65_537; level++) {

@@ -18,7 +18,9 @@ import io.everbook.api.SetMarketMakerProtection;
 import io.everbook.protocol.InstrumentState;
 import io.everbook.protocol.PegPrice;
 import io.everbook.protocol.Side;
+import io.everbook.testing.Suite;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.Random;
@@ -37,6 +39,7 @@ class ChangedBytesTest {
     private final Random random = new Random(20_261_217);
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldTakeAnyChangeWithoutARiskPolicy() {
         play(new LedgerRig(EngineConfig.defaults().beginningWith(LOGIC_VERSION)));
     }

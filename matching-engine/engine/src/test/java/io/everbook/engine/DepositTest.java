@@ -12,6 +12,8 @@ import io.everbook.api.Transfer;
 import io.everbook.api.Withdrawal;
 import io.everbook.engine.rules.Rule;
 import io.everbook.protocol.Side;
+import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -173,6 +175,7 @@ class DepositTest {
     @ParameterizedTest
     @CsvSource({"8, BOOKED", "9, BOOKED before"})
     @Rule("SHR-3")
+    @Tag(Suite.MEDIUM)
     void shouldRememberATransferWhateverAnotherAccountSends(final int logicVersion, final String retry) {
         IntStream.range(0, 3).forEach(member -> rig.log.report(MoneyRig.SITES, member, logicVersion));
         IntStream.rangeClosed(8, logicVersion)

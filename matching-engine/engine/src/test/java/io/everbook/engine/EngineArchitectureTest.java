@@ -9,6 +9,8 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
+import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.nio.charset.StandardCharsets;
@@ -85,6 +87,7 @@ class EngineArchitectureTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void partsOfTheEngineShouldPointOneWay() {
         layeredArchitecture()
             .consideringOnlyDependenciesInLayers()

@@ -24,6 +24,8 @@ import io.everbook.api.Transfer;
 import io.everbook.engine.rules.Rule;
 import io.everbook.protocol.Side;
 import io.everbook.protocol.TimeInForce;
+import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -159,6 +161,7 @@ class KeysTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldKeepPostponedExpiriesInASnapshot() {
         final EngineConfig config = CONFIG.beginningWith(7);
         final EngineRig busy = new EngineRig(config).readyToTrade();
@@ -326,6 +329,7 @@ class KeysTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldAnswerChangedBytesAndGoOnAsItsSnapshotDoes() {
         final long seed = Long.getLong("everbook.seed", 20);
         final SplittableRandom random = new SplittableRandom(seed);

@@ -19,7 +19,9 @@ import io.everbook.api.SetDeadMansSwitch;
 import io.everbook.api.SetMarketMakerProtection;
 import io.everbook.protocol.PegPrice;
 import io.everbook.protocol.Side;
+import io.everbook.testing.Suite;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.lang.management.ManagementFactory;
@@ -53,6 +55,7 @@ class LedgerAllocationTest {
     private int trades;
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldAllocateNothingInSteadyState() {
         rig = LedgerRig.spot().fees(500, 1_500)
             .deposit(5, LedgerRig.QUOTE, 1L << 50).deposit(6, LedgerRig.QUOTE, 1L << 50)

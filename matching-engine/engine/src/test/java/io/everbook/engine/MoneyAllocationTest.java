@@ -11,6 +11,8 @@ import io.everbook.api.Transfer;
 import io.everbook.api.Withdrawal;
 import io.everbook.protocol.MarkSafeEncoder;
 import io.everbook.protocol.MessageHeaderEncoder;
+import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.lang.management.ManagementFactory;
@@ -27,6 +29,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * I25 for deposits, withdrawals and transfers, once the engine forgets as many request ids as it adds.
  */
+@Tag(Suite.MEDIUM)
 class MoneyAllocationTest {
     private static final int REMEMBERED = 65_536;
     private static final int ROUNDS = 500;

@@ -6,6 +6,8 @@ import io.everbook.api.DefineAccount;
 import io.everbook.api.MassCancel;
 import io.everbook.api.NewSpecialOrder;
 import io.everbook.protocol.Side;
+import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -43,6 +45,7 @@ class OrderLookupCostTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldCountOpenOrdersWithoutVisitingThem() {
         rig.send(OPERATOR, new DefineAccount().account(5).participant(10));
         repeat(101, i -> limit(i, BUY, 100, 10).account(5));
@@ -54,6 +57,7 @@ class OrderLookupCostTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldFollowARisingMarketWithoutVisitingTrailingStops() {
         repeat(101, i -> special(i, SELL).trailing(i == ORDERS ? 100 : 200 + i % 5_000));
         repeat(102, i -> limit(i, SELL, 5L * i, 10));
@@ -66,6 +70,7 @@ class OrderLookupCostTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldRestWithoutVisitingHiddenOrders() {
         repeat(101, i -> special(i, BUY).limit(100).hidden());
 

@@ -22,6 +22,8 @@ import io.everbook.protocol.OrderExpiredDecoder;
 import io.everbook.protocol.Side;
 import io.everbook.protocol.Steering;
 import io.everbook.protocol.TimeInForce;
+import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;
@@ -232,6 +234,7 @@ class ReopeningTest {
 
     /** Every sequence of five deeds, in a call. */
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldNeverLeaveACrossedBookWhereItCouldTradeWithoutAnUncross() {
         final List<Runnable> deeds = List.of(() -> cross(100), () -> steer(Steering.NEXT), () -> steer(Steering.BACK),
             () -> operator(new Reopen().instrument(7).step(POST_ONLY, 0).step(OPENING_AUCTION, 0)

@@ -1,5 +1,7 @@
 package io.everbook.engine;
 
+import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.w3c.dom.Element;
 import org.w3c.dom.NodeList;
@@ -55,6 +57,7 @@ class RightsTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldTellWhomTheEngineLetsEachRoleAloneReach() throws Exception {
         final List<String> answered = new ArrayList<>();
         for (final Element command : schema()) {

@@ -11,6 +11,8 @@ import io.everbook.api.SetDeadMansSwitch;
 import io.everbook.api.SetMarketMakerProtection;
 import io.everbook.protocol.SelfTradePrevention;
 import io.everbook.protocol.Side;
+import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.Arrays;
@@ -26,6 +28,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * A snapshot with accounts, what governs sessions, quotes and money: whatever byte of it changes, it is refused by
  * name, or nothing came of it.
  */
+@Tag(Suite.MEDIUM)
 class SnapshotDamageTest {
     private static final EngineConfig CONFIG =
         EngineConfig.builder().logicVersion(LOGIC_VERSION).maxOrders(256).maxSessions(16)

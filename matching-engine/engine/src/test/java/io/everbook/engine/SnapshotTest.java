@@ -2,6 +2,8 @@ package io.everbook.engine;
 
 import io.everbook.api.EverbookException;
 import io.everbook.engine.reference.Snapshot;
+import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;
@@ -108,6 +110,7 @@ class SnapshotTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldRefuseEveryChangeOfAByteThatMatters() {
         tradeAtRandom(new Random(3), 60);
         rig.open(900, 10);

@@ -17,6 +17,7 @@ import io.everbook.api.wallet.WalletEntry;
 import io.everbook.protocol.Side;
 import io.everbook.testing.Suite;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -334,6 +335,7 @@ class WalletDriverTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldStopForADifferentLogWithTheSameLastEntries() {
         depositMany(4_095);
         rig.entries.set(0, Receipt.deposit("1", first.reference(), MoneyRig.BOB, QUOTE, 1_000));
@@ -354,6 +356,7 @@ class WalletDriverTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldNotPayUnderAnOldClaimNumberThatTheLogUsesForAnotherWithdrawal() {
         rig.outcomes.put(rig.request(1, 100), () -> Payment.PENDING);
         rig.run();

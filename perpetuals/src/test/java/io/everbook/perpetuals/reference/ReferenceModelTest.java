@@ -13,6 +13,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -100,6 +101,7 @@ class ReferenceModelTest {
 
     @Test
     @Timeout(1_800)
+    @Tag(Suite.MEDIUM)
     void shouldAgreeWithTheModelAfterEveryRecord() {
         final int episodes = Suite.size(12, 2_500);
 
@@ -111,6 +113,7 @@ class ReferenceModelTest {
 
     @Test
     @Timeout(1_800)
+    @Tag(Suite.MEDIUM)
     void shouldAgreeWithTheModelWhenSweepsTakeSeveralRecords() {
         play(Suite.seed(), Suite.size(1, 24), 600, 250, 250, 200, 400);
         if (!reached.containsKey("F7 many payments")) {
@@ -136,6 +139,7 @@ class ReferenceModelTest {
         an order in the record of its liquidation | 17317584599096 | 871 | 5 | MGN-9: margin
         a trial that exceeds the budget | 726467326786 | 175 | 200 | WRK-3: WORK_LIMIT
         """)
+    @Tag(Suite.MEDIUM)
     void shouldAgreeWithTheModelInRareEpisodes(
         final String name, final long seed, final int length, final int accounts, final String paths) {
         newest = 8;

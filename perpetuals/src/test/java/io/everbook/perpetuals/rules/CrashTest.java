@@ -16,6 +16,8 @@ import io.everbook.protocol.SettingKey;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -44,6 +46,7 @@ class CrashTest extends UpgradedVenue {
     /** A record of due work follows each price, as on sites that are far apart. */
     @ParameterizedTest
     @CsvSource({"8, BUSY", "9, NONE"})
+    @Tag(Suite.MEDIUM)
     void shouldTakeABidAlthoughThousandsOfStopsFindNoneAndPricesKeepChanging(final int version, final Reason last) {
         use(version);
         openCrowd(7_000);

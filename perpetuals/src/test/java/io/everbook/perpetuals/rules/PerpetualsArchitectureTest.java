@@ -3,6 +3,8 @@ package io.everbook.perpetuals.rules;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -42,6 +44,7 @@ class PerpetualsArchitectureTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldContainNoFloatingPointInstruction() {
         final StringWriter code = new StringWriter();
         final String[] arguments = Stream.concat(Stream.of("-c", "-p"),
@@ -55,6 +58,7 @@ class PerpetualsArchitectureTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldHaveATestForEachRuleInTheManual() throws IOException {
         final Path page = Path.of(System.getProperty("everbook.root"), "docs", "reference", "rules", "perpetuals.md");
         final List<String> described = Files.readAllLines(page).stream().filter(line -> line.startsWith("#"))

@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * and halts. The same search finds the known faults of logic version 8. Each run prints its best sequence, shrunk.
  */
 @Timeout(3_600)
+@Tag(Suite.MEDIUM)
 class HarmSearchTest {
     private static final int PLAYS = Suite.size(4, 300);
     /** A play without floods takes a tenth of the time, and money is harder to find. */

@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -34,16 +35,19 @@ class ProfitSearchTest {
     private static final List<Kind> GAPS = plus(STATES, Kind.GAP, Kind.GAP);
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldGainNothingWhileTheIndexDoesNotMove() {
         assertNever(defaults(), STATES, outcome -> outcome.gain() > 0 || outcome.paid() > 0);
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldGainNothingFromAStillIndexWithTheSettingsOfAnOlderInstrument() {
         assertNever(releasedDefaults(), STATES, outcome -> outcome.paid() > 0);
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldGainNoMoreFromGapsInTheIndexThanTheManualStates() {
         assertThat(assertNever(defaults(), GAPS, outcome -> outcome.excess() > 0).paid())
             .as("payments for real gaps").isPositive();
@@ -55,6 +59,7 @@ class ProfitSearchTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldFindAuctionTradesFarFromTheMarkAtVersion7() {
         assertFinds(STATES, outcome -> outcome.gain() > 1_000 * DOLLAR && outcome.hasAuctionLoss()
             && outcome.paid() - outcome.paidOnTheBook() > outcome.gain());

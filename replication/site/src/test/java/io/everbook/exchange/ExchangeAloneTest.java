@@ -16,6 +16,8 @@ import io.everbook.journal.JournalCycle;
 import io.everbook.journal.JournalReader;
 import io.everbook.protocol.Reason;
 import io.everbook.site.Deadline;
+import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -84,6 +86,7 @@ class ExchangeAloneTest extends ExchangeContract {
 
     /** Without fees, only the record or the snapshot of a resting order names its account. */
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldKeepWhatAStoreNeedsWhileItIsDownAndLetRetentionDeleteTheRest() {
         final MemoryStore store = new MemoryStore();
         try (Exchange exchange = openMarket()) {

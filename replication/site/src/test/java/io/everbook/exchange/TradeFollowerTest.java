@@ -2,6 +2,8 @@ package io.everbook.exchange;
 
 import io.everbook.api.TradeStore;
 import io.everbook.exchange.StorePosition.Mark;
+import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -12,6 +14,7 @@ import java.util.concurrent.CompletableFuture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+@Tag(Suite.MEDIUM)
 class TradeFollowerTest {
     @TempDir
     private Path directory;

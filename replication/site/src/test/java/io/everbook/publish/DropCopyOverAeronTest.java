@@ -19,6 +19,7 @@ import io.everbook.site.ReaderKind;
 import io.everbook.testing.Suite;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -56,6 +57,7 @@ class DropCopyOverAeronTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldReportEveryEventOfAFirmThroughLossAndBesideOneWhoStopped() {
         final Tape lossy = new Tape();
         final Tape near = new Tape();
@@ -85,6 +87,7 @@ class DropCopyOverAeronTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldReportRecordsThatAreLargerThanTheWindowWithoutGaps() {
         final Tape tape = new Tape();
         rig.sweep(14);
@@ -99,6 +102,7 @@ class DropCopyOverAeronTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldBeginAnywhereAndRefuseWhatIsNotTheirs() {
         rig.run(1_000);
         final List<Long> ids = journalIds(Set.of(11), 1);
@@ -119,6 +123,7 @@ class DropCopyOverAeronTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldReportAFirmWhatIsLeftWhereTheJournalsBeginningIsGone() throws IOException {
         rig.run(200);
         rig.passAnHour();

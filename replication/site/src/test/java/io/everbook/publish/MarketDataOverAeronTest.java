@@ -52,6 +52,7 @@ class MarketDataOverAeronTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldHoldTheEnginesBookAfterALateJoinOverIpcAndUdp() {
         rig.run(2_000);
         rig.startReaders(config().conclude());
@@ -91,6 +92,7 @@ class MarketDataOverAeronTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldAssembleLivePacketsThatExceedTheMtu() {
         rig.run(100);
         rig.startReaders(config().mtu(Mtu.MIN).conclude());
@@ -108,6 +110,7 @@ class MarketDataOverAeronTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldRecoverWhatTheNetworkLoses() {
         rig.run(500);
         rig.startReaders(config().conclude());
@@ -132,6 +135,7 @@ class MarketDataOverAeronTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldGoOnWhereThePublisherStartsAgainAndTheJournalsBeginningIsGone() throws IOException {
         final ReadersConfig config = config().saveIntervalNs(50_000_000).conclude();
         rig.startReaders(config);

@@ -17,6 +17,7 @@ import org.agrona.IoUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -58,6 +59,7 @@ class ReadersTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldTellAParticipantOfItsOwnOutcomesAlone() {
         rig.run(200);
         rig.startReaders(rig.config().kinds(EnumSet.of(ReaderKind.OUTCOMES)).conclude());
@@ -106,6 +108,7 @@ class ReadersTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldWaitForAJournalAndRunOnceADirectory() {
         final ReadersConfig config = rig.config().journal(directory.resolve("none")).conclude();
         rig.startReaders(config);
@@ -120,6 +123,7 @@ class ReadersTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldKeepTheirDriverDirectoryFromOthersAndRestartWhenItIsDeleted() {
         rig.run(200);
         final ReadersConfig config = rig.config().kinds(EnumSet.of(ReaderKind.OUTCOMES)).conclude();

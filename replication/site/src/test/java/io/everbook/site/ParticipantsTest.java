@@ -7,6 +7,8 @@ import io.everbook.site.access.Principal;
 import io.everbook.site.aeron.consensus.SessionSourceTracker;
 import io.everbook.site.aeron.validation.Refusals;
 import io.everbook.site.state.SiteState;
+import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -165,6 +167,7 @@ class ParticipantsTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldKnowASecretByItsSlowDigest() {
         final String digest = Participants.slowDigest("s3cret");
         final Participants slow = Participants.of(Map.of(7, digest));

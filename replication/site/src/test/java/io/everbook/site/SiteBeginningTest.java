@@ -250,6 +250,7 @@ class SiteBeginningTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldCopyAStandaloneExchangeIntoAnEmptyDirectory() {
         final Path exchange = root.resolve("exchange");
         final long last = trade(embedded(exchange, ENGINE));

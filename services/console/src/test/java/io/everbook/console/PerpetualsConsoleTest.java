@@ -33,8 +33,10 @@ import io.everbook.site.PeerStatus;
 import io.everbook.site.SiteConfig;
 import io.everbook.site.TestCluster;
 import io.everbook.site.protocol.Beacon;
+import io.everbook.testing.Suite;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;
@@ -90,6 +92,7 @@ class PerpetualsConsoleTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldFollowMarketsLiquidationsAndPositions() {
         final ClusterView cluster = cluster(Map.of("extensionFailed1", 0L));
         try (EmbeddedExchange exchange = open()) {
@@ -119,6 +122,7 @@ class PerpetualsConsoleTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldReportADeficitUntilTheFundHasPaidIt() {
         final ClusterView cluster = cluster(Map.of("extensionFailed1", 0L));
         try (EmbeddedExchange exchange = open();

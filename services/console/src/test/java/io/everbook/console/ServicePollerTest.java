@@ -1,6 +1,8 @@
 package io.everbook.console;
 
+import io.everbook.testing.Suite;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.net.InetAddress;
@@ -13,6 +15,7 @@ import java.util.function.BooleanSupplier;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+@Tag(Suite.MEDIUM)
 class ServicePollerTest {
     @Test
     void shouldFollowAGatewayUntilItFails() {

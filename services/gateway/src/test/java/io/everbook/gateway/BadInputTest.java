@@ -101,6 +101,7 @@ class BadInputTest extends GatewayFixture {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldSurviveAnyMemoThatATraderWrites() {
         final long seed = Suite.seed();
         final Random random = new Random(seed);

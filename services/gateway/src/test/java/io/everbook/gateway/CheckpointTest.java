@@ -4,7 +4,9 @@ import io.everbook.api.EventListener;
 import io.everbook.gateway.sandbox.FixClient;
 import io.everbook.gateway.sandbox.GatewayFixture;
 import io.everbook.gateway.sandbox.JournalCuts;
+import io.everbook.testing.Suite;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -54,6 +56,7 @@ class CheckpointTest extends GatewayFixture {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldResumeACheckpointFromBeforePerpetuals() throws IOException {
         restartWithoutOldRecords(0);
         served.close();
@@ -70,6 +73,7 @@ class CheckpointTest extends GatewayFixture {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldSkipADamagedCheckpoint() throws IOException {
         for (final int divisor : new int[] {2, 100, Integer.MAX_VALUE}) {
             served.close();
@@ -104,6 +108,7 @@ class CheckpointTest extends GatewayFixture {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldRepeatFillsThatWereMissedAcrossAReset() {
         restart(gatewayConfig());
         order(BOB, "side=BUY&type=MARKET&quantity=0.001");

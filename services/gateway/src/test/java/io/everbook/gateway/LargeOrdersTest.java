@@ -15,6 +15,8 @@ import io.everbook.gateway.sandbox.JsonClient;
 import io.everbook.gateway.sandbox.SandboxMarket;
 import io.everbook.gateway.state.ExchangeView;
 import io.everbook.protocol.Side;
+import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.nio.file.Path;
@@ -30,6 +32,7 @@ class LargeOrdersTest extends GatewayFixture {
     private static final int ICEBERGS = 12;
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldRespondToAMarketOrderWhenItHasFinishedMatching() {
         icebergs();
 
@@ -40,6 +43,7 @@ class LargeOrdersTest extends GatewayFixture {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldShowOnlyWhatRestsOfALimitOrderThatMatchedOverSeveralRecords() {
         icebergs();
         final JsonClient best = socket("/ws/btcusdt@bookTicker");
@@ -52,6 +56,7 @@ class LargeOrdersTest extends GatewayFixture {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldReportEveryFillOverFix() {
         icebergs();
 

@@ -2,6 +2,8 @@ package io.everbook.gateway;
 
 import io.everbook.gateway.sandbox.FixClient;
 import io.everbook.gateway.sandbox.SocketClient;
+import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.HexFormat;
@@ -83,6 +85,7 @@ class LoadBalancerTest extends ProxyRig {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldCancelAfterANeighbourHasUsedTheWeightAndForgedTheKey() {
         restart(gatewayConfig().jsonLimits(1, 0).jsonKeyWeight(10));
         final SocketClient line = http();
@@ -100,6 +103,7 @@ class LoadBalancerTest extends ProxyRig {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldOnlyCancelWhileANeighbourHoldsAllConnections() {
         restart(gatewayConfig().maxConnections(100, 1));
         assertThat(ask(http(), PING + from(OFFICE))).startsWith("200");
@@ -129,6 +133,7 @@ class LoadBalancerTest extends ProxyRig {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldReadOnlyTheHeaderThatTheProxyWrites() {
         final int trader = restrictedTo(OFFICE + ",2001:db8::1");
         final String request = testOrder(trader);

@@ -12,6 +12,8 @@ import io.everbook.gateway.sandbox.JournalCuts;
 import io.everbook.gateway.sandbox.JsonClient;
 import io.everbook.protocol.InstrumentState;
 import io.everbook.protocol.NameKind;
+import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -33,6 +35,7 @@ class LoggedSymbolsTest extends GatewayFixture {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldServeANewListingAndFollowItsNames() {
         final FixClient ann = trader(ANN);
         served.administer(new DefineInstrument().instrument(9));
@@ -84,6 +87,7 @@ class LoggedSymbolsTest extends GatewayFixture {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldPreferASettingAndReturnToTheLogFromACheckpoint() throws IOException {
         name(NameKind.INSTRUMENT, 1, "XBT/USDT");
         name(NameKind.INSTRUMENT, 2, "BTC/USDT");

@@ -5,7 +5,9 @@ import io.everbook.embedded.EmbeddedExchange;
 import io.everbook.gateway.sandbox.FixClient;
 import io.everbook.gateway.sandbox.GatewayFixture;
 import io.everbook.gateway.sandbox.JournalCuts;
+import io.everbook.testing.Suite;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -38,6 +40,7 @@ class LostRecordsTest extends GatewayFixture {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldTakeBackVoidReportsNewestFirstAndRejectTheResentOrder() {
         restart(gatewayConfig());
         restart(gatewayConfig());
@@ -70,6 +73,7 @@ class LostRecordsTest extends GatewayFixture {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldUseTheSameNumbersAtAGatewayThatNeverReadTheLostRecords() {
         restart(gatewayConfig().directory(directory.resolve("other")));
         final FixClient ann = resume(6);
@@ -82,6 +86,7 @@ class LostRecordsTest extends GatewayFixture {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldReportTheLossToAClientThatResetsItsNumbers() {
         restart(gatewayConfig());
         final FixClient ann = line(ANN, "EVERBOOK").logOn(signers.get(ANN), "|141=Y");

@@ -6,12 +6,15 @@ import io.everbook.gateway.sandbox.FixClient;
 import io.everbook.gateway.sandbox.GatewayFixture;
 import io.everbook.protocol.Reason;
 import io.everbook.protocol.Side;
+import io.everbook.testing.Suite;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** A mass cancel ends more orders than one command of the engine does. */
+@Tag(Suite.MEDIUM)
 class PartialMassCancelTest extends GatewayFixture {
     private static final int LIMIT = 10_000;
 

@@ -23,6 +23,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Cancels that arrive during another customer's market order. With an extension, an embedded exchange decides a command
  * after 16 records of paused work, so the order is large enough to outlast each test's commands.
  */
+@Tag(Suite.MEDIUM)
 class PendingCancelsTest extends FuturesFixture {
     private static final int ICEBERGS_PER_COMMAND = 60;
     private static final int PARTS = 1_000;

@@ -5,6 +5,7 @@ import io.everbook.gateway.sandbox.FuturesFixture;
 import io.everbook.gateway.sandbox.JsonClient;
 import io.everbook.gateway.sandbox.SandboxMarket;
 import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.time.Duration;
@@ -101,6 +102,7 @@ class ProtectionsTest extends FuturesFixture {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldRenewACountdownThroughAnotherGatewayAndEndItWithoutEither() {
         order(ANN, BID);
         accepted(ANN, "POST v1/order " + BID);
@@ -120,6 +122,7 @@ class ProtectionsTest extends FuturesFixture {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldCancelOnlyWhenTheLastConnectionThatAskedForItIsLost() {
         final JsonClient staying = protectedSocket(BOB, 2_000);
         order(BOB, BID);
@@ -136,6 +139,7 @@ class ProtectionsTest extends FuturesFixture {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldCancelWhenAConnectionStopsRespondingToPings() {
         final JsonClient responding = protectedSocket(BOB, 2_000);
         final CompletableFuture<String> reading = CompletableFuture.supplyAsync(responding::receive, Suite.NEW_THREAD);
@@ -149,6 +153,7 @@ class ProtectionsTest extends FuturesFixture {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldCancelAfterTheLossOfTheGatewayOnlyForASessionThatStillAsksForIt() {
         final int released = BOB + 1;
         signers.put(released, served.addTrader(released));

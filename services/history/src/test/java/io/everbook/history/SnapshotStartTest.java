@@ -8,6 +8,8 @@ import io.everbook.gateway.GatewayConfig;
 import io.everbook.gateway.HistorySettings;
 import io.everbook.gateway.sandbox.SandboxMarket;
 import io.everbook.protocol.Side;
+import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -32,6 +34,7 @@ class SnapshotStartTest extends WriterFixture {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldWriteTheSameRowsFromTheNewestSnapshotThatTheDatabaseHas() throws IOException {
         trade(random, 100);
         final long stored = snapshot();
@@ -61,6 +64,7 @@ class SnapshotStartTest extends WriterFixture {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldNotSkipToASnapshotThatFollowsLostRecords() throws IOException {
         trade(random, 30);
         final long kept = exchange.sequence();

@@ -2,6 +2,8 @@ package io.everbook.testkit.bench;
 
 import io.everbook.cli.Everbook;
 import io.everbook.cli.support.ExitCode;
+import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -10,6 +12,7 @@ import java.io.StringWriter;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+@Tag(Suite.MEDIUM)
 class BenchOptionsTest {
     private final StringWriter err = new StringWriter();
 

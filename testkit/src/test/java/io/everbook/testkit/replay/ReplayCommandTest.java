@@ -61,6 +61,7 @@ class ReplayCommandTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldEqualTheBookOfGeneratedOrders() throws Exception {
         final Path orders = temporary.resolve("orders.csv");
         final Path book = temporary.resolve("book.csv");

@@ -13,6 +13,8 @@ public final class Suite {
      * {@code -Psystem} and {@code -Pfull}.
      */
     public static final String SYSTEM = "system";
+    /** The test takes a third of a second or more. It runs with {@code -Pmedium} and {@code -Pfull}. */
+    public static final String MEDIUM = "medium";
     /** The test takes too long to run for every change. It runs only with {@code -Pfull}. */
     public static final String SLOW = "slow";
     /** The one system test that the fast suite runs: a failover of three real sites. */
@@ -32,8 +34,6 @@ public final class Suite {
     /**
      * Chooses the seed of a random test. It is fixed in the fast and system suites, so that they fail only because of
      * a change, and new in every run with {@code -Pfull}. {@code -Deverbook.seed} overrides both.
-     *
-     * @return the seed for this run.
      */
     public static long seed() {
         return Long.getLong("everbook.seed", Boolean.getBoolean("everbook.full") ? System.nanoTime() : 1);
@@ -43,8 +43,7 @@ public final class Suite {
      * Chooses the size of a seeded random test.
      *
      * @param quick the size in the fast and system suites.
-     * @param full  the size with {@code -Pfull}.
-     * @return the size for this run.
+     * @param full the size with {@code -Pfull}.
      */
     public static int size(final int quick, final int full) {
         return Boolean.getBoolean("everbook.full") ? full : quick;

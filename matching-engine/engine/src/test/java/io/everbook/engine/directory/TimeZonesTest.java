@@ -7,7 +7,9 @@ import io.everbook.api.TradingCalendar;
 import io.everbook.api.TradingHours;
 import io.everbook.engine.rules.Rule;
 import io.everbook.protocol.InstrumentState;
+import io.everbook.testing.Suite;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -62,6 +64,7 @@ class TimeZonesTest {
     @Rule("CAL-2")
     @ValueSource(strings = {"UTC", "+18:00", "-18:00", "America/New_York", "America/Santiago", "Europe/Dublin",
         "Africa/Casablanca", "Africa/Cairo", "Asia/Kathmandu", "Australia/Lord_Howe", "Antarctica/Troll"})
+    @Tag(Suite.MEDIUM)
     void shouldFindEveryStepOfRandomCalendars(final ZoneId zone) {
         for (int round = 0; round < 10; round++) {
             final LocalDate first = LocalDate.of(2027 + round, 1, 1);

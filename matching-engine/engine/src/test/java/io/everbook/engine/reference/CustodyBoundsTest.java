@@ -1,6 +1,8 @@
 package io.everbook.engine.reference;
 
 import io.everbook.protocol.WithdrawalState;
+import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
@@ -32,6 +34,7 @@ class CustodyBoundsTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldBoundTheWithdrawalsOfAnAccountOfAPageAndOfAMark() {
         deposit(1, 2_000);
         for (int id = 1; id <= 1_025; id++) {

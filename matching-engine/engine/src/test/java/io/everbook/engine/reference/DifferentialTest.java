@@ -1,5 +1,7 @@
 package io.everbook.engine.reference;
 
+import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;
@@ -24,6 +26,7 @@ class DifferentialTest {
     private static final int COMMANDS = Integer.getInteger("everbook.commands", 5_000);
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldEqualTheReferenceOnRandomCommands() {
         final Campaign campaign = new Campaign(ReferenceEngine::new);
         final List<Long> seeds = seeds();
@@ -38,6 +41,7 @@ class DifferentialTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldEqualTheReferenceInEveryCaseOfMovingMoney() {
         final Campaign campaign = new Campaign(ReferenceEngine::new);
         for (long seed = -1; seed >= -FIXED_SEEDS; seed--) {
@@ -47,6 +51,7 @@ class DifferentialTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldEqualTheReferenceWithNamesAndCalendars() {
         final Campaign campaign = new Campaign(ReferenceEngine::new);
         for (int i = 0; i < Integer.getInteger("everbook.seeds", 4); i++) {
@@ -71,6 +76,7 @@ class DifferentialTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldEqualTheReferenceWithOrdersThatAreTiedToPositions() {
         final Campaign campaign = new Campaign(ReferenceEngine::new);
         LongStream.iterate(Long.getLong("everbook.seed", 1), seed -> seed + 1)

@@ -1,5 +1,7 @@
 package io.everbook.engine.reference;
 
+import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -8,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * {@code ./everbook verify --engine --hostile-policies} plays millions.
  */
+@Tag(Suite.MEDIUM)
 class HostilePoliciesTest {
     private static final int COMMANDS = 5_000;
 

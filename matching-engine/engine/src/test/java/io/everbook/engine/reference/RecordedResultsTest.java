@@ -5,7 +5,9 @@ import io.everbook.engine.EngineConfig;
 import io.everbook.engine.EventBuffer;
 import io.everbook.engine.MatchingEngine;
 import io.everbook.engine.VersionedEngine;
+import io.everbook.testing.Suite;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvFileSource;
 
@@ -18,6 +20,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * <p>A change to the engine that alters a digest needs a new logic version. After a change to the generators, record
  * the digests again with an unchanged engine.
  */
+@Tag(Suite.MEDIUM)
 class RecordedResultsTest {
     private static final int COMMANDS = 4_000;
     private static final int BUDGET = 2;

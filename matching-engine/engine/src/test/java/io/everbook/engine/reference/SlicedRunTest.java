@@ -1,5 +1,7 @@
 package io.everbook.engine.reference;
 
+import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
@@ -13,6 +15,7 @@ class SlicedRunTest {
     private static final int SEEDS = 6;
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldGiveTheSameResultsHoweverWorkIsDividedIntoRecords() {
         final Tally tally = new Tally();
         final long first = Long.getLong("everbook.seed", 1);

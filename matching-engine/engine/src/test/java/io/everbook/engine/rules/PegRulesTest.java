@@ -7,6 +7,8 @@ import io.everbook.api.NewSpecialOrder;
 import io.everbook.engine.reference.Exchange;
 import io.everbook.protocol.InstrumentState;
 import io.everbook.protocol.PegPrice;
+import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
@@ -178,6 +180,7 @@ class PegRulesTest extends Venue {
 
     @Test
     @Rule("PEG-2")
+    @Tag(Suite.MEDIUM)
     void shouldBeAThousandAtMost() {
         other("A", bid(1).limit(100));
         IntStream.range(0, 1_000).forEach(i -> mine("P" + i, follows(bid(1), PegPrice.PRIMARY, 0)));

@@ -21,11 +21,13 @@ import io.everbook.site.aeron.driver.StreamIds;
 import io.everbook.site.state.SiteReporter;
 import io.everbook.site.state.SiteState;
 import io.everbook.testing.FreePorts;
+import io.everbook.testing.Suite;
 import io.everbook.testing.Timing;
 import org.agrona.CloseHelper;
 import org.agrona.ExpandableArrayBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -82,6 +84,7 @@ class InquiryAgentTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldAnswerWhileManyQuestionsCannotBeAnswered() {
         final long endNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(900);
         for (int stream = ANSWERS + 1; System.nanoTime() - endNs < 0; stream++) {

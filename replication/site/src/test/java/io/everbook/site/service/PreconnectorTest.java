@@ -14,9 +14,11 @@ import io.everbook.site.metrics.StatusMetrics;
 import io.everbook.site.state.ClientReach;
 import io.everbook.site.state.CounterIds;
 import io.everbook.testing.FreePorts;
+import io.everbook.testing.Suite;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -56,6 +58,7 @@ class PreconnectorTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldOpenALimitedNumberOfStreamsAndOneToEveryGateway() {
         cluster.put("clientSessions", IntStream.rangeClosed(1, GATEWAY).mapToObj(id -> session(id, CLIENTS)).toList());
         await(Preconnector.MOST_CLIENTS + 1, 1);

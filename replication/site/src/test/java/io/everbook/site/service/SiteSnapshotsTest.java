@@ -17,10 +17,12 @@ import io.everbook.site.Deadline;
 import io.everbook.site.SiteConfig;
 import io.everbook.site.SiteConfigTest;
 import io.everbook.site.state.SiteState;
+import io.everbook.testing.Suite;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -93,6 +95,7 @@ class SiteSnapshotsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"down", "stalled", "skipped", "missing", "damaged", "diverged", "older"})
+    @Tag(Suite.MEDIUM)
     void shouldComputeWhatItCannotFetch(final String fault) throws IOException {
         final Path expected = write("expected", pipeline.chain());
         switch (fault) {

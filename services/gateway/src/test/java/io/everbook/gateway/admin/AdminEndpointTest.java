@@ -11,7 +11,9 @@ import io.everbook.gateway.sandbox.SandboxExchange;
 import io.everbook.gateway.sandbox.SandboxMarket;
 import io.everbook.gateway.sandbox.Signer;
 import io.everbook.site.access.NewKey;
+import io.everbook.testing.Suite;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.net.InetAddress;
@@ -52,6 +54,7 @@ class AdminEndpointTest extends GatewayFixture {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldCreateACustomerOnceAndNeverRestoreARevokedSecret() {
         final String created = admin("PUT", KEY, "");
         assertThat(created).startsWith("201 ").contains("'apiKey':'1000001.api'");
@@ -111,6 +114,7 @@ class AdminEndpointTest extends GatewayFixture {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldWarnBeforeALimitAndCreateNothingBeyondIt() throws InterruptedException {
         final BlockingQueue<String> warnings = new LinkedBlockingQueue<>();
         served.close();

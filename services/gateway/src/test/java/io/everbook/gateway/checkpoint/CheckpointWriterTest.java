@@ -11,9 +11,11 @@ import io.everbook.gateway.state.StateTable;
 import io.everbook.gateway.upstream.EmbeddedExchangeLink;
 import io.everbook.journal.JournalReader;
 import io.everbook.protocol.Side;
+import io.everbook.testing.Suite;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -62,6 +64,7 @@ class CheckpointWriterTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldSaveALargeStateOfOneSequenceWhileRecordsArrive() {
         try (CheckpointWriter writer = new CheckpointWriter(view, recovery, directory, () -> { }, warnings::add)) {
             writer.avoidPauses();

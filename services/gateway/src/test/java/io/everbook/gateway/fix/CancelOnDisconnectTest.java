@@ -8,6 +8,8 @@ import io.everbook.gateway.sandbox.FixClient;
 import io.everbook.gateway.sandbox.GatewayFixture;
 import io.everbook.gateway.sandbox.SandboxExchange;
 import io.everbook.gateway.sandbox.SandboxMarket;
+import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.nio.file.Path;
@@ -18,6 +20,7 @@ import java.util.stream.IntStream;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+@Tag(Suite.MEDIUM)
 class CancelOnDisconnectTest extends GatewayFixture {
     @Test
     void shouldRenewAllIdleSessionsTogetherAndCancelOnlyForTheOneThatLeft() {

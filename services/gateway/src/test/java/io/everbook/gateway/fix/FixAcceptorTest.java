@@ -10,6 +10,8 @@ import io.everbook.gateway.sandbox.GatewayFixture;
 import io.everbook.gateway.sandbox.SandboxMarket;
 import io.everbook.protocol.InstrumentState;
 import io.everbook.site.access.NewKey;
+import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.Map;
@@ -118,6 +120,7 @@ class FixAcceptorTest extends GatewayFixture {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldSayWhichMessagesItNoLongerKeeps() {
         restart(gatewayConfig().spoolMb(1));
         final FixClient ann = trader(ANN);
@@ -136,6 +139,7 @@ class FixAcceptorTest extends GatewayFixture {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldCancelForWhoHasLeftAndNotForWhoIsBackInTime() {
         final FixClient first = line(ANN, "EVERBOOK").logOn(signers.get(ANN), "|9013=2000");
         expect(first, "35=A");
@@ -201,6 +205,7 @@ class FixAcceptorTest extends GatewayFixture {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldLetInByKeysOfTheLogAsLongAsTheyHold() {
         final NewKey password = NewKey.secret();
         served.administer(SandboxMarket.key(ANN, "desk", password));

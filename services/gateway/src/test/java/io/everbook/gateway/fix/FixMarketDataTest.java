@@ -11,6 +11,8 @@ import io.everbook.protocol.InstrumentState;
 import io.everbook.protocol.Reason;
 import io.everbook.protocol.SettingKey;
 import io.everbook.protocol.Side;
+import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.HashMap;
@@ -73,6 +75,7 @@ class FixMarketDataTest extends GatewayFixture {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldReportStatusOnOrderEntryWithLastingNumbers() {
         requestStatuses(trader(ANN));
         restart(gatewayConfig());
@@ -102,6 +105,7 @@ class FixMarketDataTest extends GatewayFixture {
 
     /** The subscriber first misses more changes than its queue holds, and then requests snapshots of 2 MB each. */
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldDeliverDeepBooksAndTheirChangesAtTheSubscribersPace() {
         final Submitter ann = served.exchange().submitter(ANN);
         final FixClient line = subscriber();

@@ -20,9 +20,11 @@ import io.everbook.gateway.sandbox.SocketClient;
 import io.everbook.protocol.Side;
 import io.everbook.site.access.NewKey;
 import io.everbook.testing.FreePorts;
+import io.everbook.testing.Suite;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -84,6 +86,7 @@ class FixPerpetualsTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldReportForcedFillsAndResendThemAtAnyGateway() {
         final FixClient live = logOn(SESSION, "EVERBOOK", 1, "");
         script.open().payFunding().crash();

@@ -10,6 +10,8 @@ import io.everbook.gateway.sandbox.GatewayFixture;
 import io.everbook.gateway.state.Memo;
 import io.everbook.journal.JournalReader;
 import io.everbook.protocol.Side;
+import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.Objects;
@@ -53,6 +55,7 @@ class MassRequestTest extends GatewayFixture {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldReportTheStatusOfMoreOrdersThanItPipelines() {
         final int count = 600;
         submit(ANN, IntStream.rangeClosed(1, count)

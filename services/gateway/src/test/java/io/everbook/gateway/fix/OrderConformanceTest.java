@@ -4,9 +4,11 @@ import io.everbook.embedded.Submitter;
 import io.everbook.gateway.GatewayConfig;
 import io.everbook.gateway.sandbox.SandboxExchange;
 import io.everbook.gateway.sandbox.SandboxMarket;
+import io.everbook.testing.Suite;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -62,6 +64,7 @@ class OrderConformanceTest {
         "40=P|18=R|211=-1, 40=P|18=R|211=-2", "40=P|18=R, 40=P|18=M", "40=P|18=R, 40=P|18=R|835=1",
         "40=P|18=R|44=200, 40=P|18=R|44=100", "40=P|18=R|835=1|44=200, 40=P|18=R|835=1|44=150",
         "40=P|18=a|211=50|836=1, 40=P|18=a|211=60|836=1", "40=P|18=a|211=50|836=1, 40=P|18=a|211=50|836=0"})
+    @Tag(Suite.MEDIUM)
     void shouldRejectAChangeThatItCannotApplyRightAfterTheOrder(final String entered, final String changed) {
         run(Stream.of("rest BUY 100", "> D 11=X|38=100|" + entered, "> G 11=Y|41=X|38=90|" + changed, "> H 11=X",
             "< 150=0", "< 35=9|39=0|11=Y|41=X|434=2", "< 150=I|11=X|38=100"));

@@ -7,6 +7,8 @@ import io.everbook.gateway.sandbox.FixClient;
 import io.everbook.gateway.sandbox.GatewayFixture;
 import io.everbook.gateway.sandbox.SandboxMarket;
 import io.everbook.protocol.Side;
+import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.stream.IntStream;
@@ -15,6 +17,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 class PersistentDropCopyTest extends GatewayFixture {
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldContinueItsNumbersAndResendAtAnyGateway() {
         final FixClient first = logOn(1, "", 1);
         buy(ANN, "seen");
@@ -83,6 +86,7 @@ class PersistentDropCopyTest extends GatewayFixture {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldLoseNothingForAClientThatIsBehindWhenAnotherResets() {
         final int count = 25_000;
         final FixClient slow = logOn(1, "|141=Y", 1);

@@ -4,7 +4,9 @@ import io.everbook.api.AdjustBalance;
 import io.everbook.gateway.sandbox.GatewayFixture;
 import io.everbook.gateway.sandbox.SandboxMarket;
 import io.everbook.site.access.NewKey;
+import io.everbook.testing.Suite;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 import java.io.IOException;
@@ -21,6 +23,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 /**
  * Runs the FIX 4.4 session test cases. They share one exchange and run concurrently, each as its own trader.
  */
+@Tag(Suite.MEDIUM)
 class SessionConformanceTest extends GatewayFixture {
     private static final int USDT = 3;
     private static final Map<String, List<String>> TARGETS =

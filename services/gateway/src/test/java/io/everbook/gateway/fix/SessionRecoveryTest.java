@@ -4,6 +4,8 @@ import io.everbook.api.Remark;
 import io.everbook.gateway.sandbox.FixClient;
 import io.everbook.gateway.sandbox.GatewayFixture;
 import io.everbook.gateway.state.Memo;
+import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -73,6 +75,7 @@ class SessionRecoveryTest extends GatewayFixture {
 
     @ParameterizedTest
     @CsvSource({"EVERBOOK, 1", "EVERBOOK, 2", "EVERBOOK-DC, 1"})
+    @Tag(Suite.MEDIUM)
     void shouldRestartOnceAfterTheScheduledTimeAndRepeatMissedReports(final String target, final int number) {
         final FixClient yesterday = line(ANN, target).logOn(signers.get(ANN), "|141=Y");
         expect(yesterday, "35=A");

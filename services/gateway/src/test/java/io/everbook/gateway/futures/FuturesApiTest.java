@@ -16,6 +16,8 @@ import io.everbook.protocol.InstrumentState;
 import io.everbook.protocol.Reason;
 import io.everbook.protocol.Side;
 import io.everbook.site.access.NewKey;
+import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -109,6 +111,7 @@ class FuturesApiTest extends FuturesFixture {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldCloseTheWholePositionOverSeveralPricesAndExpireTheTakeProfit() {
         accepted(BOB, "POST v1/order side=SELL&type=LIMIT&price=100&quantity=3");
         accepted(ANN, "POST v1/order side=BUY&type=MARKET&quantity=1");
@@ -157,6 +160,7 @@ class FuturesApiTest extends FuturesFixture {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @Tag(Suite.MEDIUM)
     void shouldFindOnlyTheSessionsOwnStopWithoutASymbol(final boolean hasTwoPerpetuals) {
         if (hasTwoPerpetuals) {
             list(4, "ETH-PERP");
@@ -179,6 +183,7 @@ class FuturesApiTest extends FuturesFixture {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldMoveMarginOnceForAnIdWhateverTheTimestamp() {
         final String move = "POST v1/positionMargin type=1&amount=5&clientTranId=";
         accepted(ANN, "POST v1/marginType marginType=ISOLATED");
@@ -195,6 +200,7 @@ class FuturesApiTest extends FuturesFixture {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldRefuseOrdersWithBinancesCodes() {
         accepted(BOB, "POST v1/order side=SELL&type=LIMIT&price=99&quantity=1");
         refused(BID + "&timeInForce=GTX", "-5022");
@@ -281,6 +287,7 @@ class FuturesApiTest extends FuturesFixture {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldListVoidReportsAndSettleOrdersInDoubtAfterAPromotion() throws IOException {
         accepted(BOB, "POST v1/order side=BUY&type=LIMIT&price=50&quantity=1&newClientOrderId=kept");
         accepted(BOB, STOP + "&clientAlgoId=stop");
@@ -306,6 +313,7 @@ class FuturesApiTest extends FuturesFixture {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldPublishTheLimitOfStopsAndAnAuction() {
         assertThat(get("/fapi/v1/exchangeInfo")).contains("'status':'TRADING'", "'MAX_NUM_ALGO_ORDERS','limit':200}");
         served.administer(new SetOrderLimits().instrument(INSTRUMENT).maxParkedOrders(1));
@@ -371,6 +379,7 @@ class FuturesApiTest extends FuturesFixture {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldKeepCandlesOfTheMarkThatOpenAtThePreviousClose() {
         IntStream.of(104, 97, 101).forEach(this::mark);
         setClockError(Duration.ofDays(62));

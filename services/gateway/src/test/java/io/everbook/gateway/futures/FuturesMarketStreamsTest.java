@@ -6,6 +6,8 @@ import com.google.gson.JsonParser;
 import io.everbook.gateway.GatewayConfig;
 import io.everbook.gateway.sandbox.FuturesFixture;
 import io.everbook.gateway.sandbox.JsonClient;
+import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -46,6 +48,7 @@ class FuturesMarketStreamsTest extends FuturesFixture {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldStreamTheFieldsOfBinancesFutures() {
         final String depth = "e E T s U u pu b a";
         final String best = "e E T s u b B a A";
@@ -71,6 +74,7 @@ class FuturesMarketStreamsTest extends FuturesFixture {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldChainDepthUpdatesFromTheSnapshotOfAQuietBook() {
         trade();
         final JsonClient client = socket("/public/ws/btcusdc@depth");
@@ -85,6 +89,7 @@ class FuturesMarketStreamsTest extends FuturesFixture {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldStreamLiquidations() {
         final JsonClient client = socket("/market/ws/btcusdc@forceOrder/!forceOrder@arr");
         payFundingAndLiquidate();

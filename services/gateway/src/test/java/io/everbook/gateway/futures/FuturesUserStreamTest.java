@@ -13,6 +13,8 @@ import io.everbook.gateway.sandbox.Signer;
 import io.everbook.perpetuals.PerpetualCommands;
 import io.everbook.protocol.NameKind;
 import io.everbook.site.access.NewKey;
+import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;
@@ -110,6 +112,7 @@ class FuturesUserStreamTest extends FuturesFixture {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldReportFundingAndALiquidation() {
         listen();
         payFundingAndLiquidate();
@@ -150,6 +153,7 @@ class FuturesUserStreamTest extends FuturesFixture {
 
     /** At 95 the equity is 500 and the maintenance margin 350; at 94 they are 400 and 345. */
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldWarnOnceBeforeALiquidation() throws InterruptedException {
         accepted(ANN, "POST v1/leverage leverage=10");
         accepted(BOB, "POST v1/leverage leverage=10");

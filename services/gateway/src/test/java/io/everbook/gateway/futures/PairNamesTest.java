@@ -3,6 +3,8 @@ package io.everbook.gateway.futures;
 import io.everbook.api.SetName;
 import io.everbook.gateway.sandbox.FuturesFixture;
 import io.everbook.protocol.NameKind;
+import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
@@ -14,6 +16,7 @@ class PairNamesTest extends FuturesFixture {
     private static final String BID = "side=BUY&price=80&quantity=1&symbol=";
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldAnswerWithTheNameOfTheRequestAndListThePair() {
         payFundingAndLiquidate();
         accepted(ANN, "POST v1/order side=BUY&type=LIMIT&price=80&quantity=1");

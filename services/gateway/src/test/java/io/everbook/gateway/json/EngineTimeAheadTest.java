@@ -5,6 +5,8 @@ import io.everbook.embedded.EmbeddedExchange;
 import io.everbook.gateway.sandbox.FixClient;
 import io.everbook.gateway.sandbox.JournalCuts;
 import io.everbook.gateway.sandbox.JsonClient;
+import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -34,6 +36,7 @@ class EngineTimeAheadTest extends JsonRig {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldAcceptCancelsAndQueriesButNoOrdersWhileTheClockIsWrong() {
         assertThat(order(ANN, NAMED + "a")).startsWith("200");
         assertThat(order(ANN, NAMED + "b")).startsWith("200");
@@ -63,6 +66,7 @@ class EngineTimeAheadTest extends JsonRig {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldRecogniseARepeatedRequestFromBeforeTheJump() {
         final String request = NAMED + "once&timeInForce=IOC&recvWindow=60000&timestamp=" + System.currentTimeMillis();
         assertThat(order(ANN, request)).contains("'EXPIRED'");
@@ -78,6 +82,7 @@ class EngineTimeAheadTest extends JsonRig {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldRefuseAnOrderWhoseWindowEndsWhileItWaitsInTheGateway() {
         jumpAhead(ERROR);
         final JsonClient ann = loggedOn(ANN);
@@ -95,6 +100,7 @@ class EngineTimeAheadTest extends JsonRig {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldNameTheOrdersThatAPromotionLosesWhileTimeStandsStill() throws IOException {
         jumpAhead(ERROR);
         order(ANN, NAMED + "kept");

@@ -9,6 +9,8 @@ import io.everbook.gateway.sandbox.JsonClient;
 import io.everbook.gateway.sandbox.SandboxExchange;
 import io.everbook.gateway.sandbox.SandboxMarket;
 import io.everbook.site.access.NewKey;
+import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
@@ -19,6 +21,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 class IdleCustomersTest extends JsonRig {
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldCloseOnlyTheStreamsOfAKeyThatIsRevokedOrReplaced() {
         final JsonClient ann = loggedOn(ANN);
         final JsonClient bob = loggedOn(BOB);
@@ -40,6 +43,7 @@ class IdleCustomersTest extends JsonRig {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldKnowAfterARestartThatAnUnusedSessionHasMissedNoEvent() {
         final String request = "11=never|55=BTC/USDT|54=1";
         final String before = FixClient.field(expect(trader(ANN).send("H", request), "35=8"), 58);

@@ -10,6 +10,8 @@ import io.everbook.api.SetOrderLimits;
 import io.everbook.gateway.sandbox.JsonClient;
 import io.everbook.protocol.InstrumentState;
 import io.everbook.protocol.SettingKey;
+import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -55,6 +57,7 @@ class JsonMarketDataTest extends JsonRig {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @Tag(Suite.MEDIUM)
     void shouldShowTradingWhileOrdersAreAcceptedUnlessAuctionsHaveStatuses(final boolean hasStatuses) {
         if (hasStatuses) {
             restart(gatewayConfig().jsonAuctionStatuses(true));
@@ -109,6 +112,7 @@ class JsonMarketDataTest extends JsonRig {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldStreamBinancesFields() {
         final String mini = "e E s c o h l v q";
         final String rolling = mini + " p P w O C F L n";

@@ -3,6 +3,8 @@ package io.everbook.gateway.json;
 import io.everbook.api.NewOrder;
 import io.everbook.gateway.sandbox.JsonClient;
 import io.everbook.protocol.Side;
+import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.Collections;
@@ -12,6 +14,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 class JsonOrdersTest extends JsonRig {
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldRecogniseRetriesAfterAMassCancelHasFlushedTheEnginesIds() {
         final JsonClient ann = loggedOn(ANN);
         order(BOB, "side=SELL&type=LIMIT&price=105&quantity=9");
@@ -89,6 +92,7 @@ class JsonOrdersTest extends JsonRig {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldNotCancelALaterOrderWithTheSecondCommandOfACancelAll() {
         for (int i = 1; i <= 10_001; i++) {
             served.exchange().submitter(ANN).submit(new NewOrder().instrument(1).clientOrderId(0, i).side(Side.BUY)

@@ -6,6 +6,8 @@ import io.everbook.api.ChangeInstrumentRules;
 import io.everbook.api.SetOrderLimits;
 import io.everbook.gateway.sandbox.GatewayFixture;
 import io.everbook.gateway.sandbox.JsonClient;
+import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.Map;
@@ -115,6 +117,7 @@ class JsonServerTest extends GatewayFixture {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldHoldEachToItsLimitsAndTellThem() {
         restart(gatewayConfig().jsonLimits(100, 2));
         assertThat(Stream.generate(() -> order(ANN, OFFER)).limit(5))

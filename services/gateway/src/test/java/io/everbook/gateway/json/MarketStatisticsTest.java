@@ -20,9 +20,11 @@ import io.everbook.gateway.state.SymbolName;
 import io.everbook.journal.JournalReader;
 import io.everbook.journal.RecordView;
 import io.everbook.protocol.Side;
+import io.everbook.testing.Suite;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -85,6 +87,7 @@ class MarketStatisticsTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldAgreeWithAListOfRandomTrades() {
         final Random random = new Random(20_240_220);
         for (int step = 0; step < 600; step++) {

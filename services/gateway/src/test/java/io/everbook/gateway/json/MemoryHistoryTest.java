@@ -6,6 +6,8 @@ import io.everbook.embedded.Submitter;
 import io.everbook.gateway.sandbox.JsonClient;
 import io.everbook.gateway.sandbox.SandboxMarket;
 import io.everbook.protocol.Side;
+import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
@@ -20,6 +22,7 @@ class MemoryHistoryTest extends JsonRig {
     private static final String ASK = "side=SELL&type=LIMIT&price=100&quantity=";
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldRefusePagesThatReachBeyondMemory() {
         final JsonClient ann = loggedOn(ANN);
         ask(ann, "order.place " + BTC + ASK + 3_000);

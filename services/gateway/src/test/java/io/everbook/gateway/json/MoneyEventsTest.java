@@ -13,7 +13,9 @@ import io.everbook.gateway.sandbox.JsonClient;
 import io.everbook.gateway.sandbox.SandboxMarket;
 import io.everbook.gateway.sandbox.Signer;
 import io.everbook.site.access.NewKey;
+import io.everbook.testing.Suite;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.math.BigDecimal;
@@ -59,6 +61,7 @@ class MoneyEventsTest extends JsonRig {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldReportACorrectionBeforeTheEngineHasBalanceEvents() {
         directory = directory.resolve("version-6");
         try (EmbeddedExchange old = EmbeddedExchange.open(
@@ -78,6 +81,7 @@ class MoneyEventsTest extends JsonRig {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldKeepHeldMoneyAndFixSequenceNumbersOverARestart() {
         trader(MoneyFlow.TRADER);
         expect(line(MoneyFlow.FIRM, "EVERBOOK-DC").logOn(signer, ""), "35=A|34=1");

@@ -4,6 +4,8 @@ import io.everbook.api.AdjustBalance;
 import io.everbook.api.SetFees;
 import io.everbook.api.SetOrderLimits;
 import io.everbook.gateway.sandbox.JsonClient;
+import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -62,6 +64,7 @@ class TradingTermsTest extends JsonRig {
 
     @ParameterizedTest
     @CsvSource({"false, 1000, 2.00000000", "true, 1000, 1.99800000", "true, 750, 1.99849000"})
+    @Tag(Suite.MEDIUM)
     void shouldSellWhatTheWorkingOrderHasBought(final boolean paysInBase, final int rate, final String sold) {
         served.administer(new SetFees().rates(rate, rate));
         served.administer(new SetOrderLimits().instrument(1).feeInReceivedAsset(paysInBase));

@@ -3,6 +3,8 @@ package io.everbook.gateway.transport;
 import io.everbook.api.ParticipantKey;
 import io.everbook.site.access.NewKey;
 import io.everbook.site.access.SecretDigest;
+import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;
@@ -69,6 +71,7 @@ class CredentialChecksTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldAcceptAThousandPasswordsFromAnAddressThatAlsoSendsWrongOnes() throws InterruptedException {
         final List<NewKey> keys = Stream.generate(NewKey::secret).limit(1_000).toList();
         final String outdated = NewKey.secret().known();
@@ -82,6 +85,7 @@ class CredentialChecksTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldKeepThePlaceOfAClientThatReconnectsAndRememberItsPassword() throws InterruptedException {
         final String digest = SecretDigest.slow("chosen");
         final String slower = "pbkdf2:1800000:00:" + "0".repeat(64);

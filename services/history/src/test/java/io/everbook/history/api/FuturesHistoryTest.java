@@ -25,6 +25,8 @@ import io.everbook.protocol.Audience;
 import io.everbook.protocol.Reason;
 import io.everbook.protocol.Side;
 import io.everbook.protocol.TimeInForce;
+import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.time.Duration;
@@ -97,6 +99,7 @@ class FuturesHistoryTest extends FuturesFixture {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldGiveTheSamePagesFromMemoryFromACheckpointAndFromTheDatabase() {
         payFundingAndLiquidate();
         accepted(ANN, "POST v1/algoOrder algoType=CONDITIONAL&type=STOP_MARKET&side=SELL&quantity=1&triggerPrice=50"
@@ -128,6 +131,7 @@ class FuturesHistoryTest extends FuturesFixture {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldFindAForcedOrderInTheDatabaseOnceMemoryHasLostIt() {
         payFundingAndLiquidate();
         final String forced = values("orderId", futures(ANN, "GET v1/forceOrders")).get(0);
@@ -145,6 +149,7 @@ class FuturesHistoryTest extends FuturesFixture {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldReadEveryRowWhenMoreThanAPageHaveOneTime() {
         final int trades = 1_100;
         served.administer(new SetFees().instrument(INSTRUMENT).rates(0, 1_000));
@@ -184,6 +189,7 @@ class FuturesHistoryTest extends FuturesFixture {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldStoreOrdersThatTheEngineSizesAndParksAgain() {
         accepted(BOB, "POST v1/order side=SELL&type=LIMIT&price=100&quantity=3");
         final NewOrderList bracket = new NewOrderList().instrument(INSTRUMENT).bracket(
@@ -206,6 +212,7 @@ class FuturesHistoryTest extends FuturesFixture {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldLeaveListsOfPerpetualsOutOfTheSpotApi() {
         enterList(1, "spot");
         enterList(INSTRUMENT, "future");

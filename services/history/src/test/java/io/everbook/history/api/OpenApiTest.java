@@ -14,6 +14,8 @@ import io.everbook.history.HistoryConfig;
 import io.everbook.history.HistoryDatabase;
 import io.everbook.history.HistoryWriter;
 import io.everbook.site.access.NewKey;
+import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -41,6 +43,7 @@ import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Holds docs/reference/openapi.yaml against a real gateway. It is in this module because routes need a database. */
+@Tag(Suite.MEDIUM)
 class OpenApiTest extends FuturesFixture {
     private static final Path ROOT = Path.of(System.getProperty("everbook.root"));
     private static final Path SOURCES = ROOT.resolve("services/gateway/src/main/java/io/everbook/gateway/json");

@@ -35,9 +35,11 @@ import io.everbook.protocol.Reason;
 import io.everbook.protocol.Side;
 import io.everbook.protocol.TimeInForce;
 import io.everbook.site.access.NewKey;
+import io.everbook.testing.Suite;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.net.http.HttpRequest;
@@ -132,6 +134,7 @@ class GatewayHistoryTest extends GatewayFixture {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldRespondLikeMemoryFromIndexRanges() throws SQLException {
         served.administer(new SetFees().rates(100, 200));
         served.administer(new SetOrderLimits().instrument(1).feeInReceivedAsset(true));
@@ -163,6 +166,7 @@ class GatewayHistoryTest extends GatewayFixture {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldShowAmendsAndPreventedMatchesOnlyToTheirSession() {
         final String order = BTC + "orderId="
             + numbers(place(ANN, "side=BUY&type=LIMIT&price=100&quantity=9&newClientOrderId=a"), "orderId").get(0);
@@ -189,6 +193,7 @@ class GatewayHistoryTest extends GatewayFixture {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldGiveAnExtensionsOrdersToTheOwnerInBothProtocolsAndInTheHistory() {
         Stream.of(new SetFees().rates(1_000, 2_000), new ChangePolicy().extension("BIDDER"),
             ExtensionCommand.administrative(Bidder.ID, Bidder.OWN).instrument(1)).forEach(served::administer);
@@ -237,6 +242,7 @@ class GatewayHistoryTest extends GatewayFixture {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldPageBeyondMemoryAndSeeTheLatestRecord() {
         useDatabase();
         final long first = numbers(place(ANN, "side=BUY&type=LIMIT&price=1&quantity=1&newClientOrderId=first"),
@@ -260,6 +266,7 @@ class GatewayHistoryTest extends GatewayFixture {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldTradeButRefuseHistoryWhileTheDatabaseIsAbsentOrBehind() {
         restart(gatewayConfig().history(new HistorySettings(url).timeoutMs(200)));
         assertThat(own(ANN, "allOrders?symbol=BTCUSDT")).startsWith("503").contains("-1001", "History is unavailable");
@@ -293,6 +300,7 @@ class GatewayHistoryTest extends GatewayFixture {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldMissNoOrderOfAProgramThatPollsFromItsHighestId() {
         tradeInThePast();
         deleteOldRecords();
@@ -316,6 +324,7 @@ class GatewayHistoryTest extends GatewayFixture {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldKeepCandlesAndTickersAfterRetention() throws SQLException {
         tradeInThePast();
         final List<String> paths = new ArrayList<>(List.of("ticker/price?symbol=BTCUSDT", "trades?symbol=BTCUSDT"));
@@ -354,6 +363,7 @@ class GatewayHistoryTest extends GatewayFixture {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldRefusePagesThatReachIntoAGap() {
         tradeInThePast();
         deleteOldRecords();
@@ -378,6 +388,7 @@ class GatewayHistoryTest extends GatewayFixture {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldSayThatHistoryWasArchivedAndServeTheRest() {
         tradeInThePast();
         final String candles = "klines?" + BTC + "interval=15m&endTime=" + clockMs;

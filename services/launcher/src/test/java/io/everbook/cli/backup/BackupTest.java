@@ -20,10 +20,12 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import io.everbook.testing.Suite;
 import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -90,6 +92,7 @@ class BackupTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldContinueAfterEveryFailedWriteAndUploadNothingTwice() {
         final BackedUpExchange site = open("site", 0, null);
         site.nextDay();
@@ -189,6 +192,7 @@ class BackupTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldRestoreAroundDamageThatVerifyReports() throws IOException {
         final BackedUpExchange site = open("site", 0, null);
         final long snapshot = site.nextDay();
@@ -208,6 +212,7 @@ class BackupTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldNotHoldBackRetentionAndStartAgainFromASnapshot() {
         final BackedUpExchange site = open("site", 0, ONE_SNAPSHOT);
         final BackupWriter writer = site.writer(store);
@@ -235,6 +240,7 @@ class BackupTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldKeepOneUnbrokenHistoryWhileRetentionDeletesWhatWasCopied() {
         final BackedUpExchange site = open("site", 0, ONE_SNAPSHOT);
         final long first = site.nextDay();
@@ -298,6 +304,7 @@ class BackupTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldPruneABranchOnlyWhenItsLastRecordIsOldEnough() {
         final BackedUpExchange site = open("site", 0, null);
         site.nextDay();
@@ -371,6 +378,7 @@ class BackupTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldWriteNothingToTheTargetOfAnotherExchangeOrFormat() throws IOException {
         open("site", 0, null).writer(store).copy();
         final BackedUpExchange other = open("other", 1, ONE_SNAPSHOT);
@@ -407,6 +415,7 @@ class BackupTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldPruneOnlyWhatAVerifiedSnapshotReplaces() throws IOException {
         final BackedUpExchange site = open("site", 0, null);
         final List<Long> days = new ArrayList<>();

@@ -18,10 +18,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import io.everbook.testing.Suite;
 import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -55,6 +57,7 @@ class BranchesTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldNotPreferAMistakenPromotionToTheExchangeThatContinued() {
         final ScriptedSite dead = standby().promote(PROMOTED);
         assertThat(backUp(dead)).endsWith("exit 0");
@@ -164,6 +167,7 @@ class BranchesTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldRepeatARestoreToALaterTimeOrSequence() {
         final Instant early = now();
         final long middleHash = member.use(10).engine.fullHash();
@@ -179,6 +183,7 @@ class BranchesTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldNotDropARestoreThatWasUsedUnlessTheBranchIsNamed() {
         final Instant early = now();
         backUp(member.use(10));
@@ -227,6 +232,7 @@ class BranchesTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldKeepFollowingABranchThatIsNotTheDefault() throws Exception {
         final ScriptedSite dead = standby().promote(PROMOTED);
         backUp(dead);

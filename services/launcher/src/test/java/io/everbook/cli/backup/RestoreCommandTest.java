@@ -17,8 +17,10 @@ import io.everbook.site.generation.Attribution;
 import io.everbook.site.generation.Generation;
 import io.everbook.site.generation.Origin;
 import io.everbook.site.state.SiteDirectory;
+import io.everbook.testing.Suite;
 import org.agrona.IoUtil;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -69,6 +71,7 @@ class RestoreCommandTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldUseAHigherGenerationEachTime() throws IOException {
         assertThat(restore("--force --json --reason fire")).contains(Long.toHexString(hash)).endsWith("exit 0");
         final Generation first = Generation.read(site);
@@ -86,6 +89,7 @@ class RestoreCommandTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldGiveWayToARestoreThatHasWonTheVoteButNotRecordedItsGeneration() throws IOException {
         restore("--force");
         Files.delete(target.resolve("restores/288"));
@@ -107,6 +111,7 @@ class RestoreCommandTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldKeepSafeRecordsUnlessForced() {
         final String embedded = "--dir " + site + " --to-sequence ";
         assertThat(restore(embedded + ends[0])).contains("the safe mark is " + (ends[1] - 1)).endsWith("exit 1");

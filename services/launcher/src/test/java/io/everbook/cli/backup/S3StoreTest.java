@@ -23,8 +23,10 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import io.everbook.site.Deadline;
+import io.everbook.testing.Suite;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -68,6 +70,7 @@ class S3StoreTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldBackUpRestoreAndPruneWithoutConditionalWrites() {
         final String target = " s3://bucket/venue --json --s3-credentials " + settings;
         try (BackedUpExchange site = new BackedUpExchange(root.resolve("site"), 0, null)) {
@@ -90,6 +93,7 @@ class S3StoreTest {
 
     @ParameterizedTest
     @ValueSource(ints = {200, 400, 403, 404, 501})
+    @Tag(Suite.MEDIUM)
     void shouldWorkWithoutAListOfVersions(final int status) {
         versionsStatus = status;
 
@@ -97,6 +101,7 @@ class S3StoreTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldRepeatARequestThatFailsTemporarily() {
         final ObjectStore store = open();
         for (final List<String> next : List.of(List.of("503 SlowDown", "429 TooManyRequests", "500 InternalError"),
@@ -112,6 +117,7 @@ class S3StoreTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"429 TooManyRequests 2", "503 ServiceUnavailable date"})
+    @Tag(Suite.MEDIUM)
     void shouldWaitAsLongAsTheServiceAsks(final String failure) {
         final ObjectStore store = open();
         store.create("folder/a", new byte[1]);
@@ -138,6 +144,7 @@ class S3StoreTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"instance", "container"})
+    @Tag(Suite.MEDIUM)
     void shouldAskForTheCredentialsOfARoleOnlyWhenToldAndRenewThem(final String role) throws IOException {
         System.setProperty(CONTAINER_URL, url + "/latest/role");
         open().list("folder");

@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.Semaphore;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Writers take turns in a random order on a target that lets every write replace an object. */
@@ -23,6 +24,7 @@ class VotesTest {
     private final Semaphore paused = new Semaphore(0);
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldAgreeOnOneTextInEveryOrderEvenIfWritersAreKilled() {
         final long seed = Suite.seed();
         System.out.println("seed " + seed);

@@ -5,6 +5,7 @@ import io.everbook.site.generation.Generation;
 import io.everbook.testing.FreePorts;
 import io.everbook.testing.Suite;
 import org.agrona.IoUtil;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -142,6 +143,7 @@ class DoctorTest {
 
     /** Side by side, since each waits for its peer. */
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldFindEachFaultAloneAndNameItsCure() throws InterruptedException, ExecutionException {
         final ExecutorService doctors = Executors.newFixedThreadPool(5);
         final List<Future<Findings>> found = FAULTS.stream().map(fault -> doctors.submit(() -> {
@@ -160,6 +162,7 @@ class DoctorTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldFindNothingWhereTwoDoctorsMeet() throws IOException {
         final Setup setup = new Setup();
         final Path own = setup.write("own", "");
@@ -178,6 +181,7 @@ class DoctorTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldGoByTheMembersThatReplacedThoseOfItsFile() throws IOException {
         final Setup setup = new Setup();
         final String beta = ";beta=1@127.0.0.1:" + (setup.port + 10);

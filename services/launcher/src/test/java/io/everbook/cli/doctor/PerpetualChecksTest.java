@@ -17,7 +17,9 @@ import io.everbook.perpetuals.Perpetuals;
 import io.everbook.protocol.NameKind;
 import io.everbook.site.SiteConfig;
 import io.everbook.testing.FreePorts;
+import io.everbook.testing.Suite;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -29,6 +31,7 @@ import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** An embedded exchange writes the journal in a site's directory. */
+@Tag(Suite.MEDIUM)
 class PerpetualChecksTest {
     private static final PerpetualSettings UNSAFE = PerpetualSettings.builder().tier(0, 5_000, 50).maxPosition(1_000)
         .maxBasis(1_000).cap(1_000).slippage(50_000).penalty(15_000).fundLimit(1_000).build();

@@ -22,7 +22,9 @@ import io.everbook.publish.ReadersConfig;
 import io.everbook.publish.SubscriberConfig;
 import io.everbook.site.Participants;
 import io.everbook.site.ReaderKind;
+import io.everbook.testing.Suite;
 import org.agrona.IoUtil;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -40,6 +42,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Whose reports {@code drop-copy} prints where no firm is named.
  */
+@Tag(Suite.MEDIUM)
 class DropCopyFirmTest {
     private static final String TWO_OWN =
         "ed25519:9d61b19deffd5a60ba844af492ec2cc44449c5697b326919703bac031cae7f60";

@@ -122,6 +122,7 @@ class InitCommandTest {
         "aws|--standbys|oslo=3@10.9.0:9000|cluster.standbys: '10.9.0:9000' has neither an IP address nor a host name",
         "aws|--standbys|oslo=3@10.9.0.3:9005|10.9.0.3:9005 is used twice",
         "aws|--standbys|oslo=2@10.9.0.4:9000|oslo needs an id", "gcp|--like|no-such-file|no-such-file"})
+    @Tag(Suite.MEDIUM)
     void shouldNameTheCauseAndLeaveNothing(
         final String site, final String option, final String value, final String cause) {
         assertThat(init(site, "--members", MEMBERS, option, value)).isEqualTo(2);
@@ -132,6 +133,7 @@ class InitCommandTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"aws/my files/aws.properties", "aws/my files/operator.key", "aws/da\\ta/x", "aws/da\\ta"})
+    @Tag(Suite.MEDIUM)
     void shouldLeaveAloneWhatIsThere(final String name) throws IOException {
         final Path there = directory.resolve(name);
         Files.createDirectories(there.getParent());

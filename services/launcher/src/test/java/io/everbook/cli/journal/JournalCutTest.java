@@ -6,6 +6,8 @@ import io.everbook.embedded.EmbeddedConfig;
 import io.everbook.embedded.EmbeddedExchange;
 import io.everbook.engine.EngineConfig;
 import io.everbook.engine.Genesis;
+import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -13,6 +15,7 @@ import java.nio.file.Path;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+@Tag(Suite.MEDIUM)
 class JournalCutTest {
     @Test
     void shouldCutBelowTheSafeMarkOnlyByForce(@TempDir final Path directory) {

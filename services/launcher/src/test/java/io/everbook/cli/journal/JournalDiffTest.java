@@ -3,6 +3,8 @@ package io.everbook.cli.journal;
 import com.google.gson.JsonObject;
 import io.everbook.cli.support.ExitCode;
 import io.everbook.protocol.Side;
+import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -36,6 +38,7 @@ class JournalDiffTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldTakeAShorterJournalForADifferenceUnlessToldOtherwise() {
         final Path one = EveryMessage.write(directory.resolve("one"));
         try (EveryMessage day = new EveryMessage(directory.resolve("other"))) {

@@ -3,7 +3,9 @@ package io.everbook.cli.journal;
 import io.everbook.cli.support.ExitCode;
 import io.everbook.protocol.MassCancelEncoder;
 import io.everbook.protocol.MessageHeaderEncoder;
+import io.everbook.testing.Suite;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,6 +30,7 @@ class JournalDumpTest {
 
     @ParameterizedTest
     @CsvSource({"text, dump.txt", "json, dump.jsonl", "csv, dump.csv"})
+    @Tag(Suite.MEDIUM)
     void shouldShowEveryFieldOfEveryMessage(final String format, final String golden) throws IOException {
         final JournalCli dump = JournalCli.run("dump", everyMessage(), "--format", format);
 
@@ -37,6 +40,7 @@ class JournalDumpTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldHaveMetEveryMessageOfTheSchemaThatARecordCanHold() {
         final Schema schema = Schema.load();
         final Set<String> missing = new HashSet<>(schema.messageNames(false));
@@ -50,6 +54,7 @@ class JournalDumpTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldShowAMessageOfAnotherVersionAsFarAsItGoes() {
         final UnsafeBuffer buffer = new UnsafeBuffer(new byte[256]);
         final MessageHeaderEncoder header = new MessageHeaderEncoder();
@@ -74,6 +79,7 @@ class JournalDumpTest {
         "--to-time 2026-03-01T09:30:00.001Z, 1 2",
         "--from-time 2026-03-01T09:30:00.0045Z --to-time 1772357400006000000ns, 6 7"
     })
+    @Tag(Suite.MEDIUM)
     void shouldShowWhatPassesTheFilters(final String filters, final String sequences) {
         final Path journal = everyMessage();
 
@@ -87,6 +93,7 @@ class JournalDumpTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldCountOnTheLastLineForAProgram() {
         assertThat(JournalCli.run("dump", everyMessage(), "--format", "json", "--to", 3, "--json").json()
             .get("records").getAsLong()).isEqualTo(3);

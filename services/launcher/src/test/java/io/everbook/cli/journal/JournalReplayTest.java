@@ -4,6 +4,8 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import io.everbook.cli.support.ExitCode;
 import io.everbook.protocol.Side;
+import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,6 +23,7 @@ class JournalReplayTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"19", "1772357400018000000ns", "2026-03-01T09:30:00.018999999Z"})
+    @Tag(Suite.MEDIUM)
     void shouldShowTheMarketAsItWas(final String until) {
         final JournalCli run = JournalCli.run(
             "replay", EveryMessage.write(directory), "--until", until, "--orders", "--json");
@@ -42,6 +45,7 @@ class JournalReplayTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldComeToTheSameStateFromASnapshot() {
         final String hash;
         try (EveryMessage day = new EveryMessage(directory)) {

@@ -5,8 +5,10 @@ import io.everbook.cli.support.ExitCode;
 import io.everbook.journal.ForgedJournal;
 import io.everbook.journal.JournalException;
 import io.everbook.protocol.Side;
+import io.everbook.testing.Suite;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -61,6 +63,7 @@ class JournalVerifyTest {
         "account of the command, 148, command.account", "session of an event, 200, event 1.header.session",
         "price of an event, 240, event 1.price", "checksum, -1, checksum"
     })
+    @Tag(Suite.MEDIUM)
     void shouldNameTheRecordAndFieldOfAFlippedBit(final String name, final int at, final String field) {
         final JournalException place = ForgedJournal.place(journal, TRADE);
         final Path other = EveryMessage.write(directory.resolve("other"));
@@ -78,6 +81,7 @@ class JournalVerifyTest {
 
     @ParameterizedTest
     @CsvSource({"1, 10", "2, 10", "2, -4", "17, 100", "17, -4", "31, 60", "31, -4"})
+    @Tag(Suite.MEDIUM)
     void shouldNameTheFirstRecordThatATruncationTook(final int sequence, final int kept) {
         final JournalException place = ForgedJournal.place(journal, sequence);
         ForgedJournal.truncate(place.file(), place.offset() + kept);
@@ -149,6 +153,7 @@ class JournalVerifyTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldFindAnEditedCommandByTheChainOfAnotherSiteThoughAllIsComputedAnew() {
         final Path forged = directory.resolve("forged");
         try (EveryMessage day = new EveryMessage(forged)) {
@@ -183,6 +188,7 @@ class JournalVerifyTest {
 
     @ParameterizedTest
     @CsvSource({"50, 1, its chain differs", "60, 0, state hash differs"})
+    @Tag(Suite.MEDIUM)
     void shouldFindASnapshotOfOtherRecordsOrOfAnotherState(final long quantity, final long off, final String what)
         throws IOException {
         final long chain = buy("same", 50).chain();
@@ -221,6 +227,7 @@ class JournalVerifyTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldNotCallADirectoryWithoutAJournalSound() {
         assertThat(JournalCli.run("verify", directory.resolve("exchange")).exitCode()).isEqualTo(ExitCode.NOT_ABLE);
         assertThat(JournalCli.run("verify", directory.resolve("none")).exitCode()).isEqualTo(ExitCode.NOT_ABLE);

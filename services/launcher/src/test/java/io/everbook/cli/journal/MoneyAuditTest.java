@@ -9,6 +9,8 @@ import io.everbook.embedded.EmbeddedConfig;
 import io.everbook.embedded.EmbeddedExchange;
 import io.everbook.embedded.MoneyFlow;
 import io.everbook.engine.EngineConfig;
+import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,6 +21,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 class MoneyAuditTest {
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldListRequestsButNotTheRoutineOfAWalletService(@TempDir final Path directory) {
         try (EmbeddedExchange exchange = EmbeddedExchange.open(EmbeddedConfig.builder().directory(directory)
             .engine(EngineConfig.builder().maxOrders(1 << 10).conclude()).blockSize(1 << 20).conclude())) {
@@ -31,6 +34,7 @@ class MoneyAuditTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldShowPlainIdsAsTypedAndMarkARepeat(@TempDir final Path directory) {
         try (EmbeddedExchange exchange = EmbeddedExchange.open(EmbeddedConfig.builder().directory(directory)
             .engine(EngineConfig.builder().maxOrders(1 << 10).conclude()).blockSize(1 << 20).conclude())) {

@@ -26,9 +26,11 @@ import io.everbook.site.Site;
 import io.everbook.site.SiteConfig;
 import io.everbook.site.SiteSeed;
 import io.everbook.standby.Drill;
+import io.everbook.testing.Suite;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -103,6 +105,7 @@ class PluginPoliciesTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldReplayWithTheFirstAndTheLaterPolicy() {
         for (final String command : List.of("verify", "replay")) {
             final JournalCli run = JournalCli.run(command, journal);
@@ -112,6 +115,7 @@ class PluginPoliciesTest {
 
     @ParameterizedTest
     @CsvSource({"Five.jar, MIN5", "Nine.jar, MIN9"})
+    @Tag(Suite.MEDIUM)
     void shouldNameAMissingPolicyAndWhereItBelongs(final String jar, final String name) throws IOException {
         Files.delete(plugins.resolve(jar));
 
@@ -121,6 +125,7 @@ class PluginPoliciesTest {
 
     @ParameterizedTest
     @CsvSource({"Rival.jar, several providers", "Five.jar, several jars", "Five.java, extra.jar is not a readable jar"})
+    @Tag(Suite.MEDIUM)
     void shouldRefuseAnAmbiguousOrDamagedPlugin(final String source, final String expected) throws IOException {
         install(source, "extra.jar");
 
@@ -129,6 +134,7 @@ class PluginPoliciesTest {
 
     @ParameterizedTest
     @CsvSource({"engine.policies, Add the name to engine.laterFees", "engine.config, Pass --config"})
+    @Tag(Suite.MEDIUM)
     void shouldNotBlameTheJournalForSettingsThatWereNotRecorded(final String file, final String remedy)
         throws IOException {
         Files.delete(journal.resolveSibling(file));

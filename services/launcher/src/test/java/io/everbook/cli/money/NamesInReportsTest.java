@@ -9,8 +9,10 @@ import io.everbook.cli.Commands;
 import io.everbook.journal.JournalConfig;
 import io.everbook.journal.JournalWriter;
 import io.everbook.protocol.NameKind;
+import io.everbook.testing.Suite;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -57,6 +59,7 @@ class NamesInReportsTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldPreferASymbolOfDigitsToAnIdAndShowAnyName() {
         final Path journal = directory.resolve("journal");
         books.operator(new SetName().kind(NameKind.ASSET).id(1).name("3"),
@@ -72,6 +75,7 @@ class NamesInReportsTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldExplainAuditedFieldsAlsoAfterRetention() {
         final Path journal = directory.resolve("journal");
         books.operator(new DefineInstrument().instrument(8),

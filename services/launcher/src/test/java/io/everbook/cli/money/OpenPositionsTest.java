@@ -7,6 +7,8 @@ import io.everbook.api.extension.Table;
 import io.everbook.cli.support.Report;
 import io.everbook.engine.EngineConfig;
 import io.everbook.perpetuals.Perpetuals;
+import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -41,6 +43,7 @@ class OpenPositionsTest implements ExtensionFactory {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldReportAWrongSizeAndTheProfitThatItLeavesUncovered() {
         try (Books books = books()) {
             books.perpetual().open().payFunding().crash();

@@ -3,6 +3,8 @@ package io.everbook.cli.money;
 import io.everbook.api.AdjustBalance;
 import io.everbook.gateway.sandbox.PerpetualScript;
 import io.everbook.protocol.Side;
+import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -16,6 +18,7 @@ class PerpetualBooksTest {
     private Path directory;
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldStatePostingsAndOpenPositions() {
         try (Books books = new Books(directory, PerpetualScript.engine())) {
             books.perpetual().open().payFunding().crash();
@@ -53,6 +56,7 @@ class PerpetualBooksTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldExportPositionsFundingAndLiquidations() {
         try (Books books = new Books(directory, PerpetualScript.engine())) {
             final PerpetualScript script = books.perpetual().open().payFunding().crash();

@@ -19,6 +19,8 @@ import io.everbook.api.wallet.Receipt;
 import io.everbook.api.wallet.WalletEntry;
 import io.everbook.engine.EngineConfig;
 import io.everbook.protocol.Reason;
+import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -147,6 +149,7 @@ class ReconcileCommandTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldFailForAnotherLogWithTheSameLengthTotalAndLastEntry() throws IOException {
         final Path file = directory.resolve("wallet.log");
         try (Books books = new Books(directory.resolve("exchange")); FileWalletLog log = FileWalletLog.open(file, 1)) {
@@ -165,6 +168,7 @@ class ReconcileCommandTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldReadAmountsExactlyOrNameTheCell() throws IOException {
         try (Books books = new Books(directory.resolve("exchange"))) {
             books.wallet(deposit(1, 5, 123_450));

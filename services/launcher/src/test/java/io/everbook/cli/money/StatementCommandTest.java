@@ -4,6 +4,8 @@ import io.everbook.api.Bytes32;
 import io.everbook.embedded.EngineFile;
 import io.everbook.journal.JournalConfig;
 import io.everbook.journal.JournalWriter;
+import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -22,6 +24,7 @@ class StatementCommandTest {
     private Path directory;
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldListAPeriodBetweenItsBalancesWhileTheExchangeRuns() throws IOException {
         try (Books books = new Books(directory)) {
             books.wallet(deposit(1, 5, 10_000));

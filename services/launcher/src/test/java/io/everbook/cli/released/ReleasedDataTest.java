@@ -17,7 +17,9 @@ import io.everbook.protocol.Side;
 import io.everbook.site.Site;
 import io.everbook.site.SiteProperties;
 import io.everbook.testing.FreePorts;
+import io.everbook.testing.Suite;
 import org.agrona.IoUtil;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -63,6 +65,7 @@ class ReleasedDataTest {
 
     @ParameterizedTest
     @MethodSource("releases")
+    @Tag(Suite.MEDIUM)
     void shouldOpenAnEmbeddedExchangeFromItsSnapshot(final String release) throws IOException {
         ReleasedData.unpack(ARCHIVES.resolve(release), work);
         assertThat(work.resolve("exchange/snapshots")).isDirectoryContaining("glob:**.everbook");
@@ -72,6 +75,7 @@ class ReleasedDataTest {
 
     @ParameterizedTest
     @MethodSource("releases")
+    @Tag(Suite.MEDIUM)
     void shouldOpenAnEmbeddedExchangeFromItsJournalAlone(final String release) throws IOException {
         ReleasedData.unpack(ARCHIVES.resolve(release), work);
         IoUtil.delete(work.resolve("exchange/snapshots").toFile(), false);
@@ -98,6 +102,7 @@ class ReleasedDataTest {
 
     @ParameterizedTest
     @MethodSource("releases")
+    @Tag(Suite.MEDIUM)
     void shouldStartASiteAndContinue(final String release) throws IOException {
         ReleasedData.unpack(ARCHIVES.resolve(release), work);
         final JsonObject reported =

@@ -176,6 +176,7 @@ class NetworkCommandTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldPrintOneSitesFilesForPeopleAndForPrograms() {
         assertThat(run(ENDPOINTS, PUBLIC_KEYS, List.of("--site", "a"))).as(said).isZero();
         assertThat(said).contains("### a: /etc/wireguard/everbook.conf", "table inet everbook").doesNotContain("### b");
@@ -199,6 +200,7 @@ class NetworkCommandTest {
         "--client d=fd00::9  | addresses in the tunnel must be all IPv4 or all IPv6",
         "--allow 10.0.0.0/33 | '10.0.0.0/33' is not a valid network",
         "--client d=10.9.0.9 | no key for d: pass --key d=PUBLICKEY"})
+    @Tag(Suite.MEDIUM)
     void shouldNameWhatIsWrong(final String options, final String message) {
         assertThat(run(ENDPOINTS, PUBLIC_KEYS, List.of(options.split(" ")))).isEqualTo(2);
         assertThat(said).contains(message);
@@ -210,6 +212,7 @@ class NetworkCommandTest {
         "a=0@10.9.0.1:9000; b=1@b.example:9000 | the name belongs in --endpoint",
         "a=0@10.9.0.1:9000; b=1@10.9.0.1:9010  | b shares the address",
         "0,a,1.2.3.4:1,10.9.0.1:2,10.9.0.1:3,10.9.0.1:4,10.9.0.1:5,10.9.0.1:6 | at several addresses"})
+    @Tag(Suite.MEDIUM)
     void shouldNameMembersThatNoTunnelCanHave(final String members, final String message) throws IOException {
         config = configure(members);
         assertThat(run(ENDPOINTS, PUBLIC_KEYS)).isEqualTo(2);

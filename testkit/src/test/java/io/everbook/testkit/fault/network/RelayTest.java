@@ -1,5 +1,7 @@
 package io.everbook.testkit.fault.network;
 
+import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.lang.management.ManagementFactory;
@@ -94,6 +96,7 @@ class RelayTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldLetLaterPacketsOvertakeTheShareAskedFor() {
         fault(0, 1, LinkFault.reordering(100_000, Duration.ofNanos(100)));
         for (int i = 0; i < PACKETS; i++) {

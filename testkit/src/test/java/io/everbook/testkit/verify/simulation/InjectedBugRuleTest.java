@@ -34,6 +34,7 @@ class InjectedBugRuleTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldCountTheRunsInWhichARuleHasDecided() {
         assertThat(simulate("--seeds", "20")).containsPattern("sync-before-promotion +(1?[1-9]|10)\\R")
             .containsPattern("never seen: .*recovery-still-due");

@@ -1,5 +1,7 @@
 package io.everbook.testkit.verify.simulation;
 
+import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -17,6 +19,7 @@ class InjectedBugShrinkTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldStopAtTheSameSeedWithTheSameCountsOnAllCpus() {
         final Campaign serial = new Campaign(InjectedBug.RELEASE_ON_ACKNOWLEDGEMENT);
         final Campaign parallel = new Campaign(InjectedBug.RELEASE_ON_ACKNOWLEDGEMENT);

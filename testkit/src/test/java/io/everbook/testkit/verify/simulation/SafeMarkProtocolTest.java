@@ -6,6 +6,8 @@ import io.everbook.protocol.StandbyAction;
 import io.everbook.site.generation.AdminRequest;
 import io.everbook.site.protocol.SiteIds;
 import io.everbook.site.protocol.SiteProtocol;
+import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -57,6 +59,7 @@ class SafeMarkProtocolTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldWaitAfterAPromotionUntilAStandbyIsBack() {
         start(1);
         loseMembers();

@@ -5,6 +5,8 @@ import io.everbook.protocol.SafetyLevel;
 import io.everbook.protocol.StandbyAction;
 import io.everbook.protocol.WithdrawalState;
 import io.everbook.site.generation.PromotionBlocker;
+import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;
@@ -23,6 +25,7 @@ class SimulatedMoneyTest {
         new Coverage(), null);
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldReleaseInOrderAfterTheStandbyWasAwayForTenMinutes() {
         start();
         world.machines.get(HOLDER).stop(6_000);

@@ -1,6 +1,7 @@
 package io.everbook.testkit.verify.simulation;
 
 import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -15,6 +16,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 class SimulationTest {
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldKeepEveryInvariant() {
         assertThat(new Campaign(null).run(Suite.seed(), Suite.size(500, 2_000))).isNull();
     }

@@ -3,6 +3,7 @@ package io.everbook.engine.rules.extension;
 import io.everbook.engine.rules.Rule;
 import io.everbook.protocol.CloseAccountDecoder;
 import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.Set;
@@ -20,6 +21,7 @@ class HostileExtensionTest {
 
     @Test
     @Rule({"EXT-3", "EXT-4", "EXT-9"})
+    @Tag(Suite.MEDIUM)
     void shouldKeepEveryInvariantWhateverAnExtensionDoes() {
         final Set<String> reached = new TreeSet<>();
         final long first = Suite.seed();

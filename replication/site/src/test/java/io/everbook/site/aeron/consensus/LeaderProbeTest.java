@@ -7,6 +7,8 @@ import io.everbook.site.SiteMember;
 import io.everbook.site.SiteTimers;
 import io.everbook.site.state.Roster;
 import io.everbook.testing.FreePorts;
+import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.ByteArrayOutputStream;
@@ -56,6 +58,7 @@ class LeaderProbeTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldNotFindAPausedLeaderLost() throws IOException {
         try (ServerSocket neverAccepts = listenAsLeader(); LeaderProbe follower = start(0)) {
             awaitReached(follower, 1);
@@ -66,6 +69,7 @@ class LeaderProbeTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldLeaveALeaderThatHasNeverListenedToTheHeartbeatTimeout() {
         try (LeaderProbe follower = start(0)) {
             assertNotLostWithoutHeartbeats(follower);
@@ -74,6 +78,7 @@ class LeaderProbeTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldLeaveALeaderWhosePortWasBlockedLaterToTheHeartbeatTimeout() throws IOException {
         try (LeaderProbe follower = start(0)) {
             final ServerSocket listener = listenAsLeader();

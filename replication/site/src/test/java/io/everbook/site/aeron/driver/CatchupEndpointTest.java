@@ -13,9 +13,11 @@ import io.everbook.site.Deadline;
 import io.everbook.site.SiteTimers;
 import io.everbook.site.aeron.validation.ConnectionOwners;
 import io.everbook.testing.FreePorts;
+import io.everbook.testing.Suite;
 import org.agrona.collections.MutableLong;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.CountersReader;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.Map;
@@ -55,23 +57,27 @@ class CatchupEndpointTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldAskTheLogForNothingThatTheCatchUpHasYetToBring() {
         askOnceItIsOver(NEAR, NEAR + 2 * MESSAGE,
             (log, catchup) -> log.removeDestination("aeron:udp?endpoint=" + CATCHUP));
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldAskTheLogForWhatIsMissingOnceTheCatchUpWasStoppedThoughNobodyToldIt() {
         askOnceItIsOver(NEAR, NEAR + 2 * MESSAGE, (log, catchup) -> catchup.revoke());
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldLeaveNoLongGapForTheDriverToMeasureWhileTheCatchUpGoesOn() {
         askOnceItIsOver(CatchupEndpoint.NEAR + NEAR, 2 * MESSAGE, (log, catchup) -> catchup.revoke());
     }
 
     /** The sender starts after the gap, so it can never fill it. Without a backoff there is a NAK every millisecond. */
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldRepeatAnUnansweredNakLessAndLessOften() {
         try (MediaDriver driver = MediaDriver.launch(context()); Aeron aeron = connect(driver);
             Subscription log = aeron.addSubscription("aeron:udp?control-mode=manual|rejoin=false", STREAM)) {

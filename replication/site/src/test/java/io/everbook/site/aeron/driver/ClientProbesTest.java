@@ -19,9 +19,11 @@ import io.everbook.site.state.ClientStream;
 import io.everbook.site.state.SendFailures;
 import io.everbook.site.state.StandbyReach;
 import io.everbook.testing.FreePorts;
+import io.everbook.testing.Suite;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.SystemNanoClock;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.net.InetSocketAddress;
@@ -32,6 +34,7 @@ import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** A member's media driver, and a client's unmodified one that can lose each of the four flows between them. */
+@Tag(Suite.MEDIUM)
 class ClientProbesTest {
     private static final int RESPONSES = 102;
     private static final int REQUESTS = AeronCluster.Configuration.ingressStreamId();

@@ -58,6 +58,7 @@ class DriverDirectoryTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldRefuseTheDirectoryOfADriverThatTakesNoLockAndItsParent() {
         launch(ThreadingMode.SHARED);
 
@@ -67,6 +68,7 @@ class DriverDirectoryTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldTakeOverFromASilentDriverOfTheSameProcessIdAndLeaveNothingBehind() {
         launch(ThreadingMode.INVOKER);
 
@@ -79,6 +81,7 @@ class DriverDirectoryTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "cnc.dat", "images", "publications"})
+    @Tag(Suite.MEDIUM)
     void shouldReportDeletedFiles(final String name) {
         claimAndLaunch();
 
@@ -88,6 +91,7 @@ class DriverDirectoryTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldReportAReplacementAndLeaveItAlone() {
         final DriverDirectory claim = claimAndLaunch();
 

@@ -20,6 +20,7 @@ import io.everbook.testing.Suite;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -61,6 +62,7 @@ class NarrowPathTest {
         "true, " + LOG + ", 1200, 8192, 1184", "true, " + LOG + ", 8192, 1200, 8192",
         "false, " + LOG + ", 1200, 8192, 1408", "false, " + LOG + ", 8192, 1200, 8192",
         "false, " + EGRESS + ", 8192, 4100, 4096", "true, " + ReplicationAgent.BEACONS + ", 8192, 8192, 1184"})
+    @Tag(Suite.MEDIUM)
     void shouldFillDatagramsToTheMtuOfTheReceiver(
         final boolean isSite, final int stream, final int logMtu, final int clientMtu, final int expected) {
         launch(isSite, logMtu, clientMtu, Mtu.MAX);
@@ -71,6 +73,7 @@ class NarrowPathTest {
 
     @ParameterizedTest
     @CsvSource({"true, 1408, 1200", "false, 1376, 1392"})
+    @Tag(Suite.MEDIUM)
     void shouldDeliverEverythingWhenTheMtuIsTooLarge(final boolean isSite, final int frameLength, final int mtu) {
         launch(isSite, Mtu.MAX, Mtu.MAX, mtu);
         transfer(LOG, frameLength);
@@ -85,6 +88,7 @@ class NarrowPathTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldRetransmitLessAndLessOftenWhatAClientKeepsRequesting() {
         launch(false, Mtu.DEFAULT, Mtu.DEFAULT, 500);
         final Subscription from = aeron.addSubscription("aeron:udp?endpoint=" + endpoint, EGRESS);
@@ -113,6 +117,7 @@ class NarrowPathTest {
 
     @ParameterizedTest
     @CsvSource({"8192, 1392, 1376", "8192, 8191, 8160", "1376, 1200, 1184", "1400, 1392, 1376", "8192, 8192, 8192"})
+    @Tag(Suite.MEDIUM)
     void shouldFindWhatALossyPathCarries(final int mtu, final int pathMtu, final int expected) throws IOException {
         lossPercent = 20;
         launch(true, mtu, mtu, pathMtu);

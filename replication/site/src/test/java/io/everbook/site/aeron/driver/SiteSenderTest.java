@@ -17,8 +17,10 @@ import io.everbook.site.state.ClientReach;
 import io.everbook.site.state.SendFailures;
 import io.everbook.site.state.StandbyReach;
 import io.everbook.testing.FreePorts;
+import io.everbook.testing.Suite;
 import org.agrona.concurrent.SystemNanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -85,6 +87,7 @@ class SiteSenderTest {
 
     @ParameterizedTest
     @CsvSource({STREAM + ", 1", ReplicationAgent.RECORDS + ", 3"})
+    @Tag(Suite.MEDIUM)
     void shouldSendWhatIsForStandbysThreeTimes(final int stream, final int copies) {
         try (MediaDriver driver = MediaDriver.launch(context());
             Aeron aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(driver.aeronDirectoryName()));

@@ -10,10 +10,12 @@ import io.aeron.archive.codecs.SourceLocation;
 import io.aeron.archive.status.RecordingPos;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
+import io.everbook.testing.Suite;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.CountersReader;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -151,6 +153,7 @@ class ArchiveTailTest {
 
     @ParameterizedTest
     @MethodSource("pages")
+    @Tag(Suite.MEDIUM)
     void shouldKeepAMessageThatEndsInZeros(final long page) throws IOException {
         assertThat(ends(killed((byte) 0, page))).containsExactly(WHOLE, page + HEADER);
         assertThat(cuts).hasValue(0);
@@ -158,6 +161,7 @@ class ArchiveTailTest {
 
     @ParameterizedTest
     @MethodSource("pages")
+    @Tag(Suite.MEDIUM)
     void shouldCutAMessageThatWasWrittenInPart(final long page) throws IOException {
         final Path killed = killed((byte) 1, page);
         overwrite(killed, page, new byte[HEADER]);

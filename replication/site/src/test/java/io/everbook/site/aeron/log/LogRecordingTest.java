@@ -11,8 +11,10 @@ import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.everbook.site.aeron.driver.SiteDriver;
 import io.everbook.site.state.LogExtent;
+import io.everbook.testing.Suite;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -32,6 +34,7 @@ class LogRecordingTest {
     private Path directory;
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldOutwaitAnArchiveThatAnswersLate() {
         try (MediaDriver driver = driver();
             Aeron aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(driver.aeronDirectoryName()));

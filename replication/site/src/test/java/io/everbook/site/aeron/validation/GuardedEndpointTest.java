@@ -10,10 +10,12 @@ import io.aeron.protocol.HeaderFlyweight;
 import io.aeron.protocol.SetupFlyweight;
 import io.everbook.site.Deadline;
 import io.everbook.testing.FreePorts;
+import io.everbook.testing.Suite;
 import org.agrona.collections.MutableInteger;
 import org.agrona.collections.MutableLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -58,6 +60,7 @@ class GuardedEndpointTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldMakeFewImagesForOneStrangerAndStillOneForAnother() throws IOException {
         ask(1 << 16, SETUPS);
 

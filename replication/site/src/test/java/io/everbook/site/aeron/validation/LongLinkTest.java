@@ -13,6 +13,7 @@ import org.agrona.CloseHelper;
 import org.agrona.concurrent.CachedNanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -78,6 +79,7 @@ class LongLinkTest {
 
     /** As with the log, a near receiver sets the pace. Aeron alone repairs 14 of the 60 losses per second. */
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldKeepUpWithANearReceiverAt70MsAndOnePercentLoss() throws IOException {
         connect(70, true, 1 << 24, 1 << 21);
         final String channel = "aeron:udp?endpoint=" + FreePorts.endpoint();
@@ -118,6 +120,7 @@ class LongLinkTest {
     /** Four frames are sent singly, and each bit of the argument loses one. Then all four arrive in one packet. */
     @ParameterizedTest
     @ValueSource(ints = {0b0000, 0b0001, 0b0010, 0b1000, 0b1010, 0b1110})
+    @Tag(Suite.MEDIUM)
     void shouldFillGapsFromAPacketWithOtherBoundaries(final int lostFrames) throws IOException {
         connect(70, true, 1 << 20, 1 << 21);
         final byte[] joined = new byte[4 * FRAME];
@@ -140,6 +143,7 @@ class LongLinkTest {
     @ParameterizedTest
     @CsvSource({"2, 16384, 2048, 128", "12, 16384, 2048, 750", "35, 16384, 2048, 2048", "35, 16384, 512, 512",
         "35, 1024, 2048, 256"})
+    @Tag(Suite.MEDIUM)
     void shouldSizeTheWindowByTheRoundTripTheTermAndTheSocket(
         final int distanceMs, final int termKib, final int socketKib, final int windowKib) throws IOException {
         connect(distanceMs, false, termKib * KIB, socketKib * KIB);
