@@ -4,6 +4,8 @@ import io.everbook.api.EverbookException;
 import io.everbook.gateway.GatewayConfig;
 import io.everbook.history.HistoryConfig;
 import io.everbook.site.SiteConfig;
+import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -50,6 +52,7 @@ class ConfigurationReadersTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag(Suite.MEDIUM)
     void shouldAcceptTheSameNumbers(final Reader reader) {
         for (final String value : List.of("1376", "", "+1376", "0000001376")) {
             assertThatCode(() -> load(reader, reader.mtu + "=" + value)).as(value).doesNotThrowAnyException();

@@ -1,6 +1,8 @@
 package io.everbook;
 
+import io.everbook.testing.Suite;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -68,6 +70,7 @@ class LauncherTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"api", "perpetuals", "services/history"})
+    @Tag(Suite.MEDIUM)
     void shouldBuildOnceAndAgainWhenASourceChanges(final String module) throws IOException, InterruptedException {
         assertThat(run()).contains(BUILDS);
         assertThat(run()).doesNotContain(BUILDS);
@@ -92,6 +95,7 @@ class LauncherTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"verify --engine", "demo --json --break dedupe", "demo --break=fill"})
+    @Tag(Suite.MEDIUM)
     void shouldCompileTestClassesOnlyForACommandThatNeedsThem(final String command)
         throws IOException, InterruptedException {
         Files.createDirectories(root.resolve("testkit/target/test-classes/io"));

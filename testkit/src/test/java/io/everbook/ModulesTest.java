@@ -5,6 +5,7 @@ import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.library.Architectures.LayeredArchitecture;
@@ -13,6 +14,7 @@ import io.everbook.journal.Platform;
 import io.everbook.logging.ConsoleLoggerFinder;
 import io.everbook.site.BareSite;
 import io.everbook.site.Site;
+import io.everbook.testing.Suite;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -38,6 +40,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Checks the dependencies and the sizes of the packages of all modules.
  */
 @AnalyzeClasses(packages = "io.everbook", importOptions = ProductClasses.class)
+@ArchTag(Suite.MEDIUM)
 class ModulesTest {
     private static final String TEST_KIT = "io.everbook.testkit.*..";
     private static final int MAX_FILES_PER_PACKAGE = 60;

@@ -15,8 +15,10 @@ import io.everbook.protocol.CommandRejectedDecoder;
 import io.everbook.protocol.ExtensionEventDecoder;
 import io.everbook.protocol.InstrumentState;
 import io.everbook.protocol.Reason;
+import io.everbook.testing.Suite;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -56,6 +58,7 @@ class BlockTradesTest implements EventListener {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldBookOnceForTheCounterpartyAfterARestart() {
         assertThat(send(BOB, BlockTradeExchange.propose(ALICE, 2_001, -500))).isEqualTo(Reason.NONE);
         assertThat(accept(BOB)).isEqualTo(Reason.UNKNOWN_ORDER);

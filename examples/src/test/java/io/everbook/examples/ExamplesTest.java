@@ -149,6 +149,7 @@ class ExamplesTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldPrintEachTradeOfTheJournalOnce() throws Exception {
         Output.of(DirectTrade::main, directory);
         final Path journal = directory.resolve("journal");
@@ -158,6 +159,7 @@ class ExamplesTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldLookUpAnOrder() throws Exception {
         Output.of(DirectTrade::main, directory);
 

@@ -17,9 +17,11 @@ import io.everbook.protocol.FeedTradeBustedDecoder;
 import io.everbook.protocol.InstrumentState;
 import io.everbook.protocol.Side;
 import io.everbook.protocol.StateReason;
+import io.everbook.testing.Suite;
 import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -33,6 +35,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * What market data tells of calls, busts, new filters and instruments removed.
  */
+@Tag(Suite.MEDIUM)
 class SpecialEventsTest {
     private static final int BUYER = 11;
     private static final int SELLER = 13;

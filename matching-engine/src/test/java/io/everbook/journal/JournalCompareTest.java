@@ -3,7 +3,9 @@ package io.everbook.journal;
 import io.everbook.api.EverbookException;
 import io.everbook.api.JvmFlags;
 import io.everbook.engine.MatchingEngine;
+import io.everbook.testing.Suite;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -17,6 +19,7 @@ import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+@Tag(Suite.MEDIUM)
 class JournalCompareTest {
     private static final int COUNT = 40;
     private static final int DIFFERENT = 23;

@@ -167,6 +167,7 @@ class TornTailTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldLeadFromEachMendedFileToTheNext() throws IOException {
         records.intervalNs(TimeUnit.SECONDS.toNanos(40));
         final Path atCut = directory.resolve("cut");

@@ -70,6 +70,7 @@ class OutcomeStoreTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldKeepEndedOrdersForATime() {
         final OutcomeConfig config = rig.store().endedOrdersKeptNs(1_000).conclude();
         final AtomicLong clock = new AtomicLong(1_000_000);

@@ -108,6 +108,7 @@ class ExtensionCheckTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("faults")
+    @Tag(Suite.MEDIUM)
     void shouldNameTheFault(final String name, final ExtensionCheck check, final String expected) {
         assertThatThrownBy(check::run).isInstanceOf(AssertionError.class)
             .hasMessageStartingWith("seed 7, sequence ").hasMessageContaining(expected);

@@ -69,6 +69,7 @@ class PolicyCheckTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldPassSoundPoliciesOfEveryKindInASitesConfiguration() {
         final EngineConfig config = risk(Sound::new).laterRisk("NEXT", balances -> new Sound())
             .laterFees("HALF", (rate, notional) -> notional * rate / 2_000_000)

@@ -110,6 +110,7 @@ class VenueTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldKeepTheCountLimitsOfAnOlderInstrumentUntilTheFileSetsThem(@TempDir final Path directory)
         throws IOException {
         final EngineConfig engine = EngineConfig.builder().logicVersion(7).conclude();

@@ -117,6 +117,7 @@ class RoundTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldSubmitABatchThatIsNotFullWhenNoCommandIsWaiting() {
         final Responses responses = new Responses(0);
         try (Pipeline pipeline = new BatchPipeline(directory, true, false, responses)) {

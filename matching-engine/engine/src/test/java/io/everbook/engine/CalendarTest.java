@@ -25,7 +25,9 @@ import io.everbook.protocol.OrderExpiredDecoder;
 import io.everbook.protocol.Side;
 import io.everbook.protocol.Steering;
 import io.everbook.protocol.TimeInForce;
+import io.everbook.testing.Suite;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -251,6 +253,7 @@ class CalendarTest {
 
     @Test
     @Rule("CAL-3")
+    @Tag(Suite.MEDIUM)
     void shouldOpenTwoThousandInstrumentsWithinTheBudgetOfEachRecord() {
         at(0, 8);
         for (int id = 100; id < 2_100; id++) {

@@ -18,6 +18,8 @@ import io.everbook.perpetuals.Tier;
 import io.everbook.perpetuals.fixture.Event;
 import io.everbook.protocol.InstrumentState;
 import io.everbook.protocol.Reason;
+import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -297,6 +299,7 @@ class FundSafeguardsTest extends UpgradedVenue {
     /** The sweep needs more than one record to reach Dave. */
     @Test
     @Rule("ADL-5")
+    @Tag(Suite.MEDIUM)
     void shouldHoldFundingBeforeItIsBooked() {
         use(8);
         realiseGainDuringADeficit();

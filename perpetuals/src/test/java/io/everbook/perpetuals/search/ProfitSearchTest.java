@@ -23,6 +23,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * faults of logic version 7, which shows that it is strong enough. Each run prints its best sequence, shrunk.
  */
 @Timeout(1_800)
+@Tag(Suite.MEDIUM)
 class ProfitSearchTest {
     private static final int PLAYS = Suite.size(1_000, 20_000);
     /** A search that must succeed ends at its first success, so it can have many attempts. */
@@ -35,19 +36,16 @@ class ProfitSearchTest {
     private static final List<Kind> GAPS = plus(STATES, Kind.GAP, Kind.GAP);
 
     @Test
-    @Tag(Suite.MEDIUM)
     void shouldGainNothingWhileTheIndexDoesNotMove() {
         assertNever(defaults(), STATES, outcome -> outcome.gain() > 0 || outcome.paid() > 0);
     }
 
     @Test
-    @Tag(Suite.MEDIUM)
     void shouldGainNothingFromAStillIndexWithTheSettingsOfAnOlderInstrument() {
         assertNever(releasedDefaults(), STATES, outcome -> outcome.paid() > 0);
     }
 
     @Test
-    @Tag(Suite.MEDIUM)
     void shouldGainNoMoreFromGapsInTheIndexThanTheManualStates() {
         assertThat(assertNever(defaults(), GAPS, outcome -> outcome.excess() > 0).paid())
             .as("payments for real gaps").isPositive();
@@ -59,7 +57,6 @@ class ProfitSearchTest {
     }
 
     @Test
-    @Tag(Suite.MEDIUM)
     void shouldFindAuctionTradesFarFromTheMarkAtVersion7() {
         assertFinds(STATES, outcome -> outcome.gain() > 1_000 * DOLLAR && outcome.hasAuctionLoss()
             && outcome.paid() - outcome.paidOnTheBook() > outcome.gain());

@@ -71,6 +71,7 @@ class ExchangeAloneTest extends ExchangeContract {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldReadABoundedNumberOfOrdersAndStillShowEveryLevel() {
         try (Exchange exchange = openMarket()) {
             exchange.submit(ALICE, order(BUY, 7, 5));

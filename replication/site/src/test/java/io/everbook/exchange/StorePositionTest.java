@@ -3,6 +3,8 @@ package io.everbook.exchange;
 import io.everbook.api.Epoch;
 import io.everbook.api.JournalRecord;
 import io.everbook.exchange.StorePosition.Mark;
+import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,6 +34,7 @@ class StorePositionTest {
         "'0 0 0 33', '0 34 34 34 34', 2, and that promotion had kept more",
         "'0 0 0', '0', -1, the journal lags",
         "'0 33', '0 0 0 0', -1, the site has missed the promotion"})
+    @Tag(Suite.MEDIUM)
     void shouldFindTheLastRecordThatTheStoreShares(
         final String stored, final String journal, final long lastKept, final String story) {
         assertThat(lastKept(position(stored, 1), journal)).as(story).isEqualTo(lastKept);

@@ -35,6 +35,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 /**
  * The readers as a whole: who is told of outcomes, what they wait for, and that nobody's bytes end them.
  */
+@Tag(Suite.MEDIUM)
 class ReadersTest {
     private static final int[] STREAMS =
         {Streams.DROP_COPY_REQUESTS, Streams.MARKET_DATA_REQUESTS, Streams.OUTCOME_QUERIES};
@@ -59,7 +60,6 @@ class ReadersTest {
     }
 
     @Test
-    @Tag(Suite.MEDIUM)
     void shouldTellAParticipantOfItsOwnOutcomesAlone() {
         rig.run(200);
         rig.startReaders(rig.config().kinds(EnumSet.of(ReaderKind.OUTCOMES)).conclude());
@@ -108,7 +108,6 @@ class ReadersTest {
     }
 
     @Test
-    @Tag(Suite.MEDIUM)
     void shouldWaitForAJournalAndRunOnceADirectory() {
         final ReadersConfig config = rig.config().journal(directory.resolve("none")).conclude();
         rig.startReaders(config);
@@ -123,7 +122,6 @@ class ReadersTest {
     }
 
     @Test
-    @Tag(Suite.MEDIUM)
     void shouldKeepTheirDriverDirectoryFromOthersAndRestartWhenItIsDeleted() {
         rig.run(200);
         final ReadersConfig config = rig.config().kinds(EnumSet.of(ReaderKind.OUTCOMES)).conclude();

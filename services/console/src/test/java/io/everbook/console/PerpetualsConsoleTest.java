@@ -151,6 +151,7 @@ class PerpetualsConsoleTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldFollowAnExtensionThatWasRegisteredAfterTheConsoleStarted() {
         try (EmbeddedExchange exchange = open()) {
             liquidate(exchange);

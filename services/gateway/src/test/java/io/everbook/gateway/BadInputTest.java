@@ -91,6 +91,7 @@ class BadInputTest extends GatewayFixture {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldLetOneAddressHaveItsShareOfConnections() {
         restart(gatewayConfig().maxConnections(10, 2));
         final FixClient ann = trader(ANN);

@@ -38,6 +38,7 @@ class CheckpointTest extends GatewayFixture {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldKeepOrdersCandlesAndMessagesThatAreOlderThanTheJournal() throws IOException {
         restartWithoutOldRecords(0);
 
@@ -48,6 +49,7 @@ class CheckpointTest extends GatewayFixture {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldSalvageLiveOrdersFromACheckpointThatTheJournalNoLongerReaches() throws IOException {
         restartWithoutOldRecords(2);
 
@@ -101,6 +103,7 @@ class CheckpointTest extends GatewayFixture {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldUseANewSymbolNameForSavedOrders() {
         restart(gatewayConfig().symbol(1, "XBT/USDT"));
 

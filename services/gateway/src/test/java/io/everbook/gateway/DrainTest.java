@@ -63,6 +63,7 @@ class DrainTest extends ProxyRig {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldRespondToEveryWebSocketOrderThatItHasPlaced() {
         final JsonClient line = socket("/ws-api/v3");
         final String order = "apiKey=2.api&price=1&quantity=1&recvWindow=60000&side=BUY&symbol=BTCUSDT&timestamp="

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+@Tag(Suite.MEDIUM)
 class LoadBalancerTest extends ProxyRig {
     private static final String V1 = "PROXY TCP4 " + OFFICE + " 127.0.0.1 1 2\r\n";
     private static final String V2 = "0d0a0d0a000d0a515549540a";
@@ -85,7 +86,6 @@ class LoadBalancerTest extends ProxyRig {
     }
 
     @Test
-    @Tag(Suite.MEDIUM)
     void shouldCancelAfterANeighbourHasUsedTheWeightAndForgedTheKey() {
         restart(gatewayConfig().jsonLimits(1, 0).jsonKeyWeight(10));
         final SocketClient line = http();
@@ -103,7 +103,6 @@ class LoadBalancerTest extends ProxyRig {
     }
 
     @Test
-    @Tag(Suite.MEDIUM)
     void shouldOnlyCancelWhileANeighbourHoldsAllConnections() {
         restart(gatewayConfig().maxConnections(100, 1));
         assertThat(ask(http(), PING + from(OFFICE))).startsWith("200");
@@ -133,7 +132,6 @@ class LoadBalancerTest extends ProxyRig {
     }
 
     @Test
-    @Tag(Suite.MEDIUM)
     void shouldReadOnlyTheHeaderThatTheProxyWrites() {
         final int trader = restrictedTo(OFFICE + ",2001:db8::1");
         final String request = testOrder(trader);

@@ -26,6 +26,7 @@ class ProtectionsTest extends FuturesFixture {
     private static final String TERMS = "qtyLimit=0.5&windowTimeInMilliseconds=600000";
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldProtectOrdersAndQuotesOverFixAndResendTheReportsAfterARestart() {
         final FixClient ann = trader(ANN);
         expect(ann.send("a", "649=q|55=BTC/USDT"), "35=AI|649=q|297=0|58=OFF");
@@ -67,6 +68,7 @@ class ProtectionsTest extends FuturesFixture {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldProtectSpotOrdersOverJson() {
         final JsonClient ann = loggedOn(ANN);
         order(ANN, BID);

@@ -79,6 +79,7 @@ class SnapshotStartTest extends WriterFixture {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldStartAGatewayAtTheSnapshotOnlyOnRequest() throws IOException {
         trade(random, 50);
         final long snapshot = snapshot();

@@ -13,6 +13,8 @@ import io.everbook.history.sql.Schema;
 import io.everbook.history.sql.Sql;
 import io.everbook.history.sql.Table;
 import io.everbook.protocol.Side;
+import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -47,6 +49,7 @@ abstract class StorageContract extends PerpetualsContract {
     final Random random = new Random(1);
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldGiveTheSameAnswersBeforeDuringAndAfterAMigration() throws IOException, SQLException {
         trade(random, 150);
         final long kept = exchange.sequence();
@@ -77,6 +80,7 @@ abstract class StorageContract extends PerpetualsContract {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldExportEachRowOnceAndKeepWhatDescribesThePresent() throws IOException, SQLException {
         order(ANN, "resting", Side.SELL, 20_000, 500);
         trade(random, 100);
@@ -136,6 +140,7 @@ abstract class StorageContract extends PerpetualsContract {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldRecordOnlyTheCorrectionWhenADroppedTradeIsBusted() {
         tradeInAnExpiredPartition();
         dropFirstPartition();

@@ -12,6 +12,7 @@ import io.everbook.protocol.Side;
 import io.everbook.protocol.TimeInForce;
 import io.everbook.testing.Suite;
 import org.agrona.IoUtil;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -77,6 +78,7 @@ abstract class WriterContract extends StorageContract {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldLeaveNoTraceOfLostRecordsExceptTheEvidence() throws IOException {
         for (int loss = 1; loss <= Suite.size(3, 20); loss++) {
             trade(random, 100);

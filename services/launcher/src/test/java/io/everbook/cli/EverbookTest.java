@@ -1,5 +1,7 @@
 package io.everbook.cli;
 
+import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.PrintWriter;
@@ -15,6 +17,7 @@ class EverbookTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldKnowEveryCommandWhereNoneIsNamed() {
         assertThat(run("--help")).contains("promote", "switchover").endsWith("exit 0");
         assertThat(run("promot")).contains("Did you mean", "promote").endsWith("exit 2");

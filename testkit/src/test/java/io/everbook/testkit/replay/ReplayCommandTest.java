@@ -49,6 +49,7 @@ class ReplayCommandTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldReportGeneratedFlowAsANaiveExchangeDoes() throws Exception {
         final Path flow = temporary.resolve("flow.csv");
         final NaiveExchange answer = new GeneratedFiles(SEED).writeFlow(flow);
@@ -184,6 +185,7 @@ class ReplayCommandTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldTellWrongUseFromAFailedCheck() throws Exception {
         final Path flow = write("flow.csv", "type,order_id,side,price,qty,ioc", "N,1,B,10,5,0", "X,1,B,10,5,0");
 
@@ -194,6 +196,7 @@ class ReplayCommandTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldKeepTheJournalInTheDirectoryNamedAndRefuseOneInUse() throws Exception {
         final Path flow = write("flow.csv", "type,order_id,side,price,qty,ioc", "N,1,B,10,5,0");
         final Path journal = temporary.resolve("journal");

@@ -33,6 +33,7 @@ import java.util.stream.IntStream;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+@Tag(Suite.MEDIUM)
 class PreconnectorTest {
     private static final int GATEWAY = 1_000;
     private static final String INGRESS = FreePorts.endpoint();
@@ -58,7 +59,6 @@ class PreconnectorTest {
     }
 
     @Test
-    @Tag(Suite.MEDIUM)
     void shouldOpenALimitedNumberOfStreamsAndOneToEveryGateway() {
         cluster.put("clientSessions", IntStream.rangeClosed(1, GATEWAY).mapToObj(id -> session(id, CLIENTS)).toList());
         await(Preconnector.MOST_CLIENTS + 1, 1);

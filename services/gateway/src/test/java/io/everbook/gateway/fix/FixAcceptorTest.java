@@ -93,6 +93,7 @@ class FixAcceptorTest extends GatewayFixture {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldGoOnAtAGatewayThatKnowsNothingButTheJournal() {
         final FixClient first = trader(ANN);
         final String accepted = expect(first.send("D", FixClient.order(LONG, 2, "100")), "34=2|150=0");

@@ -3,6 +3,7 @@ package io.everbook.gateway.fix;
 import io.everbook.testing.Suite;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;
@@ -33,6 +34,7 @@ class FixFrameDecoderTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldSkipOversizedMessagesHoweverTheyArrive() {
         final long seed = Suite.seed();
         final Random random = new Random(seed);

@@ -70,6 +70,7 @@ class FixMarketDataTest extends GatewayFixture {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldReportStatusOnMarketData() {
         requestStatuses(subscriber());
     }

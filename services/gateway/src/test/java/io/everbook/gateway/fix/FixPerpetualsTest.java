@@ -107,6 +107,7 @@ class FixPerpetualsTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldCopyEachForcedFillOnceWithPositionsAndFunding() {
         final List<String> expected = List.of("150=0|448=11", "150=F|448=11",
             "35=AP|1=11|55=SOL-PERP|15=USD|704=8.000|705=0.000|734=100.00|58=TRADE",
@@ -129,6 +130,7 @@ class FixPerpetualsTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldTakeBackALiquidationThatAPromotionHasLost() throws IOException {
         final FixClient live = logOn(SESSION, "EVERBOOK", 1, "");
         script.open().payFunding();

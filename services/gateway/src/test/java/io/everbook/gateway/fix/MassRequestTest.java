@@ -37,6 +37,7 @@ class MassRequestTest extends GatewayFixture {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldFinishAMassCancelThatAnotherGatewayBegan() {
         final FixClient first = trader(ANN);
         expect(first.send("D", FixClient.order("buy", 1, "50")), "150=0");

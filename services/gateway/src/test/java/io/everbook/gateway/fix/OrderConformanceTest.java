@@ -24,6 +24,7 @@ import java.util.stream.Stream;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 /** The order state matrices of FIX 4.4 and the gateway's own rules for requests, written as {@link OrderScript}s. */
+@Tag(Suite.MEDIUM)
 class OrderConformanceTest {
     private static final int FIRST_CASE = 3;
     private static final int CASES_MAX = 150;
@@ -64,7 +65,6 @@ class OrderConformanceTest {
         "40=P|18=R|211=-1, 40=P|18=R|211=-2", "40=P|18=R, 40=P|18=M", "40=P|18=R, 40=P|18=R|835=1",
         "40=P|18=R|44=200, 40=P|18=R|44=100", "40=P|18=R|835=1|44=200, 40=P|18=R|835=1|44=150",
         "40=P|18=a|211=50|836=1, 40=P|18=a|211=60|836=1", "40=P|18=a|211=50|836=1, 40=P|18=a|211=50|836=0"})
-    @Tag(Suite.MEDIUM)
     void shouldRejectAChangeThatItCannotApplyRightAfterTheOrder(final String entered, final String changed) {
         run(Stream.of("rest BUY 100", "> D 11=X|38=100|" + entered, "> G 11=Y|41=X|38=90|" + changed, "> H 11=X",
             "< 150=0", "< 35=9|39=0|11=Y|41=X|434=2", "< 150=I|11=X|38=100"));

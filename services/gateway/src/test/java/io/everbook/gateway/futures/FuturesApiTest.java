@@ -90,6 +90,7 @@ class FuturesApiTest extends FuturesFixture {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldCancelPlainAndConditionalOrdersSeparately() {
         accepted(ANN, STOP + "&clientAlgoId=mark&workingType=MARK_PRICE");
         accepted(ANN, STOP + "&clientAlgoId=last");
@@ -228,6 +229,7 @@ class FuturesApiTest extends FuturesFixture {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldChangeMarginOnlyAsTheRulesAllow() {
         refused("POST v1/leverage leverage=21", "-4028");
         refused("POST v1/leverage leverage=4294967297", "-4028");
@@ -269,6 +271,7 @@ class FuturesApiTest extends FuturesFixture {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldMoveMarginOnceForARequestThatIsRepeatedAtAnyGateway() {
         final long sentMs = System.currentTimeMillis();
         final String move = "POST v1/positionMargin type=1&amount=5&recvWindow=60000&timestamp=";
@@ -354,6 +357,7 @@ class FuturesApiTest extends FuturesFixture {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldRefuseAWholeBatchThatIsMalformedOrBeyondALimit() {
         restart(gatewayConfig().jsonLimits(0, 2));
         final String order = bid("a", 99);

@@ -9,6 +9,8 @@ import io.everbook.gateway.sandbox.JsonClient;
 import io.everbook.gateway.sandbox.SandboxMarket;
 import io.everbook.gateway.sandbox.Signer;
 import io.everbook.site.access.NewKey;
+import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.Collections;
@@ -42,6 +44,7 @@ class ApiKeysTest extends JsonRig {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldKeepSecretsValidWhileTheirMasterKeyIsListed() {
         final MasterKey next = MasterKey.generate();
         served.administer(use(ANN, master.newKey(ANN, "api")));
@@ -70,6 +73,7 @@ class ApiKeysTest extends JsonRig {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldRefuseAndThrottleAlikeWhetherOrNotAKeyExists() {
         served.administer(use(ANN, master.newKey(ANN, "api")));
         final List<String> keys = List.of("2.api", "3.api", "2.other", "99.api");

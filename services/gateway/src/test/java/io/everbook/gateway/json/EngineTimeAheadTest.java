@@ -19,6 +19,7 @@ import java.util.concurrent.locks.LockSupport;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** The exchange's clock runs ahead, and is then corrected. The gateway's clock is always right. */
+@Tag(Suite.MEDIUM)
 class EngineTimeAheadTest extends JsonRig {
     private static final String NAMED = BID + "&newClientOrderId=";
     private static final Duration ERROR = Duration.ofHours(8);
@@ -36,7 +37,6 @@ class EngineTimeAheadTest extends JsonRig {
     }
 
     @Test
-    @Tag(Suite.MEDIUM)
     void shouldAcceptCancelsAndQueriesButNoOrdersWhileTheClockIsWrong() {
         assertThat(order(ANN, NAMED + "a")).startsWith("200");
         assertThat(order(ANN, NAMED + "b")).startsWith("200");
@@ -66,7 +66,6 @@ class EngineTimeAheadTest extends JsonRig {
     }
 
     @Test
-    @Tag(Suite.MEDIUM)
     void shouldRecogniseARepeatedRequestFromBeforeTheJump() {
         final String request = NAMED + "once&timeInForce=IOC&recvWindow=60000&timestamp=" + System.currentTimeMillis();
         assertThat(order(ANN, request)).contains("'EXPIRED'");
@@ -82,7 +81,6 @@ class EngineTimeAheadTest extends JsonRig {
     }
 
     @Test
-    @Tag(Suite.MEDIUM)
     void shouldRefuseAnOrderWhoseWindowEndsWhileItWaitsInTheGateway() {
         jumpAhead(ERROR);
         final JsonClient ann = loggedOn(ANN);
@@ -100,7 +98,6 @@ class EngineTimeAheadTest extends JsonRig {
     }
 
     @Test
-    @Tag(Suite.MEDIUM)
     void shouldNameTheOrdersThatAPromotionLosesWhileTimeStandsStill() throws IOException {
         jumpAhead(ERROR);
         order(ANN, NAMED + "kept");

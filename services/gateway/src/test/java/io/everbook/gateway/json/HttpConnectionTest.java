@@ -3,6 +3,8 @@ package io.everbook.gateway.json;
 import io.everbook.gateway.sandbox.JsonClient;
 import io.everbook.gateway.sandbox.SocketClient;
 import io.everbook.gateway.transport.Refusal;
+import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -14,6 +16,7 @@ import java.util.stream.Stream;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+@Tag(Suite.MEDIUM)
 class HttpConnectionTest extends JsonRig {
     private static final String PING = "GET /api/v3/ping HTTP/1.1\r\n\r\n";
 

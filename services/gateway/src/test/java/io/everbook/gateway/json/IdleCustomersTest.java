@@ -19,9 +19,9 @@ import java.util.stream.IntStream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+@Tag(Suite.MEDIUM)
 class IdleCustomersTest extends JsonRig {
     @Test
-    @Tag(Suite.MEDIUM)
     void shouldCloseOnlyTheStreamsOfAKeyThatIsRevokedOrReplaced() {
         final JsonClient ann = loggedOn(ANN);
         final JsonClient bob = loggedOn(BOB);
@@ -43,7 +43,6 @@ class IdleCustomersTest extends JsonRig {
     }
 
     @Test
-    @Tag(Suite.MEDIUM)
     void shouldKnowAfterARestartThatAnUnusedSessionHasMissedNoEvent() {
         final String request = "11=never|55=BTC/USDT|54=1";
         final String before = FixClient.field(expect(trader(ANN).send("H", request), "35=8"), 58);

@@ -33,6 +33,7 @@ class JsonMarketDataTest extends JsonRig {
     private static final String FULL = MINI + " priceChange priceChangePercent weightedAvgPrice";
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldAnswerWithBinancesFieldsAndNameBadParameters() {
         assertThat(get("ticker/24hr")).contains("'lastPrice':'0.00'", "'firstId':-1");
         assertThat(get("ticker/bookTicker")).contains("'bidQty':'0.00000000'");
@@ -104,6 +105,7 @@ class JsonMarketDataTest extends JsonRig {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldWeighATickerByItsSymbols() {
         restart(gatewayConfig().jsonLimits(39, 0));
 
@@ -138,6 +140,7 @@ class JsonMarketDataTest extends JsonRig {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldGiveEachSubscriberItsOwnFormat() {
         final JsonClient micros = socket("/ws/btcusdt@trade?timeUnit=MICROSECOND");
         final JsonClient client = socket("/ws/btcusdt@trade");
@@ -159,6 +162,7 @@ class JsonMarketDataTest extends JsonRig {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldBoundTheRequestsOfASubscriberThatWaitForTheGatewaysThread() {
         final JsonClient client = socket("/ws/btcusdt@trade");
         client.send("{\"method\":\"SUBSCRIBE\",\"params\":\"btcusdt@depth\"}", true);

@@ -73,6 +73,7 @@ class JsonOrdersTest extends JsonRig {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldKeepTheStatusOfAnOrderByAmountAndTheTypeOfATrailingOrder() {
         order(BOB, "side=SELL&type=LIMIT&price=100&quantity=1");
         order(BOB, "side=SELL&type=LIMIT&price=200&quantity=1");
@@ -109,6 +110,7 @@ class JsonOrdersTest extends JsonRig {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldFindAndCancelAListWhoseWorkingOrderFills() {
         assertThat(call(ANN, "POST", "orderList/otoco", BTC + "listClientOrderId=all&workingType=LIMIT&workingSide=SELL"
             + "&workingPrice=100&workingQuantity=2&pendingSide=BUY&pendingQuantity=2&pendingAboveType=STOP_LOSS"

@@ -10,6 +10,8 @@ import io.everbook.gateway.sandbox.JsonClient;
 import io.everbook.gateway.sandbox.SandboxMarket;
 import io.everbook.gateway.sandbox.Signer;
 import io.everbook.site.access.NewKey;
+import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.net.http.HttpRequest;
@@ -68,6 +70,7 @@ class ListenKeysTest extends JsonRig {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldRefuseAChangedKeyAndAnotherCustomersKey() {
         final String key = listenKey(ANN, FUTURES);
 
@@ -80,6 +83,7 @@ class ListenKeysTest extends JsonRig {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldAcceptAKeyAtEveryGatewayThatHasItsMasterKey() {
         final String key = listenKey(ANN, SPOT);
         final String next = MasterKey.generate().text();

@@ -4,6 +4,8 @@ import io.everbook.api.AdjustBalance;
 import io.everbook.api.ChangeSession;
 import io.everbook.api.DefineSession;
 import io.everbook.gateway.sandbox.JsonClient;
+import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
@@ -24,6 +26,7 @@ class UserStreamsTest extends JsonRig {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldReportCancelsListsAndEveryChangeOfTheAccount() {
         final JsonClient ann = loggedOn(ANN);
         order(ANN, BID + "&newClientOrderId=mine");

@@ -1,6 +1,8 @@
 package io.everbook.gateway.random;
 
+import io.everbook.testing.Suite;
 import org.agrona.IoUtil;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,6 +26,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * properties {@code everbook.gateway.seed} and {@code everbook.gateway.seeds} set the first seed and the number of
  * cases. A seed fixes the requests, but not how those of different sessions interleave.
  */
+@Tag(Suite.MEDIUM)
 class GatewayRandomTest {
     private static final long FIRST_SEED = Long.getLong("everbook.gateway.seed", 2);
     private static final int SEEDS = Integer.getInteger("everbook.gateway.seeds", 1);

@@ -1,5 +1,6 @@
 package io.everbook.gateway.stream;
 
+import io.everbook.testing.Suite;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -15,6 +16,7 @@ import io.netty.handler.codec.http.websocketx.TextWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.WebSocket13FrameEncoder;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -156,6 +158,7 @@ class FanOutTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldShedTheRestOfARoundThatFallsTooFarBehind() throws Exception {
         subscribe(1, 2);
         onWrite = () -> {

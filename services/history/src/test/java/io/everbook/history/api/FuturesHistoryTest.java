@@ -40,6 +40,7 @@ import java.util.stream.Stream;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+@Tag(Suite.MEDIUM)
 class FuturesHistoryTest extends FuturesFixture {
     /** Command 1 takes the spot instrument, and command 2 books a trade in it. */
     private record Cross(ExtensionHost host) implements ExtensionFactory, Extension {
@@ -99,7 +100,6 @@ class FuturesHistoryTest extends FuturesFixture {
     }
 
     @Test
-    @Tag(Suite.MEDIUM)
     void shouldGiveTheSamePagesFromMemoryFromACheckpointAndFromTheDatabase() {
         payFundingAndLiquidate();
         accepted(ANN, "POST v1/algoOrder algoType=CONDITIONAL&type=STOP_MARKET&side=SELL&quantity=1&triggerPrice=50"
@@ -131,7 +131,6 @@ class FuturesHistoryTest extends FuturesFixture {
     }
 
     @Test
-    @Tag(Suite.MEDIUM)
     void shouldFindAForcedOrderInTheDatabaseOnceMemoryHasLostIt() {
         payFundingAndLiquidate();
         final String forced = values("orderId", futures(ANN, "GET v1/forceOrders")).get(0);
@@ -149,7 +148,6 @@ class FuturesHistoryTest extends FuturesFixture {
     }
 
     @Test
-    @Tag(Suite.MEDIUM)
     void shouldReadEveryRowWhenMoreThanAPageHaveOneTime() {
         final int trades = 1_100;
         served.administer(new SetFees().instrument(INSTRUMENT).rates(0, 1_000));
@@ -189,7 +187,6 @@ class FuturesHistoryTest extends FuturesFixture {
     }
 
     @Test
-    @Tag(Suite.MEDIUM)
     void shouldStoreOrdersThatTheEngineSizesAndParksAgain() {
         accepted(BOB, "POST v1/order side=SELL&type=LIMIT&price=100&quantity=3");
         final NewOrderList bracket = new NewOrderList().instrument(INSTRUMENT).bracket(
@@ -212,7 +209,6 @@ class FuturesHistoryTest extends FuturesFixture {
     }
 
     @Test
-    @Tag(Suite.MEDIUM)
     void shouldLeaveListsOfPerpetualsOutOfTheSpotApi() {
         enterList(1, "spot");
         enterList(INSTRUMENT, "future");

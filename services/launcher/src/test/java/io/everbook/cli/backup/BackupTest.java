@@ -72,6 +72,7 @@ class BackupTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldUnpackToASequenceOrATimeAndDropLaterQuarantine() {
         final BackedUpExchange site = open("site", 0, null);
         final long middle = site.trade(6);
@@ -115,6 +116,7 @@ class BackupTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldNotListTheTargetAgainAfterItHasFailed() {
         final BackedUpExchange site = open("site", 0, null);
         final BackupWriter writer = site.writer(store);
@@ -158,6 +160,7 @@ class BackupTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldPruneOldAnnouncementsWithTheirVotes() {
         final BackedUpExchange site = open("site", 0, null);
         site.nextDay();
@@ -173,6 +176,7 @@ class BackupTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldNameTheRangeOfALostOrDamagedObjectAndUploadItAgain() throws IOException {
         final BackedUpExchange site = open("site", 0, null);
         site.trade(10);
@@ -265,6 +269,7 @@ class BackupTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldFollowTheNewerBranchOfAForkEvenIfItIsShorter() {
         final BackedUpExchange old = open("old", 0, null);
         final long fork = old.trade(5);

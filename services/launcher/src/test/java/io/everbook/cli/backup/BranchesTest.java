@@ -30,6 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Promotions and restores that leave several branches in a target. Forced restores do not wait for survivors. */
+@Tag(Suite.MEDIUM)
 class BranchesTest {
     private static final int PROMOTED = 33;
 
@@ -57,7 +58,6 @@ class BranchesTest {
     }
 
     @Test
-    @Tag(Suite.MEDIUM)
     void shouldNotPreferAMistakenPromotionToTheExchangeThatContinued() {
         final ScriptedSite dead = standby().promote(PROMOTED);
         assertThat(backUp(dead)).endsWith("exit 0");
@@ -167,7 +167,6 @@ class BranchesTest {
     }
 
     @Test
-    @Tag(Suite.MEDIUM)
     void shouldRepeatARestoreToALaterTimeOrSequence() {
         final Instant early = now();
         final long middleHash = member.use(10).engine.fullHash();
@@ -183,7 +182,6 @@ class BranchesTest {
     }
 
     @Test
-    @Tag(Suite.MEDIUM)
     void shouldNotDropARestoreThatWasUsedUnlessTheBranchIsNamed() {
         final Instant early = now();
         backUp(member.use(10));
@@ -232,7 +230,6 @@ class BranchesTest {
     }
 
     @Test
-    @Tag(Suite.MEDIUM)
     void shouldKeepFollowingABranchThatIsNotTheDefault() throws Exception {
         final ScriptedSite dead = standby().promote(PROMOTED);
         backUp(dead);

@@ -14,9 +14,11 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
+import io.everbook.testing.Suite;
 import org.agrona.IoUtil;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -43,6 +45,7 @@ class EncryptedStoreTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldEncryptEveryObjectButTheHeaderAndRestoreWithTheKey() throws IOException {
         for (int day = 0; day < 2; day++) {
             site.nextDay();
@@ -57,6 +60,7 @@ class EncryptedStoreTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldNameAMissingWrongOrNeedlessKeyAndWriteNothing() throws IOException {
         backUp(withKey());
         final List<Path> before = files();
@@ -81,6 +85,7 @@ class EncryptedStoreTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldRefuseAnAlteredTruncatedSwappedOrUnencryptedObject() throws IOException {
         final ObjectStore store = new EncryptedStore(new DirectoryStore(target), key);
         site.writer(store).copy();

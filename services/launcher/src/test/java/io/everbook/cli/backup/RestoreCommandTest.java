@@ -125,6 +125,7 @@ class RestoreCommandTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldRepeatAnInterruptedRestoreAndStartNoSiteBefore() throws IOException {
         restore("--force");
         Files.move(site.resolve("journal"), Files.createDirectory(site.resolve("restoring")).resolve("journal"));
@@ -136,6 +137,7 @@ class RestoreCommandTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldOutrankTheOldListOfSitesWithTheConfiguredOne() throws IOException {
         assertThat(restore("--force")).endsWith("exit 0");
         assertThat(site.resolve("sites")).doesNotExist();

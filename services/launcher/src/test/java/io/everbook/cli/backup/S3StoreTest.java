@@ -159,6 +159,7 @@ class S3StoreTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldRunACommandForCredentialsAndRenewThem() {
         assertRenews(open("--s3-credentials-command", "echo '" + credentials("SessionToken", "token-'$$'") + "'"));
     }

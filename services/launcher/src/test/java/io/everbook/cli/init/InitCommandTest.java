@@ -100,6 +100,7 @@ class InitCommandTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldReplaceTheListsOfTheOtherSite() {
         assertThat(init("aws", "--members", MEMBERS, "--standbys", "oslo=3@10.9.0.4:9000")).as(said).isZero();
 

@@ -68,6 +68,7 @@ class JournalReplayTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldPassOverASnapshotOfAnotherJournal() throws IOException {
         final Path journal = EveryMessage.write(directory.resolve("exchange"));
         try (EveryMessage day = new EveryMessage(directory.resolve("other"))) {

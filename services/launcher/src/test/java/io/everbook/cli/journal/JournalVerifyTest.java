@@ -98,6 +98,7 @@ class JournalVerifyTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldNameTheRecordOfAFileThatCannotBeReadAnyMore() throws IOException {
         final byte[] next = ForgedJournal.records(journal).get(LAST - 1);
         new UnsafeBuffer(next).putLong(0, LAST + 1);
@@ -122,6 +123,7 @@ class JournalVerifyTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldNameAMissingRecord() {
         final List<byte[]> records = ForgedJournal.records(journal);
         records.remove(TRADE - 1);
@@ -130,6 +132,7 @@ class JournalVerifyTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldNameARecordThatIsThereTwice() {
         final List<byte[]> records = ForgedJournal.records(journal);
         records.add(TRADE - 1, records.get(TRADE - 2));
@@ -138,6 +141,7 @@ class JournalVerifyTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldFindAnEditedEventByComputingItAnewThoughAllChecksumsAreRight() {
         final List<byte[]> records = ForgedJournal.records(journal);
         new UnsafeBuffer(records.get(TRADE - 1)).putLong(QUANTITY_OF_FIRST_EVENT, 81);
@@ -172,6 +176,7 @@ class JournalVerifyTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldCompareTheStateWithSnapshots() {
         final Path exchange = directory.resolve("with-snapshots");
         try (EveryMessage day = new EveryMessage(exchange)) {

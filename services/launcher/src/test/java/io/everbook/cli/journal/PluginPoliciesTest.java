@@ -49,6 +49,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** The commands, with a journal whose policies exist only as jars in the plug-in directory. */
+@Tag(Suite.MEDIUM)
 class PluginPoliciesTest {
     private static final String SITE = """
         site.name=one
@@ -105,7 +106,6 @@ class PluginPoliciesTest {
     }
 
     @Test
-    @Tag(Suite.MEDIUM)
     void shouldReplayWithTheFirstAndTheLaterPolicy() {
         for (final String command : List.of("verify", "replay")) {
             final JournalCli run = JournalCli.run(command, journal);
@@ -115,7 +115,6 @@ class PluginPoliciesTest {
 
     @ParameterizedTest
     @CsvSource({"Five.jar, MIN5", "Nine.jar, MIN9"})
-    @Tag(Suite.MEDIUM)
     void shouldNameAMissingPolicyAndWhereItBelongs(final String jar, final String name) throws IOException {
         Files.delete(plugins.resolve(jar));
 
@@ -125,7 +124,6 @@ class PluginPoliciesTest {
 
     @ParameterizedTest
     @CsvSource({"Rival.jar, several providers", "Five.jar, several jars", "Five.java, extra.jar is not a readable jar"})
-    @Tag(Suite.MEDIUM)
     void shouldRefuseAnAmbiguousOrDamagedPlugin(final String source, final String expected) throws IOException {
         install(source, "extra.jar");
 
@@ -134,7 +132,6 @@ class PluginPoliciesTest {
 
     @ParameterizedTest
     @CsvSource({"engine.policies, Add the name to engine.laterFees", "engine.config, Pass --config"})
-    @Tag(Suite.MEDIUM)
     void shouldNotBlameTheJournalForSettingsThatWereNotRecorded(final String file, final String remedy)
         throws IOException {
         Files.delete(journal.resolveSibling(file));

@@ -43,6 +43,7 @@ class ReconcileCommandTest {
     private Path directory;
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldShowEveryPartOfTheSheetAndNetNoDebt() {
         try (Books books = new Books(directory)) {
             books.wallet(deposit(1, 5, 10_000), deposit(2, 6, 300), deposit(3, 99, 40), deposit(4, 5, 8).asset(9));

@@ -70,6 +70,7 @@ class StatementCommandTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldSayWhatRetentionHasRemoved() {
         final Books books = new Books(directory);
         try (books) {

@@ -142,6 +142,7 @@ class NetworkCommandTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldMakeKeysOnceAndKeepThemToTheirOwner() throws IOException {
         final Path to = directory.resolve("net");
         assertThat(run(ENDPOINTS, List.of("--to", to.toString()))).as(said).isZero();

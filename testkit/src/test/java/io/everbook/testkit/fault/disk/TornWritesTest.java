@@ -1,5 +1,7 @@
 package io.everbook.testkit.fault.disk;
 
+import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -17,6 +19,7 @@ class TornWritesTest {
     private Path directory;
 
     @Test
+    @Tag(Suite.MEDIUM)
     void shouldChooseTheSamePagesWithTheSameSeed() throws IOException {
         assertThat(mixed("one", 5)).isEqualTo(mixed("two", 5)).isNotEqualTo(mixed("three", 6));
     }

@@ -15,6 +15,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * The relay's plan with a clock and a wire of the test's own.
  */
+@Tag(Suite.MEDIUM)
 class RelayTest {
     private static final long SEED = 42;
     private static final long MS = 1_000_000;
@@ -96,7 +97,6 @@ class RelayTest {
     }
 
     @Test
-    @Tag(Suite.MEDIUM)
     void shouldLetLaterPacketsOvertakeTheShareAskedFor() {
         fault(0, 1, LinkFault.reordering(100_000, Duration.ofNanos(100)));
         for (int i = 0; i < PACKETS; i++) {

@@ -2,6 +2,8 @@ package io.everbook.testkit.verify.simulation;
 
 import io.everbook.protocol.StandbyAction;
 import io.everbook.site.protocol.SiteProtocol;
+import io.everbook.testing.Suite;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -136,6 +138,7 @@ class SimulatedHostsTest {
     /** With one member down, the clock that a majority has confirmed counts, or else the earlier one. */
     @ParameterizedTest
     @CsvSource({"8, false", "-8, false", "8, true"})
+    @Tag(Suite.MEDIUM)
     void shouldKeepTheTrueTimeIfOnlyTwoClocksAreLeft(final int hours, final boolean bothRestart) {
         start();
         leader.kill(1_000);

@@ -4,7 +4,9 @@ import io.everbook.api.Epoch;
 import io.everbook.protocol.SafetyLevel;
 import io.everbook.protocol.StandbyAction;
 import io.everbook.site.protocol.SiteProtocol;
+import io.everbook.testing.Suite;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
@@ -13,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Restores from a backup, on three simulated members and a standby. */
+@Tag(Suite.MEDIUM)
 class SimulatedRestoreTest {
     private static final int STANDBY = 3;
 

@@ -12,9 +12,11 @@ import io.everbook.site.aeron.idle.SocketSleeper;
 import io.everbook.site.aeron.idle.ThreadWaker;
 import io.everbook.site.aeron.validation.ConnectionOwners;
 import io.everbook.testing.FreePorts;
+import io.everbook.testing.Suite;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.SystemNanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -103,6 +105,7 @@ class SocketSleeperTest {
 
     @Test
     @Timeout(30)
+    @Tag(Suite.MEDIUM)
     void shouldReadMoreThanOnePacketPerDutyCycleWhileTheDriverIsBusy() {
         final ThreadWaker alarm = new ThreadWaker(SystemNanoClock.INSTANCE, TimeUnit.MILLISECONDS.toNanos(1));
         try (SocketSleeper sleeper = new SocketSleeper(alarm);

@@ -102,6 +102,7 @@ class LongLinkTest {
     /** The 20 gaps are bursts of three packets, and one of them spans the end of a term. */
     @ParameterizedTest
     @CsvSource({"false, 1", "false, 3", "true, 1", "true, 3"})
+    @Tag(Suite.MEDIUM)
     void shouldRequestAllGapsInEachRoundTrip(final boolean isLog, final int lostCopies) throws IOException {
         connect(70, isLog, 1 << 20, 1 << 21);
         isLost = packet -> frame(packet) == 10 && copy(packet) == 1;
