@@ -1,6 +1,7 @@
 package io.everbook.exchange;
 
 import io.everbook.api.CommandOutcome;
+import io.everbook.api.EverbookException;
 import io.everbook.api.InDoubtException;
 import io.everbook.api.NewOrder;
 import io.everbook.api.NotTakenException;
@@ -123,9 +124,10 @@ class ExchangeOnSitesTest extends ExchangeContract {
             CompletableFuture.runAsync(() -> trade(id, isTrading, accepted), Suite.NEW_THREAD)).toList();
 
         try (Switchover switchover = new Switchover(config(), "127.0.0.1", directory.resolve("site0-driver") + "")) {
-            for (int moves = 0; moves < 4; moves += switchover.move("site" + (active() + 1) % 3).moved() ? 1 : 0) {
+            for (int moves = 0; moves < 4; moves++) {
                 final int before = accepted.size();
                 Deadline.await(DEADLINE_S, () -> "orders are accepted", () -> accepted.size() > before + 200);
+                Deadline.await(DEADLINE_S, () -> "the leadership moves", () -> moves(switchover));
             }
         } finally {
             isTrading.set(false);
@@ -135,6 +137,16 @@ class ExchangeOnSitesTest extends ExchangeContract {
         for (final Exchange site : sites) {
             Deadline.await(DEADLINE_S, () -> "the site has all orders", () -> openOrders(site).containsAll(accepted));
             assertThat(openOrders(site)).isEqualTo(accepted);
+        }
+    }
+
+    /** The next member can still be catching up after the last election, and is then refused. */
+    private boolean moves(final Switchover switchover) {
+        try {
+            return switchover.move("site" + (active() + 1) % 3).moved();
+        } catch (final EverbookException ex) {
+            assertThat(ex).hasMessageContaining("is not ready");
+            return false;
         }
     }
 
