@@ -146,11 +146,6 @@
       </dependency>
       <dependency>
         <groupId>io.everbook</groupId>
-        <artifactId>everbook-engine</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.everbook</groupId>
         <artifactId>everbook-matching-engine</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -841,6 +836,7 @@
                                includes="io/everbook/*/*.java io/everbook/api/wallet/*.java io/everbook/api/extension/*.java"
                                excludes="io/everbook/cli/ io/everbook/files/ io/everbook/logging/ io/everbook/orders/"/>
                       <fileset dir="src/main/java" erroronmissingdir="false" includes="io/everbook/cli/Everbook.java"/>
+                      <fileset dir="engine/src/main/java" erroronmissingdir="false" includes="io/everbook/engine/*.java"/>
                       <fileset dir="${project.build.directory}/generated-sources/sbe" erroronmissingdir="false"
                                includes="io/everbook/protocol/*.java"/>
                       <fileset dir="${project.build.directory}/generated-sources/messages" erroronmissingdir="false"

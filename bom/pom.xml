@@ -28,11 +28,6 @@
       </dependency>
       <dependency>
         <groupId>io.everbook</groupId>
-        <artifactId>everbook-engine</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.everbook</groupId>
         <artifactId>everbook-matching-engine</artifactId>
         <version>${project.version}</version>
       </dependency>

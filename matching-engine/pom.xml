@@ -24,10 +24,6 @@
       <artifactId>everbook-api</artifactId>
     </dependency>
     <dependency>
-      <groupId>io.everbook</groupId>
-      <artifactId>everbook-engine</artifactId>
-    </dependency>
-    <dependency>
       <groupId>org.agrona</groupId>
       <artifactId>agrona</artifactId>
     </dependency>
@@ -118,6 +114,20 @@
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>
         <executions>
+          <execution>
+            <!-- This jar contains the engine. Maven would put a jar of its own on the class path of a modular application
+                 that requires io.everbook.engine, which could then no longer see it. -->
+            <id>engine</id>
+            <phase>generate-sources</phase>
+            <goals>
+              <goal>add-source</goal>
+            </goals>
+            <configuration>
+              <sources>
+                <source>engine/src/main/java</source>
+              </sources>
+            </configuration>
+          </execution>
           <execution>
             <id>test-fixtures</id>
             <phase>validate</phase>

@@ -28,6 +28,14 @@
       <groupId>io.everbook</groupId>
       <artifactId>everbook-matching-engine</artifactId>
     </dependency>
+    <!-- Only so that a build of this module also builds the reference engine, which `verify` runs. -->
+    <dependency>
+      <groupId>io.everbook</groupId>
+      <artifactId>everbook-engine</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>io.everbook</groupId>
       <artifactId>everbook-client</artifactId>

@@ -13,9 +13,8 @@
   <description>The deterministic matching engine, without any input or output.</description>
 
   <properties>
-    <!-- The name io.everbook.engine belongs to everbook-matching-engine, which was released with it. -->
+    <!-- This module builds and tests the engine alone. Its classes are published in everbook-matching-engine. -->
     <module.name>io.everbook.engine.core</module.name>
-    <unpublished>false</unpublished>
     <argLine>${jvm.engine.tests}</argLine>
   </properties>
 

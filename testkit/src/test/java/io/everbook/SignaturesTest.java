@@ -38,8 +38,7 @@ class SignaturesTest {
     @ParameterizedTest
     @CsvSource({
         "api, io.everbook.api io.everbook.api.extension io.everbook.api.wallet",
-        "matching-engine/engine, io.everbook.engine",
-        "matching-engine, io.everbook.embedded io.everbook.feed io.everbook.journal "
+        "matching-engine, io.everbook.embedded io.everbook.engine io.everbook.feed io.everbook.journal "
             + "io.everbook.outcome io.everbook.testkit io.everbook.venue",
         "perpetuals, io.everbook.perpetuals",
         "replication/client, io.everbook.client",

@@ -24,7 +24,7 @@ class SupportedApiTest {
     @Test
     void shouldUseOnlyTheSupportedApi() throws IOException {
         final List<String> supported = new ArrayList<>();
-        for (final String module : List.of("api", "matching-engine/engine", "matching-engine", "replication/client",
+        for (final String module : List.of("api", "matching-engine", "replication/client",
             "replication/site", "services/console", "perpetuals")) {
             Files.readAllLines(ROOT.resolve(module).resolve("signatures.txt"))
                 .forEach(line -> supported.add(line.substring(0, line.indexOf(':'))));

@@ -10,7 +10,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -108,9 +111,26 @@ class JournalCompareTest {
         }
     }
 
-    private static String withoutEngine() throws Exception {
-        final Path engine = Path.of(MatchingEngine.class.getProtectionDomain().getCodeSource().getLocation().toURI());
-        return System.getProperty("java.class.path").replace(engine.toString(), "none");
+    private String withoutEngine() throws Exception {
+        final Path classes = Path.of(MatchingEngine.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+        final Path copy = temporary.resolve("classes").resolve("io").resolve("everbook").resolve("journal");
+        final Path journal = classes.resolve("io").resolve("everbook").resolve("journal");
+        if (Files.notExists(copy)) {
+            Files.createDirectories(copy);
+            try (Stream<Path> files = Files.list(journal)) {
+                files.forEach(file -> copy(file, copy.resolve(file.getFileName())));
+            }
+        }
+        return System.getProperty("java.class.path")
+            .replace(classes.toString(), temporary.resolve("classes").toString());
+    }
+
+    private static void copy(final Path from, final Path to) {
+        try {
+            Files.copy(from, to);
+        } catch (final IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private String program(final String classPath, final int exitCode, final Path... journals) throws Exception {
