@@ -105,7 +105,7 @@ public enum Feature {
     KEYED_SETTINGS(9),
     /** An account has a bounded share of the order table, of the pegs and of the memory of requests. */
     ACCOUNT_SHARES(9),
-    /** An instrument takes orders between two passes over its stops, and tests them when it reopens. */
+    /** An instrument accepts orders between two tests of its stops, and also tests them when it reopens. */
     PACED_PRICES(9),
     /** A reduce-only stop that cannot fill waits in a queue. */
     WAITING_STOPS(9),
