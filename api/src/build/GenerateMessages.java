@@ -44,9 +44,9 @@ public final class GenerateMessages {
         public final class EventDispatcher {
             /** Every terminal response has its command's number in the same place. */
             private static final int COMMAND_NUMBER = CommandRejectedDecoder.commandNumberEncodingOffset();
+            private static final int FLAGS = EventHeaderDecoder.flagsEncodingOffset();
+            private static final int SEQUENCE = EventHeaderDecoder.sequenceEncodingOffset();
 
-            private final MessageHeaderDecoder header = new MessageHeaderDecoder();
-            private final EventHeaderDecoder event = new EventHeaderDecoder();
         %s
             /** Creates a dispatcher. */
             public EventDispatcher() {
@@ -77,25 +77,38 @@ public final class GenerateMessages {
              * @return the event's length in bytes, message header included.
              */
             public int dispatch(final DirectBuffer buffer, final int offset, final EventListener listener) {
-                header.wrap(buffer, offset);
-                final int templateId = header.templateId();
-                switch (templateId / 10) {
-        %s        }
-                reportIfDecided(templateId, buffer, offset, listener);
-                return MessageHeaderDecoder.ENCODED_LENGTH + header.blockLength();
-            }
-
-            private void reportIfDecided(
-                final int templateId, final DirectBuffer buffer, final int offset, final EventListener listener) {
+                final long header = buffer.getLong(offset, MessageHeaderDecoder.BYTE_ORDER);
                 final int block = offset + MessageHeaderDecoder.ENCODED_LENGTH;
-                event.wrap(buffer, block);
-                if (header.blockLength() >= COMMAND_NUMBER + Long.BYTES && event.flags().terminal()) {
-                    final boolean isRejected = templateId == CommandRejectedDecoder.TEMPLATE_ID;
+                final int length = (char) header;
+                final int templateId = (char) (header >>> Character.SIZE);
+                final int version = (int) (header >>> 3 * Character.SIZE);
+                // The usual events come first, which saves two jumps that the CPU often mispredicts.
+                if (templateId == OrderAcceptedDecoder.TEMPLATE_ID) {
+                    listener.onOrderAccepted(orderAccepted.wrap(buffer, block, length, version));
+                } else if (templateId == OrderExecutedDecoder.TEMPLATE_ID) {
+                    listener.onOrderExecuted(orderExecuted.wrap(buffer, block, length, version));
+                } else if (templateId == FillSettledDecoder.TEMPLATE_ID) {
+                    listener.onFillSettled(fillSettled.wrap(buffer, block, length, version));
+                } else if (templateId == OrderCancelledDecoder.TEMPLATE_ID) {
+                    listener.onOrderCancelled(orderCancelled.wrap(buffer, block, length, version));
+                } else {
+                    dispatchOther(templateId, buffer, block, length, version, listener);
+                }
+                if (length >= COMMAND_NUMBER + Long.BYTES
+                    && EventFlagsDecoder.terminal(buffer.getByte(block + FLAGS))) {
                     listener.onCommandDecided(
                         buffer.getLong(block + COMMAND_NUMBER, CommandRejectedDecoder.BYTE_ORDER),
-                        isRejected ? commandRejected.reason() : Reason.NONE,
-                        event.sequence());
+                        templateId == CommandRejectedDecoder.TEMPLATE_ID ? commandRejected.reason() : Reason.NONE,
+                        buffer.getLong(block + SEQUENCE, EventHeaderDecoder.BYTE_ORDER));
                 }
+                return MessageHeaderDecoder.ENCODED_LENGTH + length;
+            }
+
+            private void dispatchOther(
+                final int templateId, final DirectBuffer buffer, final int block, final int length, final int version,
+                final EventListener listener) {
+                switch (templateId / 10) {
+        %s        }
             }
         %s}
         """;
@@ -208,8 +221,8 @@ public final class GenerateMessages {
         add("EventDispatcher", DISPATCHER.formatted(
             join(published, "", event ->
                 "    private final %1$sDecoder %2$s = new %1$sDecoder();\n".formatted(event.name, lower(event.name))),
-            join(tens, "",
-                "            case %1$s -> dispatchFrom%1$s0(templateId, buffer, offset, listener);\n"::formatted),
+            join(tens, "", ("            case %1$s -> dispatchFrom%1$s0(templateId, buffer, block, length, version,"
+                + " listener);\n")::formatted),
             join(tens, "", ten -> dispatchMethod(ten, groups.get(ten)))));
     }
 
@@ -217,13 +230,14 @@ public final class GenerateMessages {
         return """
 
                 private void dispatchFrom%s0(
-                    final int templateId, final DirectBuffer buffer, final int offset, final EventListener listener) {
+                    final int templateId, final DirectBuffer buffer, final int block, final int length,
+                    final int version, final EventListener listener) {
                     switch (templateId) {
             %s        }
                 }
             """.formatted(ten, join(group, "", event -> """
                         case %1$sDecoder.TEMPLATE_ID ->
-                            listener.on%1$s(%2$s.wrapAndApplyHeader(buffer, offset, header));
+                            listener.on%1$s(%2$s.wrap(buffer, block, length, version));
             """.formatted(event.name, lower(event.name))));
     }
 
@@ -301,10 +315,9 @@ public final class GenerateMessages {
                 }
 
                 @Override
-                CommandHeaderEncoder encodeBody(final MutableDirectBuffer buffer, final int offset) {
+                void encodeBody(final MutableDirectBuffer buffer, final int offset) {
                     encoder.wrapAndApplyHeader(buffer, offset, messageHeader);
-            %5$s        return encoder.header();
-                }
+            %5$s    }
 
                 @Override
                 %1$s self() {

@@ -1,7 +1,6 @@
 package io.everbook.api;
 
 import io.everbook.protocol.AdjustBalanceEncoder;
-import io.everbook.protocol.CommandHeaderEncoder;
 import io.everbook.protocol.MessageHeaderEncoder;
 import org.agrona.MutableDirectBuffer;
 
@@ -83,12 +82,11 @@ public final class AdjustBalance extends Command<AdjustBalance> {
     }
 
     @Override
-    CommandHeaderEncoder encodeBody(final MutableDirectBuffer buffer, final int offset) {
+    void encodeBody(final MutableDirectBuffer buffer, final int offset) {
         encoder.wrapAndApplyHeader(buffer, offset, messageHeader)
             .account(account)
             .asset(asset)
             .amount(amount);
-        return encoder.header();
     }
 
     @Override

@@ -1,7 +1,6 @@
 package io.everbook.api;
 
 import io.everbook.protocol.AmendOrderEncoder;
-import io.everbook.protocol.CommandHeaderEncoder;
 import io.everbook.protocol.MessageHeaderEncoder;
 import org.agrona.MutableDirectBuffer;
 
@@ -155,14 +154,13 @@ public final class AmendOrder extends Command<AmendOrder> {
     }
 
     @Override
-    CommandHeaderEncoder encodeBody(final MutableDirectBuffer buffer, final int offset) {
+    void encodeBody(final MutableDirectBuffer buffer, final int offset) {
         encoder.wrapAndApplyHeader(buffer, offset, messageHeader)
             .orderId(orderId)
             .price(price)
             .quantity(quantity);
         encoder.clientOrderId().high(clientOrderIdHigh).low(clientOrderIdLow);
         encoder.newClientOrderId().high(newClientOrderIdHigh).low(newClientOrderIdLow);
-        return encoder.header();
     }
 
     @Override

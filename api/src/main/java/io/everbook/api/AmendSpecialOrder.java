@@ -1,7 +1,6 @@
 package io.everbook.api;
 
 import io.everbook.protocol.AmendSpecialOrderEncoder;
-import io.everbook.protocol.CommandHeaderEncoder;
 import io.everbook.protocol.MessageHeaderEncoder;
 import io.everbook.protocol.OrderType;
 import io.everbook.protocol.TimeInForce;
@@ -226,7 +225,7 @@ public final class AmendSpecialOrder extends Command<AmendSpecialOrder> {
     }
 
     @Override
-    CommandHeaderEncoder encodeBody(final MutableDirectBuffer buffer, final int offset) {
+    void encodeBody(final MutableDirectBuffer buffer, final int offset) {
         encoder.wrapAndApplyHeader(buffer, offset, messageHeader)
             .orderId(orderId)
             .price(price)
@@ -238,7 +237,6 @@ public final class AmendSpecialOrder extends Command<AmendSpecialOrder> {
             .timeInForce(timeInForce);
         encoder.clientOrderId().high(clientOrderIdHigh).low(clientOrderIdLow);
         encoder.newClientOrderId().high(newClientOrderIdHigh).low(newClientOrderIdLow);
-        return encoder.header();
     }
 
     @Override

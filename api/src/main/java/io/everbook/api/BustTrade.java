@@ -1,7 +1,6 @@
 package io.everbook.api;
 
 import io.everbook.protocol.BustTradeEncoder;
-import io.everbook.protocol.CommandHeaderEncoder;
 import io.everbook.protocol.MessageHeaderEncoder;
 import org.agrona.MutableDirectBuffer;
 
@@ -60,11 +59,10 @@ public final class BustTrade extends Command<BustTrade> {
     }
 
     @Override
-    CommandHeaderEncoder encodeBody(final MutableDirectBuffer buffer, final int offset) {
+    void encodeBody(final MutableDirectBuffer buffer, final int offset) {
         encoder.wrapAndApplyHeader(buffer, offset, messageHeader)
             .tradeId(tradeId)
             .price(price);
-        return encoder.header();
     }
 
     @Override

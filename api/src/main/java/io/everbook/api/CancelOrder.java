@@ -1,8 +1,6 @@
 package io.everbook.api;
 
 import io.everbook.protocol.CancelOrderEncoder;
-import io.everbook.protocol.CommandHeaderEncoder;
-import io.everbook.protocol.MessageHeaderEncoder;
 import org.agrona.MutableDirectBuffer;
 
 import java.util.UUID;
@@ -18,8 +16,6 @@ import java.util.UUID;
  * order can then still trade, until OrderCancelled or CancelFailed arrives.
  */
 public final class CancelOrder extends Command<CancelOrder> {
-    private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();
-    private final CancelOrderEncoder encoder = new CancelOrderEncoder();
     private long orderId;
     private long clientOrderIdHigh;
     private long clientOrderIdLow;
@@ -86,11 +82,17 @@ public final class CancelOrder extends Command<CancelOrder> {
     }
 
     @Override
-    CommandHeaderEncoder encodeBody(final MutableDirectBuffer buffer, final int offset) {
-        encoder.wrapAndApplyHeader(buffer, offset, messageHeader)
-            .orderId(orderId);
-        encoder.clientOrderId().high(clientOrderIdHigh).low(clientOrderIdLow);
-        return encoder.header();
+    int encodeBlock(final MutableDirectBuffer buffer, final int offset) {
+        encodeBody(buffer, offset);
+        return CancelOrderEncoder.BLOCK_LENGTH;
+    }
+
+    @Override
+    void encodeBody(final MutableDirectBuffer buffer, final int offset) {
+        putMessageHeader(buffer, offset, CancelOrderEncoder.TEMPLATE_ID, CancelOrderEncoder.BLOCK_LENGTH);
+        putWord(buffer, offset, CancelOrderEncoder.clientOrderIdEncodingOffset(), clientOrderIdHigh);
+        putWord(buffer, offset, CancelOrderEncoder.clientOrderIdEncodingOffset() + Long.BYTES, clientOrderIdLow);
+        putWord(buffer, offset, CancelOrderEncoder.orderIdEncodingOffset(), orderId);
     }
 
     @Override

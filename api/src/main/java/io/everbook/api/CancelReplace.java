@@ -2,7 +2,6 @@ package io.everbook.api;
 
 import io.everbook.protocol.CancelReplaceEncoder;
 import io.everbook.protocol.CancelReplaceMode;
-import io.everbook.protocol.CommandHeaderEncoder;
 import io.everbook.protocol.MessageHeaderEncoder;
 import org.agrona.MutableDirectBuffer;
 
@@ -111,11 +110,10 @@ public final class CancelReplace extends Command<CancelReplace> {
     }
 
     @Override
-    CommandHeaderEncoder encodeBody(final MutableDirectBuffer buffer, final int offset) {
+    void encodeBody(final MutableDirectBuffer buffer, final int offset) {
         order.encodeBody(buffer, offset);
         encoder.wrapAndApplyHeader(buffer, offset, messageHeader).origOrderId(origOrderId).mode(mode);
         encoder.origClientOrderId().high(origHigh).low(origLow);
-        return encoder.header();
     }
 
     @Override

@@ -1,7 +1,6 @@
 package io.everbook.api;
 
 import io.everbook.protocol.ChangeInstrumentEncoder;
-import io.everbook.protocol.CommandHeaderEncoder;
 import io.everbook.protocol.MessageHeaderEncoder;
 import org.agrona.MutableDirectBuffer;
 
@@ -86,7 +85,7 @@ public final class ChangeInstrument extends Command<ChangeInstrument> {
     }
 
     @Override
-    CommandHeaderEncoder encodeBody(final MutableDirectBuffer buffer, final int offset) {
+    void encodeBody(final MutableDirectBuffer buffer, final int offset) {
         encoder.wrapAndApplyHeader(buffer, offset, messageHeader)
             .tickSize(tickSize)
             .lotSize(lotSize)
@@ -94,7 +93,6 @@ public final class ChangeInstrument extends Command<ChangeInstrument> {
             .maxPrice(maxPrice)
             .minQuantity(minQuantity)
             .maxQuantity(maxQuantity);
-        return encoder.header();
     }
 
     @Override

@@ -3,7 +3,6 @@ package io.everbook.api;
 import io.everbook.api.internal.Internal;
 import io.everbook.protocol.Allocation;
 import io.everbook.protocol.ChangeInstrumentRulesEncoder;
-import io.everbook.protocol.CommandHeaderEncoder;
 import io.everbook.protocol.MessageHeaderEncoder;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -166,10 +165,9 @@ public final class ChangeInstrumentRules extends Command<ChangeInstrumentRules> 
     }
 
     @Override
-    CommandHeaderEncoder encodeBody(final MutableDirectBuffer buffer, final int offset) {
+    void encodeBody(final MutableDirectBuffer buffer, final int offset) {
         encoder.wrapAndApplyHeader(buffer, offset, messageHeader);
         buffer.putBytes(encoder.offset(), fields.buffer(), 0, blockLength());
-        return encoder.header();
     }
 
     @Override

@@ -1,7 +1,6 @@
 package io.everbook.api;
 
 import io.everbook.protocol.ChangeInstrumentStateEncoder;
-import io.everbook.protocol.CommandHeaderEncoder;
 import io.everbook.protocol.InstrumentState;
 import io.everbook.protocol.MessageHeaderEncoder;
 import org.agrona.MutableDirectBuffer;
@@ -45,10 +44,9 @@ public final class ChangeInstrumentState extends Command<ChangeInstrumentState> 
     }
 
     @Override
-    CommandHeaderEncoder encodeBody(final MutableDirectBuffer buffer, final int offset) {
+    void encodeBody(final MutableDirectBuffer buffer, final int offset) {
         encoder.wrapAndApplyHeader(buffer, offset, messageHeader)
             .state(state);
-        return encoder.header();
     }
 
     @Override

@@ -4,7 +4,6 @@ import io.everbook.api.internal.Internal;
 import io.everbook.protocol.CallPrices;
 import io.everbook.protocol.CallTies;
 import io.everbook.protocol.ChangeInstrumentTermsEncoder;
-import io.everbook.protocol.CommandHeaderEncoder;
 import io.everbook.protocol.InstrumentTermsEncoder;
 import io.everbook.protocol.MessageHeaderEncoder;
 import org.agrona.MutableDirectBuffer;
@@ -157,10 +156,9 @@ public final class ChangeInstrumentTerms extends Command<ChangeInstrumentTerms> 
     }
 
     @Override
-    CommandHeaderEncoder encodeBody(final MutableDirectBuffer buffer, final int offset) {
+    void encodeBody(final MutableDirectBuffer buffer, final int offset) {
         encoder.wrapAndApplyHeader(buffer, offset, messageHeader);
         buffer.putBytes(encoder.offset(), fields.buffer(), 0, blockLength());
-        return encoder.header();
     }
 
     @Override

@@ -1,7 +1,6 @@
 package io.everbook.api;
 
 import io.everbook.protocol.ChangePolicyEncoder;
-import io.everbook.protocol.CommandHeaderEncoder;
 import io.everbook.protocol.MessageHeaderEncoder;
 import io.everbook.protocol.PolicyKind;
 import org.agrona.MutableDirectBuffer;
@@ -97,11 +96,10 @@ public final class ChangePolicy extends Command<ChangePolicy> {
     }
 
     @Override
-    CommandHeaderEncoder encodeBody(final MutableDirectBuffer buffer, final int offset) {
+    void encodeBody(final MutableDirectBuffer buffer, final int offset) {
         encoder.wrapAndApplyHeader(buffer, offset, messageHeader)
             .name(name)
             .policy(policy);
-        return encoder.header();
     }
 
     @Override

@@ -1,7 +1,6 @@
 package io.everbook.api;
 
 import io.everbook.protocol.ChangeSessionEncoder;
-import io.everbook.protocol.CommandHeaderEncoder;
 import io.everbook.protocol.DisconnectPolicy;
 import io.everbook.protocol.MessageHeaderEncoder;
 import io.everbook.protocol.SelfTradePrevention;
@@ -125,7 +124,7 @@ public final class ChangeSession extends Command<ChangeSession> {
     }
 
     @Override
-    CommandHeaderEncoder encodeBody(final MutableDirectBuffer buffer, final int offset) {
+    void encodeBody(final MutableDirectBuffer buffer, final int offset) {
         encoder.wrapAndApplyHeader(buffer, offset, messageHeader)
             .targetSession(targetSession)
             .account(account)
@@ -134,7 +133,6 @@ public final class ChangeSession extends Command<ChangeSession> {
             .throttleLimit(throttleLimit)
             .selfTradePrevention(selfTradePrevention)
             .disconnectPolicy(disconnectPolicy);
-        return encoder.header();
     }
 
     @Override

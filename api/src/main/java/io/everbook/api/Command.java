@@ -7,6 +7,7 @@ import org.agrona.MutableDirectBuffer;
 
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
 
 /**
  * The base class of all commands that a session can submit. A command is a mutable, reusable object that encodes itself
@@ -116,18 +117,14 @@ public abstract class Command<C extends Command<C>> {
             throw CallGuard.inUse("this " + getClass().getSimpleName(), other);
         }
         try {
-            final int length = HEADER_LENGTH + blockLength();
-            // Every block consists of whole words. Agrona's setMemory would clear a short one byte by byte.
-            for (int at = length - Long.BYTES; at >= 0; at -= Long.BYTES) {
-                buffer.putLong(offset + at, 0);
-            }
-            encodeBody(buffer, offset)
-                .sendTimeNs(sendTimeNs)
-                .commandNumber(commandNumber)
-                .session(session)
-                .partition(partition)
-                .instrument(instrument)
-                .validUntilNs(validUntilNs);
+            final int length = HEADER_LENGTH + encodeBlock(buffer, offset);
+            putWord(buffer, offset, CommandHeaderEncoder.sendTimeNsEncodingOffset(), sendTimeNs);
+            putWord(buffer, offset, CommandHeaderEncoder.commandNumberEncodingOffset(), commandNumber);
+            putWord(buffer, offset, CommandHeaderEncoder.sessionEncodingOffset(),
+                Integer.toUnsignedLong(session) | (long) (char) partition << Integer.SIZE);
+            putWord(
+                buffer, offset, CommandHeaderEncoder.instrumentEncodingOffset(), Integer.toUnsignedLong(instrument));
+            putWord(buffer, offset, CommandHeaderEncoder.validUntilNsEncodingOffset(), validUntilNs);
             final byte[] attached = memo;
             return attached == null ? length : length + Memos.put(buffer, offset + length, attached);
         } finally {
@@ -135,12 +132,33 @@ public abstract class Command<C extends Command<C>> {
         }
     }
 
+    /** Writes the message header and every byte after the command header, and returns the length of the block. */
+    int encodeBlock(final MutableDirectBuffer buffer, final int offset) {
+        // Every block consists of whole words. Agrona's setMemory would clear a short one byte by byte.
+        for (int at = blockLength(); at >= 0; at -= Long.BYTES) {
+            buffer.putLong(offset + at, 0);
+        }
+        encodeBody(buffer, offset);
+        return blockLength();
+    }
+
+    /** The most frequent commands write whole words, which is faster than clearing them and using a flyweight. */
+    static void putWord(final MutableDirectBuffer buffer, final int offset, final int field, final long word) {
+        buffer.putLong(offset + HEADER_LENGTH + field, word, ByteOrder.LITTLE_ENDIAN);
+    }
+
+    static void putMessageHeader(
+        final MutableDirectBuffer buffer, final int offset, final int templateId, final int blockLength) {
+        putWord(buffer, offset, -HEADER_LENGTH, (long) MessageHeaderEncoder.SCHEMA_VERSION << 48
+            | (long) MessageHeaderEncoder.SCHEMA_ID << 32 | templateId << 16 | blockLength);
+    }
+
     /** {@return the SBE template id of the encoded message} */
     public abstract int templateId();
 
     abstract int blockLength();
 
-    abstract CommandHeaderEncoder encodeBody(MutableDirectBuffer buffer, int offset);
+    abstract void encodeBody(MutableDirectBuffer buffer, int offset);
 
     abstract C self();
 }

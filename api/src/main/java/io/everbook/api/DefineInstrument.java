@@ -1,6 +1,5 @@
 package io.everbook.api;
 
-import io.everbook.protocol.CommandHeaderEncoder;
 import io.everbook.protocol.DefineInstrumentEncoder;
 import io.everbook.protocol.InstrumentState;
 import io.everbook.protocol.MessageHeaderEncoder;
@@ -100,7 +99,7 @@ public final class DefineInstrument extends Command<DefineInstrument> {
     }
 
     @Override
-    CommandHeaderEncoder encodeBody(final MutableDirectBuffer buffer, final int offset) {
+    void encodeBody(final MutableDirectBuffer buffer, final int offset) {
         encoder.wrapAndApplyHeader(buffer, offset, messageHeader)
             .tickSize(tickSize)
             .lotSize(lotSize)
@@ -109,7 +108,6 @@ public final class DefineInstrument extends Command<DefineInstrument> {
             .minQuantity(minQuantity)
             .maxQuantity(maxQuantity)
             .state(state);
-        return encoder.header();
     }
 
     @Override

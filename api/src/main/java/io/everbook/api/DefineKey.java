@@ -1,7 +1,6 @@
 package io.everbook.api;
 
 import io.everbook.api.internal.NamedFields;
-import io.everbook.protocol.CommandHeaderEncoder;
 import io.everbook.protocol.DefineKeyEncoder;
 import io.everbook.protocol.MessageHeaderEncoder;
 import org.agrona.MutableDirectBuffer;
@@ -128,7 +127,7 @@ public final class DefineKey extends Command<DefineKey> {
     }
 
     @Override
-    CommandHeaderEncoder encodeBody(final MutableDirectBuffer buffer, final int offset) {
+    void encodeBody(final MutableDirectBuffer buffer, final int offset) {
         encoder.wrapAndApplyHeader(buffer, offset, messageHeader)
             .participant(participant).name(name).proof(proof).networks(networks).expireTimeNs(expireTimeNs);
         buffer.putByte(encoder.offset() + DefineKeyEncoder.rightsEncodingOffset(), (byte) rights);
@@ -136,7 +135,6 @@ public final class DefineKey extends Command<DefineKey> {
         for (int i = 0; i < sessions.length; i++) {
             encoder.sessions(i, sessions[i]);
         }
-        return encoder.header();
     }
 
     @Override

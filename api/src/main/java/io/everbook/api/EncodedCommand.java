@@ -3,7 +3,6 @@ package io.everbook.api;
 import io.everbook.api.internal.Internal;
 import io.everbook.protocol.ClientOrderIdEncoder;
 import io.everbook.protocol.CommandHeaderDecoder;
-import io.everbook.protocol.CommandHeaderEncoder;
 import io.everbook.protocol.MessageHeaderEncoder;
 import io.everbook.protocol.NewOrderEncoder;
 import io.everbook.protocol.NewSpecialOrderEncoder;
@@ -70,7 +69,7 @@ public final class EncodedCommand extends Command<EncodedCommand> {
     }
 
     @Override
-    CommandHeaderEncoder encodeBody(final MutableDirectBuffer buffer, final int offset) {
+    void encodeBody(final MutableDirectBuffer buffer, final int offset) {
         buffer.putBytes(offset, bytes, 0, bytes.capacity());
         final int field = clientOrderIdOffset();
         if (number != 0 && field != NONE && bytes.getLong(field) == 0 && bytes.getLong(field + Long.BYTES) == 0) {
@@ -78,7 +77,6 @@ public final class EncodedCommand extends Command<EncodedCommand> {
             new ClientOrderIdEncoder().wrap(buffer, offset + field)
                 .high(id.getMostSignificantBits()).low(id.getLeastSignificantBits());
         }
-        return new CommandHeaderEncoder().wrap(buffer, offset + HEADER);
     }
 
     @Override

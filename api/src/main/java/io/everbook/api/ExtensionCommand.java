@@ -1,6 +1,5 @@
 package io.everbook.api;
 
-import io.everbook.protocol.CommandHeaderEncoder;
 import io.everbook.protocol.ExtensionAdminCommandEncoder;
 import io.everbook.protocol.ExtensionCommandEncoder;
 import io.everbook.protocol.MessageHeaderEncoder;
@@ -113,7 +112,7 @@ public final class ExtensionCommand extends Command<ExtensionCommand> {
 
     /** The two messages differ only in their template id and in the length of their last field. */
     @Override
-    CommandHeaderEncoder encodeBody(final MutableDirectBuffer buffer, final int offset) {
+    void encodeBody(final MutableDirectBuffer buffer, final int offset) {
         encoder.wrapAndApplyHeader(buffer, offset, messageHeader)
             .extension(extension)
             .commandType(type)
@@ -122,7 +121,6 @@ public final class ExtensionCommand extends Command<ExtensionCommand> {
             encoder.values(i, values[i]);
         }
         messageHeader.templateId(templateId()).blockLength(blockLength());
-        return encoder.header();
     }
 
     @Override

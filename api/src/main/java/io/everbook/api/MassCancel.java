@@ -1,6 +1,5 @@
 package io.everbook.api;
 
-import io.everbook.protocol.CommandHeaderEncoder;
 import io.everbook.protocol.MassCancelEncoder;
 import io.everbook.protocol.MessageHeaderEncoder;
 import io.everbook.protocol.Side;
@@ -73,12 +72,11 @@ public final class MassCancel extends Command<MassCancel> {
     }
 
     @Override
-    CommandHeaderEncoder encodeBody(final MutableDirectBuffer buffer, final int offset) {
+    void encodeBody(final MutableDirectBuffer buffer, final int offset) {
         encoder.wrapAndApplyHeader(buffer, offset, messageHeader)
             .targetSession(targetSession)
             .side(null == side ? Side.NULL_VAL : side)
             .account(account);
-        return encoder.header();
     }
 
     @Override

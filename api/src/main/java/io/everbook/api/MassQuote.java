@@ -1,6 +1,5 @@
 package io.everbook.api;
 
-import io.everbook.protocol.CommandHeaderEncoder;
 import io.everbook.protocol.MassQuoteEncoder;
 import io.everbook.protocol.MessageHeaderEncoder;
 import io.everbook.protocol.QuoteEncoder;
@@ -109,7 +108,7 @@ public final class MassQuote extends Command<MassQuote> {
     }
 
     @Override
-    CommandHeaderEncoder encodeBody(final MutableDirectBuffer buffer, final int offset) {
+    void encodeBody(final MutableDirectBuffer buffer, final int offset) {
         encoder.wrapAndApplyHeader(buffer, offset, messageHeader)
             .quoteId(quoteId)
             .account(account);
@@ -122,7 +121,6 @@ public final class MassQuote extends Command<MassQuote> {
                 .askPrice(quotes[index + 3])
                 .askQuantity(quotes[index + 4]);
         }
-        return encoder.header();
     }
 
     @Override

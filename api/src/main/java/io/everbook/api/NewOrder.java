@@ -1,7 +1,5 @@
 package io.everbook.api;
 
-import io.everbook.protocol.CommandHeaderEncoder;
-import io.everbook.protocol.MessageHeaderEncoder;
 import io.everbook.protocol.NewOrderEncoder;
 import io.everbook.protocol.OrderType;
 import io.everbook.protocol.Side;
@@ -18,8 +16,6 @@ import java.util.UUID;
  * session's live orders (ID-2).
  */
 public final class NewOrder extends Command<NewOrder> {
-    private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();
-    private final NewOrderEncoder encoder = new NewOrderEncoder();
     private long clientOrderIdHigh;
     private long clientOrderIdLow;
     private Side side = Side.BUY;
@@ -159,17 +155,20 @@ public final class NewOrder extends Command<NewOrder> {
     }
 
     @Override
-    CommandHeaderEncoder encodeBody(final MutableDirectBuffer buffer, final int offset) {
-        encoder.wrapAndApplyHeader(buffer, offset, messageHeader)
-            .price(price)
-            .quantity(quantity)
-            .side(side)
-            .orderType(orderType)
-            .timeInForce(timeInForce)
-            .account(account);
-        encoder.execInst().postOnly(postOnly);
-        encoder.clientOrderId().high(clientOrderIdHigh).low(clientOrderIdLow);
-        return encoder.header();
+    int encodeBlock(final MutableDirectBuffer buffer, final int offset) {
+        encodeBody(buffer, offset);
+        return NewOrderEncoder.BLOCK_LENGTH;
+    }
+
+    @Override
+    void encodeBody(final MutableDirectBuffer buffer, final int offset) {
+        putMessageHeader(buffer, offset, NewOrderEncoder.TEMPLATE_ID, NewOrderEncoder.BLOCK_LENGTH);
+        putWord(buffer, offset, NewOrderEncoder.clientOrderIdEncodingOffset(), clientOrderIdHigh);
+        putWord(buffer, offset, NewOrderEncoder.clientOrderIdEncodingOffset() + Long.BYTES, clientOrderIdLow);
+        putWord(buffer, offset, NewOrderEncoder.priceEncodingOffset(), price);
+        putWord(buffer, offset, NewOrderEncoder.quantityEncodingOffset(), quantity);
+        putWord(buffer, offset, NewOrderEncoder.sideEncodingOffset(), side.value() | orderType.value() << 8
+            | timeInForce.value() << 16 | (postOnly ? 1 << 24 : 0) | (long) account << Integer.SIZE);
     }
 
     @Override

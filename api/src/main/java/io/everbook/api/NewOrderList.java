@@ -1,6 +1,5 @@
 package io.everbook.api;
 
-import io.everbook.protocol.CommandHeaderEncoder;
 import io.everbook.protocol.Contingency;
 import io.everbook.protocol.MessageHeaderEncoder;
 import io.everbook.protocol.NewOrderListEncoder;
@@ -109,7 +108,7 @@ public final class NewOrderList extends Command<NewOrderList> {
     }
 
     @Override
-    CommandHeaderEncoder encodeBody(final MutableDirectBuffer buffer, final int offset) {
+    void encodeBody(final MutableDirectBuffer buffer, final int offset) {
         if (null == contingency) {
             throw new IllegalStateException("the order list has no orders: call oco, oto, otoco or bracket first");
         }
@@ -121,7 +120,6 @@ public final class NewOrderList extends Command<NewOrderList> {
         if (null != leg3) {
             leg3.encode(encoder.leg3());
         }
-        return encoder.header();
     }
 
     @Override

@@ -1,7 +1,6 @@
 package io.everbook.api;
 
 import io.everbook.api.internal.NamedFields;
-import io.everbook.protocol.CommandHeaderEncoder;
 import io.everbook.protocol.MessageHeaderEncoder;
 import io.everbook.protocol.NewSpecialOrderEncoder;
 import io.everbook.protocol.OrderType;
@@ -475,7 +474,7 @@ public final class NewSpecialOrder extends Command<NewSpecialOrder> {
     }
 
     @Override
-    CommandHeaderEncoder encodeBody(final MutableDirectBuffer buffer, final int offset) {
+    void encodeBody(final MutableDirectBuffer buffer, final int offset) {
         encoder.wrapAndApplyHeader(buffer, offset, messageHeader)
             .price(price)
             .quantity(quantity)
@@ -499,7 +498,6 @@ public final class NewSpecialOrder extends Command<NewSpecialOrder> {
         encoder.execInst().special(tie != PositionTie.NONE);
         NamedFields.tie(encoder, tie.value());
         encoder.clientOrderId().high(clientOrderIdHigh).low(clientOrderIdLow);
-        return encoder.header();
     }
 
     @Override

@@ -1,6 +1,5 @@
 package io.everbook.api;
 
-import io.everbook.protocol.CommandHeaderEncoder;
 import io.everbook.protocol.MessageHeaderEncoder;
 import io.everbook.protocol.RemoveInstrumentEncoder;
 import org.agrona.MutableDirectBuffer;
@@ -32,9 +31,8 @@ public final class RemoveInstrument extends Command<RemoveInstrument> {
     }
 
     @Override
-    CommandHeaderEncoder encodeBody(final MutableDirectBuffer buffer, final int offset) {
+    void encodeBody(final MutableDirectBuffer buffer, final int offset) {
         encoder.wrapAndApplyHeader(buffer, offset, messageHeader);
-        return encoder.header();
     }
 
     @Override

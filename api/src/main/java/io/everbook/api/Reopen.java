@@ -1,6 +1,5 @@
 package io.everbook.api;
 
-import io.everbook.protocol.CommandHeaderEncoder;
 import io.everbook.protocol.InstrumentState;
 import io.everbook.protocol.MessageHeaderEncoder;
 import io.everbook.protocol.ReopenEncoder;
@@ -90,13 +89,12 @@ public final class Reopen extends Command<Reopen> {
     }
 
     @Override
-    CommandHeaderEncoder encodeBody(final MutableDirectBuffer buffer, final int offset) {
+    void encodeBody(final MutableDirectBuffer buffer, final int offset) {
         encoder.wrapAndApplyHeader(buffer, offset, messageHeader).lastInstrument(lastInstrument).steps(steps);
         for (int i = 0; i < steps; i++) {
             encoder.states(i, states[i]).durationsNs(i, durationsNs[i]).participants(i, participants[i])
                 .bands(i, bands[i]);
         }
-        return encoder.header();
     }
 
     @Override

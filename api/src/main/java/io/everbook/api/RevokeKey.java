@@ -1,6 +1,5 @@
 package io.everbook.api;
 
-import io.everbook.protocol.CommandHeaderEncoder;
 import io.everbook.protocol.MessageHeaderEncoder;
 import io.everbook.protocol.RevokeKeyEncoder;
 import org.agrona.MutableDirectBuffer;
@@ -58,9 +57,8 @@ public final class RevokeKey extends Command<RevokeKey> {
     }
 
     @Override
-    CommandHeaderEncoder encodeBody(final MutableDirectBuffer buffer, final int offset) {
+    void encodeBody(final MutableDirectBuffer buffer, final int offset) {
         encoder.wrapAndApplyHeader(buffer, offset, messageHeader).participant(participant).name(name);
-        return encoder.header();
     }
 
     @Override

@@ -1,6 +1,5 @@
 package io.everbook.api;
 
-import io.everbook.protocol.CommandHeaderEncoder;
 import io.everbook.protocol.InstrumentState;
 import io.everbook.protocol.MessageHeaderEncoder;
 import io.everbook.protocol.ScheduleInstrumentStateEncoder;
@@ -58,11 +57,10 @@ public final class ScheduleInstrumentState extends Command<ScheduleInstrumentSta
     }
 
     @Override
-    CommandHeaderEncoder encodeBody(final MutableDirectBuffer buffer, final int offset) {
+    void encodeBody(final MutableDirectBuffer buffer, final int offset) {
         encoder.wrapAndApplyHeader(buffer, offset, messageHeader)
             .atNs(atNs)
             .state(state);
-        return encoder.header();
     }
 
     @Override

@@ -1,6 +1,5 @@
 package io.everbook.api;
 
-import io.everbook.protocol.CommandHeaderEncoder;
 import io.everbook.protocol.MessageHeaderEncoder;
 import io.everbook.protocol.SetBustWindowEncoder;
 import org.agrona.MutableDirectBuffer;
@@ -49,9 +48,8 @@ public final class SetBustWindow extends Command<SetBustWindow> {
     }
 
     @Override
-    CommandHeaderEncoder encodeBody(final MutableDirectBuffer buffer, final int offset) {
+    void encodeBody(final MutableDirectBuffer buffer, final int offset) {
         encoder.wrapAndApplyHeader(buffer, offset, messageHeader).trades(trades);
-        return encoder.header();
     }
 
     @Override

@@ -1,6 +1,5 @@
 package io.everbook.api;
 
-import io.everbook.protocol.CommandHeaderEncoder;
 import io.everbook.protocol.MessageHeaderEncoder;
 import io.everbook.protocol.SetFeesEncoder;
 import org.agrona.MutableDirectBuffer;
@@ -61,12 +60,11 @@ public final class SetFees extends Command<SetFees> {
     }
 
     @Override
-    CommandHeaderEncoder encodeBody(final MutableDirectBuffer buffer, final int offset) {
+    void encodeBody(final MutableDirectBuffer buffer, final int offset) {
         encoder.wrapAndApplyHeader(buffer, offset, messageHeader)
             .account(account)
             .makerRate(makerRate)
             .takerRate(takerRate);
-        return encoder.header();
     }
 
     @Override

@@ -1,6 +1,5 @@
 package io.everbook.api;
 
-import io.everbook.protocol.CommandHeaderEncoder;
 import io.everbook.protocol.MessageHeaderEncoder;
 import io.everbook.protocol.SetHolidaysEncoder;
 import org.agrona.MutableDirectBuffer;
@@ -70,12 +69,11 @@ public final class SetHolidays extends Command<SetHolidays> {
     }
 
     @Override
-    CommandHeaderEncoder encodeBody(final MutableDirectBuffer buffer, final int offset) {
+    void encodeBody(final MutableDirectBuffer buffer, final int offset) {
         encoder.wrapAndApplyHeader(buffer, offset, messageHeader).calendar(calendar);
         for (int i = 0; i < days.length; i++) {
             encoder.days(i, days[i]);
         }
-        return encoder.header();
     }
 
     @Override

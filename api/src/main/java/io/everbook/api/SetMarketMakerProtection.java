@@ -1,6 +1,5 @@
 package io.everbook.api;
 
-import io.everbook.protocol.CommandHeaderEncoder;
 import io.everbook.protocol.MessageHeaderEncoder;
 import io.everbook.protocol.SetMarketMakerProtectionEncoder;
 import org.agrona.MutableDirectBuffer;
@@ -48,11 +47,10 @@ public final class SetMarketMakerProtection extends Command<SetMarketMakerProtec
     }
 
     @Override
-    CommandHeaderEncoder encodeBody(final MutableDirectBuffer buffer, final int offset) {
+    void encodeBody(final MutableDirectBuffer buffer, final int offset) {
         encoder.wrapAndApplyHeader(buffer, offset, messageHeader)
             .windowNs(windowNs)
             .quantityLimit(quantityLimit);
-        return encoder.header();
     }
 
     @Override

@@ -1,6 +1,5 @@
 package io.everbook.api;
 
-import io.everbook.protocol.CommandHeaderEncoder;
 import io.everbook.protocol.MessageHeaderEncoder;
 import io.everbook.protocol.NameKind;
 import io.everbook.protocol.SetNameEncoder;
@@ -74,9 +73,8 @@ public final class SetName extends Command<SetName> {
     }
 
     @Override
-    CommandHeaderEncoder encodeBody(final MutableDirectBuffer buffer, final int offset) {
+    void encodeBody(final MutableDirectBuffer buffer, final int offset) {
         encoder.wrapAndApplyHeader(buffer, offset, messageHeader).id(id).kind(kind).putName(name, 0);
-        return encoder.header();
     }
 
     @Override

@@ -1,7 +1,6 @@
 package io.everbook.api;
 
 import io.everbook.api.internal.NamedFields;
-import io.everbook.protocol.CommandHeaderEncoder;
 import io.everbook.protocol.MessageHeaderEncoder;
 import io.everbook.protocol.SetOrderLimitsEncoder;
 import org.agrona.MutableDirectBuffer;
@@ -130,14 +129,13 @@ public final class SetOrderLimits extends Command<SetOrderLimits> {
     }
 
     @Override
-    CommandHeaderEncoder encodeBody(final MutableDirectBuffer buffer, final int offset) {
+    void encodeBody(final MutableDirectBuffer buffer, final int offset) {
         encoder.wrapAndApplyHeader(buffer, offset, messageHeader).options().clear()
             .minimumsOnMarket(minimumsOnMarket).minNotionalOnAmend(minNotionalOnAmend)
             .closeBelowMinimums(closeBelowMinimums).feeWithinAmount(feeWithinAmount)
             .feeInReceivedAsset(feeInReceivedAsset);
         NamedFields.maxIcebergParts(encoder, maxIcebergParts);
         NamedFields.maxParkedOrders(encoder, maxParkedOrders);
-        return encoder.header();
     }
 
     @Override

@@ -1,6 +1,5 @@
 package io.everbook.api;
 
-import io.everbook.protocol.CommandHeaderEncoder;
 import io.everbook.protocol.MessageHeaderEncoder;
 import io.everbook.protocol.SteerReopeningEncoder;
 import io.everbook.protocol.Steering;
@@ -59,9 +58,8 @@ public final class SteerReopening extends Command<SteerReopening> {
     }
 
     @Override
-    CommandHeaderEncoder encodeBody(final MutableDirectBuffer buffer, final int offset) {
+    void encodeBody(final MutableDirectBuffer buffer, final int offset) {
         encoder.wrapAndApplyHeader(buffer, offset, messageHeader).lastInstrument(lastInstrument).steering(steering);
-        return encoder.header();
     }
 
     @Override

@@ -23,6 +23,8 @@ public final class Xxh64 {
     private static final long PRIME_3 = 0x165667B19E3779F9L;
     private static final long PRIME_4 = 0x85EBCA77C2B2AE63L;
     private static final long PRIME_5 = 0x27D4EB2F165667C5L;
+    /** The JIT compiler keeps these in registers, whereas it builds a 64-bit constant again for each use. */
+    private static final long[] PRIMES = {PRIME_1, PRIME_2};
     private static final int STRIPE = 32;
     private static final boolean LITTLE_ENDIAN = ByteOrder.nativeOrder() == ByteOrder.LITTLE_ENDIAN;
 
@@ -79,11 +81,13 @@ public final class Xxh64 {
         long v2 = seed + PRIME_2;
         long v3 = seed;
         long v4 = seed - PRIME_1;
-        for (long position = from; position < end; position += STRIPE) {
-            v1 = round(v1, longAt(array, position));
-            v2 = round(v2, longAt(array, position + 8));
-            v3 = round(v3, longAt(array, position + 16));
-            v4 = round(v4, longAt(array, position + 24));
+        final long first = PRIMES[0];
+        final long second = PRIMES[1];
+        for (long position = from; position != end; position += STRIPE) {
+            v1 = Long.rotateLeft(v1 + longAt(array, position) * second, 31) * first;
+            v2 = Long.rotateLeft(v2 + longAt(array, position + 8) * second, 31) * first;
+            v3 = Long.rotateLeft(v3 + longAt(array, position + 16) * second, 31) * first;
+            v4 = Long.rotateLeft(v4 + longAt(array, position + 24) * second, 31) * first;
         }
         return converge(v1, v2, v3, v4);
     }

@@ -110,7 +110,9 @@ public enum Feature {
     /** A reduce-only stop that cannot fill waits in a queue. */
     WAITING_STOPS(9),
     /** A pending cancel takes effect before the next order is activated. */
-    EARLY_CANCELS(9);
+    EARLY_CANCELS(9),
+    /** The journal stores the usual records in format 3. */
+    RECORD_SHAPES(9);
 
     /** The newest logic version that this build supports. */
     public static final int NEWEST_VERSION = 9;
