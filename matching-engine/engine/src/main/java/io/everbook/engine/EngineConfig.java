@@ -257,6 +257,18 @@ public final class EngineConfig {
     }
 
     /**
+     * {@return whether a custom risk, fee or allocation policy is registered}
+     *
+     * @hidden
+     */
+    @Internal
+    public boolean hasCustomPolicies() {
+        final PolicyRegister policies = bounds.policies();
+        return policies.risk().areIntegrators() || policies.fees().areIntegrators()
+            || policies.allocation().areIntegrators();
+    }
+
+    /**
      * Formats all settings in a fixed order, so that sites can compare them. Settings that were added with schema
      * version 2 are omitted while they have their defaults, so that text from older releases still matches.
      *

@@ -6,7 +6,6 @@ import io.everbook.engine.book.OrderSlab;
 import io.everbook.engine.book.Orders;
 import io.everbook.engine.risk.BalanceTable;
 import io.everbook.engine.risk.OrderFunds;
-import io.everbook.engine.session.Session;
 import io.everbook.engine.state.EngineState;
 import io.everbook.protocol.AmendOrderDecoder;
 import io.everbook.protocol.CancelOrderDecoder;
@@ -15,6 +14,7 @@ import io.everbook.protocol.MessageHeaderDecoder;
 import io.everbook.protocol.NewOrderDecoder;
 import io.everbook.protocol.Side;
 import org.agrona.DirectBuffer;
+import org.agrona.UnsafeApi;
 
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
@@ -37,12 +37,16 @@ public final class Lookahead {
     private final Orders orders;
     private final OrderSlab slab;
     private final BalanceTable balances;
-    private final int[] newNames = new int[COMMANDS];
     private final int[] accounts = new int[COMMANDS];
     private final int[] assets = new int[COMMANDS];
     private final int[] names = new int[COMMANDS];
     private final long[] ids = new long[COMMANDS];
     private final int[] slots = new int[2 * COMMANDS];
+    private final int[] hashes = new int[COMMANDS];
+    private final long[] homes = new long[COMMANDS];
+    private final int[] senders = new int[COMMANDS];
+    private int count;
+    private int homeCount;
     private int newCount;
     private int nameCount;
     private int idCount;
@@ -65,16 +69,17 @@ public final class Lookahead {
      * @param length the length of the command, including that header.
      */
     public void add(final DirectBuffer command, final int offset, final int length) {
-        if (length < BLOCK + CancelOrderDecoder.BLOCK_LENGTH || newCount + nameCount + idCount >= COMMANDS) {
+        if (length < BLOCK + CancelOrderDecoder.BLOCK_LENGTH || count == COMMANDS) {
             return;
         }
         final int block = offset + BLOCK;
         final int template = command.getShort(offset + MessageHeaderDecoder.templateIdEncodingOffset(), LITTLE_ENDIAN);
-        final Session session =
-            state.sessions().find(command.getInt(block + CommandHeaderDecoder.sessionEncodingOffset(), LITTLE_ENDIAN));
-        if (session == null) {
+        final int session = state.sessions()
+            .slotOf(command.getInt(block + CommandHeaderDecoder.sessionEncodingOffset(), LITTLE_ENDIAN));
+        if (session < 0) {
             return;
         }
+        senders[count++] = session;
         if (template == NewOrderDecoder.TEMPLATE_ID && length >= BLOCK + NewOrderDecoder.BLOCK_LENGTH) {
             addNew(session, command, block);
         } else if (template == CancelOrderDecoder.TEMPLATE_ID || template == AmendOrderDecoder.TEMPLATE_ID) {
@@ -82,19 +87,19 @@ public final class Lookahead {
         }
     }
 
-    private void addNew(final Session session, final DirectBuffer command, final int block) {
+    private void addNew(final int session, final DirectBuffer command, final int block) {
         final Instrument instrument = state.instruments()
             .find(command.getInt(block + CommandHeaderDecoder.instrumentEncodingOffset(), LITTLE_ENDIAN));
         if (instrument != null) {
             final int account = command.getInt(block + NewOrderDecoder.accountEncodingOffset(), LITTLE_ENDIAN);
             final boolean buys = command.getByte(block + NewOrderDecoder.sideEncodingOffset()) == Side.BUY.value();
-            accounts[newCount] = account == 0 ? state.accounts().idOf(session.account()) : account;
-            assets[newCount] = buys ? instrument.rules().quoteAsset() : instrument.rules().baseAsset();
-            newNames[newCount++] = name(session, command, block + NewOrderDecoder.clientOrderIdEncodingOffset());
+            accounts[newCount] = account == 0 ? state.accounts().idOf(state.sessions().at(session).account()) : account;
+            assets[newCount++] = buys ? instrument.rules().quoteAsset() : instrument.rules().baseAsset();
+            name(session, command, block + NewOrderDecoder.clientOrderIdEncodingOffset());
         }
     }
 
-    private void addExisting(final Session session, final DirectBuffer command, final int block) {
+    private void addExisting(final int session, final DirectBuffer command, final int block) {
         final long orderId = command.getLong(block + CancelOrderDecoder.orderIdEncodingOffset(), LITTLE_ENDIAN);
         if (orderId == 0) {
             names[nameCount++] = name(session, command, block + CancelOrderDecoder.clientOrderIdEncodingOffset());
@@ -103,13 +108,28 @@ public final class Lookahead {
         }
     }
 
-    private static int name(final Session session, final DirectBuffer command, final int offset) {
-        return Orders.nameHash(session.slot(),
+    /** Hashes a client order id, and notes its bucket. */
+    private int name(final int session, final DirectBuffer command, final int offset) {
+        final int hash = Orders.nameHash(session,
             command.getLong(offset, LITTLE_ENDIAN), command.getLong(offset + Long.BYTES, LITTLE_ENDIAN));
+        hashes[homeCount++] = hash;
+        return hash;
     }
 
     /** Loads what the added commands need, and forgets them. */
     public void load() {
+        for (int i = 0; i < homeCount; i++) {
+            homes[i] = orders.homeOf(hashes[i]);
+        }
+        // The shorter a loop is, the more of its misses the CPU has in flight.
+        long loaded = 0;
+        for (int i = 0; i < homeCount; i++) {
+            loaded += UnsafeApi.getLong(homes[i]);
+        }
+        for (int i = 0; i < count; i++) {
+            loaded += state.sessions().at(senders[i]).loadAhead();
+        }
+        sum += loaded;
         for (int i = 0; i < idCount; i++) {
             slots[slotCount++] = Math.max(0, state.findOrder(ids[i]));
         }
@@ -118,14 +138,12 @@ public final class Lookahead {
         }
         for (int i = 0; i < slotCount; i++) {
             slab.loadAhead(slots[i]);
-            sum += slab.number(slots[i]);
-        }
-        for (int i = 0; i < newCount; i++) {
-            sum += orders.guess(newNames[i]);
         }
         if (state.ledger().policy() != null) {
             loadBalances();
         }
+        count = 0;
+        homeCount = 0;
         newCount = 0;
         nameCount = 0;
         idCount = 0;
@@ -138,7 +156,7 @@ public final class Lookahead {
             sum += state.accounts().idOf(state.accounts().keyOf(accounts[i]));
         }
         for (int i = 0; i < slotCount; i++) {
-            sum += balances.availableIn((int) slab.funds(slots[i], OrderFunds.BALANCE_ROW) - 1);
+            sum += balances.availableIn(OrderFunds.balanceRow(slab.row(slots[i])));
         }
     }
 }

@@ -11,12 +11,14 @@ import io.everbook.engine.book.OrderId;
 import io.everbook.engine.command.IncomingCommand;
 import io.everbook.engine.event.EventFrame;
 import io.everbook.engine.extension.ExtensionWork;
+import io.everbook.engine.freeze.Freeze;
 import io.everbook.engine.gate.BusyCheck;
 import io.everbook.engine.gate.CommandGate;
 import io.everbook.engine.order.Pegs;
 import io.everbook.engine.phase.DueWork;
 import io.everbook.engine.policy.CheckedRisk;
 import io.everbook.engine.policy.PolicyFaults;
+import io.everbook.engine.risk.Positions;
 import io.everbook.engine.session.Session;
 import io.everbook.engine.snapshot.SnapshotCursor;
 import io.everbook.engine.snapshot.SnapshotReader;
@@ -56,6 +58,7 @@ public final class MatchingEngine {
     private final Pegs pegs;
     private final PendingWork work;
     private final ReduceOnlyOrders reductions;
+    private final Positions positions;
     private final BusyCheck busy;
     private final PolicyCommands policies;
     private final ExtensionWork extensionWork;
@@ -67,6 +70,7 @@ public final class MatchingEngine {
     private Limits limitsOfState;
     private EngineLimits limits;
     private int taken;
+    private Freeze lastFreeze;
 
     /**
      * Creates an engine in its genesis state, at logic version 1 unless the configuration names another.
@@ -94,6 +98,7 @@ public final class MatchingEngine {
         pegs = parts.pegs;
         work = state.work();
         reductions = parts.reductions;
+        positions = state.ledger().allPositions();
         busy = parts.busy;
         policies = parts.policies;
         extensionWork = parts.extensionWork;
@@ -212,7 +217,9 @@ public final class MatchingEngine {
         if (state.extensions().count() > 0) {
             extensionWork.endRecord();
         }
-        reductions.forgetChanged();
+        if (positions.hasNoted()) {
+            reductions.forgetChanged();
+        }
         frame.end();
     }
 
@@ -521,6 +528,18 @@ public final class MatchingEngine {
      */
     public void writeSnapshot(final long chain, final SnapshotSink sink) {
         new SnapshotWriter(state, sink::record).write(fullHash(), chain);
+    }
+
+    /**
+     * {@return the present state, for a snapshot on another thread} The time that this call takes does not depend on
+     * the number of orders, accounts or sessions.
+     *
+     * @hidden
+     */
+    @Internal
+    public FrozenState freeze() {
+        lastFreeze = new Freeze(lastFreeze);
+        return new FrozenState(state, lastFreeze);
     }
 
     /**

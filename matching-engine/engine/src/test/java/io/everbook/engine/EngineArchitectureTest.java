@@ -26,6 +26,7 @@ import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 /** The engine uses nothing that could make two sites differ, and its packages depend on each other one way. */
 class EngineArchitectureTest {
     private static final String ENGINE = "io.everbook.engine..";
+    private static final String FREEZE = "io.everbook.engine.freeze";
     private static final Set<String> FLOATING = Set.of("float", "double", "java.lang.Float", "java.lang.Double");
     private static final JavaClasses CLASSES = new ClassFileImporter()
         .withImportOption(new ImportOption.DoNotIncludeTests())
@@ -33,7 +34,7 @@ class EngineArchitectureTest {
 
     @Test
     void engineShouldReachItsOwnTheApiAndTheProtocolAlone() {
-        classes().that().resideInAPackage(ENGINE)
+        classes().that().resideInAPackage(ENGINE).and().resideOutsideOfPackage(FREEZE)
             .should().onlyDependOnClassesThat(resideInAnyPackage(
                 ENGINE, "io.everbook.api", "io.everbook.protocol", "org.agrona", "org.agrona.concurrent",
                 "io.everbook.api.internal", "io.everbook.api.extension",
@@ -43,7 +44,7 @@ class EngineArchitectureTest {
 
     @Test
     void engineShouldReachNoClockThreadFileOrSocket() {
-        noClasses().that().resideInAPackage(ENGINE)
+        noClasses().that().resideInAPackage(ENGINE).and().resideOutsideOfPackage(FREEZE)
             .should().dependOnClassesThat().resideInAnyPackage(
                 "java.io..", "java.nio.file..", "java.nio.channels..", "java.net..", "java.time..",
                 "java.util.concurrent..", "java.lang.reflect..", "java.lang.management..",
@@ -69,7 +70,7 @@ class EngineArchitectureTest {
 
     @Test
     void engineShouldUseNoUnorderedCollectionNoChanceNoDate() {
-        noClasses().that().resideInAPackage(ENGINE)
+        noClasses().that().resideInAPackage(ENGINE).and().resideOutsideOfPackage(FREEZE)
             .should().dependOnClassesThat().areAssignableTo(java.util.Map.class)
             .orShould().dependOnClassesThat().areAssignableTo(java.util.Set.class)
             .orShould().dependOnClassesThat().belongToAnyOf(

@@ -6,10 +6,9 @@ import io.everbook.engine.session.Connections;
 import io.everbook.engine.session.Session;
 import io.everbook.engine.table.DueTimes;
 import io.everbook.engine.table.IdIndex;
+import io.everbook.engine.table.ObjectTable;
 import io.everbook.engine.table.Words;
 
-import java.util.ArrayList;
-import java.util.List;
 import java.util.function.IntConsumer;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
@@ -26,10 +25,10 @@ public final class Access {
     private final Approvals approvals = new Approvals();
     private final RecoveryApprovals recovery = new RecoveryApprovals();
     private final RevokedKeys revoked = new RevokedKeys();
-    private final IdIndex index = new IdIndex();
-    private final List<Terms> terms = new ArrayList<>();
+    private final transient IdIndex index = new IdIndex();
+    private final ObjectTable<Terms> terms = new ObjectTable<>();
     /** Participants whose terms have changed since they were last taken; not part of the state. */
-    private final DueTimes changedTerms = new DueTimes();
+    private final transient DueTimes changedTerms = new DueTimes();
     private long changes;
     private long dismissals;
 
@@ -132,7 +131,7 @@ public final class Access {
         final int place = index.find(next.participant());
         if (place == IdIndex.MISSING) {
             index.put(next.participant(), terms.size());
-            terms.add(next);
+            terms.set(terms.size(), next);
         } else {
             terms.set(place, next);
         }

@@ -1,5 +1,6 @@
 package io.everbook.engine.access;
 
+import io.everbook.engine.freeze.Freeze;
 import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,7 +15,7 @@ import java.util.function.ToLongFunction;
  *
  * @param <T> the type of the elements.
  */
-public final class IndexedList<T> extends AbstractList<T> {
+public final class IndexedList<T> extends AbstractList<T> implements Freeze.Shared {
     private final ToLongFunction<T> keyOf;
     private final Tree<T> byRank;
     private final Tree<T> byKey;

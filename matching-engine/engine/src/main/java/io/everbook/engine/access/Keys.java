@@ -20,10 +20,10 @@ public final class Keys {
     public static final int PER_PARTICIPANT = 64;
 
     /** Key ids by the hash of their proofs. */
-    private final Groups byProof = new Groups();
+    private final transient Groups byProof = new Groups();
     /** Ranked by id. */
     private IndexedList<ParticipantKey> keys = IndexedList.from(List.of(), Keys::indexKey);
-    private final IntPredicate isCustomer;
+    private final transient IntPredicate isCustomer;
     private IndexedList<ParticipantKey> ofFirms = keys;
     private int lastId;
 

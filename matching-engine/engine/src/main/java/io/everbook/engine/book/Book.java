@@ -10,15 +10,17 @@ public final class Book {
     private static final int BUY = Side.BUY.value();
 
     private final OrderSlab orders;
+    private final LevelSlab levels;
     /** Bids, then asks. A branch on the side would often be mispredicted. */
     private final BookSide[] sides;
     private final OrderQueue marketBuys;
     private final OrderQueue marketSells;
     private final OrderQueue parked;
-    private final ParkedCounts parkedCounts;
+    private final transient ParkedCounts parkedCounts;
 
     Book(final long tickSize, final OrderSlab orders, final LevelSlab levels, final ParkedCounts parkedCounts) {
         this.orders = orders;
+        this.levels = levels;
         this.parkedCounts = parkedCounts;
         sides = new BookSide[] {
             new BookSide(Side.BUY, tickSize, orders, levels), new BookSide(Side.SELL, tickSize, orders, levels)};
@@ -73,11 +75,12 @@ public final class Book {
      * @param order the slot of an order whose side, price and open quantity are set.
      */
     public void rest(final int order) {
-        orders.set(order, OrderSlab.RESTING);
-        if (orders.isMarket(order)) {
-            market(orders.side(order)).append(order);
+        final long row = orders.editRow(order);
+        OrderRow.set(row, OrderSlab.RESTING);
+        if (OrderRow.isAnyOf(row, OrderSlab.MARKET)) {
+            market(OrderRow.side(row)).append(order);
         } else {
-            side(orders.side(order)).append(order);
+            side(OrderRow.side(row)).append(order, row);
         }
     }
 
@@ -87,12 +90,13 @@ public final class Book {
      * @param order the slot of the order, whose open quantity must be unchanged.
      */
     public void remove(final int order) {
-        if (orders.isMarket(order)) {
-            market(orders.side(order)).remove(order);
+        final long row = orders.editRow(order);
+        if (OrderRow.isAnyOf(row, OrderSlab.MARKET)) {
+            market(OrderRow.side(row)).remove(order);
         } else {
-            side(orders.side(order)).remove(order);
+            side(OrderRow.side(row)).remove(order, OrderRow.level(row));
         }
-        orders.clear(order, OrderSlab.RESTING | OrderSlab.HIDDEN);
+        OrderRow.clear(row, OrderSlab.RESTING | OrderSlab.HIDDEN);
     }
 
     /**
@@ -133,8 +137,9 @@ public final class Book {
      * @param quantity the filled quantity, at most the open quantity.
      */
     public void fill(final int order, final long quantity) {
-        orders.fill(order, quantity);
-        decrease(order, quantity);
+        final long row = orders.editRow(order);
+        OrderRow.fill(row, quantity);
+        levels.decrease(OrderRow.level(row), quantity);
     }
 
     /**
@@ -158,16 +163,6 @@ public final class Book {
     public void lower(final int order, final long quantity) {
         final long less = orders.quantity(order) - quantity;
         orders.terms(order, orders.price(order), quantity, orders.leaves(order) - less);
-        decrease(order, less);
-    }
-
-    private void decrease(final int order, final long quantity) {
-        if (!orders.isAnyOf(order, OrderSlab.RESTING)) {
-            parked.decrease(quantity);
-        } else if (orders.isMarket(order)) {
-            market(orders.side(order)).decrease(quantity);
-        } else {
-            side(orders.side(order)).decrease(order, quantity);
-        }
+        levels.decrease(orders.level(order), less);
     }
 }

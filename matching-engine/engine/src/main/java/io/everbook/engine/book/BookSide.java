@@ -18,8 +18,8 @@ public final class BookSide {
     private final long mask;
     private final OrderSlab orders;
     private final LevelSlab levels;
-    private final LevelMap map;
-    private final HiddenLevels hiddenLevels;
+    private final transient LevelMap map;
+    private final transient HiddenLevels hiddenLevels;
     private int hiddenOrders;
     private int best = NONE;
     private int worst = NONE;
@@ -193,15 +193,15 @@ public final class BookSide {
         top = orderId;
     }
 
-    void append(final int order) {
-        final long price = orders.price(order);
+    void append(final int order, final long row) {
+        final long price = OrderRow.price(row);
         final long rank = key(price) - mask;
         if (!map.isOnGrid(rank)) {
             map.refine(rank, best, depth);
         }
         final int found = map.find(rank);
         final int level = found == NONE ? open(price, rank) : found;
-        final boolean hidden = orders.isAnyOf(order, OrderSlab.HIDDEN);
+        final boolean hidden = OrderRow.isAnyOf(row, OrderSlab.HIDDEN);
         if (hidden || hiddenOrders > 0) {
             hiddenOrders += hidden ? 1 : 0;
             hiddenLevels.append(level, order);
@@ -211,14 +211,10 @@ public final class BookSide {
         }
     }
 
-    void remove(final int order) {
-        final int level = orders.level(order);
+    void remove(final int order, final int level) {
         if (hiddenOrders > 0) {
             removeBesideHidden(level, order);
-            return;
-        }
-        levels.remove(level, order);
-        if (levels.count(level) == 0) {
+        } else if (levels.remove(level, order) == 0) {
             close(level);
             levels.free(level);
         }
@@ -241,10 +237,6 @@ public final class BookSide {
         final int level = orders.level(order);
         hiddenLevels.remove(level, order);
         hiddenLevels.append(level, order);
-    }
-
-    void decrease(final int order, final long quantity) {
-        levels.decrease(orders.level(order), quantity);
     }
 
     private int open(final long price, final long rank) {

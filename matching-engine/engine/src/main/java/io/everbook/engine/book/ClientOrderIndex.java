@@ -17,6 +17,8 @@ final class ClientOrderIndex {
     private static final int BUCKET_BITS = 10;
     /** Enough for four times the largest number of orders. Only colliding hashes make a segment double beyond it. */
     private static final int MAX_DEPTH = 14;
+    /** Clients usually count their ids. A run of consecutive ids gets adjacent buckets, which the CPU loads ahead. */
+    private static final long RUN = 127;
     private static final long MULTIPLIER_1 = 0x9E3779B185EBCA87L;
     private static final long MULTIPLIER_2 = 0xC2B2AE3D27D4EB4FL;
     private static final long MULTIPLIER_3 = 0x165667B19E3779F9L;
@@ -45,6 +47,10 @@ final class ClientOrderIndex {
         return segment(hash).find(hash, session, high, low);
     }
 
+    long home(final int hash) {
+        return segment(hash).home(hash);
+    }
+
     int guess(final int hash) {
         return segment(hash).guess(hash);
     }
@@ -63,13 +69,14 @@ final class ClientOrderIndex {
     }
 
     int hash(final int order) {
-        return hash(orders.session(order), orders.clientIdHigh(order), orders.clientIdLow(order));
+        final long row = orders.row(order);
+        return hash(OrderRow.session(row), OrderRow.clientIdHigh(row), OrderRow.clientIdLow(row));
     }
 
     static int hash(final int session, final long high, final long low) {
-        long h = low * MULTIPLIER_1 ^ Long.rotateLeft(high * MULTIPLIER_2, 32) ^ session * MULTIPLIER_3;
+        long h = (low & ~RUN) * MULTIPLIER_1 ^ Long.rotateLeft(high * MULTIPLIER_2, 32) ^ session * MULTIPLIER_3;
         h = (h ^ (h >>> 32)) * MULTIPLIER_1;
-        return (int) (h >>> 32);
+        return (int) ((h >>> 32) + (low & RUN));
     }
 
     private ClientOrderSegment segment(final int hash) {

@@ -1,6 +1,7 @@
 package io.everbook.engine.book;
 
 import io.everbook.engine.table.Invariant;
+import org.agrona.UnsafeApi;
 
 import java.util.function.IntConsumer;
 
@@ -28,6 +29,8 @@ final class ClientOrderSegment extends OffHeapTable {
     private final int buckets;
     private final int depth;
     private final int capacity;
+    /** The address of the first bucket. A segment is one block, and is not part of a snapshot. */
+    private final long first;
     private int size;
 
     ClientOrderSegment(final OrderSlab orders, final int buckets, final int capacity, final int depth) {
@@ -36,6 +39,7 @@ final class ClientOrderSegment extends OffHeapTable {
         this.buckets = buckets;
         this.capacity = capacity;
         this.depth = depth;
+        first = at(0);
     }
 
     int buckets() {
@@ -56,56 +60,63 @@ final class ClientOrderSegment extends OffHeapTable {
     }
 
     int find(final int hash, final int session, final long high, final long low) {
-        final int home = bucket(hash);
-        final long alike = alike(home, hash);
-        if ((alike | passed(home)) == 0) {
+        final long home = home(hash);
+        final long control = UnsafeApi.getLong(home);
+        final long alike = alike(control, hash);
+        if ((alike | control >>> PASSED_SHIFT) == 0) {
             return OrderSlab.NONE;
         }
         final int first = alike == 0 ? OrderSlab.NONE : order(home, alike);
         return alike != 0 && isNamed(first, session, high, low) ? first : search(hash, session, high, low);
     }
 
+    /** Returns the address of the bucket with which a search begins. It is valid until an order is added. */
+    long home(final int hash) {
+        return first + (long) (hash & buckets - 1) * BUCKET_LENGTH;
+    }
+
     /** Returns the first order that may have the hash, or else slot 0. It has no branch on what it loads. */
     int guess(final int hash) {
-        final long alike = alike(bucket(hash), hash);
-        return order(bucket(hash), alike | 1L << PASSED_SHIFT - 1) & (int) (-alike >> Long.SIZE - 1);
+        final long alike = alike(UnsafeApi.getLong(home(hash)), hash);
+        return order(home(hash), alike | 1L << PASSED_SHIFT - 1) & (int) (-alike >> Long.SIZE - 1);
     }
 
     private int search(final int hash, final int session, final long high, final long low) {
         boolean goesOn = true;
         for (int step = 0; goesOn && step < buckets; step++) {
-            final int bucket = bucket(hash + step);
-            for (long alike = alike(bucket, hash); alike != 0; alike &= alike - 1) {
+            final long bucket = home(hash + step);
+            for (long alike = alike(UnsafeApi.getLong(bucket), hash); alike != 0; alike &= alike - 1) {
                 if (isNamed(order(bucket, alike), session, high, low)) {
                     return order(bucket, alike);
                 }
             }
-            goesOn = passed(bucket) != 0;
+            goesOn = UnsafeApi.getLong(bucket) >>> PASSED_SHIFT != 0;
         }
         return OrderSlab.NONE;
     }
 
     void add(final int hash, final int order) {
         size++;
-        final int bucket = free(bucket(hash)) != 0 ? bucket(hash) : passFull(bucket(hash));
+        final long bucket = free(home(hash)) != 0 ? home(hash) : passFull(hash);
         final int place = place(free(bucket));
-        control(bucket, control(bucket) | tag(hash) << place * Byte.SIZE);
-        putInt(bucket, offset(place), order << Byte.SIZE | getInt(bucket, offset(place)) & (int) BYTE);
+        UnsafeApi.putLong(bucket, UnsafeApi.getLong(bucket) | tag(hash) << place * Byte.SIZE);
+        final long entry = bucket + offset(place);
+        UnsafeApi.putInt(entry, order << Byte.SIZE | UnsafeApi.getByte(entry) & (int) BYTE);
     }
 
-    private int passFull(final int home) {
-        int bucket = home;
-        while (free(bucket) == 0) {
-            countPassed(bucket, 1);
-            bucket = bucket(bucket + 1);
+    private long passFull(final int hash) {
+        int step = 0;
+        while (free(home(hash + step)) == 0) {
+            countPassed(home(hash + step++), 1);
         }
-        return bucket;
+        return home(hash + step);
     }
 
     void remove(final int hash, final int order) {
-        final long alike = alike(bucket(hash), hash);
-        if (alike != 0 && order(bucket(hash), alike) == order) {
-            vacate(bucket(hash), alike);
+        final long home = home(hash);
+        final long alike = alike(UnsafeApi.getLong(home), hash);
+        if (alike != 0 && order(home, alike) == order) {
+            vacate(home, alike);
         } else {
             Invariant.that(searchAndRemove(hash, order), "order to remove is not in the index", order);
         }
@@ -113,8 +124,8 @@ final class ClientOrderSegment extends OffHeapTable {
 
     private boolean searchAndRemove(final int hash, final int order) {
         for (int step = 0; step < buckets; step++) {
-            final int bucket = bucket(hash + step);
-            for (long alike = alike(bucket, hash); alike != 0; alike &= alike - 1) {
+            final long bucket = home(hash + step);
+            for (long alike = alike(UnsafeApi.getLong(bucket), hash); alike != 0; alike &= alike - 1) {
                 if (order(bucket, alike) == order) {
                     vacate(bucket, alike);
                     return true;
@@ -125,33 +136,30 @@ final class ClientOrderSegment extends OffHeapTable {
         return false;
     }
 
-    private void vacate(final int bucket, final long places) {
-        control(bucket, control(bucket) & ~(BYTE << place(places) * Byte.SIZE));
+    private void vacate(final long bucket, final long places) {
+        UnsafeApi.putLong(bucket, UnsafeApi.getLong(bucket) & ~(BYTE << place(places) * Byte.SIZE));
         size--;
     }
 
     /** The count saturates at the maximum of its byte. */
-    private void countPassed(final int bucket, final long change) {
-        control(bucket, control(bucket) + (passed(bucket) == BYTE ? 0 : change << PASSED_SHIFT));
-    }
-
-    private long passed(final int bucket) {
-        return control(bucket) >>> PASSED_SHIFT;
+    private static void countPassed(final long bucket, final long change) {
+        final long control = UnsafeApi.getLong(bucket);
+        UnsafeApi.putLong(bucket, control + (control >>> PASSED_SHIFT == BYTE ? 0 : change << PASSED_SHIFT));
     }
 
     /** Returns a mask of the entries that may have the hash, using the highest bit of each entry's byte. */
-    private long alike(final int bucket, final int hash) {
-        final long difference = control(bucket) ^ tag(hash) * LOW_BITS;
+    private static long alike(final long control, final int hash) {
+        final long difference = control ^ tag(hash) * LOW_BITS;
         return difference - LOW_BITS & ~difference & TAKEN;
     }
 
-    private long free(final int bucket) {
-        return ~control(bucket) & TAKEN;
+    private static long free(final long bucket) {
+        return ~UnsafeApi.getLong(bucket) & TAKEN;
     }
 
     /** Returns the order of the first entry in the mask. */
-    private int order(final int bucket, final long places) {
-        return getInt(bucket, offset(place(places))) >>> Byte.SIZE;
+    private static int order(final long bucket, final long places) {
+        return UnsafeApi.getInt(bucket + offset(place(places))) >>> Byte.SIZE;
     }
 
     /** An order is read together with the byte before it. */
@@ -159,20 +167,8 @@ final class ClientOrderSegment extends OffHeapTable {
         return Long.BYTES + place * ORDER_BYTES;
     }
 
-    private long control(final int bucket) {
-        return get(bucket, 0);
-    }
-
-    private void control(final int bucket, final long word) {
-        put(bucket, 0, word);
-    }
-
     private static int place(final long places) {
         return Long.numberOfTrailingZeros(places) >>> 3;
-    }
-
-    private int bucket(final int hash) {
-        return hash & buckets - 1;
     }
 
     private static long tag(final int hash) {
@@ -181,14 +177,15 @@ final class ClientOrderSegment extends OffHeapTable {
 
     private boolean isNamed(final int order, final int session, final long high, final long low) {
         orders.loadAhead(order);
-        return orders.clientIdLow(order) == low && orders.clientIdHigh(order) == high
-            && orders.session(order) == session;
+        final long row = orders.row(order);
+        return OrderRow.clientIdLow(row) == low && OrderRow.clientIdHigh(row) == high
+            && OrderRow.session(row) == session;
     }
 
     void forEach(final IntConsumer action) {
         for (int bucket = 0; bucket < buckets; bucket++) {
-            for (long taken = control(bucket) & TAKEN; taken != 0; taken &= taken - 1) {
-                action.accept(order(bucket, taken));
+            for (long taken = get(bucket, 0) & TAKEN; taken != 0; taken &= taken - 1) {
+                action.accept(order(at(bucket), taken));
             }
         }
     }

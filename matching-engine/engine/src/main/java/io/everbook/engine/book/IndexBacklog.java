@@ -5,87 +5,105 @@ import io.everbook.engine.table.LongTable;
 import java.util.function.IntConsumer;
 
 /**
- * The orders that an index by owner does not contain yet. It is a ring of the last {@link #SIZE} entries, in which each
- * owner's entries form a chain. A query therefore pays only for its own owner's orders. An order that is still waiting
- * when its place is reused is indexed then. Each owner's orders are always indexed oldest first.
+ * The live orders that the indexes by owner may not contain yet. It is a ring of the latest entries, in which those of
+ * each session and of each account form a chain. A query therefore pays only for its own owner's orders. The oldest
+ * order is indexed when its place is reused, or when a quarter of the ring is waiting, which bounds a query's work.
  *
- * <p>Entering an order writes to consecutive addresses, and ending it clears one bit in 8 KiB, so neither misses the
- * cache.
+ * <p>Entering an order writes one word after the last, and ending it clears one bit.
  */
 final class IndexBacklog {
-    static final int SIZE = 1 << Character.SIZE;
-    /** The first entry number. An owner that never had an entry then looks like one whose entry has left the ring. */
-    static final long FIRST_ENTRY = SIZE;
+    /** A chain, as the position of its distances in an entry. The order's slot is above both. */
+    static final int OF_SESSION = 0;
+    static final int OF_ACCOUNT = 20;
 
-    private final IntConsumer index;
-    private final int[] orders = new int[SIZE];
-    /** The distance to the owner's previous entry, or 0 if that is too far back or indexed. */
-    private final char[] distances = new char[SIZE];
-    private final long[] waiting = new long[SIZE / Long.SIZE];
+    private static final int SLOT_SHIFT = 2 * OF_ACCOUNT;
+    private static final long DISTANCE = (1 << OF_ACCOUNT) - 1;
+
+    private final IntConsumer indexFully;
+    /** A distance leads to the owner's previous entry, and is 0 if that is too far back or indexed. */
+    private final long[] entries;
+    private final long[] waiting;
     /** Each owner's newest entry since it was last caught up. */
-    private final LongTable newestOfOwner = new LongTable();
-    private long newest = FIRST_ENTRY;
+    private final LongTable newestOfSession = new LongTable();
+    private final LongTable newestOfAccount = new LongTable();
+    private long newest;
+    /** No entry before this one is waiting. */
+    private long oldest;
+    private int count;
 
-    IndexBacklog(final IntConsumer index) {
-        this.index = index;
+    /** The size is a power of two from 64 to 2^20. The consumer adds an order to the indexes that lack it. */
+    IndexBacklog(final int size, final IntConsumer indexFully) {
+        this.indexFully = indexFully;
+        entries = new long[size];
+        waiting = new long[size / Long.SIZE];
+        // An owner that never had an entry then looks like one whose entry has left the ring.
+        newest = size;
     }
 
-    /** Frees the place of the next entry. It must be called for every entry, including those without an owner. */
-    void advanceTo(final long entry) {
-        catchUp(entry - SIZE);
+    /** Adds an order, and returns its entry number, which is higher than all earlier ones. */
+    long add(final int order, final int session, final int account) {
+        final long entry = newest + 1;
+        if (count == entries.length >>> 2 || isWaiting(entry)) {
+            indexOldest();
+        }
+        entries[place(entry)] = (long) order << SLOT_SHIFT | distance(newestOfSession, session, entry) << OF_SESSION
+            | distance(newestOfAccount, account, entry) << OF_ACCOUNT;
+        waiting[place(entry) >>> 6] |= 1L << entry;
+        count++;
         newest = entry;
+        return entry;
     }
 
-    /** Puts an order at the place of the newest entry. */
-    void add(final int owner, final int order) {
-        final long distance = newest - newestOfOwner.get(owner);
-        final int place = place(newest);
-        newestOfOwner.set(owner, newest);
-        orders[place] = order;
-        distances[place] = (char) (distance < SIZE ? distance : 0);
-        waiting[place / Long.SIZE] |= 1L << place;
+    private long distance(final LongTable newestOf, final int owner, final long entry) {
+        final long distance = entry - newestOf.replace(owner, entry);
+        return distance < entries.length ? distance : 0;
     }
 
-    boolean isWaiting(final long entry) {
-        return isInRing(entry) && (waiting[place(entry) / Long.SIZE] & 1L << entry) != 0;
+    /** Removes an entry that is waiting. */
+    void remove(final long entry) {
+        waiting[place(entry) >>> 6] &= ~(1L << entry);
+        count--;
     }
 
-    /** Returns false if the entry was not waiting. */
-    boolean remove(final long entry) {
-        final boolean wasWaiting = isWaiting(entry);
-        if (wasWaiting) {
-            waiting[place(entry) / Long.SIZE] &= ~(1L << entry);
+    /** Returns the number of waiting orders. */
+    int count() {
+        return count;
+    }
+
+    /** Indexes the oldest waiting order, of which there must be one. */
+    void indexOldest() {
+        long entry = Math.max(oldest, newest - entries.length + 1);
+        while (waiting[place(entry) >>> 6] >>> entry == 0) {
+            entry = (entry | Long.SIZE - 1) + 1;
         }
-        return wasWaiting;
+        entry += Long.numberOfTrailingZeros(waiting[place(entry) >>> 6] >>> entry);
+        oldest = entry;
+        remove(entry);
+        indexFully.accept(order(entry));
     }
 
-    /** Indexes an entry if it is waiting. No older entry of its owner may be waiting. */
-    void catchUp(final long entry) {
-        if (remove(entry)) {
-            index.accept(orders[place(entry)]);
-        }
-    }
-
-    /** Indexes all waiting orders of an owner. */
-    void catchUpOwner(final int owner) {
-        if (isInRing(newestOfOwner.get(owner))) {
-            long entry = reverseChain(newestOfOwner.get(owner));
-            newestOfOwner.set(owner, 0);
-            catchUp(entry);
-            while (distances[place(entry)] != 0) {
-                entry += distances[place(entry)];
-                catchUp(entry);
+    /** Passes an owner's waiting orders that earlier calls have not passed, oldest first. They keep waiting. */
+    void catchUp(final int chain, final int owner, final IntConsumer index) {
+        final LongTable newestOf = chain == OF_SESSION ? newestOfSession : newestOfAccount;
+        if (isInRing(newestOf.get(owner))) {
+            long entry = reverse(chain, newestOf.get(owner));
+            newestOf.set(owner, 0);
+            for (long step = -1; step != 0; entry += step) {
+                if (isWaiting(entry)) {
+                    index.accept(order(entry));
+                }
+                step = entries[place(entry)] >>> chain & DISTANCE;
             }
         }
     }
 
     /** Makes the distances of a chain lead to the newer entries, and returns its oldest entry. */
-    private long reverseChain(final long last) {
+    private long reverse(final int chain, final long last) {
         long entry = last;
-        char toNewer = 0;
+        long toNewer = 0;
         while (true) {
-            final char toOlder = distances[place(entry)];
-            distances[place(entry)] = toNewer;
+            final long toOlder = entries[place(entry)] >>> chain & DISTANCE;
+            entries[place(entry)] ^= (toOlder ^ toNewer) << chain;
             if (toOlder == 0 || !isInRing(entry - toOlder)) {
                 return entry;
             }
@@ -94,11 +112,19 @@ final class IndexBacklog {
         }
     }
 
-    private boolean isInRing(final long entry) {
-        return newest - entry < SIZE;
+    private int order(final long entry) {
+        return (int) (entries[place(entry)] >>> SLOT_SHIFT);
     }
 
-    private static int place(final long entry) {
-        return (int) entry & SIZE - 1;
+    private boolean isWaiting(final long entry) {
+        return (waiting[place(entry) >>> 6] & 1L << entry) != 0;
+    }
+
+    private boolean isInRing(final long entry) {
+        return newest - entry < entries.length;
+    }
+
+    private int place(final long entry) {
+        return (int) entry & entries.length - 1;
     }
 }

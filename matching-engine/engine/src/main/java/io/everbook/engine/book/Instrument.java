@@ -14,20 +14,19 @@ public final class Instrument {
     private final int slot;
     private final int id;
     private final Book book;
-    private final Stops stops;
+    private final transient Stops stops;
     private final PeggedOrders pegged;
     private final Breaker breaker = new Breaker();
     private final AuctionBounds auctionBounds = new AuctionBounds();
     private final long[] settings = new long[KeyedSetting.ALL.size()];
     private Filters filters;
-    private Grid ticks;
-    private Grid lots;
+    private transient Grid ticks;
+    private transient Grid lots;
     private InstrumentRules rules = InstrumentRules.NONE;
     private InstrumentTerms terms = InstrumentTerms.NONE;
     private Ownership ownership;
     private boolean cleared;
     private boolean hasTerms;
-    private boolean checksEntry;
     private InstrumentState state;
     private boolean collecting;
     private boolean removed;
@@ -109,7 +108,6 @@ public final class Instrument {
     /** Replaces the trading rules. */
     public void rules(final InstrumentRules changed) {
         rules = changed;
-        deriveChecks();
     }
 
     /** {@return the value of a keyed setting, or its default} */
@@ -120,16 +118,6 @@ public final class Instrument {
 
     void setting(final KeyedSetting setting, final long value) {
         settings[setting.ordinal()] = value;
-        deriveChecks();
-    }
-
-    /** {@return whether any setting has a value that a plain limit order must be checked against} */
-    public boolean checksEntry() {
-        return checksEntry;
-    }
-
-    private void deriveChecks() {
-        checksEntry = InstrumentRules.SETTINGS.affectsEntry(rules) || Settings.affectEntry(settings);
     }
 
     /** {@return the scale, the tick table and the auction price options} */

@@ -47,11 +47,11 @@ public record InstrumentRules(
     public static final long NO_PRICE = Long.MIN_VALUE;
     /** The settings. The command and the event have the same layout as the snapshot, from their first rule on. */
     public static final SettingTable<InstrumentRules> SETTINGS = new SettingTable<>(List.of(
-        Row.ofEntry("min-notional", Type.MONEY, InstrumentRulesStateDecoder.minNotionalEncodingOffset(),
+        Row.of("min-notional", Type.MONEY, InstrumentRulesStateDecoder.minNotionalEncodingOffset(),
             InstrumentRules::minNotional, "The smallest value of an order; 0 means no minimum."),
         Row.of("reference-price", Type.PRICE, InstrumentRulesStateDecoder.staticPriceEncodingOffset(),
             InstrumentRules::staticPrice, "The reference price before the first trade (BND-1)."),
-        Row.ofEntry("entry-band", Type.BAND, InstrumentRulesStateDecoder.entryBandEncodingOffset(),
+        Row.of("entry-band", Type.BAND, InstrumentRulesStateDecoder.entryBandEncodingOffset(),
             InstrumentRules::entryBand, "The price band for new limit prices; 0 means no band (BND-1)."),
         Row.of("execution-band", Type.BAND, InstrumentRulesStateDecoder.executionBandEncodingOffset(),
             InstrumentRules::executionBand, "The price band for trades; 0 means no band (BND-1)."),
@@ -70,7 +70,7 @@ public record InstrumentRules(
             rules -> rules.allocation.value(), "How the orders at one price share a trade (ALC-1)."),
         Row.of("min-allocation", Type.QUANTITY, InstrumentRulesStateDecoder.minAllocationEncodingOffset(),
             InstrumentRules::minAllocation, "The smallest pro rata share (ALC-2)."),
-        Row.ofEntry("max-open-orders", Type.NUMBER, InstrumentRulesStateDecoder.maxOpenOrdersEncodingOffset(),
+        Row.of("max-open-orders", Type.NUMBER, InstrumentRulesStateDecoder.maxOpenOrdersEncodingOffset(),
             InstrumentRules::maxOpenOrders, "The limit of live orders per account; 0 means no limit."),
         Row.of("max-triggered-stops", new Type(Kind.NUMBER, Integer.BYTES, 0, 10_000),
             InstrumentRulesStateDecoder.maxElectionsEncodingOffset(),

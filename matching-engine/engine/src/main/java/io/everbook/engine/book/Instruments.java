@@ -1,18 +1,17 @@
 package io.everbook.engine.book;
 
 import io.everbook.engine.table.IdIndex;
+import io.everbook.engine.table.ObjectTable;
 import io.everbook.protocol.InstrumentState;
-
-import java.util.Arrays;
 
 /** All instruments, in slots in the order in which they were defined. */
 public final class Instruments {
     private final IdIndex index = new IdIndex();
     private final Orders orders;
     private final LevelSlab levels;
-    private final ParkedCounts parkedCounts;
+    private final transient ParkedCounts parkedCounts;
     private int bound;
-    private Instrument[] instruments = new Instrument[16];
+    private final ObjectTable<Instrument> instruments = new ObjectTable<>();
     private int count;
 
     /**
@@ -62,8 +61,8 @@ public final class Instruments {
      * @return the instrument, or null if it is unknown or removed.
      */
     public Instrument find(final int id) {
-        final int slot = index.find(id);
-        return slot == IdIndex.MISSING || instruments[slot].isRemoved() ? null : instruments[slot];
+        final Instrument instrument = ofId(id);
+        return instrument == null || instrument.isRemoved() ? null : instrument;
     }
 
     /**
@@ -73,7 +72,7 @@ public final class Instruments {
      */
     public Instrument ofId(final int id) {
         final int slot = index.find(id);
-        return slot == IdIndex.MISSING ? null : instruments[slot];
+        return slot == IdIndex.MISSING ? null : instruments.get(slot);
     }
 
     /**
@@ -91,7 +90,7 @@ public final class Instruments {
      * @param slot below {@link #count()}.
      */
     public Instrument at(final int slot) {
-        return instruments[slot];
+        return instruments.get(slot);
     }
 
     /**
@@ -101,13 +100,10 @@ public final class Instruments {
      * @param state it starts in.
      */
     public Instrument add(final int id, final Instrument.Filters filters, final InstrumentState state) {
-        if (count == instruments.length) {
-            instruments = Arrays.copyOf(instruments, count * 2);
-        }
         final Instrument instrument = new Instrument(
             count, id, filters, state, new Book(filters.tickSize(), orders.slab(), levels, parkedCounts),
             new Stops(orders.slab(), orders.specials()), new PeggedOrders(orders.specials()));
-        instruments[count] = instrument;
+        instruments.set(count, instrument);
         index.put(id, count);
         count++;
         return instrument;

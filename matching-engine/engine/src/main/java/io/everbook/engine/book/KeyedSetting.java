@@ -10,21 +10,21 @@ import java.util.List;
  * file and the manual follow from it. A stored value of 0 means that the setting is not set.
  */
 public enum KeyedSetting {
-    ORDER_LIMITS(SettingKey.ORDER_LIMITS, Scope.INSTRUMENT, 0, OrderLimits.ALL, Feature.SIZE_LIMITS, false,
+    ORDER_LIMITS(SettingKey.ORDER_LIMITS, Scope.INSTRUMENT, 0, OrderLimits.ALL, Feature.SIZE_LIMITS,
         "A list of `minimums-on-market`, `min-notional-on-amend`, `close-below-minimums`, `fee-within-amount` (SIZ-2 to"
             + " SIZ-5) and `fee-in-received-asset` (FEE-2)."),
     MAX_ICEBERG_PARTS(SettingKey.MAX_ICEBERG_PARTS, Scope.INSTRUMENT, 100, SetOrderLimits.MAX_ICEBERG_PARTS,
-        Feature.ORDER_COUNT_LIMITS, false, "The most parts of an iceberg (ICE-3)."),
+        Feature.ORDER_COUNT_LIMITS, "The most parts of an iceberg (ICE-3)."),
     MAX_PARKED_ORDERS(SettingKey.MAX_PARKED_ORDERS, Scope.INSTRUMENT_OR_ACCOUNT, 200, SetOrderLimits.NO_LIMIT,
-        Feature.ORDER_COUNT_LIMITS, false, "The most stops and pending legs of an account in an instrument (STP-5)."),
+        Feature.ORDER_COUNT_LIMITS, "The most stops and pending legs of an account in an instrument (STP-5)."),
     MAX_PEGGED_ORDERS(SettingKey.MAX_PEGGED_ORDERS, Scope.INSTRUMENT_OR_ACCOUNT, 20, PeggedOrders.MOST,
-        Feature.ACCOUNT_SHARES, false, "The most repricing pegs of an account in an instrument (SHR-1)."),
+        Feature.ACCOUNT_SHARES, "The most repricing pegs of an account in an instrument (SHR-1)."),
     MAX_LIVE_ORDERS(SettingKey.MAX_LIVE_ORDERS, Scope.EXCHANGE_OR_ACCOUNT, 50_000, Integer.MAX_VALUE,
-        Feature.ACCOUNT_SHARES, false,
+        Feature.ACCOUNT_SHARES,
         "The most live orders of an account. The default is at most half of `maxOrders` (SHR-1)."),
     MAX_ICEBERG_ORDERS(SettingKey.MAX_ICEBERG_ORDERS, Scope.EXCHANGE_OR_ACCOUNT, 2_500, Integer.MAX_VALUE,
-        Feature.ACCOUNT_SHARES, false, "The most icebergs of an account (SHR-1)."),
-    CLOSING_ONLY(SettingKey.CLOSING_ONLY, Scope.INSTRUMENT_OR_ACCOUNT, 0, 2, Feature.KEYED_SETTINGS, true,
+        Feature.ACCOUNT_SHARES, "The most icebergs of an account (SHR-1)."),
+    CLOSING_ONLY(SettingKey.CLOSING_ONLY, Scope.INSTRUMENT_OR_ACCOUNT, 0, 2, Feature.KEYED_SETTINGS,
         "1 admits only closing orders, and 2 exempts an account (CLO-1).");
 
     /** All settings, in the order of their keys. */
@@ -35,7 +35,6 @@ public enum KeyedSetting {
     private final long usual;
     private final long max;
     private final Feature since;
-    private final boolean affectsEntry;
     private final String description;
 
     /** What can have a value. That of an account takes precedence. */
@@ -43,13 +42,12 @@ public enum KeyedSetting {
 
     KeyedSetting(
         final SettingKey key, final Scope scope, final long usual, final long max, final Feature since,
-        final boolean affectsEntry, final String description) {
+        final String description) {
         this.key = key;
         this.scope = scope;
         this.usual = usual;
         this.max = max;
         this.since = since;
-        this.affectsEntry = affectsEntry;
         this.description = description;
     }
 
@@ -81,11 +79,6 @@ public enum KeyedSetting {
     /** {@return the feature that the setting needs} */
     public Feature since() {
         return since;
-    }
-
-    /** {@return whether a plain limit order needs the full entry check while the setting has a value} */
-    public boolean affectsEntry() {
-        return affectsEntry;
     }
 
     /** {@return the text for the manual} */

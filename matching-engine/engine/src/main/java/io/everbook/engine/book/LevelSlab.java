@@ -1,6 +1,7 @@
 package io.everbook.engine.book;
 
 import org.agrona.BitUtil;
+import org.agrona.UnsafeApi;
 
 /**
  * Stores the price levels of all books, one cache line per level:
@@ -29,7 +30,7 @@ final class LevelSlab extends OffHeapTable {
     private static final long LOW_32 = 0xFFFF_FFFFL;
 
     private final OrderSlab orders;
-    private final LevelTree.Nodes treeNodes = new LevelTree.Nodes();
+    private final transient LevelTree.Nodes treeNodes = new LevelTree.Nodes();
     private int used;
     private int freeTop = NONE;
 
@@ -119,16 +120,16 @@ final class LevelSlab extends OffHeapTable {
     }
 
     void append(final int level, final int order) {
-        orders.level(order, level);
-        final int last = last(level);
+        final long row = edit(level);
+        final long ofOrder = orders.editRow(order);
+        final long ends = UnsafeApi.getLong(row + ENDS);
+        final int last = (int) ends;
+        OrderRow.level(ofOrder, level);
+        // Without a predecessor, the order's own link is written twice.
+        orders.next(ifNone(last, order, last), order);
         orders.links(order, OrderSlab.NONE, last);
-        if (last == OrderSlab.NONE) {
-            ends(level, order, order);
-        } else {
-            orders.next(last, order);
-            ends(level, first(level), order);
-        }
-        add(level, orders.leaves(order), 1);
+        UnsafeApi.putLong(row + ENDS, (long) ifNone(last, order, (int) (ends >>> 32)) << 32 | order);
+        add(row, OrderRow.leaves(ofOrder), 1);
     }
 
     void insertBefore(final int level, final int order, final int next) {
@@ -141,17 +142,21 @@ final class LevelSlab extends OffHeapTable {
         } else {
             orders.next(previous, order);
         }
-        add(level, orders.leaves(order), 1);
+        add(edit(level), orders.leaves(order), 1);
     }
 
-    void remove(final int level, final int order) {
+    /** Returns how many orders are left. */
+    int remove(final int level, final int order) {
+        final long row = edit(level);
+        final long ends = UnsafeApi.getLong(row + ENDS);
         final int next = orders.next(order);
         final int previous = orders.previous(order);
         // Without a neighbour, the order's own link is rewritten unchanged.
         orders.next(ifNone(previous, order, previous), next);
         orders.previous(ifNone(next, order, next), previous);
-        ends(level, ifNone(previous, next, first(level)), ifNone(next, previous, last(level)));
-        take(level, orders.leaves(order), 1);
+        UnsafeApi.putLong(row + ENDS,
+            (long) ifNone(previous, next, (int) (ends >>> 32)) << 32 | ifNone(next, previous, (int) ends) & LOW_32);
+        return (int) take(row, orders.leaves(order), 1);
     }
 
     /** Selects without a branch, because the place of a cancelled order in its level cannot be predicted. */
@@ -160,25 +165,25 @@ final class LevelSlab extends OffHeapTable {
     }
 
     void decrease(final int level, final long quantity) {
-        take(level, quantity, 0);
+        take(edit(level), quantity, 0);
     }
 
     void increase(final int level, final long quantity) {
-        add(level, quantity, 0);
+        add(edit(level), quantity, 0);
     }
 
-    private void take(final int level, final long quantity, final int count) {
-        final long rest = get(level, QUANTITY) - quantity;
-        final long counted = get(level, COUNT) - count;
-        put(level, QUANTITY, rest & Long.MAX_VALUE);
-        put(level, COUNT, rest < 0 ? counted - CARRY : counted);
+    private static long take(final long row, final long quantity, final int count) {
+        final long rest = UnsafeApi.getLong(row + QUANTITY) - quantity;
+        final long counted = UnsafeApi.getLong(row + COUNT) - count - (rest >>> Long.SIZE - 1) * CARRY;
+        UnsafeApi.putLong(row + QUANTITY, rest & Long.MAX_VALUE);
+        UnsafeApi.putLong(row + COUNT, counted);
+        return counted;
     }
 
-    private void add(final int level, final long quantity, final long count) {
-        final long sum = get(level, QUANTITY) + quantity;
-        final long counted = get(level, COUNT) + count;
-        put(level, QUANTITY, sum & Long.MAX_VALUE);
-        put(level, COUNT, sum < 0 ? counted + CARRY : counted);
+    private static void add(final long row, final long quantity, final long count) {
+        final long sum = UnsafeApi.getLong(row + QUANTITY) + quantity;
+        UnsafeApi.putLong(row + QUANTITY, sum & Long.MAX_VALUE);
+        UnsafeApi.putLong(row + COUNT, UnsafeApi.getLong(row + COUNT) + count + (sum >>> Long.SIZE - 1) * CARRY);
     }
 
     private void ends(final int level, final int first, final int last) {

@@ -66,8 +66,4 @@ public final class OrderQueue {
             levels.decrease(level, -quantity);
         }
     }
-
-    void decrease(final long quantity) {
-        levels.decrease(level, quantity);
-    }
 }

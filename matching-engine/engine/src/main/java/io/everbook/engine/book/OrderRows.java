@@ -1,18 +1,14 @@
 package io.everbook.engine.book;
 
-import org.agrona.UnsafeApi;
+import static io.everbook.engine.book.OrderRow.ENTRY;
+import static io.everbook.engine.book.OrderRow.MASK_24;
+import static io.everbook.engine.book.OrderRow.SIDE_SHIFT;
+import static io.everbook.engine.book.OrderRow.TIF_SHIFT;
+import static io.everbook.engine.book.OrderRow.TRAITS;
 
 /**
- * Stores the fields of orders, in two adjacent cache lines per order. The first has everything that matching needs:
- * <pre>
- *   word 0  price            word 4  client order id, low
- *   word 1  open quantity    word 5  slots of session, instrument and account
- *   word 2  total quantity   word 6  entry number
- *   word 3  client id, high  word 7  generation 24, level 24, side 2, time in force 4, one bit for each trait
- * </pre>
- * Word 5 holds the session (20 bits), the instrument (20 bits) and the account (24 bits). The second line holds the
- * order's funds. The additional fields of special orders are in {@link SpecialTerms}. {@link OrderSlab} tracks which
- * rows are in use.
+ * Stores orders by slot, each as an {@link OrderRow}. The additional fields of special orders are in
+ * {@link SpecialTerms}. {@link OrderSlab} tracks which rows are in use.
  *
  * <p>The links of an order to its neighbours in a level, or to the next free slot, are in a table of 8 bytes per order.
  * That table mostly stays in the cache, whereas writing to the neighbours' rows would cost a cancel a second miss.
@@ -40,33 +36,23 @@ public abstract class OrderRows extends OffHeapTable {
     /** Trait: it is among the stops that the next trade may trigger. */
     public static final long ARMED = 1L << 63;
 
-    private static final int PRICE = 0;
-    private static final int LEAVES = 8;
-    private static final int QUANTITY = 16;
-    private static final int CLIENT_HIGH = 24;
-    private static final int CLIENT_LOW = 32;
-    private static final int OWNER = 40;
-    private static final int ENTRY = 48;
-    static final int TRAITS = 56;
-    private static final int FUNDS = 64;
-    private static final int LENGTH = 128;
+    /** These bits say which indexes have a live order. They lie in its generation, and are not part of the state. */
+    static final long HASHED = 1;
+    static final long LEFT_BACKLOG = 1 << 1;
+    static final long IN_SESSION_INDEX = 1 << 2;
+    static final long IN_ACCOUNT_INDEX = 1 << 3;
+
+    static final long LIVE = 1L << 56;
+
     private static final int NEXT = 0;
     private static final int PREVIOUS = 4;
-    static final long MASK_24 = (1 << 24) - 1;
-    private static final int LEVEL_SHIFT = 24;
-    private static final int SIDE_SHIFT = 48;
-    private static final int TIF_SHIFT = 50;
-    static final long LIVE = 1L << 56;
-    private static final long MASK_20 = (1 << 20) - 1;
-    private static final int SESSION_SHIFT = 44;
-    private static final int INSTRUMENT_SHIFT = 24;
 
     private final OffHeapTable links;
     /** Keeps the compiler from removing the loads of {@link #loadAhead}. */
     private long loaded;
 
     OrderRows(final int rows) {
-        super(rows, LENGTH);
+        super(rows, OrderRow.LENGTH);
         links = new OffHeapTable(rows, Long.BYTES);
     }
 
@@ -83,20 +69,20 @@ public abstract class OrderRows extends OffHeapTable {
     /**
      * Reads a word of an order's funds.
      *
-     * @param word from 0 to 7.
+     * @param word from 0 to 6.
      * @return the value that was last written for this slot, or 0.
      */
     public final long funds(final int slot, final int word) {
-        return get(slot, FUNDS + word * Long.BYTES);
+        return OrderRow.funds(at(slot), word);
     }
 
     /**
      * Writes a word of an order's funds.
      *
-     * @param word from 0 to 7.
+     * @param word from 0 to 6.
      */
     public final void funds(final int slot, final int word, final long value) {
-        put(slot, FUNDS + word * Long.BYTES, value);
+        OrderRow.funds(edit(slot), word, value);
     }
 
     /**
@@ -105,7 +91,23 @@ public abstract class OrderRows extends OffHeapTable {
      * @param slot below {@link OrderSlab#used()}.
      */
     public final void loadAhead(final int slot) {
-        loaded += get(slot, TRAITS) + get(slot, FUNDS) + next(slot);
+        final long row = at(slot);
+        loaded += OrderRow.price(row) + OrderRow.funds(row, 0) + next(slot);
+    }
+
+    /** {@return the number of a slot's current or last order} */
+    public final long number(final int slot) {
+        return OrderRow.number(at(slot));
+    }
+
+    /** {@return the address of an order's row for reading} It is valid until an order is allocated. */
+    public final long row(final int slot) {
+        return at(slot);
+    }
+
+    /** {@return the same address for writing} It is valid until an order is allocated or the command ends. */
+    public final long editRow(final int slot) {
+        return edit(slot);
     }
 
     /** Returns a number that is higher for an order that was entered later. It is not part of the state. */
@@ -144,10 +146,7 @@ public abstract class OrderRows extends OffHeapTable {
      * @param leaves the open quantity.
      */
     public final void terms(final int slot, final long price, final long quantity, final long leaves) {
-        final long row = at(slot);
-        UnsafeApi.putLong(row + PRICE, price);
-        UnsafeApi.putLong(row + QUANTITY, quantity);
-        UnsafeApi.putLong(row + LEAVES, leaves);
+        OrderRow.terms(edit(slot), price, quantity, leaves);
     }
 
     /**
@@ -156,7 +155,7 @@ public abstract class OrderRows extends OffHeapTable {
      * @param account the account's slot plus one; 0: none.
      */
     public final void owner(final int slot, final int session, final int instrument, final int account) {
-        put(slot, OWNER, (long) session << SESSION_SHIFT | (long) instrument << INSTRUMENT_SHIFT | account);
+        OrderRow.owner(edit(slot), session, instrument, account);
     }
 
     /**
@@ -166,9 +165,7 @@ public abstract class OrderRows extends OffHeapTable {
      * @param low the last eight bytes.
      */
     public final void clientId(final int slot, final long high, final long low) {
-        final long row = at(slot);
-        UnsafeApi.putLong(row + CLIENT_HIGH, high);
-        UnsafeApi.putLong(row + CLIENT_LOW, low);
+        OrderRow.clientId(edit(slot), high, low);
     }
 
     /**
@@ -208,7 +205,7 @@ public abstract class OrderRows extends OffHeapTable {
      * @param traits a combination of the constants of this class.
      */
     public final boolean isAnyOf(final int slot, final long traits) {
-        return (get(slot, TRAITS) & traits) != 0;
+        return OrderRow.isAnyOf(at(slot), traits);
     }
 
     /**
@@ -217,7 +214,7 @@ public abstract class OrderRows extends OffHeapTable {
      * @param traits a combination of the constants of this class.
      */
     public final void set(final int slot, final long traits) {
-        put(slot, TRAITS, get(slot, TRAITS) | traits);
+        OrderRow.set(edit(slot), traits);
     }
 
     /**
@@ -226,7 +223,7 @@ public abstract class OrderRows extends OffHeapTable {
      * @param traits a combination of the constants of this class.
      */
     public final void clear(final int slot, final long traits) {
-        put(slot, TRAITS, get(slot, TRAITS) & ~traits);
+        OrderRow.clear(edit(slot), traits);
     }
 
     /**
@@ -244,7 +241,7 @@ public abstract class OrderRows extends OffHeapTable {
      * @return in price units; the null value on a market order.
      */
     public final long price(final int slot) {
-        return get(slot, PRICE);
+        return OrderRow.price(at(slot));
     }
 
     /**
@@ -253,7 +250,7 @@ public abstract class OrderRows extends OffHeapTable {
      * @return in quantity units.
      */
     public final long leaves(final int slot) {
-        return get(slot, LEAVES);
+        return OrderRow.leaves(at(slot));
     }
 
     /**
@@ -262,7 +259,7 @@ public abstract class OrderRows extends OffHeapTable {
      * @return in quantity units.
      */
     public final long quantity(final int slot) {
-        return get(slot, QUANTITY);
+        return OrderRow.quantity(at(slot));
     }
 
     /**
@@ -271,12 +268,12 @@ public abstract class OrderRows extends OffHeapTable {
      * @return in quantity units.
      */
     public final long executed(final int slot) {
-        return quantity(slot) - leaves(slot);
+        return OrderRow.executed(at(slot));
     }
 
     /** Takes a fill off the open quantity. */
     public final void fill(final int slot, final long quantity) {
-        put(slot, LEAVES, get(slot, LEAVES) - quantity);
+        OrderRow.fill(edit(slot), quantity);
     }
 
     /**
@@ -285,7 +282,7 @@ public abstract class OrderRows extends OffHeapTable {
      * @return eight bytes.
      */
     public final long clientIdHigh(final int slot) {
-        return get(slot, CLIENT_HIGH);
+        return OrderRow.clientIdHigh(at(slot));
     }
 
     /**
@@ -294,12 +291,12 @@ public abstract class OrderRows extends OffHeapTable {
      * @return eight bytes.
      */
     public final long clientIdLow(final int slot) {
-        return get(slot, CLIENT_LOW);
+        return OrderRow.clientIdLow(at(slot));
     }
 
     /** The slot of the session that owns an order. */
     public final int session(final int slot) {
-        return (int) (get(slot, OWNER) >>> SESSION_SHIFT);
+        return OrderRow.session(at(slot));
     }
 
     /**
@@ -308,11 +305,11 @@ public abstract class OrderRows extends OffHeapTable {
      * @return the account's slot plus one; 0: none.
      */
     public final int account(final int slot) {
-        return (int) (get(slot, OWNER) & MASK_24);
+        return OrderRow.account(at(slot));
     }
 
     public final int instrument(final int slot) {
-        return (int) (get(slot, OWNER) >>> INSTRUMENT_SHIFT & MASK_20);
+        return OrderRow.instrument(at(slot));
     }
 
     /**
@@ -321,7 +318,7 @@ public abstract class OrderRows extends OffHeapTable {
      * @return as a raw schema value.
      */
     public final int side(final int slot) {
-        return (int) (get(slot, TRAITS) >>> SIDE_SHIFT) & 3;
+        return OrderRow.side(at(slot));
     }
 
     /**
@@ -330,7 +327,7 @@ public abstract class OrderRows extends OffHeapTable {
      * @return as a raw schema value.
      */
     public final int timeInForce(final int slot) {
-        return (int) (get(slot, TRAITS) >>> TIF_SHIFT) & 15;
+        return OrderRow.timeInForce(at(slot));
     }
 
     /**
@@ -348,11 +345,11 @@ public abstract class OrderRows extends OffHeapTable {
     }
 
     final int level(final int slot) {
-        return (int) (get(slot, TRAITS) >>> LEVEL_SHIFT & MASK_24);
+        return OrderRow.level(at(slot));
     }
 
     final void level(final int slot, final int level) {
-        put(slot, TRAITS, get(slot, TRAITS) & ~(MASK_24 << LEVEL_SHIFT) | (long) level << LEVEL_SHIFT);
+        OrderRow.level(edit(slot), level);
     }
 
     final int next(final int slot) {
@@ -364,8 +361,7 @@ public abstract class OrderRows extends OffHeapTable {
     }
 
     final void links(final int slot, final int next, final int previous) {
-        next(slot, next);
-        previous(slot, previous);
+        links.put(slot, 0, (long) previous << Integer.SIZE | Integer.toUnsignedLong(next));
     }
 
     final void next(final int slot, final int next) {

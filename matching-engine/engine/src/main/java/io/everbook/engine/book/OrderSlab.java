@@ -1,6 +1,8 @@
 package io.everbook.engine.book;
 
 import io.everbook.engine.table.Invariant;
+import org.agrona.BitUtil;
+import org.agrona.UnsafeApi;
 
 /**
  * Allocates order slots, which are rows of {@link OrderRows}. The most recently freed slot is reused first. Each
@@ -8,9 +10,11 @@ import io.everbook.engine.table.Invariant;
  */
 public final class OrderSlab extends OrderRows {
     private static final int INITIAL_SLOTS = 1024;
+    private static final int MAX_RING_SIZE = 1 << 18;
 
     private final int maxGeneration;
-    private final OrderNumbers numbers;
+    private final int ringSize;
+    private final transient OrderNumbers numbers;
     private long firstNumber;
     private long nextNumber;
     private int bound;
@@ -28,7 +32,8 @@ public final class OrderSlab extends OrderRows {
      */
     public OrderSlab(final int bound, final int maxGeneration) {
         super(Math.min(bound, INITIAL_SLOTS));
-        numbers = new OrderNumbers(Math.min(bound, INITIAL_SLOTS));
+        ringSize = BitUtil.findNextPositivePowerOfTwo(Math.max(Long.SIZE, Math.min(bound, MAX_RING_SIZE)));
+        numbers = new OrderNumbers(this, Math.min(bound, INITIAL_SLOTS), ringSize);
         this.bound = bound;
         this.maxGeneration = maxGeneration;
     }
@@ -65,11 +70,13 @@ public final class OrderSlab extends OrderRows {
 
     /** Ends a live slot: free for another order, or retired if its generations are used up. */
     public void free(final int slot) {
-        Invariant.that(isLive(slot), "freed slot is not live", slot);
+        final long row = edit(slot);
+        Invariant.that(OrderRow.isAnyOf(row, LIVE), "freed slot is not live", slot);
         live--;
-        numbers.remove(slot);
-        put(slot, TRAITS, nextNumber != 0 ? 1 : OrderId.generation(number(slot)));
-        if (generation(slot) < maxGeneration) {
+        numbers.remove(slot, OrderRow.number(row), OrderRow.isAnyOf(row, HASHED));
+        final int generation = nextNumber != 0 ? 1 : OrderId.generation(OrderRow.number(row));
+        UnsafeApi.putLong(row + OrderRow.TRAITS, generation);
+        if (generation < maxGeneration) {
             pushFree(slot);
         }
     }
@@ -84,7 +91,7 @@ public final class OrderSlab extends OrderRows {
         numbers.growSlots(slotsUsed);
         used = slotsUsed;
         for (int slot = 0; slot < slotsUsed; slot++) {
-            put(slot, TRAITS, maxGeneration);
+            put(slot, OrderRow.TRAITS, maxGeneration);
         }
     }
 
@@ -95,7 +102,9 @@ public final class OrderSlab extends OrderRows {
      * @param number a number that no live order has.
      */
     public void occupy(final int slot, final long number) {
-        put(slot, TRAITS, LIVE);
+        final long row = edit(slot);
+        UnsafeApi.putLong(row + OrderRow.NUMBER, number);
+        UnsafeApi.putLong(row + OrderRow.TRAITS, LIVE);
         numbers.add(slot, number);
         live++;
     }
@@ -107,7 +116,7 @@ public final class OrderSlab extends OrderRows {
      * @param generation 1 to the last but one.
      */
     public void restoreFree(final int slot, final int generation) {
-        put(slot, TRAITS, generation);
+        put(slot, OrderRow.TRAITS, generation);
         next(slot, NONE);
         if (lastRestored == NONE) {
             freeTop = slot;
@@ -173,13 +182,9 @@ public final class OrderSlab extends OrderRows {
         return numbers.find(number);
     }
 
-    /**
-     * {@return the number of a slot's current or last order}
-     *
-     * @param slot a used slot.
-     */
-    public long number(final int slot) {
-        return numbers.of(slot);
+    /** Returns for how many entries an order counts as recent, and is not yet in the larger indexes. */
+    int ringSize() {
+        return ringSize;
     }
 
     /** {@return the number of the next order, or 0 if numbers are derived from slots} */

@@ -1,22 +1,22 @@
 package io.everbook.engine.book;
 
+import io.everbook.engine.freeze.Freeze;
 import io.everbook.engine.table.IntTable;
-import java.util.Arrays;
 
 /**
  * All live orders and their indexes: by slot, by client order id, by session in entry order, and by account, instrument
  * and side. Resting orders are also linked into their books.
  */
-public final class Orders {
+public final class Orders implements Freeze.Table {
     private final OrderSlab slab;
     private final SpecialTerms specials;
-    private final ClientOrderIndex byClientId;
-    private final OwnerIndex byOwner;
+    private final transient ClientOrderIndex byClientId;
+    private final transient OwnerIndex byOwner;
     /** By account key. Unlike the index by owner, it is always up to date, because every new order needs it. */
-    private final IntTable held = new IntTable();
+    private final transient IntTable held = new IntTable();
     private int reservedSlots;
-    /** The ids that {@link #placesOf} has listed last, by session. */
-    private long[][] listed = {};
+    /** Takes the place of the index by owner in a frozen copy. */
+    private transient SessionOrders frozenBySession;
 
     /**
      * Creates an empty set.
@@ -88,6 +88,11 @@ public final class Orders {
         return byClientId.find(nameHash, session, high, low);
     }
 
+    /** {@return the address that a search for a client order id reads first} It is valid until an order is entered. */
+    public long homeOf(final int nameHash) {
+        return byClientId.home(nameHash);
+    }
+
     /**
      * Guesses which order has a client order id, without reading any order.
      *
@@ -119,8 +124,9 @@ public final class Orders {
             reserve(order);
         }
         byClientId.add(nameHash, order);
-        byOwner.entered(session, order);
-        held.add(slab.account(order), 1);
+        final int account = slab.account(order);
+        byOwner.entered(order, session, account);
+        held.add(account, 1);
     }
 
     /** Tables by slot grow with the slab, so that their first use on a large book allocates nothing. */
@@ -147,10 +153,11 @@ public final class Orders {
 
     /** Ends an order that no longer rests, and frees its slot. */
     public void end(final int order) {
+        final long row = slab.row(order);
         byClientId.remove(order);
-        byOwner.ended(order);
-        held.add(slab.account(order), -1);
-        if (slab.isAnyOf(order, OrderSlab.SPECIAL)) {
+        byOwner.ended(order, row);
+        held.add(OrderRow.account(row), -1);
+        if (OrderRow.isAnyOf(row, OrderSlab.SPECIAL)) {
             specials.detach(order);
         }
         slab.free(order);
@@ -247,40 +254,17 @@ public final class Orders {
      * @return the order's slot; {@link OrderSlab#NONE} if the session has none.
      */
     public int firstOf(final int session) {
-        return byOwner.ofSession(session).first(session);
+        return (byOwner == null ? frozenBySession : byOwner.ofSession(session)).first(session);
     }
 
     /** {@return the next order of the pass that is still live; {@link OrderSlab#NONE} at its end} */
     public int nextOfPass() {
-        return byOwner.nextOfPass();
+        return (byOwner == null ? frozenBySession : byOwner.bySession()).next();
     }
 
-    /**
-     * {@return how many orders a session has, which are listed for {@link #atPlace}}
-     *
-     * @param session the session's slot.
-     * @deprecated it allocates; {@link #firstOf} doesn't.
-     */
-    @Deprecated
-    public int placesOf(final int session) {
-        final long[] ids = new long[slab.live()];
-        int count = 0;
-        for (int order = firstOf(session); order != OrderSlab.NONE; order = nextOfPass()) {
-            ids[count++] = slab.number(order);
-        }
-        listed = Arrays.copyOf(listed, Math.max(listed.length, session + 1));
-        listed[session] = Arrays.copyOf(ids, count);
-        return count;
-    }
-
-    /**
-     * {@return the slot of a listed order; {@link OrderSlab#NONE} if it has ended}
-     *
-     * @param place an index below {@link #placesOf}.
-     * @deprecated use {@link #nextOfPass}.
-     */
-    @Deprecated
-    public int atPlace(final int session, final int place) {
-        return slab.find(listed[session][place]);
+    @Override
+    public void freezeInto(final Object copy, final Freeze freeze) {
+        final Orders frozen = (Orders) copy;
+        freeze.onComplete(() -> frozen.frozenBySession = SessionOrders.ofAll(frozen.slab));
     }
 }

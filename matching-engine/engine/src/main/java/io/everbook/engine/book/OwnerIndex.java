@@ -1,13 +1,15 @@
 package io.everbook.engine.book;
 
 import java.util.function.IntBinaryOperator;
+import java.util.function.IntConsumer;
+import org.agrona.UnsafeApi;
 
 /**
  * Finds and counts orders by session, account, instrument and side, in 36 bytes per order plus its groups. It is
  * derived from the orders and is not part of the state.
  *
- * <p>Most orders close before any query needs them, so indexing is deferred. Recent orders wait in one backlog by
- * session and one by account, from which a query takes its owner's. No result depends on when an order was indexed.
+ * <p>Most orders close before any query needs them, so indexing is deferred. Recent orders wait in a backlog, from
+ * which a query takes its owner's. No result depends on when an order was indexed.
  */
 final class OwnerIndex {
     /** Idle time is not spent on this many of the newest orders, most of which close soon. */
@@ -18,15 +20,14 @@ final class OwnerIndex {
 
     private final OrderSlab slab;
     private final SlotRows rows = new SlotRows(ACCOUNT_RINGS + AccountIndex.FIELDS);
-    private final IndexBacklog sessionBacklog = new IndexBacklog(this::addToSession);
-    private final IndexBacklog accountBacklog;
+    private final IntConsumer toSession = this::addToSession;
+    private final IntConsumer toAccount = this::addToAccount;
+    private final IndexBacklog backlog;
     private final OrderSelection selection;
     private final SessionOrders bySession;
     private final LinkedGroups bySide;
     private final LinkedGroups byInstrument;
     private final AccountIndex byAccount;
-    private long newestEntry = IndexBacklog.FIRST_ENTRY;
-    private long lastIdleEntry = IndexBacklog.FIRST_ENTRY;
 
     OwnerIndex(final OrderSlab slab) {
         this.slab = slab;
@@ -36,7 +37,7 @@ final class OwnerIndex {
         bySide = new LinkedGroups(slab, new SlotRings(rows, SlotRings.FIELDS), sessions, false);
         byInstrument = new LinkedGroups(slab, new SlotRings(rows, 2 * SlotRings.FIELDS), sessions, true);
         byAccount = new AccountIndex(slab, rows, ACCOUNT_RINGS);
-        accountBacklog = new IndexBacklog(byAccount::add);
+        backlog = new IndexBacklog(slab.ringSize(), this::addToBoth);
     }
 
     /** Makes room for all slots up to the given one, and returns the number of slots that have room. */
@@ -44,70 +45,60 @@ final class OwnerIndex {
         return rows.reserve(order);
     }
 
-    void entered(final int session, final int order) {
+    void entered(final int order, final int session, final int account) {
         // An unfinished pass must not continue to scan an account that becomes large.
         selection.end();
-        slab.entry(order, ++newestEntry);
-        sessionBacklog.advanceTo(newestEntry);
-        sessionBacklog.add(session, order);
-        accountBacklog.advanceTo(newestEntry);
-        if (slab.account(order) != 0) {
-            accountBacklog.add(slab.account(order), order);
+        slab.entry(order, backlog.add(order, session, account));
+    }
+
+    void ended(final int order, final long row) {
+        if (!OrderRow.isAnyOf(row, OrderSlab.LEFT_BACKLOG)) {
+            backlog.remove(UnsafeApi.getLong(row + OrderRow.ENTRY));
+        }
+        if (OrderRow.isAnyOf(row, OrderSlab.IN_SESSION_INDEX | OrderSlab.IN_ACCOUNT_INDEX)) {
+            remove(order);
         }
     }
 
-    void ended(final int order) {
-        final long entry = slab.entry(order);
-        final boolean isInSession = !sessionBacklog.remove(entry);
-        final boolean isInAccount = slab.account(order) != 0 && !accountBacklog.remove(entry);
-        if (isInSession || isInAccount) {
-            remove(order, isInSession, isInAccount);
-        }
-    }
-
-    private void remove(final int order, final boolean isInSession, final boolean isInAccount) {
-        removeFromGroups(order, isInSession, isInAccount);
-        if (isInSession) {
+    private void remove(final int order) {
+        removeFromGroups(order);
+        if (slab.isAnyOf(order, OrderSlab.IN_SESSION_INDEX)) {
             bySession.remove(slab.session(order), order);
         }
-        if (isInAccount) {
+        if (slab.isAnyOf(order, OrderSlab.IN_ACCOUNT_INDEX)) {
             byAccount.remove(order);
         }
     }
 
     void withdraw(final int order) {
-        final long entry = slab.entry(order);
-        removeFromGroups(
-            order, !sessionBacklog.isWaiting(entry), slab.account(order) != 0 && !accountBacklog.isWaiting(entry));
+        removeFromGroups(order);
         slab.set(order, OrderSlab.WITHDRAWN);
     }
 
     /** Indexes a few of the oldest waiting orders, and returns whether there was anything to do. */
     boolean useIdleTime() {
-        final long from = Math.max(lastIdleEntry, newestEntry - IndexBacklog.SIZE);
-        final long to = Math.min(from + IDLE_STEPS, newestEntry - LEFT_WHEN_IDLE);
-        for (long entry = from + 1; entry <= to; entry++) {
+        final int steps = Math.min(IDLE_STEPS, backlog.count() - LEFT_WHEN_IDLE);
+        for (int step = 0; step < steps; step++) {
             selection.end();
-            sessionBacklog.catchUp(entry);
-            accountBacklog.catchUp(entry);
-            lastIdleEntry = entry;
+            backlog.indexOldest();
         }
-        return from < to;
+        return steps > 0;
     }
 
     /** Returns the orders by session, with all those of the given session among them. */
     SessionOrders ofSession(final int session) {
-        sessionBacklog.catchUpOwner(session);
+        backlog.catchUp(IndexBacklog.OF_SESSION, session, toSession);
         return bySession;
     }
 
-    int nextOfPass() {
-        return bySession.next();
+    /** Returns the orders by session, as far as they are indexed. */
+    SessionOrders bySession() {
+        return bySession;
     }
 
     /** Returns the orders by account, with all those of the given account among them. */
     AccountIndex ofAccount(final int account) {
-        accountBacklog.catchUpOwner(account);
+        backlog.catchUp(IndexBacklog.OF_ACCOUNT, account, toAccount);
         return byAccount;
     }
 
@@ -115,7 +106,7 @@ final class OwnerIndex {
         if (account != 0) {
             return ofAccount(account).countOpen(account, instrument);
         }
-        sessionBacklog.catchUpOwner(session);
+        backlog.catchUp(IndexBacklog.OF_SESSION, session, toSession);
         return byInstrument.countWithoutAccount(session, instrument, OrderGroups.BUY)
             + byInstrument.countWithoutAccount(session, instrument, OrderGroups.SELL);
     }
@@ -129,27 +120,43 @@ final class OwnerIndex {
         if (account != OrderSelection.ANY) {
             return ofAccount(account).groups(account, instrument != OrderSelection.ANY);
         }
-        sessionBacklog.catchUpOwner(session);
+        backlog.catchUp(IndexBacklog.OF_SESSION, session, toSession);
         return instrument == OrderSelection.ANY ? bySide : byInstrument;
     }
 
+    private void addToBoth(final int order) {
+        slab.set(order, OrderSlab.LEFT_BACKLOG);
+        addToSession(order);
+        addToAccount(order);
+    }
+
     private void addToSession(final int order) {
-        final int session = slab.session(order);
-        bySession.append(session, order);
-        if (!slab.isAnyOf(order, OrderSlab.WITHDRAWN)) {
-            bySide.addOrder(session, order);
-            byInstrument.addOrder(session, order);
+        if (!slab.isAnyOf(order, OrderSlab.IN_SESSION_INDEX)) {
+            final int session = slab.session(order);
+            slab.set(order, OrderSlab.IN_SESSION_INDEX);
+            bySession.append(session, order);
+            if (!slab.isAnyOf(order, OrderSlab.WITHDRAWN)) {
+                bySide.addOrder(session, order);
+                byInstrument.addOrder(session, order);
+            }
         }
     }
 
-    private void removeFromGroups(final int order, final boolean isInSession, final boolean isInAccount) {
+    private void addToAccount(final int order) {
+        if (!slab.isAnyOf(order, OrderSlab.IN_ACCOUNT_INDEX) && slab.account(order) != 0) {
+            slab.set(order, OrderSlab.IN_ACCOUNT_INDEX);
+            byAccount.add(order);
+        }
+    }
+
+    private void removeFromGroups(final int order) {
         if (!slab.isAnyOf(order, OrderSlab.WITHDRAWN)) {
             selection.skip(order);
-            if (isInSession) {
+            if (slab.isAnyOf(order, OrderSlab.IN_SESSION_INDEX)) {
                 bySide.removeOrder(slab.session(order), order);
                 byInstrument.removeOrder(slab.session(order), order);
             }
-            if (isInAccount) {
+            if (slab.isAnyOf(order, OrderSlab.IN_ACCOUNT_INDEX)) {
                 byAccount.removeFromGroups(order);
             }
         }

@@ -47,19 +47,11 @@ public final class SettingTable<T> {
      * @param type the unit and range.
      * @param offset the position of the field in the schema.
      * @param description a sentence for the manual.
-     * @param affectsEntry whether a plain limit order needs the full entry check unless the value is the lowest.
      */
-    public record Row<T>(
-        String name, Type type, int offset, ToLongFunction<T> value, String description, boolean affectsEntry) {
-
+    public record Row<T>(String name, Type type, int offset, ToLongFunction<T> value, String description) {
         static <T> Row<T> of(
             final String name, final Type type, final int offset, final ToLongFunction<T> value, final String text) {
-            return new Row<>(name, type, offset, value, text, false);
-        }
-
-        static <T> Row<T> ofEntry(
-            final String name, final Type type, final int offset, final ToLongFunction<T> value, final String text) {
-            return new Row<>(name, type, offset, value, text, true);
+            return new Row<>(name, type, offset, value, text);
         }
     }
 
@@ -125,15 +117,6 @@ public final class SettingTable<T> {
         for (int i = 0; i < byOffset.size(); i++) {
             hasher.add(byOffset.get(i).value.applyAsLong(values));
         }
-    }
-
-    boolean affectsEntry(final T values) {
-        boolean affects = false;
-        for (int i = 0; i < rows.size(); i++) {
-            final Row<T> row = rows.get(i);
-            affects |= row.affectsEntry && row.value.applyAsLong(values) != row.type.min;
-        }
-        return affects;
     }
 
     boolean isValid(final T values) {

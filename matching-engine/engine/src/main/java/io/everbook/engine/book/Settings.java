@@ -22,12 +22,8 @@ public final class Settings {
 
     /** {@return the value that an account or the exchange has itself, or 0} */
     public long own(final KeyedSetting setting, final int accountKey) {
-        final long[] values = valuesOf(accountKey);
+        final long[] values = accounts.get(accountKey);
         return values == null ? 0 : values[setting.ordinal()];
-    }
-
-    private long[] valuesOf(final int accountKey) {
-        return accountKey < accounts.size() ? accounts.get(accountKey) : null;
     }
 
     /** {@return the value that applies to an account in an instrument} */
@@ -49,24 +45,8 @@ public final class Settings {
             Math.min(KeyedSetting.MAX_LIVE_ORDERS.usual(), (maxOrders + 1) / 2));
     }
 
-    /** {@return whether an account has a value that its plain limit orders must be checked against} */
-    public boolean affectEntry(final int accountKey) {
-        return accountKey < accounts.size() && affectEntry(accounts.get(accountKey));
-    }
-
-    static boolean affectEntry(final long[] values) {
-        boolean affects = false;
-        for (int i = 0; values != null && i < COUNT; i++) {
-            affects |= values[i] != 0 && KeyedSetting.ALL.get(i).affectsEntry();
-        }
-        return affects;
-    }
-
     /** Sets or clears a value of an account or of the exchange. */
     public void set(final KeyedSetting setting, final int accountKey, final long value) {
-        while (accounts.size() <= accountKey) {
-            accounts.set(accounts.size(), null);
-        }
         if (accounts.get(accountKey) == null) {
             accounts.set(accountKey, new long[COUNT]);
         }

@@ -1,9 +1,9 @@
 package io.everbook.engine.book;
 
+import io.everbook.engine.freeze.SharedPages;
 import org.agrona.BufferUtil;
 import org.agrona.UnsafeApi;
 
-import java.util.Arrays;
 import java.util.Objects;
 
 /**
@@ -18,7 +18,7 @@ final class SlotRows {
     private static final int PAGE_ROWS = 1 << PAGE_SHIFT;
 
     private final int rowBytes;
-    private byte[][] pages = {};
+    private final SharedPages<byte[]> pages = new SharedPages<>(byte[]::clone);
     private int capacity;
 
     SlotRows(final int fields) {
@@ -28,31 +28,27 @@ final class SlotRows {
     /** Makes room for all rows up to the given one, and returns the number of rows that have room. */
     int reserve(final int row) {
         for (; capacity <= row; capacity += PAGE_ROWS) {
-            final int page = capacity >>> PAGE_SHIFT;
-            if (page == pages.length) {
-                pages = Arrays.copyOf(pages, 2 * page + 1);
-            }
-            pages[page] = new byte[PAGE_ROWS * rowBytes];
+            pages.put(capacity >>> PAGE_SHIFT, new byte[PAGE_ROWS * rowBytes]);
         }
         return capacity;
     }
 
     int get(final int row, final int field) {
-        final byte[] page = page(row);
+        final byte[] page = reserved(pages.get(row >>> PAGE_SHIFT));
         final long at = offset(row, field);
         return UnsafeApi.getChar(page, at) | (UnsafeApi.getByte(page, at + Character.BYTES) & 0xFF) << Character.SIZE;
     }
 
     /** Stores the lowest 24 bits of a value. */
     void set(final int row, final int field, final int value) {
-        final byte[] page = page(row);
+        final byte[] page = reserved(pages.edit(row >>> PAGE_SHIFT));
         final long at = offset(row, field);
         UnsafeApi.putChar(page, at, (char) value);
         UnsafeApi.putByte(page, at + Character.BYTES, (byte) (value >>> Character.SIZE));
     }
 
-    private byte[] page(final int row) {
-        return Objects.requireNonNull(pages[row >>> PAGE_SHIFT], "row is not reserved");
+    private static byte[] reserved(final byte[] page) {
+        return Objects.requireNonNull(page, "row is not reserved");
     }
 
     private long offset(final int row, final int field) {

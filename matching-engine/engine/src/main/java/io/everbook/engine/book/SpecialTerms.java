@@ -92,8 +92,8 @@ public final class SpecialTerms {
     private final OrderSlab orders;
     private final SlotRows rowOf = new SlotRows(1);
     private final LongTable rows = new LongTable();
-    private final IntTable freeRows = new IntTable();
-    private final IntTable icebergs = new IntTable();
+    private final transient IntTable freeRows = new IntTable();
+    private final transient IntTable icebergs = new IntTable();
     private final StopNodes stopNodes = new StopNodes();
     private final TrailingStops trailingBuys = new TrailingStops(this, stopNodes, false);
     private final TrailingStops trailingSells = new TrailingStops(this, stopNodes, true);

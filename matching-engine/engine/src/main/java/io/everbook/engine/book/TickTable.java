@@ -1,5 +1,6 @@
 package io.everbook.engine.book;
 
+import io.everbook.engine.freeze.Freeze;
 import io.everbook.protocol.InstrumentTermsDecoder;
 
 import java.util.Arrays;
@@ -10,7 +11,7 @@ import java.util.function.IntToLongFunction;
  * An immutable table of price-dependent tick sizes (TCK-1). Each row starts at a multiple of both its own tick size and
  * the previous row's, so rounding within a row always gives a valid price.
  */
-public final class TickTable {
+public final class TickTable implements Freeze.Shared {
     /** How many rows there is room for; those not used are 0. */
     public static final int ROWS = InstrumentTermsDecoder.tickSizeLength();
 

@@ -45,8 +45,11 @@ public final class InstrumentStates {
 
     /** Whether a state accepts a new order with the fields as sent. */
     public static boolean takes(final InstrumentState state, final OrderTerms terms) {
+        return state == InstrumentState.CONTINUOUS ? !isForAuction(terms) : takesOtherwise(state, terms);
+    }
+
+    private static boolean takesOtherwise(final InstrumentState state, final OrderTerms terms) {
         return switch (state) {
-            case CONTINUOUS -> !isForAuction(terms);
             case LIMIT_ONLY -> !isForAuction(terms) && (terms.hasLimit() || terms.type == OrderTerms.PEGGED);
             case POST_ONLY -> (terms.type == OrderTerms.LIMIT || terms.type == OrderTerms.PEGGED)
                 && terms.isLasting() && terms.minQuantity == 0;

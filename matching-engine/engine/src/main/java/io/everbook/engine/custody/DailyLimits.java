@@ -57,7 +57,8 @@ public final class DailyLimits {
             words.set(row + hour % HOURS, 0);
         }
         words.set(row + LAST_HOUR, now);
-        words.add(row + now % HOURS, Math.min(amount, Long.MAX_VALUE - words.get(row + now % HOURS)));
+        final long before = words.get(row + now % HOURS);
+        words.set(row + now % HOURS, before + Math.min(amount, Long.MAX_VALUE - before));
     }
 
     private int row(final int asset) {

@@ -3,6 +3,7 @@ package io.everbook.engine.directory;
 import io.everbook.api.CompiledZone;
 import io.everbook.api.DefineCalendar;
 import io.everbook.api.SetHolidays;
+import io.everbook.engine.freeze.Freeze;
 import io.everbook.engine.table.DueTimes;
 import io.everbook.engine.table.Invariant;
 import io.everbook.engine.table.Words;
@@ -17,7 +18,7 @@ import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
 /** One calendar's definition, and the state that it prescribes at any time (CAL-1). Queries do not allocate. */
-public final class Calendar {
+public final class Calendar implements Freeze.Shared {
     private static final int DAY = LocalClock.DAY;
     private static final long SECOND_NS = 1_000_000_000L;
     private static final int EVERY_WEEKDAY = 127;

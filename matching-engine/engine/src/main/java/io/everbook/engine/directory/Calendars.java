@@ -5,9 +5,9 @@ import io.everbook.engine.book.Instrument;
 import io.everbook.engine.book.Instruments;
 import io.everbook.engine.table.DueTimes;
 import io.everbook.engine.table.Invariant;
+import io.everbook.engine.table.ObjectTable;
 import io.everbook.engine.table.Words;
 
-import java.util.Arrays;
 import java.util.function.IntToLongFunction;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
@@ -17,8 +17,8 @@ public final class Calendars {
     private final Calendar[] byId = new Calendar[DefineCalendar.MAX_ID + 1];
     private final Instruments instruments;
     private final DueTimes timers;
-    private final IntToLongFunction timerKey;
-    private Assignment[] bySlot = {};
+    private final transient IntToLongFunction timerKey;
+    private final ObjectTable<Assignment> bySlot = new ObjectTable<>();
     private int count;
 
     Calendars(final Instruments instruments, final DueTimes timers, final IntToLongFunction timerKey) {
@@ -34,7 +34,7 @@ public final class Calendars {
 
     /** {@return an instrument's progress, or null if it has no calendar} */
     public Assignment of(final Instrument instrument) {
-        return instrument.slot() < bySlot.length ? bySlot[instrument.slot()] : null;
+        return bySlot.get(instrument.slot());
     }
 
     /** {@return the id of an instrument's calendar, or 0} */
@@ -47,8 +47,8 @@ public final class Calendars {
         final Calendar old = byId[calendar.id()];
         byId[calendar.id()] = calendar;
         count += old == null ? 1 : 0;
-        for (int slot = 0; slot < bySlot.length; slot++) {
-            if (bySlot[slot] != null && bySlot[slot].calendar == old) {
+        for (int slot = 0; slot < bySlot.size(); slot++) {
+            if (bySlot.get(slot) != null && bySlot.get(slot).calendar == old) {
                 follow(instruments.at(slot), calendar, old.stateAt(nowNs) != calendar.stateAt(nowNs), nowNs);
             }
         }
@@ -63,10 +63,7 @@ public final class Calendars {
     }
 
     private Assignment add(final Instrument instrument) {
-        if (instrument.slot() >= bySlot.length) {
-            bySlot = Arrays.copyOf(bySlot, 2 * instrument.slot() + 1);
-        }
-        bySlot[instrument.slot()] = new Assignment();
+        bySlot.set(instrument.slot(), new Assignment());
         return of(instrument);
     }
 
@@ -85,7 +82,7 @@ public final class Calendars {
     /** Takes an instrument off its calendar, if it has one. */
     public void unassign(final Instrument instrument) {
         if (of(instrument) != null) {
-            bySlot[instrument.slot()] = null;
+            bySlot.set(instrument.slot(), null);
             timers.remove(timerKey.applyAsLong(instrument.id()));
         }
     }
@@ -133,7 +130,7 @@ public final class Calendars {
         for (int slot = 0; slot < instruments.count(); slot++) {
             out.accept(idOf(instruments.at(slot)));
             if (of(instruments.at(slot)) != null) {
-                bySlot[slot].write(out);
+                bySlot.get(slot).write(out);
             }
         }
     }
@@ -147,7 +144,7 @@ public final class Calendars {
             if (id != 0) {
                 Invariant.that(find(id) != null, "an instrument's calendar is not defined", id);
                 add(instruments.at(slot)).calendar = find(id);
-                bySlot[slot].read(in);
+                bySlot.get(slot).read(in);
                 setTimer(instruments.at(slot));
             }
         }

@@ -21,8 +21,8 @@ public final class Names {
 
     private final NameKind kind;
     private final ObjectTable<Entry> rows = new ObjectTable<>();
-    private final LongIndex byId = new LongIndex();
-    private final Groups byHash = new Groups();
+    private final transient LongIndex byId = new LongIndex();
+    private final transient Groups byHash = new Groups();
     private IndexedList<Entry> all = IndexedList.from(List.of(), Entry::id);
     private int count;
     private long changes;

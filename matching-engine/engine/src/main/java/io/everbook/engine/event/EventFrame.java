@@ -9,8 +9,7 @@ import org.agrona.MutableDirectBuffer;
 
 import java.util.function.IntConsumer;
 
-import static io.everbook.engine.table.LittleEndian.getUnsignedByte;
-import static io.everbook.engine.table.LittleEndian.putByte;
+import static io.everbook.engine.table.LittleEndian.getLong;
 import static io.everbook.engine.table.LittleEndian.putLong;
 
 /**
@@ -19,13 +18,12 @@ import static io.everbook.engine.table.LittleEndian.putLong;
  * command.
  */
 public final class EventFrame {
-    private static final int FLAGS_OFFSET =
-        MessageHeaderEncoder.ENCODED_LENGTH + EventHeaderEncoder.flagsEncodingOffset();
-    private static final byte LAST_OF_RECORD = 1 << 1;
-
+    private static final int SESSION_OFFSET =
+        MessageHeaderEncoder.ENCODED_LENGTH + EventHeaderEncoder.sessionEncodingOffset();
     private static final long UINT_32 = 0xFFFF_FFFFL;
     /** The flags follow the session id and the partition in the same word. */
     private static final long TERMINAL = 1L << 48;
+    private static final long LAST_OF_RECORD = TERMINAL << 1;
     private static final long SCHEMA =
         (long) MessageHeaderEncoder.SCHEMA_VERSION << 48 | (long) MessageHeaderEncoder.SCHEMA_ID << 32;
 
@@ -50,8 +48,8 @@ public final class EventFrame {
     /** Marks the last event of the record. */
     public void end() {
         if (events.count() > 0) {
-            final long flags = events.address() + events.lastEventOffset() + FLAGS_OFFSET;
-            putByte(flags, getUnsignedByte(flags) | LAST_OF_RECORD);
+            final long word = events.address() + events.lastEventOffset() + SESSION_OFFSET;
+            putLong(word, getLong(word) | LAST_OF_RECORD);
         }
     }
 

@@ -19,6 +19,7 @@ public final class EventMemory {
 
     private final UnsafeBuffer buffer = new UnsafeBuffer(BufferUtil.allocateDirectAligned(INITIAL_CAPACITY, 64));
     private long address = buffer.addressOffset();
+    private int capacity = INITIAL_CAPACITY;
     private int limit = HEADROOM;
     private int lastEventOffset;
     private int count;
@@ -45,7 +46,7 @@ public final class EventMemory {
 
     int claim(final int length) {
         final int offset = limit;
-        if (offset + length + SPARE > buffer.capacity()) {
+        if (offset + length + SPARE > capacity) {
             grow(offset + length + SPARE);
         }
         limit = offset + length;
@@ -64,7 +65,6 @@ public final class EventMemory {
     }
 
     private void grow(final int needed) {
-        int capacity = buffer.capacity();
         while (capacity < needed) {
             capacity = Math.multiplyExact(capacity, 2);
         }

@@ -1,6 +1,7 @@
 package io.everbook.engine.event;
 
 import io.everbook.engine.book.Instrument;
+import io.everbook.engine.book.OrderRow;
 import io.everbook.engine.book.OrderSlab;
 import io.everbook.engine.command.IncomingCommand;
 import io.everbook.engine.command.OrderTerms;
@@ -25,10 +26,8 @@ import io.everbook.protocol.SessionRestatedEncoder;
 import io.everbook.protocol.TestResponseEncoder;
 import org.agrona.MutableDirectBuffer;
 
-import static io.everbook.engine.table.LittleEndian.putByte;
-import static io.everbook.engine.table.LittleEndian.putInt;
+import static io.everbook.engine.table.LittleEndian.inWord;
 import static io.everbook.engine.table.LittleEndian.putLong;
-import static io.everbook.engine.table.LittleEndian.putShort;
 
 /**
  * Encodes signals, rejects and order events; {@link DefinitionPublisher} encodes definitions. Every byte is written,
@@ -126,10 +125,10 @@ public final class EventPublisher {
         putLong(event + CommandRejectedEncoder.orderIdEncodingOffset(), command.orderId());
         clientId(event + CommandRejectedEncoder.clientOrderIdEncodingOffset(),
             command.namedClientIdHigh(), command.namedClientIdLow());
-        putShort(event + CommandRejectedEncoder.commandTemplateEncodingOffset(), command.templateId());
-        putByte(event + CommandRejectedEncoder.reasonEncodingOffset(), reason.value());
-        putByte(event + CommandRejectedEncoder.pad1EncodingOffset(), 0);
-        putInt(event + CommandRejectedEncoder.instrumentEncodingOffset(), command.instrument());
+        putLong(event + CommandRejectedEncoder.commandTemplateEncodingOffset(),
+            inWord(CommandRejectedEncoder.commandTemplateEncodingOffset(), command.templateId())
+                | inWord(CommandRejectedEncoder.reasonEncodingOffset(), reason.value())
+                | inWord(CommandRejectedEncoder.instrumentEncodingOffset(), command.instrument()));
     }
 
     /** OrderAccepted, with the terms as checked: prices that follow from the book are filled in. */
@@ -142,8 +141,7 @@ public final class EventPublisher {
         final long event = frame.event(
             OrderAcceptedEncoder.TEMPLATE_ID, OrderAcceptedEncoder.BLOCK_LENGTH, command.session(), terminal);
         putLong(event + OrderAcceptedEncoder.commandNumberEncodingOffset(), command.number());
-        putInt(event + OrderAcceptedEncoder.pad1EncodingOffset(), 0);
-        acceptedTerms(event, instrument, order, terms);
+        acceptedTerms(event, instrument, order, terms, 0);
     }
 
     /** OrderAccepted of an order that an extension has requested. It names the participant, for drop copy. */
@@ -151,21 +149,24 @@ public final class EventPublisher {
         final long event = frame.event(
             OrderAcceptedEncoder.TEMPLATE_ID, OrderAcceptedEncoder.BLOCK_LENGTH, state.ownerOf(order), false);
         putLong(event + OrderAcceptedEncoder.commandNumberEncodingOffset(), 0);
-        putInt(event + OrderAcceptedEncoder.pad1EncodingOffset(), state.accounts().participant(terms.accountKey));
-        acceptedTerms(event, instrument, order, terms);
+        acceptedTerms(event, instrument, order, terms, state.accounts().participant(terms.accountKey));
     }
 
-    private void acceptedTerms(final long event, final Instrument instrument, final int order, final OrderTerms terms) {
+    private void acceptedTerms(
+        final long event, final Instrument instrument, final int order, final OrderTerms terms, final int participant) {
         putLong(event + OrderAcceptedEncoder.orderIdEncodingOffset(), state.orderId(order));
         clientId(event + OrderAcceptedEncoder.clientOrderIdEncodingOffset(), terms.clientIdHigh, terms.clientIdLow);
         putLong(event + OrderAcceptedEncoder.priceEncodingOffset(), terms.price);
         putLong(event + OrderAcceptedEncoder.quantityEncodingOffset(), terms.quantity);
-        putInt(event + OrderAcceptedEncoder.instrumentEncodingOffset(), instrument.id());
-        putByte(event + OrderAcceptedEncoder.sideEncodingOffset(), terms.side);
-        putByte(event + OrderAcceptedEncoder.orderTypeEncodingOffset(), terms.type);
-        putByte(event + OrderAcceptedEncoder.timeInForceEncodingOffset(), terms.timeInForce);
-        putByte(event + OrderAcceptedEncoder.execInstEncodingOffset(), terms.execInst & OrderTerms.INSTRUCTIONS);
-        putInt(event + OrderAcceptedEncoder.accountEncodingOffset(), state.accounts().idOf(terms.accountKey));
+        putLong(event + OrderAcceptedEncoder.instrumentEncodingOffset(),
+            inWord(OrderAcceptedEncoder.instrumentEncodingOffset(), instrument.id())
+                | inWord(OrderAcceptedEncoder.sideEncodingOffset(), terms.side)
+                | inWord(OrderAcceptedEncoder.orderTypeEncodingOffset(), terms.type)
+                | inWord(OrderAcceptedEncoder.timeInForceEncodingOffset(), terms.timeInForce)
+                | inWord(OrderAcceptedEncoder.execInstEncodingOffset(), terms.execInst & OrderTerms.INSTRUCTIONS));
+        putLong(event + OrderAcceptedEncoder.accountEncodingOffset(),
+            inWord(OrderAcceptedEncoder.accountEncodingOffset(), state.accounts().idOf(terms.accountKey))
+                | inWord(OrderAcceptedEncoder.pad1EncodingOffset(), participant));
     }
 
     /** One side of a trade. */
@@ -176,19 +177,20 @@ public final class EventPublisher {
         final long price,
         final long quantity,
         final Liquidity liquidity) {
+        final long row = slab.row(order);
         final long event = frame.event(
-            OrderExecutedEncoder.TEMPLATE_ID, OrderExecutedEncoder.BLOCK_LENGTH, state.ownerOf(order), false);
+            OrderExecutedEncoder.TEMPLATE_ID, OrderExecutedEncoder.BLOCK_LENGTH, state.ownerOfRow(row), false);
         putLong(event + OrderExecutedEncoder.tradeIdEncodingOffset(), tradeId);
-        putLong(event + OrderExecutedEncoder.orderIdEncodingOffset(), state.orderId(order));
-        clientId(event + OrderExecutedEncoder.clientOrderIdEncodingOffset(), order);
+        putLong(event + OrderExecutedEncoder.orderIdEncodingOffset(), state.orderIdOf(row));
+        clientId(event + OrderExecutedEncoder.clientOrderIdEncodingOffset(), row);
         putLong(event + OrderExecutedEncoder.priceEncodingOffset(), price);
         putLong(event + OrderExecutedEncoder.quantityEncodingOffset(), quantity);
-        putLong(event + OrderExecutedEncoder.leavesQuantityEncodingOffset(), slab.leaves(order));
-        putLong(event + OrderExecutedEncoder.executedQuantityEncodingOffset(), slab.executed(order));
-        putInt(event + OrderExecutedEncoder.instrumentEncodingOffset(), instrument.id());
-        putByte(event + OrderExecutedEncoder.sideEncodingOffset(), slab.side(order));
-        putByte(event + OrderExecutedEncoder.liquidityEncodingOffset(), liquidity.value());
-        putShort(event + OrderExecutedEncoder.pad1EncodingOffset(), 0);
+        putLong(event + OrderExecutedEncoder.leavesQuantityEncodingOffset(), OrderRow.leaves(row));
+        putLong(event + OrderExecutedEncoder.executedQuantityEncodingOffset(), OrderRow.executed(row));
+        putLong(event + OrderExecutedEncoder.instrumentEncodingOffset(),
+            inWord(OrderExecutedEncoder.instrumentEncodingOffset(), instrument.id())
+                | inWord(OrderExecutedEncoder.sideEncodingOffset(), OrderRow.side(row))
+                | inWord(OrderExecutedEncoder.liquidityEncodingOffset(), liquidity.value()));
     }
 
     /** OrderCancelled, to the owner; with the command's number if the owner sent it. */
@@ -204,33 +206,35 @@ public final class EventPublisher {
 
     private void cancelled(
         final Session owner, final long number, final int order, final EndReason reason, final boolean terminal) {
+        final long row = slab.row(order);
         final long event =
             frame.event(OrderCancelledEncoder.TEMPLATE_ID, OrderCancelledEncoder.BLOCK_LENGTH, owner, terminal);
         putLong(event + OrderCancelledEncoder.commandNumberEncodingOffset(), number);
-        putLong(event + OrderCancelledEncoder.orderIdEncodingOffset(), state.orderId(order));
-        clientId(event + OrderCancelledEncoder.clientOrderIdEncodingOffset(), order);
-        putLong(event + OrderCancelledEncoder.priceEncodingOffset(), slab.price(order));
-        putLong(event + OrderCancelledEncoder.quantityEncodingOffset(), slab.leaves(order));
-        putLong(event + OrderCancelledEncoder.executedQuantityEncodingOffset(), slab.executed(order));
-        putInt(event + OrderCancelledEncoder.instrumentEncodingOffset(), instrumentId(order));
-        putByte(event + OrderCancelledEncoder.sideEncodingOffset(), slab.side(order));
-        putByte(event + OrderCancelledEncoder.reasonEncodingOffset(), reason.value());
-        putShort(event + OrderCancelledEncoder.pad1EncodingOffset(), 0);
+        putLong(event + OrderCancelledEncoder.orderIdEncodingOffset(), state.orderIdOf(row));
+        clientId(event + OrderCancelledEncoder.clientOrderIdEncodingOffset(), row);
+        putLong(event + OrderCancelledEncoder.priceEncodingOffset(), OrderRow.price(row));
+        putLong(event + OrderCancelledEncoder.quantityEncodingOffset(), OrderRow.leaves(row));
+        putLong(event + OrderCancelledEncoder.executedQuantityEncodingOffset(), OrderRow.executed(row));
+        putLong(event + OrderCancelledEncoder.instrumentEncodingOffset(),
+            inWord(OrderCancelledEncoder.instrumentEncodingOffset(), instrumentId(row))
+                | inWord(OrderCancelledEncoder.sideEncodingOffset(), OrderRow.side(row))
+                | inWord(OrderCancelledEncoder.reasonEncodingOffset(), reason.value()));
     }
 
     /** OrderExpired, to the owner: the order's own terms or the market's rules end it. */
     public void expired(final int order, final EndReason reason) {
+        final long row = slab.row(order);
         final long event = frame.event(
-            OrderExpiredEncoder.TEMPLATE_ID, OrderExpiredEncoder.BLOCK_LENGTH, state.ownerOf(order), false);
-        putLong(event + OrderExpiredEncoder.orderIdEncodingOffset(), state.orderId(order));
-        clientId(event + OrderExpiredEncoder.clientOrderIdEncodingOffset(), order);
-        putLong(event + OrderExpiredEncoder.priceEncodingOffset(), slab.price(order));
-        putLong(event + OrderExpiredEncoder.quantityEncodingOffset(), slab.leaves(order));
-        putLong(event + OrderExpiredEncoder.executedQuantityEncodingOffset(), slab.executed(order));
-        putInt(event + OrderExpiredEncoder.instrumentEncodingOffset(), instrumentId(order));
-        putByte(event + OrderExpiredEncoder.sideEncodingOffset(), slab.side(order));
-        putByte(event + OrderExpiredEncoder.reasonEncodingOffset(), reason.value());
-        putShort(event + OrderExpiredEncoder.pad1EncodingOffset(), 0);
+            OrderExpiredEncoder.TEMPLATE_ID, OrderExpiredEncoder.BLOCK_LENGTH, state.ownerOfRow(row), false);
+        putLong(event + OrderExpiredEncoder.orderIdEncodingOffset(), state.orderIdOf(row));
+        clientId(event + OrderExpiredEncoder.clientOrderIdEncodingOffset(), row);
+        putLong(event + OrderExpiredEncoder.priceEncodingOffset(), OrderRow.price(row));
+        putLong(event + OrderExpiredEncoder.quantityEncodingOffset(), OrderRow.leaves(row));
+        putLong(event + OrderExpiredEncoder.executedQuantityEncodingOffset(), OrderRow.executed(row));
+        putLong(event + OrderExpiredEncoder.instrumentEncodingOffset(),
+            inWord(OrderExpiredEncoder.instrumentEncodingOffset(), instrumentId(row))
+                | inWord(OrderExpiredEncoder.sideEncodingOffset(), OrderRow.side(row))
+                | inWord(OrderExpiredEncoder.reasonEncodingOffset(), reason.value()));
     }
 
     /** OrderAmended, with the terms that the order has now. */
@@ -245,22 +249,23 @@ public final class EventPublisher {
     }
 
     private void amended(final long number, final int order, final boolean priorityKept, final boolean terminal) {
+        final long row = slab.row(order);
         final long event = frame.event(
-            OrderAmendedEncoder.TEMPLATE_ID, OrderAmendedEncoder.BLOCK_LENGTH, state.ownerOf(order), terminal);
+            OrderAmendedEncoder.TEMPLATE_ID, OrderAmendedEncoder.BLOCK_LENGTH, state.ownerOfRow(row), terminal);
         putLong(event + OrderAmendedEncoder.commandNumberEncodingOffset(), number);
-        putLong(event + OrderAmendedEncoder.orderIdEncodingOffset(), state.orderId(order));
-        clientId(event + OrderAmendedEncoder.clientOrderIdEncodingOffset(), order);
-        putLong(event + OrderAmendedEncoder.priceEncodingOffset(), slab.price(order));
-        putLong(event + OrderAmendedEncoder.quantityEncodingOffset(), slab.quantity(order));
-        putLong(event + OrderAmendedEncoder.leavesQuantityEncodingOffset(), slab.leaves(order));
-        putInt(event + OrderAmendedEncoder.instrumentEncodingOffset(), instrumentId(order));
-        putByte(event + OrderAmendedEncoder.sideEncodingOffset(), slab.side(order));
-        putByte(event + OrderAmendedEncoder.priorityKeptEncodingOffset(), priorityKept ? 1 : 0);
-        putShort(event + OrderAmendedEncoder.pad1EncodingOffset(), 0);
+        putLong(event + OrderAmendedEncoder.orderIdEncodingOffset(), state.orderIdOf(row));
+        clientId(event + OrderAmendedEncoder.clientOrderIdEncodingOffset(), row);
+        putLong(event + OrderAmendedEncoder.priceEncodingOffset(), OrderRow.price(row));
+        putLong(event + OrderAmendedEncoder.quantityEncodingOffset(), OrderRow.quantity(row));
+        putLong(event + OrderAmendedEncoder.leavesQuantityEncodingOffset(), OrderRow.leaves(row));
+        putLong(event + OrderAmendedEncoder.instrumentEncodingOffset(),
+            inWord(OrderAmendedEncoder.instrumentEncodingOffset(), instrumentId(row))
+                | inWord(OrderAmendedEncoder.sideEncodingOffset(), OrderRow.side(row))
+                | inWord(OrderAmendedEncoder.priorityKeptEncodingOffset(), priorityKept ? 1 : 0));
     }
 
-    private void clientId(final long address, final int order) {
-        clientId(address, slab.clientIdHigh(order), slab.clientIdLow(order));
+    private static void clientId(final long address, final long row) {
+        clientId(address, OrderRow.clientIdHigh(row), OrderRow.clientIdLow(row));
     }
 
     private static void clientId(final long address, final long high, final long low) {
@@ -268,8 +273,8 @@ public final class EventPublisher {
         putLong(address + Long.BYTES, low);
     }
 
-    private int instrumentId(final int order) {
-        return state.instruments().at(slab.instrument(order)).id();
+    private int instrumentId(final long row) {
+        return state.instruments().at(OrderRow.instrument(row)).id();
     }
 
     private MutableDirectBuffer buffer() {

@@ -2,6 +2,7 @@ package io.everbook.engine.event;
 
 import io.everbook.api.Balances;
 import io.everbook.engine.book.Instrument;
+import io.everbook.engine.book.OrderRow;
 import io.everbook.engine.command.IncomingCommand;
 import io.everbook.engine.risk.RecentTrades;
 import io.everbook.engine.session.Operator;
@@ -16,7 +17,7 @@ import io.everbook.protocol.SettlementFailedEncoder;
 import io.everbook.protocol.Side;
 import io.everbook.protocol.TradeBustedEncoder;
 
-import static io.everbook.engine.table.LittleEndian.putInt;
+import static io.everbook.engine.table.LittleEndian.inWord;
 import static io.everbook.engine.table.LittleEndian.putLong;
 
 /** Encodes the events of balances, fees and busted trades. Every byte is written, padding too. */
@@ -60,13 +61,15 @@ public final class LedgerPublisher {
 
     /** Publishes FillSettled after the fill, with one side's fee. A rebate is negative. */
     public void settled(final int asset, final int order, final long tradeId, final long fee) {
+        final long row = state.slab().row(order);
         final long event =
-            frame.event(FillSettledEncoder.TEMPLATE_ID, FillSettledEncoder.BLOCK_LENGTH, state.ownerOf(order), false);
+            frame.event(FillSettledEncoder.TEMPLATE_ID, FillSettledEncoder.BLOCK_LENGTH, state.ownerOfRow(row), false);
         putLong(event + FillSettledEncoder.tradeIdEncodingOffset(), tradeId);
-        putLong(event + FillSettledEncoder.orderIdEncodingOffset(), state.orderId(order));
+        putLong(event + FillSettledEncoder.orderIdEncodingOffset(), state.orderIdOf(row));
         putLong(event + FillSettledEncoder.feeEncodingOffset(), fee);
-        putInt(event + FillSettledEncoder.accountEncodingOffset(), state.accounts().idOf(state.slab().account(order)));
-        putInt(event + FillSettledEncoder.assetEncodingOffset(), asset);
+        putLong(event + FillSettledEncoder.accountEncodingOffset(),
+            inWord(FillSettledEncoder.accountEncodingOffset(), state.accounts().idOf(OrderRow.account(row)))
+                | inWord(FillSettledEncoder.assetEncodingOffset(), asset));
     }
 
     /** SettlementFailed, to the operator, after both fills. */

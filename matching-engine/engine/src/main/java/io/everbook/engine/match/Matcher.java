@@ -5,6 +5,7 @@ import io.everbook.engine.book.Book;
 import io.everbook.engine.book.BookSide;
 import io.everbook.engine.book.Instrument;
 import io.everbook.engine.book.InstrumentRules;
+import io.everbook.engine.book.OrderRow;
 import io.everbook.engine.book.OrderSlab;
 import io.everbook.engine.book.Orders;
 import io.everbook.engine.table.Budget;
@@ -218,15 +219,17 @@ public final class Matcher {
         final int maker,
         final long most,
         final boolean showsNext) {
-        final long quantity = Math.min(slab.leaves(aggressor), most);
+        final long taking = slab.row(aggressor);
+        final long making = slab.row(maker);
+        final long quantity = Math.min(OrderRow.leaves(taking), most);
         slab.fill(aggressor, quantity);
         book.fill(maker, quantity);
-        executions.executed(instrument, instrument.nextTradeId(), aggressor, maker, slab.price(maker), quantity);
-        final boolean filled = slab.leaves(maker) == 0;
+        executions.executed(instrument, instrument.nextTradeId(), aggressor, maker, OrderRow.price(making), quantity);
+        final boolean filled = OrderRow.leaves(making) == 0;
         if (filled) {
             book.remove(maker);
         }
-        final boolean followed = slab.isAnyOf(aggressor, FOLLOWED) || slab.isAnyOf(maker, FOLLOWED)
+        final boolean followed = OrderRow.isAnyOf(taking, FOLLOWED) || OrderRow.isAnyOf(making, FOLLOWED)
             || instrument.mayHaveProtectedOrders();
         final boolean goesOn =
             !followed || executions.followed(instrument, aggressor, maker, quantity, showsNext);

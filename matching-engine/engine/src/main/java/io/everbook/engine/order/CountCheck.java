@@ -49,21 +49,14 @@ final class CountCheck {
         return displayQuantity > 0 && quantity > 0 && (quantity - 1) / displayQuantity >= most;
     }
 
-    /** Whether neither a share, the table's reserve nor a setting of the account can reject a plain limit order. */
-    boolean passesAtOnce(final int accountKey) {
-        final int size = state.limits().orders();
-        return slab.hasRoomFor(1 + size / RESERVE_DIVISOR + state.extensions().spareOrders())
-            && (accountKey == Accounts.NONE
-            || orders.heldBy(accountKey) < settings.liveOrders(accountKey, size) && !settings.affectEntry(accountKey));
-    }
-
     /** The command adds some live orders up to this one, after those that it replaces. */
     Reason entryFault(final Session session, final Instrument instrument, final OrderTerms terms, final int added) {
         final int most = instrument.rules().maxOpenOrders();
-        if (most > 0 && added + orders.countOpen(session.slot(), terms.accountKey, instrument.slot()) > most) {
+        if (most > 0 && exceedsOpen(session, instrument, terms.accountKey, (long) most - added)) {
             return Reason.TOO_MANY_OPEN_ORDERS;
         }
-        if (hasMoreParts(terms.quantity, terms.displayQuantity, instrument.setting(KeyedSetting.MAX_ICEBERG_PARTS))) {
+        if (terms.displayQuantity > 0 && hasMoreParts(
+            terms.quantity, terms.displayQuantity, instrument.setting(KeyedSetting.MAX_ICEBERG_PARTS))) {
             return Reason.TOO_MANY_ICEBERG_PARTS;
         }
         if ((terms.isStop() || terms.waits) && exceedsParked(session, instrument, terms)) {
@@ -76,6 +69,13 @@ final class CountCheck {
             return Reason.TOO_MANY_OPEN_ORDERS;
         }
         return added > 0 ? rowFault(instrument, terms, added) : Reason.NONE;
+    }
+
+    /** Counting indexes an account's orders, so it is skipped while those of all instruments are within the limit. */
+    private boolean exceedsOpen(
+        final Session session, final Instrument instrument, final int account, final long most) {
+        return (account == Accounts.NONE || orders.heldBy(account) > most)
+            && orders.countOpen(session.slot(), account, instrument.slot()) > most;
     }
 
     private boolean exceedsParked(final Session session, final Instrument instrument, final OrderTerms terms) {
@@ -120,7 +120,7 @@ final class CountCheck {
         if (hasAccount && !closes && held > settings.liveOrders(terms.accountKey, size)) {
             return Reason.TOO_MANY_OPEN_ORDERS;
         }
-        final int kept = size / (closes || hasAccount && held <= FEW ? LAST_ROWS_DIVISOR : RESERVE_DIVISOR);
+        final int kept = closes || hasAccount && held <= FEW ? size / LAST_ROWS_DIVISOR : size / RESERVE_DIVISOR;
         return slab.hasRoomFor(added + kept) ? Reason.NONE : Reason.TOO_MANY;
     }
 

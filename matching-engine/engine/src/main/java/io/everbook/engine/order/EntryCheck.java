@@ -44,7 +44,6 @@ public final class EntryCheck {
     private final PegPrices pegs;
     private final DiskShortage disks;
     private final boolean riskChecked;
-    private final boolean hasPositions;
 
     /** Creates the check. It uses the matcher only to test whether an order would trade. */
     public EntryCheck(
@@ -66,7 +65,6 @@ public final class EntryCheck {
         this.pegs = new PegPrices(orders);
         this.disks = state.siteVersions().disks();
         this.riskChecked = state.ledger().policy() != null;
-        this.hasPositions = state.ledger().positions() != null;
     }
 
     boolean publishIfRepeat(final IncomingCommand command, final OrderTerms terms) {
@@ -81,29 +79,9 @@ public final class EntryCheck {
         return slab.hasRoomFor(count + state.extensions().spareOrders());
     }
 
-    /** Whether a NewOrder is a valid limit order that needs no other check than {@link #fundsFault}. */
-    boolean passesAtOnce(final Session session, final Instrument instrument, final OrderTerms terms) {
-        return !hasPositions && !instrument.isCleared() && terms.type == OrderTerms.LIMIT && terms.price != NONE
-            && terms.execInst == 0 && !instrument.checksEntry()
-            && instrument.state() == InstrumentState.CONTINUOUS && !InstrumentStates.isForAuction(terms)
-            && session.clientIds() == null && !session.isThrottled() && !state.work().blocks(instrument)
-            && instrument.quantityFault(terms.quantity) == Reason.NONE
-            && instrument.lotFault(terms.quantity) == Reason.NONE
-            && instrument.priceFault(terms.price) == Reason.NONE
-            && instrument.tickFault(terms.price) == Reason.NONE
-            && instrument.notionalFault(terms.price, terms.quantity) == Reason.NONE
-            && accountFault(session, terms) == Reason.NONE
-            && clientIdFault(session, instrument, terms) == Reason.NONE && counts.passesAtOnce(terms.accountKey)
-            && !disks.refusesOrders() && !QuoteProtection.rejects(state, session, instrument, terms);
-    }
-
-    /** Makes the only check that is left for an order that passes at once. */
-    Reason fundsFault(final Session session, final Instrument instrument, final OrderTerms terms) {
-        return riskChecked ? riskCheck.entryFault(session, instrument, terms) : Reason.NONE;
-    }
-
-    void reserveAsChecked(final int order) {
-        riskCheck.reserveAsChecked(order);
+    /** Starts tracking the order that has just passed {@link #fault}, and reserves its funds. */
+    void reserve(final Instrument instrument, final int order, final OrderTerms terms) {
+        riskCheck.reserve(order, !terms.isSpecial() && terms.price > 0 && !instrument.isCleared());
     }
 
     Reason fault(final Session session, final Instrument instrument, final OrderTerms terms) {

@@ -2,6 +2,7 @@ package io.everbook.engine.order;
 
 import io.everbook.api.internal.Feature;
 import io.everbook.engine.book.Instrument;
+import io.everbook.engine.book.OrderRow;
 import io.everbook.engine.book.OrderSlab;
 import io.everbook.engine.book.Orders;
 import io.everbook.engine.book.SpecialTerms;
@@ -66,37 +67,7 @@ public final class OrderEntry {
     /** Enters a NewOrder. This is the engine's hot path. */
     public Reason enter(final IncomingCommand command) {
         plain.decode(command);
-        final Instrument instrument = state.instruments().find(command.instrument());
-        if (instrument == null || !check.passesAtOnce(command.session(), instrument, plain)) {
-            return enterTerms(command, plain);
-        }
-        final Reason reason = check.fundsFault(command.session(), instrument, plain);
-        if (reason != Reason.NONE) {
-            return reason;
-        }
-        final int order = createPlain(command.session(), instrument, plain, 0);
-        check.reserveAsChecked(order);
-        command.orderId(state.orderId(order));
-        publisher.accepted(command, instrument, order, plain, true);
-        if (run.restIfPassive(instrument, order, plain)) {
-            state.work().moved(instrument);
-        } else {
-            run.run(instrument, order, OrderTerms.NONE);
-            activations.finish(instrument);
-        }
-        return Reason.NONE;
-    }
-
-    private int createPlain(
-        final Session owner, final Instrument instrument, final OrderTerms entered, final long traits) {
-        final int session = owner.slot();
-        final int order = slab.allocate();
-        slab.traits(order, entered.side, entered.timeInForce, traits);
-        slab.owner(order, session, instrument.slot(), entered.accountKey);
-        slab.clientId(order, entered.clientIdHigh, entered.clientIdLow);
-        slab.terms(order, entered.price, entered.quantity, entered.quantity);
-        orders.enter(order, session, entered.nameHash);
-        return order;
+        return enterTerms(command, plain);
     }
 
     /** Enters a NewSpecialOrder, on the same code path with additional terms. */
@@ -129,8 +100,8 @@ public final class OrderEntry {
         } else if (terms.isWhole()) {
             ties.cancelPredecessor(instrument, terms);
         }
-        final int order = create(command.session(), instrument, terms);
-        reserves.update(order);
+        final int order = allocate(command.session(), instrument, terms);
+        check.reserve(instrument, order, terms);
         command.orderId(state.orderId(order));
         publisher.accepted(command, instrument, order, terms, true);
         if (terms.isSpecial()) {
@@ -140,17 +111,28 @@ public final class OrderEntry {
         activations.finish(instrument);
     }
 
-    /** Gives an order its slot and its terms. */
+    /** Gives an order its slot and its terms, and starts tracking its reserve. */
     int create(final Session owner, final Instrument instrument, final OrderTerms entered) {
-        final int order = createPlain(owner, instrument, entered,
+        final int order = allocate(owner, instrument, entered);
+        reserves.enter(order);
+        return order;
+    }
+
+    private int allocate(final Session owner, final Instrument instrument, final OrderTerms entered) {
+        final int order = slab.allocate();
+        final long row = slab.editRow(order);
+        OrderRow.traits(row, entered.side, entered.timeInForce,
             (entered.isPostOnly() ? OrderSlab.POST_ONLY : 0)
-            | (entered.isQuote() ? OrderSlab.QUOTE : 0)
-            | (entered.price == OrderTerms.NONE ? OrderSlab.MARKET : 0));
+                | (entered.isQuote() ? OrderSlab.QUOTE : 0)
+                | (entered.price == OrderTerms.NONE ? OrderSlab.MARKET : 0));
+        OrderRow.owner(row, owner.slot(), instrument.slot(), entered.accountKey);
+        OrderRow.clientId(row, entered.clientIdHigh, entered.clientIdLow);
+        OrderRow.terms(row, entered.price, entered.quantity, entered.quantity);
+        orders.enter(order, owner.slot(), entered.nameHash);
         if (entered.isSpecial()) {
             createSpecial(order, entered);
             bindToMarket(instrument, order, entered);
         }
-        reserves.enter(order);
         return order;
     }
 

@@ -1,6 +1,7 @@
 package io.everbook.engine.order;
 
 import io.everbook.api.internal.Feature;
+import io.everbook.engine.book.Instrument;
 import io.everbook.engine.book.OrderSlab;
 import io.everbook.engine.command.IncomingCommand;
 import io.everbook.engine.session.Session;
@@ -39,16 +40,16 @@ public final class OrderFinder {
     }
 
     Reason fault(final IncomingCommand command, final int order) {
-        if (order == OrderSlab.NONE
-            || state.instruments().at(state.slab().instrument(order)).id() != command.instrument()) {
+        final Instrument instrument = order == OrderSlab.NONE ? null : state.instrumentOf(order);
+        if (instrument == null || instrument.id() != command.instrument()) {
             return state.instruments().find(command.instrument()) == null
                 ? Reason.UNKNOWN_INSTRUMENT
                 : Reason.UNKNOWN_ORDER;
         }
-        if (state.ownerOf(order) != command.session()) {
+        if (state.slab().session(order) != command.session().slot()) {
             return Reason.NOT_OWNER;
         }
-        return state.work().blocks(state.instrumentOf(order)) && !mayPass(command, order) ? Reason.BUSY : Reason.NONE;
+        return state.work().blocks(instrument) && !mayPass(command, order) ? Reason.BUSY : Reason.NONE;
     }
 
     /** A cancel passes pending work (WRK-2). Before logic version 8, it did only if the work could not need it. */

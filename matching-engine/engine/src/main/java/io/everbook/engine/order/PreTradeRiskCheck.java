@@ -14,10 +14,9 @@ import io.everbook.engine.match.Liquidity;
 import io.everbook.engine.policy.Exposure;
 import io.everbook.engine.policy.OrderRates;
 import io.everbook.engine.policy.PolicyFaults;
+import io.everbook.engine.policy.SpotReserve;
 import io.everbook.engine.risk.BalanceTable;
 import io.everbook.engine.risk.OrderFunds;
-import io.everbook.engine.risk.ProportionalFees;
-import io.everbook.engine.risk.SpotRisk;
 import io.everbook.engine.session.Session;
 import io.everbook.engine.state.EngineState;
 import io.everbook.engine.trade.MatchGuard;
@@ -53,7 +52,7 @@ public final class PreTradeRiskCheck {
     /** Whether the book was too deep to price the order that was checked last (WRK-3). */
     private boolean isUnpriced;
     private Reason extensionReason;
-    /** What the last check has found, which {@link #reserveAsChecked} need not find again. */
+    /** What the last check has found, which {@link #reserve} need not find again. */
     private long checkedRates;
     private long checkedReserve;
     private int checkedAsset;
@@ -80,7 +79,7 @@ public final class PreTradeRiskCheck {
         this.extensionCheck = new ExtensionOrderCheck(state, extensions, reserves, guard, liquidity, amounts);
         this.exposure = new Exposure(state.fees(), state.open());
         this.faults = state.policyFaults();
-        this.isBuiltIn = policy instanceof SpotRisk && state.fees() instanceof ProportionalFees;
+        this.isBuiltIn = reserves.isSpot();
     }
 
     AmountQuantity amounts() {
@@ -96,6 +95,21 @@ public final class PreTradeRiskCheck {
         if (instrument.isCleared()) {
             return extensionCheck.entryFault(session, instrument, terms);
         }
+        return isBuiltIn && terms.price > 0 && !terms.isSpecial() && !terms.isQuote()
+            && instrument.rules().baseAsset() != 0 && instrument.rules().quoteAsset() != 0
+            ? spotFault(instrument, terms) : policyFault(session, instrument, terms);
+    }
+
+    /** The built-in policy admits every limit order with a positive price that the balance covers. */
+    private Reason spotFault(final Instrument instrument, final OrderTerms terms) {
+        final int account = state.accounts().idOf(terms.accountKey);
+        checkedRates = OrderRates.of(state.ledger(), account, instrument, terms.side);
+        checkedReserve = SpotReserve.of(instrument, terms.side, terms.price, terms.quantity, checkedRates);
+        checkedAsset = SpotReserve.asset(instrument, terms.side);
+        return balanceFault(account, 0);
+    }
+
+    private Reason policyFault(final Session session, final Instrument instrument, final OrderTerms terms) {
         final int raised = faults.raised();
         isUnpriced = false;
         final Reason reason = checkEntry(session, instrument, terms);
@@ -121,9 +135,9 @@ public final class PreTradeRiskCheck {
             ? reason : availableFault(inherits ? reserves.held(terms.replaced, policy.reservedAsset(exposure)) : 0, 0);
     }
 
-    /** Starts tracking the plain limit order that has just passed {@link #entryFault}, and reserves its funds. */
-    void reserveAsChecked(final int order) {
-        if (isBuiltIn && checkedReserve > 0) {
+    /** Starts tracking the order that has just passed its checks, and reserves its funds. */
+    void reserve(final int order, final boolean isPlainLimit) {
+        if (isBuiltIn && isPlainLimit && checkedReserve > 0) {
             reserves.enter(order, checkedRates, checkedAsset, checkedRow, checkedReserve);
         } else {
             reserves.enter(order);
@@ -278,12 +292,16 @@ public final class PreTradeRiskCheck {
     private Reason availableFault(final long held, final long atLeast) {
         checkedReserve = Math.max(policy.reserve(exposure), atLeast);
         checkedAsset = policy.reservedAsset(exposure);
+        return balanceFault(exposure.account(), held);
+    }
+
+    private Reason balanceFault(final int account, final long held) {
         if (checkedReserve <= held) {
             return Reason.NONE;
         }
-        checkedRow = balances.row(exposure.account(), checkedAsset);
+        checkedRow = balances.row(account, checkedAsset);
         return checkedReserve - held <= balances.availableIn(checkedRow)
-            ? extensions.checkDebit(Debit.ORDER, exposure.account(), checkedAsset, checkedReserve - held)
+            ? extensions.checkDebit(Debit.ORDER, account, checkedAsset, checkedReserve - held)
             : Reason.INSUFFICIENT_BALANCE;
     }
 

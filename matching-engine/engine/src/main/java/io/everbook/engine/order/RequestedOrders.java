@@ -186,7 +186,7 @@ public final class RequestedOrders implements Requests.Checks {
             if (session.account() == Accounts.NONE && session.hasAnyOf(Role.TRADER)) {
                 return session;
             }
-            session = session.nextOfParticipant();
+            session = state.sessions().nextOfParticipant(session);
         }
         return null;
     }

@@ -4,6 +4,7 @@ import io.everbook.api.Balances;
 import io.everbook.api.EverbookException;
 import io.everbook.api.RiskOrder;
 import io.everbook.api.RiskPolicy;
+import io.everbook.engine.freeze.Freeze;
 import io.everbook.engine.risk.BalanceTable;
 import io.everbook.protocol.PolicyKind;
 import io.everbook.protocol.Reason;
@@ -14,11 +15,13 @@ import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
 /** Enforces the contract of a custom risk policy. An exception or an invalid result is recorded and has no effect. */
-public final class CheckedRisk implements RiskPolicy {
-    private RiskPolicy policy;
+public final class CheckedRisk implements RiskPolicy, Freeze.Table {
+    private transient RiskPolicy policy;
     private boolean checksTrades;
-    private final BalanceTable balances;
-    private final PolicyFaults faults;
+    /** In a frozen copy, what the policy wrote at the freeze. */
+    private transient Words frozen;
+    private final transient BalanceTable balances;
+    private final transient PolicyFaults faults;
 
     CheckedRisk(final RiskPolicy policy, final BalanceTable balances, final PolicyFaults faults) {
         this.policy = policy;
@@ -166,7 +169,21 @@ public final class CheckedRisk implements RiskPolicy {
 
     @Override
     public void write(final LongConsumer out) {
-        policy.write(out);
+        if (frozen == null) {
+            policy.write(out);
+        } else {
+            for (int i = 0; i < frozen.written; i++) {
+                out.accept(frozen.words[i]);
+            }
+        }
+    }
+
+    /** The engine cannot know how to copy an integrator's object, so the policy writes its state at once. */
+    @Override
+    public void freezeInto(final Object copy, final Freeze freeze) {
+        final Words state = new Words();
+        policy.write(state);
+        ((CheckedRisk) copy).frozen = state;
     }
 
     @Override

@@ -77,7 +77,7 @@ public final class Exposure implements RiskOrder {
     }
 
     private long maxFee(final long rates) {
-        final int rate = Math.max(Math.max(FeeRates.maker(rates), FeeRates.taker(rates)), 0);
+        final int rate = FeeRates.highest(rates);
         final long due = fees.due(account, instrument.id(), rate, notional);
         return due + (rate > 0 && (due < Long.MAX_VALUE || !isCapped()) ? 1 : 0);
     }

@@ -22,10 +22,10 @@ public final class Policies {
     private static final PolicyKind[] KINDS = {PolicyKind.RISK, PolicyKind.FEES, PolicyKind.ALLOCATION};
 
     private final String[] names = new String[KINDS.length + 1];
-    private final PolicyFaults faults = new PolicyFaults();
+    private final transient PolicyFaults faults = new PolicyFaults();
     private final PolicyRegister registered;
-    private final FeePolicy fees;
-    private final AllocationPolicy allocation;
+    private final transient FeePolicy fees;
+    private final transient AllocationPolicy allocation;
     private CheckedRisk risk;
     private boolean named;
 

@@ -18,17 +18,18 @@ final class AccountRows {
 
     private static final long IN_USE = 0;
     private static final long FREE = 1;
-    private static final int HINT_BITS = 12;
-    private static final long MULTIPLIER = 0x9E3779B97F4A7C15L;
+    private static final int HINT_BITS = 14;
+    private static final int HINTS = 1 << HINT_BITS;
+    private static final int MULTIPLIER = 0x9E37_79B9;
 
     private final LongIndex index = new LongIndex();
     private final Groups byUse = new Groups();
-    private final Groups byAccount = new Groups();
+    private final transient Groups byAccount = new Groups();
     /** Per row, its key and then its words. */
     private final LongTable words = new LongTable();
     /** Recently found rows plus one. A command looks up the same few rows many times. */
-    private final int[] hints = new int[1 << HINT_BITS];
-    private final long stride;
+    private final transient int[] hints = new int[HINTS];
+    private final int stride;
 
     AccountRows(final int wordsPerRow) {
         stride = wordsPerRow + 1;
@@ -53,8 +54,9 @@ final class AccountRows {
         return row;
     }
 
+    /** Consecutive accounts have adjacent hints for an asset, and so do not displace each other's. */
     private static int hintIndex(final long key) {
-        return (int) (key * MULTIPLIER >>> Long.SIZE - HINT_BITS);
+        return (int) (key >>> Integer.SIZE) + ((int) key * MULTIPLIER >>> Integer.SIZE - HINT_BITS) & HINTS - 1;
     }
 
     int findOrAdd(final long key) {
@@ -105,6 +107,10 @@ final class AccountRows {
 
     void set(final int row, final int word, final long value) {
         words.set(row * stride + 1 + word, value);
+    }
+
+    void addTo(final int row, final int word, final long change) {
+        words.add(row * stride + 1 + word, change);
     }
 
     int first() {

@@ -33,12 +33,12 @@ public final class Accounts {
     private static final long GROUP = 1L << 32;
     private static final long ALONE = 2L << 32;
 
-    private final IdIndex index = new IdIndex();
+    private final transient IdIndex index = new IdIndex();
     private final IntTable rows = new IntTable();
     /** Per key, the number of trades in the partition when the key's last account was closed. */
     private final LongTable tradesAtClose = new LongTable();
     /** A heap, so that the choice of a key depends on the rows alone. */
-    private final DueTimes freeKeys = new DueTimes();
+    private final transient DueTimes freeKeys = new DueTimes();
     private int bound;
     private int count;
 

@@ -27,9 +27,9 @@ public final class BalanceTable implements Balances {
 
     private final AccountRows rows = new AccountRows(WORDS);
     /** Per watched change: the row, the word and its previous value. */
-    private final LongTable before = new LongTable();
+    private final transient LongTable before = new LongTable();
     private final Assets assets = new Assets();
-    private BalanceObserver observer;
+    private transient BalanceObserver observer;
     private int changes = UNWATCHED;
     private boolean checked;
     private boolean overflowed;
@@ -141,13 +141,18 @@ public final class BalanceTable implements Balances {
     }
 
     /**
-     * Changes a balance without a check, an undo log or a call of the observer.
+     * Changes a balance without a check, an undo log or a call of the observer, from logic version 7 on.
      *
      * @param row    the row of an existing balance.
      * @param amount signed, in units of the asset.
      */
     public void addIn(final int row, final long amount) {
-        set(row, BALANCE, rows.get(row, BALANCE) + amount);
+        rows.addTo(row, BALANCE, amount);
+    }
+
+    /** Reserves an amount that is available, or releases a negative one, outside a {@linkplain #watch rollback}. */
+    public void reserveIn(final int row, final long amount) {
+        rows.addTo(row, RESERVED, amount);
     }
 
     private boolean tryChange(final int account, final int asset, final int word, final long amount) {

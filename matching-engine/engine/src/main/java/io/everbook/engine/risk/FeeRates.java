@@ -18,6 +18,7 @@ public final class FeeRates {
     private final AccountRows rows = new AccountRows(1);
     /** One bit for each kind of key that has ever had rates, so that a search can skip the other kinds. */
     private int kinds;
+    private long ofAll;
 
     FeeRates() {
     }
@@ -53,6 +54,11 @@ public final class FeeRates {
         return (int) rates;
     }
 
+    /** {@return the higher of the maker and taker rates, and at least 0} */
+    public static int highest(final long rates) {
+        return Math.max(Math.max(maker(rates), taker(rates)), 0);
+    }
+
     boolean areSet() {
         return rows.count() > 0;
     }
@@ -66,6 +72,10 @@ public final class FeeRates {
      * @return both rates; 0: it pays nothing.
      */
     public long of(final int account, final int instrument) {
+        return kinds <= kind(0, 0) ? ofAll : search(account, instrument);
+    }
+
+    private long search(final int account, final int instrument) {
         int at = find(account, instrument);
         at = at == AccountRows.NONE ? find(account, 0) : at;
         at = at == AccountRows.NONE ? find(0, instrument) : at;
@@ -102,12 +112,14 @@ public final class FeeRates {
     void set(final int account, final int instrument, final int maker, final int taker) {
         kinds |= kind(account, instrument);
         rows.set(rows.findOrAdd(AccountRows.key(account, instrument)), 0, (long) maker << 32 | taker & LOW_32);
+        ofAll = rows.get(find(0, 0), 0);
     }
 
     /** Leaves a default rate of 0 instead of an empty table: a snapshot has order funds only if a rate is set. */
     void removeAccount(final int account) {
         final boolean wereSet = areSet();
         rows.removeAccount(account);
+        ofAll = rows.get(find(0, 0), 0);
         if (wereSet && !areSet()) {
             set(0, 0, 0, 0);
         }
@@ -124,5 +136,6 @@ public final class FeeRates {
             Invariant.that(isValid(maker(rates), taker(rates)), "fee rates are out of range", rates);
             kinds |= kind((int) (rows.keyOf(row) >> Integer.SIZE), (int) rows.keyOf(row));
         }
+        ofAll = rows.get(find(0, 0), 0);
     }
 }

@@ -1,5 +1,6 @@
 package io.everbook.engine.risk;
 
+import io.everbook.engine.book.OrderRow;
 import io.everbook.engine.book.OrderSlab;
 
 import java.util.function.LongConsumer;
@@ -11,8 +12,8 @@ public final class OrderFunds {
     public static final int PRICE = 0;
     /** Word: how much is reserved. */
     public static final int RESERVED = 1;
-    /** Word: the reserved asset. */
-    public static final int ASSET = 2;
+    /** Word: the reserved asset, and above it the row of its balance plus one, which is not part of the state. */
+    private static final int ASSET = 2;
     /** Word: fee rates, as {@link FeeRates} has them, fixed at entry. */
     public static final int RATES = 3;
     /** Word: notional of its trades as maker. */
@@ -25,10 +26,6 @@ public final class OrderFunds {
      * The number of words that every order has in the hash and the snapshot. A credit is included only if it is not 0.
      */
     static final int WORDS = 6;
-    /** Word: the row of the reserved asset's balance plus one, or 0 if it is not known. It is not part of the state. */
-    public static final int BALANCE_ROW = 7;
-    private static final int ROW = 8;
-
     private final OrderSlab slab;
 
     OrderFunds(final OrderSlab slab) {
@@ -42,10 +39,19 @@ public final class OrderFunds {
      * @param rates its fee rates.
      */
     public void enter(final int order, final long rates) {
-        for (int word = 0; word < ROW; word++) {
-            set(order, word, 0);
-        }
-        set(order, RATES, rates);
+        begin(slab.editRow(order), rates, 0, 0, 0);
+    }
+
+    /** Begins the funds of an order whose reserve is known. */
+    public static void begin(
+        final long row, final long rates, final long price, final long reserved, final long assetWord) {
+        OrderRow.funds(row, PRICE, price);
+        OrderRow.funds(row, RESERVED, reserved);
+        OrderRow.funds(row, ASSET, assetWord);
+        OrderRow.funds(row, RATES, rates);
+        OrderRow.funds(row, MAKER_NOTIONAL, 0);
+        OrderRow.funds(row, TAKER_NOTIONAL, 0);
+        OrderRow.funds(row, CREDIT, 0);
     }
 
     /**
@@ -76,7 +82,7 @@ public final class OrderFunds {
      */
     public void write(final int order, final LongConsumer out) {
         for (int word = 0; word < WORDS; word++) {
-            out.accept(get(order, word));
+            out.accept(word == ASSET ? asset(slab.row(order)) : get(order, word));
         }
     }
 
@@ -90,5 +96,26 @@ public final class OrderFunds {
         for (int word = 0; word < WORDS; word++) {
             set(order, word, in.getAsLong());
         }
+        asset(order, asset(slab.row(order)), BalanceTable.NO_ROW);
+    }
+
+    /** {@return the reserved asset of an order's row} */
+    public static int asset(final long row) {
+        return (int) OrderRow.funds(row, ASSET);
+    }
+
+    /** {@return the row of the reserved asset's balance, or {@link BalanceTable#NO_ROW} if it is not known} */
+    public static int balanceRow(final long row) {
+        return (int) (OrderRow.funds(row, ASSET) >>> Integer.SIZE) - 1;
+    }
+
+    /** {@return the word that names a reserved asset and the row of its balance} */
+    public static long assetWord(final int asset, final int balanceRow) {
+        return balanceRow + 1L << Integer.SIZE | Integer.toUnsignedLong(asset);
+    }
+
+    /** Sets the reserved asset and the row of its balance. */
+    public void asset(final int order, final int asset, final int balanceRow) {
+        set(order, ASSET, assetWord(asset, balanceRow));
     }
 }

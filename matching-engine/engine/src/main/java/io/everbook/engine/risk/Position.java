@@ -7,7 +7,7 @@ public final class Position {
     private final int account;
     private final int instrument;
     private final int row;
-    private final IntTable orders = new IntTable();
+    private final transient IntTable orders = new IntTable();
     private long quantity;
     private long buyQuantity;
     private long buyValue;

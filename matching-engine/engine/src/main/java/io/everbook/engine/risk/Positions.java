@@ -19,10 +19,10 @@ public final class Positions {
     private final AccountRows rows = new AccountRows(0);
     private final ObjectTable<Position> all = new ObjectTable<>();
     /** The rows of changed positions: the lowest account first, and within an account the last noted first. */
-    private final DueTimes changed = new DueTimes();
-    private final IntTable places = new IntTable();
+    private final transient DueTimes changed = new DueTimes();
+    private final transient IntTable places = new IntTable();
     /** By instrument id, how many positions are not zero. */
-    private final IdIndex openCounts = new IdIndex();
+    private final transient IdIndex openCounts = new IdIndex();
     private int noted;
 
     Positions() {
@@ -154,6 +154,11 @@ public final class Positions {
             position.changed(true);
             changed.set(position.row(), ((long) position.account() << Integer.SIZE) - noted++);
         }
+    }
+
+    /** {@return whether any position has been noted as changed since {@link #takeChanged} last returned null} */
+    public boolean hasNoted() {
+        return noted != 0;
     }
 
     /** {@return the changed position with the lowest account, or null} Its mark is cleared. */

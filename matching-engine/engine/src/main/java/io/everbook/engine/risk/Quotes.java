@@ -10,7 +10,7 @@ import java.util.function.LongSupplier;
 
 /** All quotes by session and instrument, in creation order. It allocates only when it grows. */
 public final class Quotes {
-    private final IdIndex index = new IdIndex();
+    private final transient IdIndex index = new IdIndex();
     private final ObjectTable<Quote> quotes = new ObjectTable<>();
 
     /** Creates an empty instance. */

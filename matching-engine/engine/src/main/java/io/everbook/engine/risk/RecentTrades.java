@@ -44,7 +44,7 @@ public final class RecentTrades {
 
     private final RowRing rows = new RowRing(LINKS + 1, DEFAULT);
     private final RowRing fees = new RowRing(FEE_WORDS, DEFAULT);
-    private final TradeLinks links = new TradeLinks();
+    private final transient TradeLinks links = new TradeLinks();
     private int window = DEFAULT;
     private boolean isWindowSet;
     private long count;
@@ -111,17 +111,16 @@ public final class RecentTrades {
         return Math.abs(get(row, ID));
     }
 
-    /**
-     * Notes the order and the owner of one side.
-     *
-     * @param side 0 for the buyer, 1 for the seller.
-     * @param owner laid out as {@link #BUYER}.
-     */
-    public void party(final int row, final int side, final long orderId, final long owner) {
-        final long[] page = rows.page(row);
-        final int at = rows.offset(row) + side;
-        page[at + BUY_ORDER] = orderId;
-        page[at + BUYER] = owner;
+    /** Notes the order and the owner of both sides, beginning with the given side. */
+    public void parties(
+        final int row, final int side, final long orderId, final long owner, final long otherOrderId,
+        final long otherOwner) {
+        final long[] page = rows.edit(row);
+        final int at = rows.offset(row);
+        page[at + BUY_ORDER + side] = orderId;
+        page[at + BUYER + side] = owner;
+        page[at + BUY_ORDER + 1 - side] = otherOrderId;
+        page[at + BUYER + 1 - side] = otherOwner;
     }
 
     /**
@@ -162,7 +161,7 @@ public final class RecentTrades {
      * @param word one of the constants.
      */
     public void set(final int row, final int word, final long value) {
-        rows.page(row)[rows.offset(row) + word] = value;
+        rows.edit(row)[rows.offset(row) + word] = value;
     }
 
     /** Marks a trade as busted. It keeps its place in the window. */
@@ -214,7 +213,7 @@ public final class RecentTrades {
      */
     public void chargeBase(final int row, final long fee) {
         set(row, INSTRUMENT, get(row, INSTRUMENT) | BASE_FEE);
-        fees.page(row)[fees.offset(row) + RATE] = fee;
+        fees.edit(row)[fees.offset(row) + RATE] = fee;
     }
 
     private boolean hasBaseFee(final int row) {
@@ -234,12 +233,12 @@ public final class RecentTrades {
      * @param rate in millionths.
      */
     public void charge(final int row, final int side, final long fee, final int rate) {
-        final long[] page = row == row(count - 1) ? fees.claim(row) : fees.restore(row);
+        final long[] page = row == row(count - 1) ? fees.claim(row) : fees.edit(row);
         page[fees.offset(row) + side] = fee;
         if (side != 0 || !hasBaseFee(row)) {
             page[fees.offset(row) + RATE + side] = rate;
         }
-        if (row % DEFAULT >= feeRows) {
+        if (feeRows < DEFAULT && row % DEFAULT >= feeRows) {
             feeRows = maxFeeRows();
         }
     }
@@ -331,7 +330,7 @@ public final class RecentTrades {
     }
 
     private static void readWords(final RowRing ring, final long number, final int words, final LongSupplier in) {
-        final long[] page = ring.restore(number);
+        final long[] page = ring.edit(number);
         for (int word = 0; word < words; word++) {
             page[ring.offset(number) + word] = in.getAsLong();
         }

@@ -37,11 +37,12 @@ public final class SpotRisk implements RiskPolicy {
         if (order.side() == Side.SELL) {
             return order.baseUnits(order.quantity());
         }
-        if (!order.isPriced()) {
-            return 0;
-        }
-        final long cost = order.notional() + order.fees();
-        return cost < 0 ? Long.MAX_VALUE : cost;
+        return order.isPriced() ? cost(order.notional(), order.fees()) : 0;
+    }
+
+    /** {@return what a buyer reserves} */
+    public static long cost(final long notional, final long fees) {
+        return notional + fees < 0 ? Long.MAX_VALUE : notional + fees;
     }
 
     @Override
@@ -51,7 +52,7 @@ public final class SpotRisk implements RiskPolicy {
     }
 
     /** {@return what a trade adds to one side's balance of the base asset, and takes from the other side's} */
-    public static long baseChange(final RiskOrder order, final long quantity) {
+    private static long baseChange(final RiskOrder order, final long quantity) {
         return order.baseUnits(bought(order, quantity));
     }
 
@@ -62,7 +63,7 @@ public final class SpotRisk implements RiskPolicy {
      * @param price the trade's price.
      * @param quantity the traded quantity.
      */
-    public static long quoteChange(final RiskOrder order, final long price, final long quantity) {
+    private static long quoteChange(final RiskOrder order, final long price, final long quantity) {
         return -order.quoteUnits(price, bought(order, quantity));
     }
 

@@ -33,10 +33,10 @@ public final class ClientIdWindow {
     private static final int WORDS = 7;
     private static final int GROWTH = 4;
 
-    private final Hasher hasher = new Hasher();
+    private final transient Hasher hasher = new Hasher();
     private final int size;
     private long[] rows = new long[WORDS];
-    private long[] chains = new long[1];
+    private transient long[] chains = new long[1];
     private long last;
 
     ClientIdWindow(final int size) {

@@ -15,12 +15,12 @@ public final class Connections {
     /** The participant id under which the log records the sites' own connections. */
     public static final int SITES = -1;
 
-    private final IdIndex index = new IdIndex();
+    private final transient IdIndex index = new IdIndex();
     private final LongTable ids = new LongTable();
     private final IntTable participants = new IntTable();
     private final IntTable keys = new IntTable();
-    private final Groups byParticipant = new Groups();
-    private final Groups byKey = new Groups();
+    private final transient Groups byParticipant = new Groups();
+    private final transient Groups byKey = new Groups();
     private int bound;
     private int count;
 

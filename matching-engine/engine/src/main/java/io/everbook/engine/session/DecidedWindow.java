@@ -71,9 +71,9 @@ public final class DecidedWindow {
         if (row >= rows.length) {
             rows = Arrays.copyOf(rows, size() * WORDS);
         }
+        rows[row + ORDER] = orderId;
         rows[row + DIGEST] = digest;
         rows[row + DECISION] = sequence << RESULT_BITS | result.value();
-        rows[row + ORDER] = orderId;
     }
 
     /** The digest of a command it holds. */
@@ -109,6 +109,11 @@ public final class DecidedWindow {
             hasher.add(digest(number)).add(sequence(number)).add(orderId(number))
                 .add((byte) rows[row(number) + DECISION]);
         }
+    }
+
+    /** Loads the end of a row, which is the part that may begin a new cache line. */
+    long loadAhead(final long number) {
+        return rows[Math.min(row(number) + ORDER, rows.length - 1)];
     }
 
     private int row(final long number) {

@@ -17,13 +17,13 @@ import java.util.function.LongSupplier;
  * only while a switch is tied to it. Allocates only when it grows.
  */
 public final class Leases {
-    private final LongIndex placeById = new LongIndex();
+    private final transient LongIndex placeById = new LongIndex();
     private final LongIndex placeBySession = new LongIndex();
     private final LongTable timeoutBySlot = new LongTable();
     private final List<Lease> leases = new ArrayList<>();
-    private final DueTimes timers;
-    private final IntToLongFunction timerKeys;
-    private Lease firstFree;
+    private final transient DueTimes timers;
+    private final transient IntToLongFunction timerKeys;
+    private transient Lease firstFree;
 
     Leases(final DueTimes timers, final IntToLongFunction timerKeys) {
         this.timerKeys = timerKeys;
@@ -131,11 +131,11 @@ public final class Leases {
 
     private static final class Lease {
         /** The timer keys of its switches, ordered by timeout. */
-        private final DueTimes timeouts = new DueTimes();
+        private final transient DueTimes timeouts = new DueTimes();
         private final int place;
         private long id;
         private long renewedNs;
-        private Lease nextFree;
+        private transient Lease nextFree;
 
         Lease(final int place) {
             this.place = place;

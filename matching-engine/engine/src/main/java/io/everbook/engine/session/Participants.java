@@ -5,7 +5,7 @@ import io.everbook.engine.table.IntTable;
 
 /** All participants, in the order in which they were defined. */
 public final class Participants {
-    private final IdIndex index = new IdIndex();
+    private final transient IdIndex index = new IdIndex();
     private final IntTable ids = new IntTable();
     private int bound;
     private int count;

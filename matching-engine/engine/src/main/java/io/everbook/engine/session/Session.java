@@ -18,8 +18,8 @@ public final class Session {
     private final int participant;
     private final int roles;
     private final DecidedWindow window;
-    private final SessionIndex index;
-    private Session nextOfParticipant;
+    private final transient SessionIndex index;
+    private int nextOfParticipant;
     private long connection;
     private long lastCommandNumber;
     private long lastEventNumber;
@@ -77,12 +77,12 @@ public final class Session {
         return participant;
     }
 
-    /** {@return the participant's next session in slot order, or null} */
-    public Session nextOfParticipant() {
+    /** Returns the slot of the participant's next session, or 0. */
+    int nextOfParticipant() {
         return nextOfParticipant;
     }
 
-    void nextOfParticipant(final Session next) {
+    void nextOfParticipant(final int next) {
         nextOfParticipant = next;
     }
 
@@ -449,5 +449,15 @@ public final class Session {
         hasher.add(id).add(participant).add(roles).add(window.size()).add(connection);
         hasher.add(selfTradePrevention).add(lastCommandNumber).add(lastEventNumber).add(lastEventSequence);
         window.addTo(hasher, firstDecided(), lastCommandNumber);
+    }
+
+    /** Loads what the session's next command needs, and returns a meaningless sum of it. It changes nothing. */
+    public long loadAhead() {
+        return roles + connection + window.loadAhead(lastCommandNumber + 1);
+    }
+
+    /** {@return whether it has a {@linkplain #clientIds window of client order ids}} */
+    public boolean keepsClientIds() {
+        return clientIds != null;
     }
 }

@@ -3,24 +3,26 @@ package io.everbook.engine.session;
 import io.everbook.engine.table.DueTimes;
 import io.everbook.engine.table.Groups;
 import io.everbook.engine.table.IdIndex;
+import io.everbook.engine.table.IntTable;
+import io.everbook.engine.table.ObjectTable;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.IntToLongFunction;
 
 /** All sessions, in slots in the order in which they were defined. */
 public final class Sessions {
-    private final IdIndex index = new IdIndex();
-    private final SessionIndex groups = new SessionIndex();
-    private final IdIndex firstOfParticipant = new IdIndex();
-    private final IdIndex lastOfParticipant = new IdIndex();
-    private final List<Session> oneOfEachKind = new ArrayList<>();
+    private final transient IdIndex index = new IdIndex();
+    private final transient SessionIndex groups = new SessionIndex();
+    private final transient IdIndex firstOfParticipant = new IdIndex();
+    private final transient IdIndex lastOfParticipant = new IdIndex();
+    private final transient List<Session> oneOfEachKind = new ArrayList<>();
     private final Leases leases;
-    private final boolean[] kindsSeen = new boolean[2 * (Role.ALL + 1)];
+    private final transient boolean[] kindsSeen = new boolean[2 * (Role.ALL + 1)];
     private int bound;
-    private Session[] sessions = new Session[16];
+    private final ObjectTable<Session> sessions = new ObjectTable<>();
+    private final IntTable ids = new IntTable();
     private int count;
     private boolean keepsClientIds;
 
@@ -70,7 +72,7 @@ public final class Sessions {
      */
     public Session find(final int id) {
         final int slot = index.find(id);
-        return slot == IdIndex.MISSING ? null : sessions[slot];
+        return slot == IdIndex.MISSING ? null : sessions.get(slot);
     }
 
     /**
@@ -79,7 +81,7 @@ public final class Sessions {
      * @param slot below {@link #count()}.
      */
     public Session at(final int slot) {
-        return sessions[slot];
+        return sessions.get(slot);
     }
 
     /**
@@ -89,13 +91,11 @@ public final class Sessions {
      * @param window how many decided commands it remembers.
      */
     public Session add(final int id, final int participant, final int roles, final int window) {
-        if (count == sessions.length) {
-            sessions = Arrays.copyOf(sessions, count * 2);
-        }
         final Session session = new Session(count, id, participant, roles, window, groups);
         appendToParticipant(session);
         noteKind(session);
-        sessions[count] = session;
+        sessions.set(count, session);
+        ids.set(count, id);
         index.put(id, count);
         count++;
         return session;
@@ -134,7 +134,7 @@ public final class Sessions {
         if (last == IdIndex.MISSING) {
             firstOfParticipant.put(session.participant(), session.slot());
         } else {
-            sessions[last].nextOfParticipant(session);
+            sessions.get(last).nextOfParticipant(session.slot());
         }
         lastOfParticipant.put(session.participant(), session.slot());
     }
@@ -146,7 +146,22 @@ public final class Sessions {
      */
     public Session firstOfParticipant(final int participant) {
         final int slot = firstOfParticipant.find(participant);
-        return slot == IdIndex.MISSING ? null : sessions[slot];
+        return slot == IdIndex.MISSING ? null : sessions.get(slot);
+    }
+
+    /** {@return the slot of a session, or a negative number} */
+    public int slotOf(final int id) {
+        return index.find(id);
+    }
+
+    /** {@return the id of the session in a slot} A frozen state need not copy the session for it. */
+    public int idAt(final int slot) {
+        return ids.get(slot);
+    }
+
+    /** {@return the next session of the same participant in slot order, or null} */
+    public Session nextOfParticipant(final Session session) {
+        return session.nextOfParticipant() == 0 ? null : sessions.get(session.nextOfParticipant());
     }
 
     /** {@return the number of participants that have a logged-on session with the TRADER role} */
@@ -189,13 +204,13 @@ public final class Sessions {
      * @param place its index, from 0.
      */
     public Session selected(final int place) {
-        return sessions[groups.byAccount.sortedAt(place)];
+        return sessions.get(groups.byAccount.sortedAt(place));
     }
 
     private void forEach(final Groups members, final long group, final Consumer<Session> action) {
         final int size = members.sort(group);
         for (int i = 0; i < size; i++) {
-            action.accept(sessions[members.sortedAt(i)]);
+            action.accept(sessions.get(members.sortedAt(i)));
         }
     }
 }

@@ -80,7 +80,7 @@ public final class Throttle {
         }
         if (count == times.length) {
             times[oldest] = timeNs;
-            oldest = (oldest + 1) % times.length;
+            oldest = oldest + 1 == times.length ? 0 : oldest + 1;
         } else {
             add(timeNs);
         }

@@ -72,7 +72,7 @@ final class Extras {
     }
 
     boolean areThere() {
-        if (state.extensions().count() > 0) {
+        if (state.extensions().count() > 0 || slab.nextNumber() > 1) {
             return true;
         }
         final int[] words = {0};

@@ -12,6 +12,7 @@ import io.everbook.engine.book.OrderSlab;
 import io.everbook.engine.book.Orders;
 import io.everbook.engine.book.SpecialTerms;
 import io.everbook.engine.state.EngineState;
+import io.everbook.engine.table.LongIndex;
 import io.everbook.protocol.BreakerStateEncoder;
 import io.everbook.protocol.EndReason;
 import io.everbook.protocol.InstrumentRecordEncoder;
@@ -53,8 +54,22 @@ final class SnapshotBooksWriter {
         for (int i = 0; i < state.instruments().count(); i++) {
             writeInstrument(state.instruments().at(i));
         }
+        if (state.withdrawn().count() > 0) {
+            writeWithdrawn();
+        }
+    }
+
+    /** A frozen state has no index by order id. */
+    private void writeWithdrawn() {
+        final LongIndex live = new LongIndex();
+        for (int order = 0; order < slab.used(); order++) {
+            if (slab.isLive(order) && slab.isAnyOf(order, OrderSlab.WITHDRAWN)) {
+                live.put(state.orderId(order), order);
+            }
+        }
         for (int i = 0; i < state.withdrawn().count(); i++) {
-            writeWithdrawn(state.withdrawn().orderAt(i), state.withdrawn().reasonAt(i));
+            final long orderId = state.withdrawn().orderAt(i);
+            writeWithdrawn(orderId, live.find(orderId), state.withdrawn().reasonAt(i));
         }
     }
 
@@ -134,8 +149,7 @@ final class SnapshotBooksWriter {
         }
     }
 
-    private void writeWithdrawn(final long orderId, final int reason) {
-        final int order = state.findOrder(orderId);
+    private void writeWithdrawn(final long orderId, final int order, final int reason) {
         new WithdrawnStateEncoder().wrapAndApplyHeader(blank(), 0, messageHeader)
             .orderId(orderId)
             .live(order == OrderSlab.NONE ? 0 : 1)
@@ -152,9 +166,9 @@ final class SnapshotBooksWriter {
             .price(slab.price(order))
             .quantity(slab.quantity(order))
             .leavesQuantity(slab.leaves(order))
-            .session(state.ownerOf(order).id())
+            .session(state.sessions().idAt(slab.session(order)))
             .previousOfSession(previousOfSession[order])
-            .instrument(state.instruments().at(slab.instrument(order)).id())
+            .instrument(state.instrumentOf(order).id())
             .account(slab.account(order))
             .traits(slab.traits(order));
         NamedFields.slot(orderState, state.has(Feature.RISING_ORDER_IDS) ? order : 0);

@@ -30,13 +30,7 @@ final class SnapshotWords {
 
         Writer(final RecordSink sink) {
             this.sink = sink;
-            begin();
-        }
-
-        private void begin() {
-            buffer.setMemory(0, buffer.capacity(), (byte) 0);
             encoder.wrapAndApplyHeader(buffer, 0, messageHeader);
-            count = 0;
         }
 
         @Override
@@ -50,9 +44,12 @@ final class SnapshotWords {
         /** Ends a part. */
         void end() {
             if (count > 0) {
+                for (int unused = count; unused < WORDS; unused++) {
+                    encoder.words(unused, 0);
+                }
                 encoder.count(count);
                 sink.record(buffer, 0, buffer.capacity());
-                begin();
+                count = 0;
             }
         }
     }

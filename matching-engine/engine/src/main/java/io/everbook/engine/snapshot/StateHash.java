@@ -122,7 +122,7 @@ public final class StateHash {
         hasher.add(state.orderId(order))
             .add(slab.clientIdHigh(order)).add(slab.clientIdLow(order))
             .add(slab.price(order)).add(slab.quantity(order)).add(slab.leaves(order))
-            .add(state.ownerOf(order).id())
+            .add(state.sessions().idAt(slab.session(order)))
             .add(slab.account(order))
             .add(slab.traits(order));
         if (slab.isAnyOf(order, OrderSlab.SPECIAL)) {

@@ -6,6 +6,7 @@ import io.everbook.engine.access.Access;
 import io.everbook.engine.book.Instrument;
 import io.everbook.engine.book.Instruments;
 import io.everbook.engine.book.OrderId;
+import io.everbook.engine.book.OrderRow;
 import io.everbook.engine.book.OrderSlab;
 import io.everbook.engine.book.Orders;
 import io.everbook.engine.book.Settings;
@@ -44,26 +45,27 @@ public final class EngineState extends EngineCounters {
     private final Sessions sessions;
     private final Connections connections;
     private final Orders orders;
+    private final OrderSlab slab;
     private final Instruments instruments;
     private final Accounts accounts;
     private final Quotes quotes = new Quotes();
     private final Settings settings = new Settings();
     private final Ledger ledger;
     private final Policies policies;
-    private final OpenQuantities open;
+    private final transient OpenQuantities open;
     private final SiteVersions siteVersions = new SiteVersions();
     private final SitePolicies sitePolicies = new SitePolicies();
     private final ExtensionStates extensions = new ExtensionStates();
     private final Access access = new Access();
     private final GenerationHistory history = new GenerationHistory();
-    private final DueTimes expiries = new DueTimes();
+    private final transient DueTimes expiries = new DueTimes();
     private final DueTimes timers = new DueTimes();
-    private final DueTimes indicatives = new DueTimes();
+    private final transient DueTimes indicatives = new DueTimes();
     private final Reopenings reopenings = new Reopenings(timers);
-    private final UnplannedAuctions unplannedAuctions = new UnplannedAuctions();
+    private final transient UnplannedAuctions unplannedAuctions = new UnplannedAuctions();
     private final Directory directory;
     private final PendingWork work;
-    private final Budget budget;
+    private final transient Budget budget;
     private final WithdrawnOrders withdrawn = new WithdrawnOrders();
     private Limits limits;
     private boolean areLimitsRaised;
@@ -90,12 +92,13 @@ public final class EngineState extends EngineCounters {
         sessions = new Sessions(bounds.maxSessions(), timers, Timer.DEAD_MANS_SWITCH::of);
         connections = new Connections(bounds.maxConnections());
         orders = new Orders(bounds.maxOrders(), maxGeneration);
+        slab = orders.slab();
         instruments = new Instruments(bounds.maxInstruments(), orders);
         directory = new Directory(instruments, timers, Timer.CALENDAR::of);
-        work = new PendingWork(orders.slab(), instruments);
+        work = new PendingWork(slab, instruments);
         accounts = new Accounts(bounds.maxAccounts());
         policies = new Policies(bounds.policies());
-        ledger = new Ledger(orders.slab(), policies.risk());
+        ledger = new Ledger(slab, policies.risk());
         open = bounds.policies().risk().areIntegrators() ? new OpenQuantities() : null;
         logicVersion(bounds.logicVersion());
     }
@@ -130,7 +133,7 @@ public final class EngineState extends EngineCounters {
     public void raiseLimits(final Limits raised) {
         limits = raised;
         areLimitsRaised = true;
-        orders.slab().bound(raised.orders());
+        slab.bound(raised.orders());
         participants.bound(raised.participants());
         sessions.bound(raised.sessions());
         connections.bound(raised.connections());
@@ -160,7 +163,7 @@ public final class EngineState extends EngineCounters {
 
     /** {@return the terms of all orders by slot} */
     public OrderSlab slab() {
-        return orders.slab();
+        return slab;
     }
 
     /** {@return the instruments with their books, by id, and by the slot that orders have} */
@@ -341,9 +344,9 @@ public final class EngineState extends EngineCounters {
         policies.faults().logicVersion(version);
         ledger.checkAmounts(has(Feature.CHECKED_AMOUNTS));
         ledger.shareRequestMemory(has(Feature.ACCOUNT_SHARES));
-        if (has(Feature.RISING_ORDER_IDS) && orders.slab().nextNumber() == 0) {
-            final long first = OrderId.of(0, orders.slab().used(), 1);
-            orders.slab().numberFrom(first, first);
+        if (has(Feature.RISING_ORDER_IDS) && slab.nextNumber() == 0) {
+            final long first = OrderId.of(0, slab.used(), 1);
+            slab.numberFrom(first, first);
         }
         if (open != null) {
             open.cap(has(Feature.BOUNDED_WORK));
@@ -357,21 +360,31 @@ public final class EngineState extends EngineCounters {
 
     /** {@return the session that entered a live order} */
     public Session ownerOf(final int order) {
-        return sessions.at(orders.slab().session(order));
+        return sessions.at(slab.session(order));
     }
 
     /** {@return the instrument of a live order} */
     public Instrument instrumentOf(final int order) {
-        return instruments.at(orders.slab().instrument(order));
+        return instruments.at(slab.instrument(order));
     }
 
     /** {@return an order's exchange id} */
     public long orderId(final int order) {
-        return OrderId.of(partition, 0, 0) + orders.slab().number(order);
+        return OrderId.of(partition, 0, 0) + slab.number(order);
     }
 
     /** The live order of an exchange order id, or {@link OrderSlab#NONE}. */
     public int findOrder(final long orderId) {
-        return orders.slab().find(orderId - OrderId.of(partition, 0, 0));
+        return slab.find(orderId - OrderId.of(partition, 0, 0));
+    }
+
+    /** {@return the session of the order in a row} */
+    public Session ownerOfRow(final long row) {
+        return sessions.at(OrderRow.session(row));
+    }
+
+    /** {@return the exchange id of the order in a row} */
+    public long orderIdOf(final long row) {
+        return OrderId.of(partition, 0, 0) + OrderRow.number(row);
     }
 }

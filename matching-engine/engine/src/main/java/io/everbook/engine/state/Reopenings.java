@@ -2,13 +2,12 @@ package io.everbook.engine.state;
 
 import io.everbook.engine.book.Instrument;
 import io.everbook.engine.table.DueTimes;
-
-import java.util.Arrays;
+import io.everbook.engine.table.ObjectTable;
 
 /** The reopening state of each instrument, and its timer. */
 final class Reopenings {
     private final DueTimes timers;
-    private Reopening[] bySlot = {};
+    private final ObjectTable<Reopening> bySlot = new ObjectTable<>();
     private long changes;
 
     Reopenings(final DueTimes timers) {
@@ -16,15 +15,12 @@ final class Reopenings {
     }
 
     Reopening of(final Instrument instrument) {
-        return instrument.slot() < bySlot.length ? bySlot[instrument.slot()] : null;
+        return bySlot.get(instrument.slot());
     }
 
     void set(final Instrument instrument, final Reopening now) {
         if (now != of(instrument)) {
-            if (instrument.slot() >= bySlot.length) {
-                bySlot = Arrays.copyOf(bySlot, 2 * instrument.slot() + 1);
-            }
-            bySlot[instrument.slot()] = now;
+            bySlot.set(instrument.slot(), now);
             timers.set(Timer.REOPENING.of(instrument.id()), now == null ? DueTimes.NEVER : now.dueNs());
             changes++;
         }

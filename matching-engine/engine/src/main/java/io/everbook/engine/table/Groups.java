@@ -14,7 +14,7 @@ public final class Groups {
     private final LongIndex firsts = new LongIndex();
     /** Per member, the next member and the previous member. The previous member of the first is the last. */
     private final IntTable links = new IntTable();
-    private int[] sorted = {};
+    private transient int[] sorted = {};
 
     /** Creates an index without groups. */
     public Groups() {

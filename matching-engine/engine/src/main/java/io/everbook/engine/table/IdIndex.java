@@ -45,6 +45,11 @@ public final class IdIndex {
         }
     }
 
+    /** Does the same as the method for any id, with one range check less. */
+    public int find(final int id) {
+        return id >= 0 && id < small.length ? small[id] : large.find(id);
+    }
+
     private void putSmall(final int id, final int slot) {
         if (id >= small.length) {
             final int before = small.length;

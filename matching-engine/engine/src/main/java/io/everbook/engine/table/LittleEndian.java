@@ -86,4 +86,12 @@ public final class LittleEndian {
     public static void putByte(final long address, final int value) {
         UnsafeApi.putByte(address, (byte) value);
     }
+
+    /**
+     * Moves a field's value to its place in the word that contains it. Writing whole words lets the CPU forward them
+     * to the checksum, which would otherwise wait until all earlier writes have reached the cache.
+     */
+    public static long inWord(final int offset, final int value) {
+        return Integer.toUnsignedLong(value) << offset % Long.BYTES * Byte.SIZE;
+    }
 }

@@ -1,5 +1,7 @@
 package io.everbook.engine.table;
 
+import io.everbook.engine.freeze.Freeze;
+import io.everbook.engine.freeze.SharedPages;
 import org.agrona.BitUtil;
 
 import java.util.Arrays;
@@ -8,77 +10,88 @@ import java.util.Arrays;
  * An array of {@code long} values that grows by pages, so that no write copies more than one page. Entries that were
  * never set read as 0. The first page starts empty and doubles, which keeps small tables small. Not thread-safe.
  */
-public final class LongTable {
+public final class LongTable implements Freeze.Table {
     private static final int PAGE_SHIFT = 13;
     private static final int PAGE_LENGTH = 1 << PAGE_SHIFT;
     private static final long[] EMPTY = {};
-    private static final long[][] NO_PAGES = {};
 
-    private long[] first = EMPTY;
-    /** The other pages by number; null until they are written. */
-    private long[][] pages = NO_PAGES;
+    /** Null while the table is empty. */
+    private SharedPages<long[]> pages;
+    private transient long[] first = EMPTY;
+    /** The first page unless it may be shared. */
+    private transient long[] writable = EMPTY;
 
-    /** Creates an empty table. */
-    public LongTable() {
-    }
-
-    /**
-     * {@return an entry, or 0 if it was never set}
-     *
-     * @param index 0 or above.
-     */
+    /** {@return an entry, or 0 if it was never set} The index must not be negative. */
     public long get(final long index) {
         return index < first.length ? first[(int) index] : getPaged(index);
     }
 
-    /**
-     * Sets an entry. Allocates only if its page does not exist yet.
-     *
-     * @param index 0 or above.
-     */
+    /** Sets an entry. Allocates only if its page does not exist yet, or is shared with a snapshot. */
     public void set(final long index, final long value) {
-        if (index < first.length) {
-            first[(int) index] = value;
+        if (index < writable.length) {
+            writable[(int) index] = value;
         } else {
-            setPaged(index, value);
+            edit(index)[(int) index & PAGE_LENGTH - 1] = value;
         }
     }
 
-    /**
-     * Adds to an entry, without a check for overflow.
-     *
-     * @param index  0 or above.
-     * @param change the amount to add.
-     */
-    public void add(final long index, final long change) {
-        set(index, get(index) + change);
+    /** Adds to an entry, without a check for overflow. */
+    public void add(final int index, final long change) {
+        final long[] page = writable;
+        if (index >= 0 && index < page.length) {
+            page[index] += change;
+        } else {
+            edit(index)[index & PAGE_LENGTH - 1] += change;
+        }
+    }
+
+    /** Does the same as the method for any index, with one range check less. */
+    public long get(final int index) {
+        final long[] page = first;
+        return index >= 0 && index < page.length ? page[index] : getPaged(index);
+    }
+
+    /** Does the same as the method for any index. */
+    public void set(final int index, final long value) {
+        final long[] page = writable;
+        if (index >= 0 && index < page.length) {
+            page[index] = value;
+        } else {
+            edit(index)[index & PAGE_LENGTH - 1] = value;
+        }
+    }
+
+    /** Sets an entry, and returns its previous value. */
+    public long replace(final int index, final long value) {
+        final long[] page = index >= 0 && index < writable.length ? writable : edit(index);
+        final long previous = page[index & PAGE_LENGTH - 1];
+        page[index & PAGE_LENGTH - 1] = value;
+        return previous;
     }
 
     private long getPaged(final long index) {
-        final long[] page = page(index);
+        final long[] page = index < PAGE_LENGTH || pages == null ? null : pages.get(index >>> PAGE_SHIFT);
         return page == null ? 0 : page[(int) index & PAGE_LENGTH - 1];
     }
 
-    private void setPaged(final long index, final long value) {
-        final long[] page = page(index);
-        (page == null ? allocate(index) : page)[(int) index & PAGE_LENGTH - 1] = value;
-    }
-
-    private long[] page(final long index) {
-        final long number = index >>> PAGE_SHIFT;
-        return number < pages.length ? pages[(int) number] : null;
-    }
-
-    private long[] allocate(final long index) {
+    private long[] edit(final long index) {
+        if (pages == null) {
+            pages = new SharedPages<>(long[]::clone);
+        }
         final int number = Math.toIntExact(index >>> PAGE_SHIFT);
         if (number == 0) {
-            first = Arrays.copyOf(first, BitUtil.findNextPositivePowerOfTwo((int) index + 1));
+            first = index < first.length ? pages.edit(0)
+                : pages.put(0, Arrays.copyOf(first, BitUtil.findNextPositivePowerOfTwo((int) index + 1)));
+            writable = first;
             return first;
         }
-        if (number >= pages.length) {
-            pages = Arrays.copyOf(pages, 2 * number);
-        }
-        pages[number] = new long[PAGE_LENGTH];
-        return pages[number];
+        final long[] page = pages.edit(number);
+        return page != null ? page : pages.put(number, new long[PAGE_LENGTH]);
+    }
+
+    @Override
+    public void freezeInto(final Object copy, final Freeze freeze) {
+        ((LongTable) copy).first = first;
+        writable = EMPTY;
     }
 }

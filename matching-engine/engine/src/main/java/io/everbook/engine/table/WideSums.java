@@ -37,7 +37,7 @@ public final class WideSums {
         final long before = low.get(index);
         low.set(index, before + change);
         if (carry(before, change) != 0) {
-            carries.add(index, carry(before, change));
+            carries.set(index, carries.get(index) + carry(before, change));
         }
     }
 

@@ -171,7 +171,7 @@ public final class BulkCancellations {
                 }
             }
             budget.spend(1);
-            next = session == next ? session.nextOfParticipant() : next;
+            next = session == next ? state.sessions().nextOfParticipant(session) : next;
         }
     }
 

@@ -4,6 +4,7 @@ import io.everbook.api.FeePolicy;
 import io.everbook.api.extension.TradeView;
 import io.everbook.api.internal.Feature;
 import io.everbook.engine.book.Instrument;
+import io.everbook.engine.book.OrderRow;
 import io.everbook.engine.book.OrderSlab;
 import io.everbook.engine.book.Ratio;
 import io.everbook.engine.event.EventPublisher;
@@ -43,6 +44,12 @@ public final class Clearing {
     private final Overflows overflows;
     private final OrderFees orderFees;
     private final OrderReporter reporter;
+    /** The trade that is being cleared. */
+    private long tradeId;
+    private long price;
+    private long quantity;
+    /** Its fees by side, as they were first charged. */
+    private final long[] charged = new long[2];
 
     /** Creates the component, with one publisher for fills and one for fees. */
     public Clearing(
@@ -78,7 +85,7 @@ public final class Clearing {
         final long quantity) {
         final int row = remember(instrument, tradeId, aggressor, maker, price, quantity);
         if (ledger.isKept()) {
-            clear(instrument, row, tradeId, aggressor, maker, Liquidity.TAKER, Liquidity.MAKER);
+            clear(instrument, row, aggressor, maker, Liquidity.TAKER, Liquidity.MAKER);
         } else {
             publisher.executed(instrument, tradeId, aggressor, price, quantity, Liquidity.TAKER);
             publisher.executed(instrument, tradeId, maker, price, quantity, Liquidity.MAKER);
@@ -103,7 +110,7 @@ public final class Clearing {
         final long tradeId = instrument.nextTradeId();
         final int row = remember(instrument, tradeId, buy, sell, price, quantity);
         if (ledger.isKept()) {
-            clear(instrument, row, tradeId, buy, sell, liquidity, liquidity);
+            clear(instrument, row, buy, sell, liquidity, liquidity);
         } else {
             publisher.executed(instrument, tradeId, buy, price, quantity, liquidity);
             publisher.executed(instrument, tradeId, sell, price, quantity, liquidity);
@@ -117,16 +124,21 @@ public final class Clearing {
         final int other,
         final long price,
         final long quantity) {
+        this.tradeId = tradeId;
+        this.price = price;
+        this.quantity = quantity;
         final int row = trades.add(instrument.slot(), tradeId, price, quantity);
-        remember(row, one);
-        remember(row, other);
+        final long first = slab.row(one);
+        final long second = slab.row(other);
+        trades.parties(row, OrderRow.side(first) - BUY, state.orderIdOf(first), party(first), state.orderIdOf(second),
+            party(second));
         reporter.filled(one, price, quantity);
         reporter.filled(other, price, quantity);
         return row;
     }
 
-    private void remember(final int row, final int order) {
-        trades.party(row, sideOf(order), state.orderId(order), (long) slab.session(order) << 32 | slab.account(order));
+    private static long party(final long order) {
+        return (long) OrderRow.session(order) << 32 | OrderRow.account(order);
     }
 
     /** 0: the buyer, 1: the seller. */
@@ -137,7 +149,6 @@ public final class Clearing {
     private void clear(
         final Instrument instrument,
         final int row,
-        final long tradeId,
         final int first,
         final int second,
         final Liquidity ofFirst,
@@ -158,8 +169,8 @@ public final class Clearing {
             settleSide(instrument, row, first, false);
             settleSide(instrument, row, second, ofSecond == Liquidity.MAKER);
         }
-        publish(instrument, row, tradeId, first, ofFirst);
-        publish(instrument, row, tradeId, second, ofSecond);
+        publish(instrument, row, first, ofFirst);
+        publish(instrument, row, second, ofSecond);
         extension.publish();
         if (failure != Reason.NONE) {
             ledgerEvents.unsettled(instrument, tradeId, failure);
@@ -171,7 +182,8 @@ public final class Clearing {
 
     private Reason settleBothSides(final Instrument instrument, final int row, final int first, final int second) {
         final int buy = sideOf(first) == 0 ? first : second;
-        Reason failure = settlement.postAtOnce(buy, first ^ second ^ buy) ? Reason.NONE : post(row, first);
+        Reason failure = settlement.postAtOnce(buy, first ^ second ^ buy, price, quantity, charged[0], charged[1])
+            ? Reason.NONE : post(row, first);
         if (failure != Reason.NONE) {
             trades.charge(row, 0, 0, trades.rate(row, 0));
             trades.charge(row, 1, 0, trades.rate(row, 1));
@@ -189,25 +201,22 @@ public final class Clearing {
     }
 
     private Reason post(final int row, final int first) {
-        return settlement.post(sideOf(first), Settlement.NO_PRICE, trades.get(row, RecentTrades.PRICE),
-            trades.fee(row, 0), trades.fee(row, 1));
+        return settlement.post(sideOf(first), Settlement.NO_PRICE, price, trades.fee(row, 0), trades.fee(row, 1));
     }
 
     /** Before logic version 7 each side is settled on its own, and sums wrap. */
     private void settleSide(final Instrument instrument, final int row, final int order, final boolean made) {
         charge(instrument, row, order, made);
         if (ledger.policy() != null) {
-            settlement.settle(sideOf(order), trades.get(row, RecentTrades.PRICE), settlement.quantity());
+            settlement.settle(sideOf(order), price, quantity);
             settlement.charge(sideOf(order), trades.fee(row, sideOf(order)));
-            settlement.hold(sideOf(order), settlement.quantity());
+            settlement.hold(sideOf(order), quantity);
             reserves.update(order);
         }
     }
 
-    private void publish(
-        final Instrument instrument, final int row, final long tradeId, final int order, final Liquidity liquidity) {
-        publisher.executed(instrument, tradeId, order,
-            trades.get(row, RecentTrades.PRICE), trades.get(row, RecentTrades.QUANTITY), liquidity);
+    private void publish(final Instrument instrument, final int row, final int order, final Liquidity liquidity) {
+        publisher.executed(instrument, tradeId, order, price, quantity, liquidity);
         final long fee = trades.fee(row, sideOf(order));
         final long rates = funds.get(order, OrderFunds.RATES);
         if (OrderRates.inQuote(rates) != 0 || fee != 0) {
@@ -221,18 +230,19 @@ public final class Clearing {
 
     /** Computes the fee of one side and notes it with the trade. */
     private void charge(final Instrument instrument, final int row, final int order, final boolean made) {
-        final long price = trades.get(row, RecentTrades.PRICE);
-        final long quantity = trades.get(row, RecentTrades.QUANTITY);
+        final long ofOrder = slab.editRow(order);
         final Ratio quote = instrument.terms().quote();
-        final long rates = funds.get(order, OrderFunds.RATES);
+        final long rates = OrderRow.funds(ofOrder, OrderFunds.RATES);
         final long quoteRates = OrderRates.inQuote(rates);
         final int rate = OrderFees.rate(quoteRates, made);
-        final long fee = (quoteRates == 0 ? 0 : fee(fees, instrument, order, rate, quote.units(price, quantity), made))
-            + (quote.isOne() || ledger.policy() == null ? 0 : rounding(quote, order, price, quantity));
-        trades.charge(row, sideOf(order), fee, rate);
+        final long due =
+            quoteRates == 0 ? 0 : orderFees.charge(fees, instrument, ofOrder, rate, quote.units(price, quantity), made);
+        final long fee = due + (quote.isOne() || ledger.policy() == null ? 0 : rounding(quote, order));
+        charged[OrderRow.side(ofOrder) - BUY] = fee;
+        trades.charge(row, OrderRow.side(ofOrder) - BUY, fee, rate);
         if (OrderRates.isInBase(rates)) {
-            trades.chargeBase(row, fee(baseFees, instrument, order, OrderFees.rate(OrderRates.inBase(rates), made),
-                instrument.terms().base().units(1, quantity), made));
+            trades.chargeBase(row, orderFees.charge(baseFees, instrument, ofOrder,
+                OrderFees.rate(OrderRates.inBase(rates), made), instrument.terms().base().units(1, quantity), made));
         }
     }
 
@@ -240,18 +250,10 @@ public final class Clearing {
      * Trades transfer whole units. Fractions accumulate per order, so that over all its trades an order pays their sum
      * rounded up, or receives it rounded down. The fee account holds the difference (SCL-1).
      */
-    private long rounding(final Ratio quote, final int order, final long price, final long quantity) {
+    private long rounding(final Ratio quote, final int order) {
         final long credit = funds.get(order, OrderFunds.CREDIT)
             + quote.fraction(price, slab.side(order) == BUY ? -quantity : quantity);
         funds.set(order, OrderFunds.CREDIT, Math.floorMod(credit, quote.divisor()));
         return -Math.floorDiv(credit, quote.divisor());
-    }
-
-    private long fee(
-        final FeePolicy policy, final Instrument instrument, final int order, final int rate, final long notional,
-        final boolean made) {
-        final long due = orderFees.due(policy, instrument, order, rate, orderFees.notional(order, made), notional);
-        orderFees.add(order, made, notional);
-        return due;
     }
 }

@@ -65,7 +65,7 @@ public final class ClientIds {
      * checks, because a reject for a market that has since closed would imply that the order never traded.
      */
     public boolean publishIfRepeat(final IncomingCommand command, final OrderTerms terms) {
-        return command.session().clientIds() != null && (publishIfClosed(command, terms) || publishIfLive(
+        return command.session().keepsClientIds() && (publishIfClosed(command, terms) || publishIfLive(
             command, terms, state.orders().find(command.session().slot(), terms.clientIdHigh, terms.clientIdLow)));
     }
 

@@ -3,6 +3,7 @@ package io.everbook.engine.trade;
 import io.everbook.api.FeePolicy;
 import io.everbook.api.internal.Feature;
 import io.everbook.engine.book.Instrument;
+import io.everbook.engine.book.OrderRow;
 import io.everbook.engine.command.OrderTerms;
 import io.everbook.engine.policy.PolicyFaults;
 import io.everbook.engine.risk.FeeRates;
@@ -41,9 +42,24 @@ final class OrderFees {
         final int rate,
         final long sum,
         final long notional) {
-        final long before = start(sum, notional);
+        return between(policy, instrument, state.slab().row(order), rate, start(sum, notional), notional);
+    }
+
+    /** Adds a notional to the sum of the order in a row, and returns its fee. */
+    long charge(
+        final FeePolicy policy, final Instrument instrument, final long row, final int rate, final long notional,
+        final boolean made) {
+        final long before = start(OrderRow.funds(row, word(made)), notional);
+        final long due = between(policy, instrument, row, rate, before, notional);
+        OrderRow.funds(row, word(made), OrderTerms.sum(before, notional));
+        return due;
+    }
+
+    private long between(
+        final FeePolicy policy, final Instrument instrument, final long row, final int rate, final long before,
+        final long notional) {
         final int raised = faults.raised();
-        final int account = state.accounts().idOf(state.slab().account(order));
+        final int account = state.accounts().idOf(OrderRow.account(row));
         final long due = policy.due(account, instrument.id(), rate, OrderTerms.sum(before, notional))
             - policy.due(account, instrument.id(), rate, before);
         return faults.raised() == raised ? due : 0;

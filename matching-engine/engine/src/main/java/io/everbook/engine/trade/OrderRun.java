@@ -4,6 +4,7 @@ import io.everbook.api.internal.Feature;
 import io.everbook.engine.book.BookSide;
 import io.everbook.engine.book.Instrument;
 import io.everbook.engine.book.InstrumentRules;
+import io.everbook.engine.book.OrderRow;
 import io.everbook.engine.book.OrderSlab;
 import io.everbook.engine.book.Orders;
 import io.everbook.engine.book.SpecialTerms;
@@ -98,23 +99,15 @@ public final class OrderRun {
      * measured, or NONE. If the budget is spent first, the rest of the run is pushed onto the current task.
      */
     public void run(final Instrument instrument, final int order, final long trigger) {
-        final BookSide opposite = instrument.book().opposite(slab.side(order));
-        final long ownKey = ownKey(opposite, order, trigger);
-        if (!opposite.isReachedBy(ownKey) && !slab.isAnyOf(order, OrderSlab.SPECIAL)) {
+        final long row = slab.row(order);
+        final BookSide opposite = instrument.book().opposite(OrderRow.side(row));
+        final long ownKey = OrderRow.isAnyOf(row, OrderSlab.MARKET)
+            ? marketKey(opposite, order, trigger) : opposite.key(OrderRow.price(row));
+        if (!opposite.isReachedBy(ownKey) && !OrderRow.isAnyOf(row, OrderSlab.SPECIAL)) {
             leave(instrument, order, opposite, ownKey);
         } else if (reductions.admit(order)) {
             trade(instrument, order, opposite, ownKey);
         }
-    }
-
-    /** Lets a plain, lasting limit order rest if it cannot trade, and returns whether it did. */
-    public boolean restIfPassive(final Instrument instrument, final int order, final OrderTerms terms) {
-        final BookSide opposite = instrument.book().opposite(terms.side);
-        if (opposite.isReachedBy(opposite.key(terms.price)) || !terms.isLasting()) {
-            return false;
-        }
-        place(instrument, order);
-        return true;
     }
 
     private void trade(final Instrument instrument, final int order, final BookSide opposite, final long ownKey) {
@@ -162,10 +155,14 @@ public final class OrderRun {
 
     /** Adds an order to the book, and publishes the displayed quantity of a special order. */
     public void rest(final Instrument instrument, final int order) {
-        if (!slab.isAnyOf(order, OrderSlab.SPECIAL)) {
+        if (slab.isAnyOf(order, OrderSlab.SPECIAL)) {
+            restSpecial(instrument, order);
+        } else {
             place(instrument, order);
-            return;
         }
+    }
+
+    private void restSpecial(final Instrument instrument, final int order) {
         specials.set(order, SpecialTerms.MIN_QUANTITY, 0);
         specials.unflag(order, slab.isMarket(order) ? 0 : SpecialTerms.TRIGGERED);
         final boolean hidden = specials.get(order, SpecialTerms.DISPLAY) == 0;
@@ -187,10 +184,7 @@ public final class OrderRun {
         instrument.book().rest(order);
     }
 
-    private long ownKey(final BookSide opposite, final int order, final long trigger) {
-        if (!slab.isMarket(order)) {
-            return opposite.key(slab.price(order));
-        }
+    private long marketKey(final BookSide opposite, final int order, final long trigger) {
         final long limit = protectionPrice(opposite, order, trigger);
         return limit == NONE ? BookSide.ANY_PRICE : opposite.key(limit);
     }

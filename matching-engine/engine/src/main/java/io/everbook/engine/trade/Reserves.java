@@ -6,6 +6,7 @@ import io.everbook.api.internal.Feature;
 import io.everbook.engine.book.BookSide;
 import io.everbook.engine.book.Instrument;
 import io.everbook.engine.book.InstrumentRules;
+import io.everbook.engine.book.OrderRow;
 import io.everbook.engine.book.OrderSlab;
 import io.everbook.engine.book.SpecialTerms;
 import io.everbook.engine.book.Stops;
@@ -14,12 +15,15 @@ import io.everbook.engine.extension.store.ExtensionStates;
 import io.everbook.engine.policy.Exposure;
 import io.everbook.engine.policy.OrderRates;
 import io.everbook.engine.policy.PolicyFaults;
+import io.everbook.engine.policy.SpotReserve;
 import io.everbook.engine.risk.BalanceTable;
 import io.everbook.engine.risk.Ledger;
 import io.everbook.engine.risk.OpenQuantities;
 import io.everbook.engine.risk.OrderFunds;
 import io.everbook.engine.risk.Position;
 import io.everbook.engine.risk.Positions;
+import io.everbook.engine.risk.ProportionalFees;
+import io.everbook.engine.risk.SpotRisk;
 import io.everbook.engine.state.EngineState;
 import io.everbook.protocol.PolicyKind;
 import io.everbook.protocol.Side;
@@ -47,6 +51,7 @@ public final class Reserves {
     private final OpenOrderSums sums;
     private final ExtensionStates extensions;
     private final Positions positions;
+    private final boolean isSpot;
 
     /** Counts again what accounts have open, where a policy asks for it. */
     public Reserves(final EngineState state) {
@@ -64,6 +69,7 @@ public final class Reserves {
         this.positions = ledger.allPositions();
         sums = new OpenOrderSums(state);
         extensions = state.extensions();
+        isSpot = policy instanceof SpotRisk && state.fees() instanceof ProportionalFees;
         if (policy != null || extensions.count() > 0) {
             countAll();
         }
@@ -103,6 +109,11 @@ public final class Reserves {
         return extensions.count() > 0 && instrument(order).isCleared();
     }
 
+    /** {@return whether the risk and fee policies are the built-in ones of a spot exchange} */
+    public boolean isSpot() {
+        return isSpot;
+    }
+
     /** {@return what orders contribute to the sums that extensions read} */
     public OpenOrderSums sums() {
         return sums;
@@ -120,12 +131,10 @@ public final class Reserves {
     }
 
     /** Starts tracking a plain limit order whose rates and reserve the built-in spot policy has just computed. */
-    public void enter(final int order, final long rates, final int asset, final int row, final long amount) {
-        funds.enter(order, rates);
-        funds.set(order, OrderFunds.PRICE, slab.price(order));
-        funds.set(order, OrderFunds.ASSET, asset);
-        funds.set(order, OrderFunds.BALANCE_ROW, row + 1);
-        setReserve(order, amount);
+    public void enter(final int order, final long rates, final int asset, final int balance, final long amount) {
+        final long row = slab.editRow(order);
+        OrderFunds.begin(row, rates, OrderRow.price(row), amount, OrderFunds.assetWord(asset, balance));
+        balances.reserveIn(balance, amount);
     }
 
     /** Reserves what an amended order needs now. */
@@ -153,6 +162,32 @@ public final class Reserves {
 
     /** Reserves what an order needs now. */
     public void update(final int order) {
+        final long row = slab.editRow(order);
+        final long price = OrderRow.funds(row, OrderFunds.PRICE);
+        if (!isPlainSpot(row) || price <= 0 || !lower(row, OrderRow.leaves(row) == 0 ? 0 : SpotReserve.of(
+            state.instruments().at(OrderRow.instrument(row)), OrderRow.side(row), price, OrderRow.leaves(row),
+            OrderRow.funds(row, OrderFunds.RATES)))) {
+            askPolicy(order);
+        }
+    }
+
+    /** Whether an order's reserve concerns nothing but one known balance. */
+    private boolean isPlainSpot(final long row) {
+        return isSpot && !OrderRow.isAnyOf(row, OrderSlab.SPECIAL | OrderSlab.WITHDRAWN)
+            && OrderFunds.balanceRow(row) != BalanceTable.NO_ROW && !balances.isWatched();
+    }
+
+    /** Lowers such a reserve, which cannot overflow. Returns false if the amount is higher. */
+    private boolean lower(final long row, final long amount) {
+        final long change = amount - OrderRow.funds(row, OrderFunds.RESERVED);
+        if (change <= 0) {
+            balances.reserveIn(OrderFunds.balanceRow(row), change);
+            OrderRow.funds(row, OrderFunds.RESERVED, amount);
+        }
+        return change <= 0;
+    }
+
+    private void askPolicy(final int order) {
         if (isCleared(order)) {
             count(order, isIdle(order));
             positions.changed(position(order));
@@ -184,7 +219,10 @@ public final class Reserves {
     }
 
     void release(final int order) {
-        if (isCleared(order)) {
+        final long row = slab.editRow(order);
+        if (isPlainSpot(row)) {
+            lower(row, 0);
+        } else if (isCleared(order)) {
             final Position position = position(order);
             positions.leave(position, order, specials.has(order, SpecialTerms.REDUCES));
             sums.ended(position, order);
@@ -210,7 +248,7 @@ public final class Reserves {
     }
 
     private long heldAlone(final int order, final int asset) {
-        return order != OrderSlab.NONE && funds.get(order, OrderFunds.ASSET) == asset
+        return order != OrderSlab.NONE && OrderFunds.asset(slab.row(order)) == asset
             ? funds.get(order, OrderFunds.RESERVED) : 0;
     }
 
@@ -265,14 +303,13 @@ public final class Reserves {
 
     /** If the amount is not 0, the order must be the one that was last exposed to the policy. */
     private void hold(final int order, final long amount) {
-        final int assetBefore = (int) funds.get(order, OrderFunds.ASSET);
+        final int assetBefore = OrderFunds.asset(slab.row(order));
         final int asset = amount == 0 ? assetBefore : asset(assetBefore);
         if (asset != assetBefore) {
             if (!setReserve(order, 0)) {
                 return;
             }
-            funds.set(order, OrderFunds.ASSET, asset);
-            funds.set(order, OrderFunds.BALANCE_ROW, 0);
+            funds.asset(order, asset, BalanceTable.NO_ROW);
         }
         setReserve(order, amount);
     }
@@ -280,7 +317,7 @@ public final class Reserves {
     /** A policy whose reserves add up to more than 63 bits has failed, and the order keeps the reserve it had. */
     private boolean setReserve(final int order, final long amount) {
         final long change = amount - funds.get(order, OrderFunds.RESERVED);
-        final int row = (int) funds.get(order, OrderFunds.BALANCE_ROW) - 1;
+        final int row = OrderFunds.balanceRow(slab.row(order));
         if (change == 0 || row != BalanceTable.NO_ROW && balances.tryReserveIn(row, change)
             || reserveByKey(order, change)) {
             funds.set(order, OrderFunds.RESERVED, amount);
@@ -291,13 +328,13 @@ public final class Reserves {
 
     private boolean reserveByKey(final int order, final long change) {
         final int account = state.accounts().idOf(slab.account(order));
-        final int asset = (int) funds.get(order, OrderFunds.ASSET);
+        final int asset = OrderFunds.asset(slab.row(order));
         if (!balances.tryReserve(account, asset, change)) {
             faults.raise(PolicyKind.RISK, instrument(order).id(),
                 new ArithmeticException("the reserves of account " + account + " in asset " + asset + " overflow"));
             return false;
         }
-        funds.set(order, OrderFunds.BALANCE_ROW, balances.row(account, asset) + 1);
+        funds.asset(order, asset, balances.row(account, asset));
         return true;
     }
 

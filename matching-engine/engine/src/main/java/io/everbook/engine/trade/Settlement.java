@@ -3,6 +3,8 @@ package io.everbook.engine.trade;
 import io.everbook.api.RiskOrder;
 import io.everbook.api.RiskPolicy;
 import io.everbook.engine.book.Instrument;
+import io.everbook.engine.book.InstrumentRules;
+import io.everbook.engine.book.OrderRow;
 import io.everbook.engine.command.OrderTerms;
 import io.everbook.engine.policy.Exposure;
 import io.everbook.engine.policy.PolicyFaults;
@@ -32,7 +34,6 @@ final class Settlement {
     private final EngineState state;
     private final RiskPolicy policy;
     private final BalanceTable balances;
-    private final OrderFunds funds;
     private final Positions positions;
     private final RecentTrades trades;
     private final PolicyFaults faults;
@@ -49,7 +50,6 @@ final class Settlement {
         this.corrects = corrects;
         policy = state.ledger().policy();
         balances = state.ledger().balances();
-        funds = state.ledger().funds();
         positions = state.ledger().positions();
         trades = state.ledger().trades();
         faults = state.policyFaults();
@@ -95,20 +95,22 @@ final class Settlement {
      * Posts a new spot trade straight to the rows of its balances. It needs no undo log, because it first checks that
      * nothing can overflow. Returns false, with nothing changed, if the trade needs {@link #post}.
      */
-    boolean postAtOnce(final int buy, final int sell) {
+    boolean postAtOnce(
+        final int buy, final int sell, final long price, final long quantity, final long buyerFee,
+        final long sellerFee) {
         if (!(policy instanceof SpotRisk) || balances.observer() != null || trades.baseFee(row) != 0) {
             return false;
         }
-        exposure.of(0, instrument, Side.BUY.value(), 0);
-        final long base = SpotRisk.baseChange(exposure, quantity());
-        final long quote = SpotRisk.quoteChange(exposure, trades.get(row, RecentTrades.PRICE), quantity());
-        final long buyerFee = trades.fee(row, 0);
-        final long sellerFee = trades.fee(row, 1);
-        final int buyerBase = balanceRow(buy, exposure.baseAsset());
-        final int buyerQuote = balanceRow(buy, exposure.quoteAsset());
-        final int sellerBase = balanceRow(sell, exposure.baseAsset());
-        final int sellerQuote = balanceRow(sell, exposure.quoteAsset());
-        final int feeRow = (buyerFee | sellerFee) == 0 ? buyerQuote : balances.row(FEE_ACCOUNT, exposure.quoteAsset());
+        final long base = instrument.terms().base().units(1, quantity);
+        final long quote = -instrument.terms().quote().units(price, quantity);
+        final InstrumentRules rules = instrument.rules();
+        final long buyer = state.slab().row(buy);
+        final long seller = state.slab().row(sell);
+        final int buyerBase = balanceRow(buyer, rules.baseAsset());
+        final int buyerQuote = balanceRow(buyer, rules.quoteAsset());
+        final int sellerBase = balanceRow(seller, rules.baseAsset());
+        final int sellerQuote = balanceRow(seller, rules.quoteAsset());
+        final int feeRow = (buyerFee | sellerFee) == 0 ? buyerQuote : balances.row(FEE_ACCOUNT, rules.quoteAsset());
         if (!isSmall(base) || !isSmall(quote) || !isSmall(buyerFee) || !isSmall(sellerFee)
             || !balances.isSmallIn(buyerBase) || !balances.isSmallIn(buyerQuote) || !balances.isSmallIn(feeRow)
             || !balances.isSmallIn(sellerBase) || !balances.isSmallIn(sellerQuote)) {
@@ -122,10 +124,10 @@ final class Settlement {
         return true;
     }
 
-    private int balanceRow(final int order, final int asset) {
-        final int known = (int) funds.get(order, OrderFunds.BALANCE_ROW) - 1;
-        return known != BalanceTable.NO_ROW && funds.get(order, OrderFunds.ASSET) == asset
-            ? known : balances.row(state.accounts().idOf(state.slab().account(order)), asset);
+    private int balanceRow(final long order, final int asset) {
+        final int known = OrderFunds.balanceRow(order);
+        return known != BalanceTable.NO_ROW && OrderFunds.asset(order) == asset
+            ? known : balances.row(state.accounts().idOf(OrderRow.account(order)), asset);
     }
 
     private boolean positionFits(final int side, final long change) {

@@ -29,9 +29,9 @@ public final class PendingWork {
     private final OrderSlab slab;
     private final Instruments instruments;
     private final ArrayDeque<Instrument> frozen = new ArrayDeque<>();
-    private final ArrayDeque<Task> spareTasks = new ArrayDeque<>();
+    private final transient ArrayDeque<Task> spareTasks = new ArrayDeque<>();
     private final ArrayDeque<Frame> jobs = new ArrayDeque<>();
-    private final ArrayDeque<Frame> spareJobs = new ArrayDeque<>();
+    private final transient ArrayDeque<Frame> spareJobs = new ArrayDeque<>();
     private final LongQueue plan = new LongQueue();
     /** Instrument ids. */
     private final RowHeap moved = new RowHeap(1);
@@ -40,7 +40,7 @@ public final class PendingWork {
     /** By instrument slot, as are the paused tasks. */
     private final LongTable startTimes = new LongTable();
     private Task[] paused = {};
-    private Task current;
+    private transient Task current;
     private long resumedStartNs = NOT_RESUMED;
     private long lastPauseNs;
     private int pending;

@@ -50,7 +50,7 @@ class BookSideTest {
             final int order = slab.allocate();
             slab.terms(order, joins ? slab.price(resting.get(random.nextInt(resting.size()))) : price, 1, 1);
             slab.set(order, random.nextInt(100) < hiddenPercent ? OrderSlab.HIDDEN : 0);
-            side.append(order);
+            side.append(order, slab.editRow(order));
             resting.add(order);
         } else if (random.nextInt(4) == 0) {
             final int order = resting.remove(random.nextInt(resting.size()));
@@ -63,7 +63,7 @@ class BookSideTest {
 
     private void remove(final BookSide side) {
         final int order = resting.remove(random.nextInt(resting.size()));
-        side.remove(order);
+        side.remove(order, slab.level(order));
         slab.free(order);
     }
 

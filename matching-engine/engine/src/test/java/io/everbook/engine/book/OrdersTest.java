@@ -162,16 +162,6 @@ class OrdersTest {
         }
     }
 
-    @Test
-    @SuppressWarnings("deprecation")
-    void shouldStillListOrdersByPlace() {
-        final int first = named(1);
-        final int second = named(2);
-        assertThat(orders.placesOf(0)).isEqualTo(2);
-        orders.end(first);
-        assertThat(List.of(orders.atPlace(0, 0), orders.atPlace(0, 1))).containsExactly(OrderSlab.NONE, second);
-    }
-
     private int named(final long name) {
         final int order = orders.slab().allocate();
         orders.slab().owner(order, 0, 0, 0);

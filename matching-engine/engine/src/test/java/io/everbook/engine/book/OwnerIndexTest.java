@@ -19,10 +19,11 @@ class OwnerIndexTest {
     private static final int SESSIONS = 5;
     private static final int ACCOUNTS = 4;
     private static final int INSTRUMENTS = 3;
+    private static final int RING = 1 << 15;
 
     private final long seed = Suite.seed();
     private final SplittableRandom random = new SplittableRandom(seed);
-    private final Orders orders = new Orders(100_000, OrderId.MAX_GENERATION);
+    private final Orders orders = new Orders(RING, OrderId.MAX_GENERATION);
     private final OrderSlab slab = orders.slab();
     /** Oldest first. */
     private final List<Integer> live = new ArrayList<>();
@@ -39,8 +40,8 @@ class OwnerIndexTest {
     @Test
     void shouldAnswerLikeAScanAfterTheBacklogHasOverflowed() {
         for (int round = 0; round < 6; round++) {
-            change(random.nextInt(3 * IndexBacklog.SIZE), 5_000);
-            for (int i = round % 2 * random.nextInt(IndexBacklog.SIZE / 8); i > 0; i--) {
+            change(random.nextInt(3 * RING), 5_000);
+            for (int i = round % 2 * random.nextInt(RING / 8); i > 0; i--) {
                 orders.useIdleTime();
             }
             query();
@@ -53,7 +54,7 @@ class OwnerIndexTest {
 
     @Test
     void shouldKeepTheOrderOfEntryAcrossEveryDistanceThatTheBacklogCanHold() {
-        for (int distance = IndexBacklog.SIZE - 2; distance <= IndexBacklog.SIZE + 1; distance++) {
+        for (int distance = RING - 2; distance <= RING + 1; distance++) {
             final int first = enter(0, 1);
             for (int i = 1; i < distance; i++) {
                 orders.end(enter(1, 0));
@@ -69,15 +70,13 @@ class OwnerIndexTest {
     @Test
     void shouldIndexOnlyTheWaitingOrdersOfTheOwnerThatAQueryNames() {
         final List<Integer> indexed = new ArrayList<>();
-        final IndexBacklog backlog = new IndexBacklog(indexed::add);
-        for (int order = 1; order <= 3_000; order++) {
-            backlog.advanceTo(IndexBacklog.FIRST_ENTRY + order);
-            backlog.add(order % 1_000, order);
-        }
-        backlog.remove(IndexBacklog.FIRST_ENTRY + 1_007);
+        final IndexBacklog backlog = new IndexBacklog(RING, indexed::add);
+        final long[] entries =
+            IntStream.range(0, 3_000).mapToLong(order -> backlog.add(order, order % 1_000, order % 2)).toArray();
+        backlog.remove(entries[1_007]);
 
-        backlog.catchUpOwner(7);
-        backlog.catchUpOwner(7);
+        backlog.catchUp(IndexBacklog.OF_SESSION, 7, indexed::add);
+        backlog.catchUp(IndexBacklog.OF_SESSION, 7, indexed::add);
 
         assertThat(indexed).containsExactly(7, 2_007);
     }
@@ -132,17 +131,31 @@ class OwnerIndexTest {
     @Test
     void shouldNotFollowAChainIntoAPlaceThatAnotherOwnerHasTaken() {
         final List<Integer> indexed = new ArrayList<>();
-        final IndexBacklog backlog = new IndexBacklog(indexed::add);
-        for (int order = 1; order <= IndexBacklog.SIZE + 1; order++) {
-            backlog.advanceTo(IndexBacklog.FIRST_ENTRY + order);
-            backlog.add(order == 1 || order == 5 ? 0 : 1, order);
+        final IndexBacklog backlog = new IndexBacklog(RING, indexed::add);
+        for (int order = 1; order <= RING + 1; order++) {
+            final boolean isOwn = order == 1 || order == 5;
+            final long entry = backlog.add(order, 0, isOwn ? 1 : 2);
+            if (!isOwn && order <= RING) {
+                backlog.remove(entry);
+            }
         }
-        assertThat(backlog.isWaiting(IndexBacklog.FIRST_ENTRY + 1)).isFalse();
+        assertThat(indexed).containsExactly(1);
 
-        backlog.catchUpOwner(0);
+        backlog.catchUp(IndexBacklog.OF_ACCOUNT, 1, indexed::add);
         assertThat(indexed).containsExactly(1, 5);
-        backlog.catchUpOwner(1);
-        assertThat(indexed.size()).isEqualTo(IndexBacklog.SIZE + 1);
+        backlog.catchUp(IndexBacklog.OF_ACCOUNT, 2, indexed::add);
+        assertThat(indexed).containsExactly(1, 5, RING + 1);
+    }
+
+    @Test
+    void shouldKeepAtMostAQuarterOfTheRingWaiting() {
+        final List<Integer> indexed = new ArrayList<>();
+        final IndexBacklog backlog = new IndexBacklog(RING, indexed::add);
+
+        IntStream.range(0, RING / 4 + 2).forEach(order -> backlog.add(order, 0, 0));
+
+        assertThat(indexed).containsExactly(0, 1);
+        assertThat(backlog.count()).isEqualTo(RING / 4);
     }
 
     private void change(final int steps, final int targetSize) {

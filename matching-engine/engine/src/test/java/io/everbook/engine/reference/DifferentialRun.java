@@ -38,6 +38,7 @@ final class DifferentialRun {
     final Player player;
     private final FastEngine fast;
     private final FastEngine twin;
+    private final FreezeCheck freezes = new FreezeCheck();
     private final Ledger ledger;
     private final MoneyLedger money;
     private final CustodyInvariants custody;
@@ -102,6 +103,7 @@ final class DifferentialRun {
         custody.record(fast.engine(), events);
         ledger.compareBooks(fast::book, sequence % ALL_BOOKS_EVERY == 0);
         responses(events);
+        freezes.check(fast.engine());
         if (step.restoreAfter) {
             restoreTwin();
         }

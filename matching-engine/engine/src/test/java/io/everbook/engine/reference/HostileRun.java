@@ -20,6 +20,7 @@ final class HostileRun {
     private final Player player;
     private final FastEngine fast;
     private final FastEngine twin;
+    private final FreezeCheck freezes = new FreezeCheck();
     private final Ledger ledger;
     private final Tally tally;
     private long sequence;
@@ -88,6 +89,7 @@ final class HostileRun {
         player.played(step, events);
         ledger.record(events);
         ledger.compareBooks(fast::book, sequence % HASHES_EVERY == 0);
+        freezes.check(fast.engine());
         if (step.restoreAfter) {
             twin.restore(twin.snapshot());
         }

@@ -22,6 +22,7 @@ final class SlicedEngine {
     private final int budget;
     private final Tally tally;
     private final EventBuffer events = new EventBuffer();
+    private final FreezeCheck freezes = new FreezeCheck();
     private MatchingEngine engine;
     private MatchingEngine twin;
     private long interrupted;
@@ -73,6 +74,7 @@ final class SlicedEngine {
         final List<Event> read =
             EventReader.readAll(events.buffer(), events.eventsOffset(), events.eventsLength(), events.count());
         tally.require("WRK-1 restored events", Arrays.equals(bytes, ofTwin), read::toString);
+        freezes.check(engine);
         if (isDue(timeNs) && ++interrupted % RESTORE_EVERY == 0) {
             tally.require("WRK-1 restored state", engine.fullHash() == twin.fullHash(), read::toString);
             twin = VersionedEngine.withBudget(config, budget, Snapshot.of(twin).source());

@@ -1,6 +1,7 @@
 package io.everbook.engine.reference;
 
 import io.everbook.engine.MatchingEngine;
+import io.everbook.engine.SnapshotSink;
 import io.everbook.engine.SnapshotSource;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -9,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * The records of an engine's snapshot, held in memory.
@@ -32,8 +34,12 @@ public final class Snapshot {
      * @return its records.
      */
     public static Snapshot of(final MatchingEngine engine) {
+        return of((Consumer<SnapshotSink>) engine::writeSnapshot);
+    }
+
+    static Snapshot of(final Consumer<SnapshotSink> writer) {
         final List<byte[]> records = new ArrayList<>();
-        engine.writeSnapshot((buffer, offset, length) -> {
+        writer.accept((buffer, offset, length) -> {
             final byte[] record = new byte[length];
             buffer.getBytes(offset, record);
             records.add(record);

@@ -18,7 +18,7 @@ public final class ExtensionStates {
     public static final int MAX_ID = ExtensionEventDecoder.extensionMaxValue();
 
     private final ExtensionState[] all = new ExtensionState[MAX];
-    private final UndoLog log = new UndoLog();
+    private final transient UndoLog log = new UndoLog();
     private final LongTable tags = new LongTable();
     private int count;
 

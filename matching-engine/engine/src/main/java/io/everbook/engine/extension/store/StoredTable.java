@@ -25,7 +25,7 @@ final class StoredTable implements Table {
     private final LongIndex index = new LongIndex();
     private final LongTable words = new LongTable();
     private final ExtensionState owner;
-    private final UndoLog log;
+    private final transient UndoLog log;
     private final long id;
     private final int columns;
     private int limit;

@@ -15,7 +15,7 @@ import java.util.function.LongSupplier;
 public final class Tables {
     private final List<StoredTable> sorted = new ArrayList<>();
     private final ExtensionState owner;
-    private final UndoLog log;
+    private final transient UndoLog log;
 
     Tables(final ExtensionState owner, final UndoLog log) {
         this.owner = owner;

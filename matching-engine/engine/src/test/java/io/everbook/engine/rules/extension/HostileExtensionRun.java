@@ -2,6 +2,7 @@ package io.everbook.engine.rules.extension;
 
 import io.everbook.engine.EngineConfig;
 import io.everbook.engine.MatchingEngine;
+import io.everbook.engine.reference.FreezeCheck;
 import io.everbook.engine.reference.Shrinker;
 import io.everbook.engine.table.Budget;
 
@@ -26,6 +27,7 @@ final class HostileExtensionRun {
 
     private final Driver driver;
     private final Driver twin;
+    private final FreezeCheck freezes = new FreezeCheck();
     private final EventInvariants events;
     private final StateInvariants state;
     private final BiConsumer<HostileFlow.Step, List<DecodedEvent>> observer;
@@ -98,6 +100,7 @@ final class HostileExtensionRun {
         }
         Violation.unless(driver.engine().fullHash() == twin.engine().fullHash()
             && driver.engine().nextDueNs() == twin.engine().nextDueNs(), "restored state");
+        freezes.check(driver.engine());
         if (step.restores()) {
             twin.restore();
         }
