@@ -498,7 +498,7 @@
               <arg>-Werror</arg>
               <arg>-Xdoclint:all/protected</arg>
               <!-- Only the promised packages need a comment on every member, with all its tags. -->
-              <arg>-Xdoclint/package:-io.everbook.protocol,-io.everbook.api.internal,-io.everbook.examples,-io.everbook.engine.*,-io.everbook.perpetuals.*,-io.everbook.site.*,-io.everbook.client.*,-io.everbook.gateway.*,-io.everbook.history.*,-io.everbook.cli,-io.everbook.cli.*,-io.everbook.testkit.*,-io.everbook.testing,-io.everbook.console.*,-io.everbook.jmh,-io.everbook.jmh.*,-io.everbook.files,-io.everbook.logging,-io.everbook.orders</arg>
+              <arg>-Xdoclint/package:-io.everbook.protocol,-io.everbook.api.internal,-io.everbook.examples,-io.everbook.engine.*,-io.everbook.journal.*,-io.everbook.perpetuals.*,-io.everbook.site.*,-io.everbook.client.*,-io.everbook.gateway.*,-io.everbook.history.*,-io.everbook.cli,-io.everbook.cli.*,-io.everbook.testkit.*,-io.everbook.testing,-io.everbook.console.*,-io.everbook.jmh,-io.everbook.jmh.*,-io.everbook.files,-io.everbook.logging,-io.everbook.orders</arg>
             </compilerArgs>
             <testCompilerArgument>-Xdoclint:none</testCompilerArgument>
           </configuration>

@@ -97,6 +97,17 @@
         <artifactId>exec-maven-plugin</artifactId>
         <executions>
           <execution>
+            <id>shapes</id>
+            <phase>generate-sources</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>${java.home}/bin/java</executable>
+              <commandlineArgs>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -classpath %classpath src/build/GenerateShapes.java ${project.build.directory}/generated-sources/shapes</commandlineArgs>
+            </configuration>
+          </execution>
+          <execution>
             <id>value-classes</id>
             <phase>compile</phase>
             <goals>
@@ -125,6 +136,7 @@
             <configuration>
               <sources>
                 <source>engine/src/main/java</source>
+                <source>${project.build.directory}/generated-sources/shapes</source>
               </sources>
             </configuration>
           </execution>

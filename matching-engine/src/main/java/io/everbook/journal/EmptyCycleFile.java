@@ -1,6 +1,7 @@
 package io.everbook.journal;
 
 import io.everbook.api.EverbookException;
+import io.everbook.journal.format.CompactCodec;
 import io.everbook.protocol.RecordHeaderDecoder;
 import net.openhft.chronicle.wire.Wires;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -78,7 +79,8 @@ final class EmptyCycleFile {
 
     private static boolean isRecord(final UnsafeBuffer buffer, final int start) {
         final int length = buffer.getInt(start - Integer.BYTES, ByteOrder.LITTLE_ENDIAN) & LENGTH_MASK;
-        return CompactCodec.format(buffer.addressOffset() + start, length) == CompactCodec.COMPACT
+        final int format = CompactCodec.format(buffer.addressOffset() + start, length);
+        return format == CompactCodec.COMPACT || format == CompactCodec.SHAPED
             || RecordLayout.fault(new RecordHeaderDecoder().wrap(buffer, start), length) == null;
     }
 }

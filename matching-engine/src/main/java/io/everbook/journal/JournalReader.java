@@ -6,6 +6,7 @@ import io.everbook.api.JvmFlags;
 import io.everbook.api.internal.CallGuard;
 import io.everbook.api.internal.Internal;
 import io.everbook.journal.JournalException.Finding;
+import io.everbook.journal.format.CompactCodec;
 import net.openhft.chronicle.bytes.Bytes;
 import net.openhft.chronicle.queue.ExcerptTailer;
 import net.openhft.chronicle.queue.impl.single.SingleChronicleQueue;

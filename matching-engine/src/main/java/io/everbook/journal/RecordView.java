@@ -3,6 +3,7 @@ package io.everbook.journal;
 import io.everbook.api.JournalRecord;
 import io.everbook.api.internal.Internal;
 import io.everbook.journal.JournalException.Finding;
+import io.everbook.journal.format.CompactCodec;
 import io.everbook.protocol.RecordHeaderDecoder;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -17,6 +18,7 @@ public final class RecordView implements JournalRecord {
     private final UnsafeBuffer buffer = new UnsafeBuffer(0, 0);
     private final RecordHeaderDecoder header = new RecordHeaderDecoder();
     private int storedLength;
+    private int storedFormat;
 
     /** Creates a view that does not wrap a record yet. */
     public RecordView() {
@@ -26,6 +28,7 @@ public final class RecordView implements JournalRecord {
         buffer.wrap(address, length);
         header.wrap(buffer, 0);
         storedLength = length;
+        storedFormat = CompactCodec.PLAIN;
     }
 
     /**
@@ -45,6 +48,7 @@ public final class RecordView implements JournalRecord {
         }
         wrap(codec.result(), 0, expanded);
         storedLength = length;
+        storedFormat = format;
         return null;
     }
 
@@ -64,6 +68,7 @@ public final class RecordView implements JournalRecord {
         buffer.wrap(copy, offset, length);
         header.wrap(buffer, 0);
         storedLength = length;
+        storedFormat = CompactCodec.PLAIN;
     }
 
     /**
@@ -75,6 +80,10 @@ public final class RecordView implements JournalRecord {
     @Internal
     public int storedLength() {
         return storedLength;
+    }
+
+    int storedFormat() {
+        return storedFormat;
     }
 
     RecordHeaderDecoder header() {

@@ -4,6 +4,7 @@ import io.everbook.api.ChangeLogicVersion;
 import io.everbook.api.DefineParticipant;
 import io.everbook.api.EventListener;
 import io.everbook.api.JournalRecord;
+import io.everbook.api.NewOrder;
 import io.everbook.api.TradingSession;
 import io.everbook.embedded.EmbeddedConfig;
 import io.everbook.embedded.EmbeddedExchange;
@@ -74,8 +75,13 @@ class CompactJournalTest {
             operator.submit(new ChangeLogicVersion().logicVersion(7));
             raised = exchange.sequence();
             operator.submit(new DefineParticipant().participant(2));
+            for (int version = 8; version <= 9; version++) {
+                operator.submit(new ChangeLogicVersion().logicVersion(version));
+                operator.submit(new NewOrder().instrument(1).limit(1).quantity(1));
+            }
         }
         final String formats = formats(journal);
+        assertThat(formats).as("format 3 only at version 9").matches("1+2+3");
 
         JournalCut.copy(journal, formats.length(), directory.resolve("copy"));
         stream(journal, directory.resolve("streamed"), raised);
@@ -86,8 +92,8 @@ class CompactJournalTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"22, 3, 'has format 3, but this build reads formats 1 and 2'", "24, 8, do not add up",
-        "8, 1, the checksum is"})
+    @CsvSource({"22, 2, 'has format 4, but this build reads formats 1 to 3'", "22, 3, do not add up",
+        "24, 8, do not add up", "8, 1, the checksum is"})
     void shouldLocateDamage(final int offset, final int bits, final String message) throws IOException {
         records.write(directory, 10);
         final Path file = QueueFiles.cycleFiles(directory).get(0);
@@ -138,7 +144,7 @@ class CompactJournalTest {
         try (JournalReader reader = JournalReader.open(journal)) {
             final RecordView record = new RecordView();
             while (reader.next(record)) {
-                formats.append(record.storedLength() < record.length() ? CompactCodec.COMPACT : CompactCodec.PLAIN);
+                formats.append(record.storedFormat());
             }
         }
         return formats.toString();

@@ -1,4 +1,4 @@
-package io.everbook.journal;
+package io.everbook.journal.format;
 
 import io.everbook.protocol.RecordHeaderDecoder;
 import org.agrona.BitUtil;
@@ -6,10 +6,9 @@ import org.agrona.UnsafeApi;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.nio.ByteBuffer;
-import java.util.stream.IntStream;
 
 /**
- * Converts between a record in the {@link RecordLayout}, which is stored format 1, and the compact stored format 2:
+ * Converts between a plain record, which is stored format 1, and the compact stored format 2:
  * <pre>
  *   0          8        16             20              22       24
  *   +----------+--------+--------------+---------------+--------+-------+-------+---------+----------+
@@ -27,15 +26,18 @@ import java.util.stream.IntStream;
  *
  * <p>A codec is not thread-safe, and each call overwrites the previous result. It allocates only when it is created.
  */
-final class CompactCodec {
-    static final int PLAIN = 1;
-    static final int COMPACT = 2;
+public final class CompactCodec {
+    public static final int PLAIN = 1;
+    public static final int COMPACT = 2;
+    public static final int SHAPED = 3;
     /** Longer records are rare and stay in format 1, so that no buffer has to grow. */
-    static final int MAX_RECORD_LENGTH = 32 * 1024;
+    public static final int MAX_RECORD_LENGTH = 32 * 1024;
     /** The length of the fixed fields and the checksum. */
-    static final int MIN_STORED_LENGTH = 32;
+    public static final int MIN_STORED_LENGTH = 32;
     /** The result for a record that cannot be converted. */
-    static final int NONE = -1;
+    public static final int NONE = -1;
+    static final int HEADER = RecordHeaderDecoder.ENCODED_LENGTH;
+    static final int CHECKSUM = Long.BYTES;
 
     private static final int TIME = 8;
     private static final int EVENTS_LENGTH = 16;
@@ -46,26 +48,29 @@ final class CompactCodec {
     private static final int PLAIN_TIME = RecordHeaderDecoder.timeNsEncodingOffset();
     private static final int PLAIN_COMMAND_LENGTH = RecordHeaderDecoder.commandLengthEncodingOffset();
     private static final int PLAIN_EVENTS_LENGTH = RecordHeaderDecoder.eventsLengthEncodingOffset();
-    private static final int CHECKSUM = RecordLayout.CHECKSUM_LENGTH;
     private static final int PAIR = 2 * Long.BYTES;
     /** Compaction works in place. The input starts this far after the output, which therefore never overtakes it. */
     private static final int HEAD_START = MAX_RECORD_LENGTH / PAIR + PAIR;
-    /** By size. A size above eight is damage, and yields zero so that the checksum fails. */
-    private static final long[] MASKS = IntStream.range(0, 16)
-        .mapToLong(size -> size == 0 || size > Long.BYTES ? 0 : -1L >>> (Long.SIZE - Byte.SIZE * size)).toArray();
 
     private final UnsafeBuffer memory = new UnsafeBuffer(ByteBuffer.allocateDirect(HEAD_START + MAX_RECORD_LENGTH));
     private final long result = memory.addressOffset();
 
+    public CompactCodec() {
+    }
+
     /** Returns the format number of a stored record. One that is too short for any format counts as format 1. */
-    static int format(final long stored, final int length) {
+    public static int format(final long stored, final int length) {
         final int mark = length < MIN_STORED_LENGTH ? 0 : UnsafeApi.getShort(stored + FORMAT);
         return mark < 0 ? -mark : PLAIN;
     }
 
     /** Returns the off-heap buffer that begins with the last result. */
-    UnsafeBuffer result() {
+    public UnsafeBuffer result() {
         return memory;
+    }
+
+    public long resultAddress() {
+        return result;
     }
 
     /**
@@ -73,7 +78,7 @@ final class CompactCodec {
      *
      * @return the length of the result, or {@link #NONE} if the record is unsuitable or would not become shorter.
      */
-    int compact(final long record, final int length) {
+    public int compact(final long record, final int length) {
         if (length > MAX_RECORD_LENGTH || length % Long.BYTES != 0) {
             return NONE;
         }
@@ -97,6 +102,20 @@ final class CompactCodec {
         return padded + CHECKSUM < length ? padded + CHECKSUM : NONE;
     }
 
+    /** Does the same, but prefers {@linkplain ShapeCodec format 3}. */
+    public int compactByShape(final long record, final int length) {
+        final int stored = length > MAX_RECORD_LENGTH ? NONE : ShapeCodec.compact(record, length, result);
+        if (stored == NONE) {
+            return compact(record, length);
+        }
+        UnsafeApi.putLong(result + stored - CHECKSUM, UnsafeApi.getLong(record + length - CHECKSUM));
+        return stored;
+    }
+
+    static int eventsOffset(final int commandLength) {
+        return HEADER + BitUtil.align(commandLength, Long.BYTES);
+    }
+
     private static int pairs(final int recordLength) {
         return (recordLength - WORDS) / PAIR;
     }
@@ -108,8 +127,8 @@ final class CompactCodec {
         for (long from = words, next = sizes; next != end; from += PAIR, next++) {
             final long first = UnsafeApi.getLong(from);
             final long second = UnsafeApi.getLong(from + Long.BYTES);
-            final int firstSize = size(first);
-            final int secondSize = size(second);
+            final int firstSize = (int) ShapeWords.size(first);
+            final int secondSize = (int) ShapeWords.size(second);
             UnsafeApi.putByte(next, (byte) (firstSize | secondSize << 4));
             UnsafeApi.putLong(to, first);
             UnsafeApi.putLong(to + firstSize, second);
@@ -118,22 +137,20 @@ final class CompactCodec {
         return to;
     }
 
-    private static int size(final long word) {
-        return (Long.SIZE + Byte.SIZE - 1 - Long.numberOfLeadingZeros(word)) >>> 3;
-    }
-
     /**
      * Expands a stored record. Whatever the bytes are, it reads none outside them. The caller verifies the checksum.
      *
      * @return the length of the result, or {@link #NONE} if the bytes are not a well-formed record of format 2.
      */
-    int expand(final long stored, final int storedLength) {
-        if (format(stored, storedLength) != COMPACT) {
-            return NONE;
+    public int expand(final long stored, final int storedLength) {
+        final int format = format(stored, storedLength);
+        if (format != COMPACT) {
+            return format == SHAPED
+                ? ShapeCodec.expand(stored, storedLength, result, memory.capacity()) : NONE;
         }
         final int commandLength = UnsafeApi.getChar(stored + COMMAND_LENGTH);
         final int eventsLength = UnsafeApi.getInt(stored + EVENTS_LENGTH);
-        final int fixed = RecordLayout.length(commandLength, 0) + CHECKSUM;
+        final int fixed = eventsOffset(commandLength) + CHECKSUM;
         if (eventsLength < 0 || eventsLength > MAX_RECORD_LENGTH - fixed || eventsLength % Long.BYTES != 0) {
             return NONE;
         }
@@ -165,11 +182,10 @@ final class CompactCodec {
             if (second > limit) {
                 return false;
             }
-            UnsafeApi.putLong(to, UnsafeApi.getLong(from) & MASKS[firstSize]);
-            UnsafeApi.putLong(to + Long.BYTES, UnsafeApi.getLong(second) & MASKS[secondSize]);
+            UnsafeApi.putLong(to, ShapeWords.get(from, firstSize));
+            UnsafeApi.putLong(to + Long.BYTES, ShapeWords.get(second, secondSize));
             from = second + secondSize;
         }
-        final long padding = limit - from;
-        return padding >= 0 && padding < Integer.BYTES && (~UnsafeApi.getLong(from) & MASKS[(int) padding]) == 0;
+        return ShapeWords.isPadding(from, limit);
     }
 }

@@ -1,4 +1,4 @@
-package io.everbook.journal;
+package io.everbook.journal.format;
 
 import org.agrona.UnsafeApi;
 
@@ -44,7 +44,7 @@ final class Predictions {
         xor(target + COMMAND, SCHEMA);
         xor(target + COMMAND_TIME, UnsafeApi.getLong(record + RECORD_TIME));
         if (eventsLength >= EVENT_PREDICTED) {
-            final int events = RecordLayout.length(commandLength, 0);
+            final int events = CompactCodec.eventsOffset(commandLength);
             firstEvent(record, target + events);
             laterEvents(record + events, target + events, eventsLength);
         }
