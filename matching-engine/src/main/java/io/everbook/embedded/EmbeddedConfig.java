@@ -107,6 +107,10 @@ public final class EmbeddedConfig {
         return settings.snapshotIntervalNs;
     }
 
+    boolean verifiesSnapshots() {
+        return settings.verifySnapshots == null ? settings.engine.hasCustomPolicies() : settings.verifySnapshots;
+    }
+
     Retention retention() {
         return settings.retention;
     }
@@ -187,6 +191,7 @@ public final class EmbeddedConfig {
         private int[] backgroundCpus = {};
         private long snapshotCommands;
         private long snapshotIntervalNs;
+        private Boolean verifySnapshots;
         private Retention retention;
         private LongSupplier freeSpace;
         private long bootId = BootId.read();
@@ -414,6 +419,19 @@ public final class EmbeddedConfig {
         public Builder snapshotEvery(final long commands, final long intervalNs) {
             snapshotCommands = commands;
             snapshotIntervalNs = intervalNs;
+            return this;
+        }
+
+        /**
+         * Sets whether snapshots come from a second engine, which replays the journal and compares every event. That
+         * detects a policy that is not deterministic, and damage to the journal's files. It costs as much memory and
+         * CPU time as the first engine. Otherwise a snapshot is a copy of the first engine's state.
+         *
+         * @param verify by default, true only if the engine has a custom risk, fee or allocation policy.
+         * @return this.
+         */
+        public Builder verifySnapshots(final boolean verify) {
+            verifySnapshots = verify;
             return this;
         }
 

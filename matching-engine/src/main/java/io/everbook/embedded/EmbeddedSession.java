@@ -40,6 +40,10 @@ final class EmbeddedSession implements TradingSession {
         return listener;
     }
 
+    boolean hasSubmitter() {
+        return submitter != null;
+    }
+
     Submitter submitter() {
         return submitter;
     }

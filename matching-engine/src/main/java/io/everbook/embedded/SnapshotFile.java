@@ -3,6 +3,7 @@ package io.everbook.embedded;
 import io.everbook.api.EverbookException;
 import io.everbook.engine.EngineConfig;
 import io.everbook.engine.MatchingEngine;
+import io.everbook.engine.SnapshotSink;
 import io.everbook.engine.SnapshotSource;
 import io.everbook.files.AtomicFiles;
 import io.everbook.files.PrivateDirectories;
@@ -18,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -60,19 +62,24 @@ public final class SnapshotFile {
      */
     public static Path write(
         final MatchingEngine engine, final long chain, final Path directory, final StopPoints stopPoints) {
-        final String name = nameOf(engine.sequence());
+        return write(engine.sequence(), sink -> engine.writeSnapshot(chain, sink), directory, stopPoints);
+    }
+
+    static Path write(
+        final long sequence, final Consumer<SnapshotSink> records, final Path directory, final StopPoints stopPoints) {
+        final String name = nameOf(sequence);
         final Path unfinished = directory.resolve(name + UNFINISHED);
         try {
             PrivateDirectories.create(directory);
             AtomicFiles.write(unfinished, directory.resolve(name), channel -> {
                 final SnapshotFrames frames = new SnapshotFrames(channel);
-                engine.writeSnapshot(chain, frames);
+                records.accept(frames);
                 frames.flush();
-                stopPoints.reached(StopPoint.MID_SNAPSHOT, engine.sequence());
+                stopPoints.reached(StopPoint.MID_SNAPSHOT, sequence);
                 frames.finish();
             });
             return directory.resolve(name);
-        } catch (final IOException | UncheckedIOException e) {
+        } catch (final IOException | UncheckedIOException | EverbookException e) {
             unfinished.toFile().delete();
             throw new EverbookException("cannot write the snapshot " + unfinished + ": " + e, e);
         }

@@ -15,7 +15,7 @@ import java.nio.channels.FileChannel;
 /** Frames and hashes the records of a {@link SnapshotFile}; {@link SnapshotInput} reads them. */
 final class SnapshotFrames implements SnapshotSink {
     private static final int FRAME = SnapshotInput.FRAME;
-    private static final int CAPACITY = 1 << 16;
+    private static final int CAPACITY = 1 << 18;
 
     private final FileChannel channel;
     private final ByteBuffer bytes = ByteBuffer.allocateDirect(CAPACITY);

@@ -41,6 +41,7 @@ public final class SiteConfig {
     private ReaderSettings readers = ReaderSettings.NONE;
     private StandbySettings standbys = StandbySettings.NONE;
     private SnapshotRule snapshots = SnapshotRule.DEFAULT;
+    private Boolean verifySnapshots;
     private JournalCycle journalCycle = JournalCycle.DAILY;
     private long retentionMinutes;
     private int diskReserveMb = 64;
@@ -412,6 +413,19 @@ public final class SiteConfig {
     /** {@return when snapshots are taken and how many are kept} */
     public SnapshotRule snapshots() {
         return snapshots;
+    }
+
+    /**
+     * {@return this, after setting whether a second engine writes the snapshots}
+     * @param verify see {@link EmbeddedConfig.Builder#verifySnapshots}.
+     */
+    public SiteConfig verifySnapshots(final boolean verify) {
+        return set(() -> verifySnapshots = verify);
+    }
+
+    /** {@return whether a second engine writes the snapshots} */
+    public boolean verifiesSnapshots() {
+        return verifySnapshots == null ? engine().hasCustomPolicies() || !snapshots.share() : verifySnapshots;
     }
 
     /**

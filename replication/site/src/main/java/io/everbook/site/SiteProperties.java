@@ -169,8 +169,11 @@ public final class SiteProperties {
     private static final ConfigKey<Integer> SNAPSHOT_KEEP = STORAGE.add("snapshot.keep", INTEGER,
         "The number of snapshots to keep, at least 2.").byDefault(DEFAULTS.snapshots().keep());
     private static final ConfigKey<Boolean> SNAPSHOT_SHARE = STORAGE.add("snapshot.share", FLAG,
-        "Whether one member may [write snapshots for all](../operate/configure.md#shared-snapshots). If any member has"
-            + " `false`, each computes its own.").byDefault(DEFAULTS.snapshots().share());
+        "Deprecated, because every site writes its own snapshots. `false` makes `true` the default of"
+            + " `snapshot.verify`.").byDefault(DEFAULTS.snapshots().share());
+    private static final ConfigKey<Boolean> SNAPSHOT_VERIFY = STORAGE.add("snapshot.verify", FLAG,
+        "Whether a [second engine](../operate/configure.md#snapshots) replays the journal and writes the snapshots.")
+        .whenAbsent("`true` with a custom policy");
     private static final ConfigKey<JournalCycle> CYCLE = STORAGE.add("journal.cycle", oneOf(JournalCycle.values()),
         "The period that [one journal file](../operate/sizing.md#disk) covers: `DAILY`, `HOURLY` or `MINUTELY`. It"
             + " applies only to a new journal.").byDefault(DEFAULTS.journalCycle());
@@ -244,7 +247,8 @@ public final class SiteProperties {
 
     /** The keys that also apply without a cluster, besides those of the engine and the application. */
     private static final List<ConfigKey<?>> EMBEDDED = List.of(
-        DIRECTORY, EXPECTED_ORDERS, DISK_RESERVE_MB, DURABILITY, SNAPSHOT_MS, SNAPSHOT_KEEP, CYCLE, RETENTION_MINUTES);
+        DIRECTORY, EXPECTED_ORDERS, DISK_RESERVE_MB, DURABILITY, SNAPSHOT_MS, SNAPSHOT_KEEP, SNAPSHOT_VERIFY, CYCLE,
+        RETENTION_MINUTES);
 
     /**
      * The settings of an application that embeds the exchange.
@@ -307,6 +311,7 @@ public final class SiteProperties {
             .directory(site.directory())
             .engine(site.engine())
             .expectedOrders(site.expectedOrders())
+            .verifySnapshots(site.verifiesSnapshots())
             .cancelReserve((long) site.diskReserveMb() << 20)
             .durability(site.durability() == SiteDurability.DISK_QUORUM ? Durability.DISK : Durability.PROCESS)
             .snapshotEvery(0, TimeUnit.MILLISECONDS.toNanos(site.snapshots().intervalMs()))
@@ -316,7 +321,7 @@ public final class SiteProperties {
 
     /** Reads the keys of {@link #EMBEDDED} and of the engine. */
     private static SiteConfig storage(final ConfigValues values, final Consumer<EngineConfig.Builder> policies) {
-        return new SiteConfig()
+        final SiteConfig site = new SiteConfig()
             .directory(values.get(DIRECTORY))
             .expectedOrders(values.get(EXPECTED_ORDERS))
             .diskReserveMb(values.get(DISK_RESERVE_MB))
@@ -325,6 +330,8 @@ public final class SiteProperties {
             .snapshots(new SnapshotRule(values.get(SNAPSHOT_MS), values.get(SNAPSHOT_KEEP), values.get(SNAPSHOT_SHARE)))
             .journalCycle(values.get(CYCLE))
             .retention(values.get(RETENTION_MINUTES));
+        values.find(SNAPSHOT_VERIFY).ifPresent(site::verifySnapshots);
+        return site;
     }
 
     /** {@return all keys} */

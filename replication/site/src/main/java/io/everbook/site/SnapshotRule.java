@@ -8,10 +8,11 @@ import io.everbook.api.EverbookException;
  * @param intervalMs the interval in milliseconds; snapshots are taken when the clock passes a multiple of it. With 0
  *     they are taken only on an operator's request.
  * @param keep the number of engine and log snapshots to keep. The log is purged up to the oldest of them.
- * @param share whether one member may write snapshots for all. If any member says false, each computes its own.
+ * @param share deprecated, because every site writes its own snapshots. False makes true the default of
+ *     {@link SiteConfig#verifySnapshots}.
  */
 public record SnapshotRule(long intervalMs, int keep, boolean share) {
-    /** The default: one shared snapshot per hour, of which the last three are kept. */
+    /** The default: one snapshot per hour, of which the last three are kept. */
     public static final SnapshotRule DEFAULT = new SnapshotRule(3_600_000, 3);
 
     private static final long INTERVAL_MIN_MS = 1_000;
@@ -21,7 +22,7 @@ public record SnapshotRule(long intervalMs, int keep, boolean share) {
      *
      * @param intervalMs 0, or at least 1,000.
      * @param keep at least 2, because the newest snapshot may be damaged.
-     * @param share whether one member may write snapshots for all.
+     * @param share deprecated.
      * @throws EverbookException if a value is out of range.
      */
     public SnapshotRule {
@@ -32,7 +33,7 @@ public record SnapshotRule(long intervalMs, int keep, boolean share) {
     }
 
     /**
-     * Creates a rule that lets members share snapshots.
+     * Creates a rule.
      *
      * @param intervalMs 0, or at least 1,000.
      * @param keep at least 2.

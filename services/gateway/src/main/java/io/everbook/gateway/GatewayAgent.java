@@ -137,7 +137,6 @@ final class GatewayAgent implements AutoCloseable {
         link.start(recovery);
         checkpoints = new CheckpointWriter(
             exchange, recovery, config.directory, fix == null ? () -> { } : fix::sync, config.messages);
-        checkpoints.avoidPauses();
     }
 
     private void lockDirectory() {

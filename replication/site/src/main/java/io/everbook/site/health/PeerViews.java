@@ -65,7 +65,7 @@ final class PeerViews {
     }
 
     /** The statuses of the peers that respond and are ready. */
-    List<PeerStatus> ready() {
+    private List<PeerStatus> ready() {
         return responding().stream().filter(peer -> unfit(peer.member()).isEmpty()).toList();
     }
 

@@ -59,7 +59,7 @@ final class SiteReports {
         final boolean due = startsOver || (news || policiesLeft > 0) && nowNs - nextNs >= 0 || isAwaited(nowNs);
         if (connected && !isMoving && due && session.report(state.read(), state, policy())) {
             reportedWork = state.lastWork();
-            reportedHash = state.reportedHash().sequence();
+            reportedHash = state.hashed().sequence();
             nextNs = nowNs + config.divergenceIntervalNs();
             reportedNs = nowNs;
             reportedVersion = version;
@@ -87,7 +87,7 @@ final class SiteReports {
     }
 
     private boolean isNews() {
-        return state.lastWork() != reportedWork || state.reportedHash().sequence() != reportedHash;
+        return state.lastWork() != reportedWork || state.hashed().sequence() != reportedHash;
     }
 
     /** A lost first report would keep a new exchange closed. */

@@ -261,7 +261,6 @@ public final class SiteWatch implements Agent {
             return;
         }
         timeouts.onPeerLimit(views.largest(AdaptiveTimeouts.FOUND));
-        publishPeers();
         lastAskNs = nowNs;
         askedNs.values().removeIf(asked -> nowNs - asked > UNANSWERED_NS);
         ask(others.get(turn++ % others.size()).id(), nowNs);
@@ -280,11 +279,6 @@ public final class SiteWatch implements Agent {
         askedNs.remove(StatusInquiry.NOT_SENT);
     }
 
-    private void publishPeers() {
-        final List<PeerStatus> ready = views.ready();
-        state.readyPeers(ready.size() == others.size() && state.notReady().isEmpty() ? ready : List.of());
-    }
-
     private void onAnswer(final PeerStatus status) {
         final Long asked = askedNs.remove(status.correlationId());
         if (asked == null || status.generation() != state.standing().generation().number()) {
@@ -292,7 +286,6 @@ public final class SiteWatch implements Agent {
         }
         service.onPeer(status, asked);
         views.onAnswer(status, System.nanoTime());
-        publishPeers();
         state.figures().replace(PeerViews.ROUND_TRIP, views.roundTripsUs());
         placement.onStatus(status, System.nanoTime());
         guard.onStatus(status, System.nanoTime());

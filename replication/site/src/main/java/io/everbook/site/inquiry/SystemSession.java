@@ -127,7 +127,7 @@ public final class SystemSession implements AutoCloseable {
      * @return whether it was sent, which is no promise that it arrives.
      */
     public boolean report(final SiteState.Moment moment, final SiteState state, final int policy) {
-        final SiteState.Hashed hashed = state.reportedHash();
+        final SiteState.Hashed hashed = state.hashed();
         buffer.setMemory(0, LENGTH, (byte) 0);
         report.wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder())
             .reportedSequence(moment.sequence())

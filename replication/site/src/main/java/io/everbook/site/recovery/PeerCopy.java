@@ -31,7 +31,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
@@ -44,8 +43,6 @@ public final class PeerCopy implements AutoCloseable {
     private static final int FRAGMENT_LIMIT = 16;
     private static final MessageShape PART = MessageShape.of(SiteCopyPartDecoder.class);
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
-    /** At most 4 MB/s. Flow control slows the sender to the pace at which the parts are read. */
-    private static final long PACE_NS_PER_BYTE = 250;
 
     private final MessageHeaderDecoder messageHeader = new MessageHeaderDecoder();
     private final SiteCopyPartDecoder part = new SiteCopyPartDecoder();
@@ -57,7 +54,6 @@ public final class PeerCopy implements AutoCloseable {
     private final ExclusivePublication publication;
     private long correlationId;
     private Sink sink;
-    private BooleanSupplier isCancelled = () -> false;
     private boolean last;
 
     PeerCopy(final SiteConfig config, final SiteMember peer) {
@@ -119,7 +115,7 @@ public final class PeerCopy implements AutoCloseable {
         do {
             // The Aeron client would time out while a large file is verified.
             try (PeerCopy from = new PeerCopy(config, peer)) {
-                if (!from.fill(download, download::append)) {
+                if (!from.fill(download)) {
                     return null;
                 }
             }
@@ -127,32 +123,13 @@ public final class PeerCopy implements AutoCloseable {
         return download.file();
     }
 
-    /**
-     * Copies a member's newest snapshot at or before a sequence, slowly enough to share the network with the log.
-     *
-     * @return whether the whole file has arrived. Its content is not verified yet.
-     */
-    public static boolean pacedSnapshot(
-        final SiteConfig config, final int member, final long maxSequence, final Path to,
-        final BooleanSupplier isCancelled) {
-        final SiteMember peer = config.sites().stream().filter(site -> site.id() == member).findFirst().orElseThrow();
-        final SnapshotDownload download = new SnapshotDownload(to, maxSequence);
-        try (PeerCopy from = new PeerCopy(config, peer)) {
-            from.isCancelled = isCancelled;
-            return from.fill(download, (buffer, offset, length) -> {
-                download.append(buffer, offset, length);
-                LockSupport.parkNanos(length * PACE_NS_PER_BYTE);
-            }) && download.length() > 0;
-        }
-    }
-
     /** Each response has a deadline, after which the remainder is requested again. */
-    private boolean fill(final SnapshotDownload download, final Sink to) {
+    private boolean fill(final SnapshotDownload download) {
         boolean whole = false;
         long from = -1;
         while (!whole && download.length() > from) {
             from = download.length();
-            whole = ask(CopyRequest.snapshotFrom(from), download.maxSequence(), to);
+            whole = ask(CopyRequest.snapshotFrom(from), download.maxSequence(), download::append);
         }
         return whole;
     }
@@ -177,7 +154,7 @@ public final class PeerCopy implements AutoCloseable {
             final int fragments = subscription.poll(assembler, FRAGMENT_LIMIT);
             final long nowNs = System.nanoTime();
             deadlineNs = fragments > 0 ? nowNs + TIMEOUT_NS : deadlineNs;
-            if (nowNs - deadlineNs > 0 || isCancelled.getAsBoolean()) {
+            if (nowNs - deadlineNs > 0) {
                 return false;
             }
             idle.idle(fragments);

@@ -21,7 +21,6 @@ import io.everbook.site.SiteMember;
 import io.everbook.site.aeron.log.ServiceSnapshot;
 import io.everbook.site.protocol.SiteIds;
 import io.everbook.site.recovery.MissingRecords;
-import io.everbook.site.recovery.PeerCopy;
 import io.everbook.site.state.DiskReserve;
 import io.everbook.site.state.Roster;
 import io.everbook.site.state.SiteDirectory;
@@ -71,9 +70,7 @@ public final class SiteRecords implements AutoCloseable {
         final FollowerSettings settings = new FollowerSettings(journal.directory(), snapshots,
             engines(config, parts, state), config.quarantine()::contains, KEEP_ALL,
             parts.stopPoints(), LOGGER::warn);
-        engineSnapshots = new SiteSnapshots(config, state, start, settings,
-            new SnapshotFetcher(config, state, settings, System::nanoTime, (member, sequence, to, isCancelled) ->
-                PeerCopy.pacedSnapshot(config, member, sequence, to, isCancelled)));
+        engineSnapshots = new SiteSnapshots(config, state, start, settings);
         commands = new LogCommands(new UnsafeBuffer(new byte[LONGEST_OF_LOG]), partition);
         engine = start.engine();
         engine.expectOrders(config.expectedOrders());
@@ -184,25 +181,25 @@ public final class SiteRecords implements AutoCloseable {
 
     /**
      * Syncs the journal, starts an engine snapshot in the background, and returns the content of the log snapshot for
-     * which the whole cluster is waiting. Every site computes this snapshot itself.
+     * which the whole cluster is waiting.
      */
     public ServiceSnapshot snapshot(final long logPosition, final long nextConnection) {
         journal.force();
         final ServiceSnapshot snapshot = present(logPosition, nextConnection);
         final long timeNs = engine.timeNs();
-        engineSnapshots.take(chain(), false).thenAccept(engineSnapshot -> finished(engineSnapshot, timeNs, true));
+        engineSnapshots.take(chain()).thenAccept(engineSnapshot -> finished(engineSnapshot, timeNs, true));
         return snapshot;
     }
 
     /**
-     * Starts an engine snapshot in the background. The member that writes it for the others first hashes its engine.
+     * Starts an engine snapshot in the background.
      *
      * @return what the log's snapshot is to hold, once the engine's is finished, or has failed.
      */
     public CompletableFuture<ServiceSnapshot> snapshotBeside(final long logPosition, final long nextConnection) {
         final ServiceSnapshot snapshot = present(logPosition, nextConnection);
         final long timeNs = engine.timeNs();
-        return engineSnapshots.take(chain(), true).handle((engineSnapshot, failure) -> {
+        return engineSnapshots.take(chain()).handle((engineSnapshot, failure) -> {
             if (failure != null) {
                 return snapshot;
             }

@@ -1,7 +1,6 @@
 package io.everbook.site.state;
 
 import io.everbook.engine.MatchingEngine;
-import io.everbook.site.PeerStatus;
 import io.everbook.site.access.Keyring;
 import io.everbook.site.access.LocalKey;
 import io.everbook.site.access.Usage;
@@ -54,9 +53,7 @@ public final class SiteState {
     private final AtomicReference<SafeMarkCommand> mark = new AtomicReference<>();
     private volatile int leader = -1;
     private volatile Hashed hashed = new Hashed(0, 0);
-    private volatile Hashed reportedHash = hashed;
     private volatile long snapshotSequence;
-    private volatile List<PeerStatus> readyPeers = List.of();
     private volatile int logicVersion = 1;
     private volatile int maxLogicVersion = 1;
     private volatile int maxConnections;
@@ -153,25 +150,11 @@ public final class SiteState {
     /** Notes the hash of a snapshot that this site has computed, to be reported and compared; safe for any thread. */
     public void hashed(final long atSequence, final long fullHash) {
         hashed = new Hashed(atSequence, fullHash);
-        reportedHash = hashed;
     }
 
-    /** The latest hash that this site compares with the reports of others. */
+    /** The latest hash that this site reports, and compares with the reports of others. */
     public Hashed hashed() {
         return hashed;
-    }
-
-    /**
-     * Notes a hash on which both of this site's engines agree. It is reported but not compared here, because a tie
-     * with one other site would otherwise halt both.
-     */
-    public void reportedHash(final long atSequence, final long fullHash) {
-        reportedHash = new Hashed(atSequence, fullHash);
-    }
-
-    /** The latest hash that this site has computed itself. */
-    public Hashed reportedHash() {
-        return reportedHash;
     }
 
     /** Publishes the sequence of the newest engine snapshot. */
@@ -179,19 +162,9 @@ public final class SiteState {
         snapshotSequence = newest;
     }
 
-    /** The sequence of the newest engine snapshot, whether computed or fetched, or 0 if there is none. */
+    /** The sequence of the newest engine snapshot, or 0 if there is none. */
     public long snapshotSequence() {
         return snapshotSequence;
-    }
-
-    /** Publishes the statuses of the other members. */
-    public void readyPeers(final List<PeerStatus> allOrNone) {
-        readyPeers = allOrNone;
-    }
-
-    /** The recent statuses of all other members. It is empty unless this site and all of them are ready members. */
-    public List<PeerStatus> readyPeers() {
-        return readyPeers;
     }
 
     /** Publishes the logic version in force and the newest supported one. */
@@ -343,7 +316,6 @@ public final class SiteState {
         notReady = STARTING;
         outage = "";
         clients.sample(List.of(), 0);
-        readyPeers = List.of();
         usages.clear();
         log(LogExtent.NOTHING);
     }

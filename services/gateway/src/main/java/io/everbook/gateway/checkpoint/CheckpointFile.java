@@ -3,6 +3,7 @@ package io.everbook.gateway.checkpoint;
 import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
 import io.everbook.engine.EngineConfig;
+import io.everbook.engine.FrozenState;
 import io.everbook.engine.MatchingEngine;
 import io.everbook.files.AtomicFiles;
 import io.everbook.gateway.state.ExchangeView;
@@ -78,8 +79,8 @@ record CheckpointFile(Path path, Header header) {
         return new Content(parts, engine);
     }
 
-    /** The file gets its name only after an fsync, so a crash leaves a complete checkpoint or none. */
-    void write(final Map<String, Object> parts, final EngineImage engine) throws IOException {
+    /** Returns the length of the engine's image. The file is renamed after an fsync, so it is complete or absent. */
+    long write(final Map<String, Object> parts, final FrozenState engine) throws IOException {
         final Path unfinished = path.resolveSibling("unfinished");
         try (FileOutputStream file = new FileOutputStream(unfinished.toFile());
             ZipOutputStream zip = new ZipOutputStream(new BufferedOutputStream(file))) {
@@ -89,11 +90,12 @@ record CheckpointFile(Path path, Header header) {
                 write(zip, part.getKey(), part.getValue());
             }
             zip.putNextEntry(new ZipEntry(ENGINE));
-            engine.write(zip);
+            final long length = EngineImage.write(engine, zip);
             zip.finish();
             zip.flush();
             file.getFD().sync();
             AtomicFiles.rename(unfinished, path);
+            return length;
         } finally {
             Files.deleteIfExists(unfinished);
         }

@@ -1,16 +1,13 @@
 package io.everbook.gateway.checkpoint;
 
-import io.everbook.api.JournalRecord;
+import io.everbook.engine.FrozenState;
 import io.everbook.gateway.state.ExchangeView;
-import io.everbook.gateway.state.ExchangeViewListener;
-import org.agrona.CloseHelper;
 
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -27,10 +24,6 @@ public final class CheckpointWriter implements AutoCloseable {
     private static final long INTERVAL_NS = TimeUnit.MINUTES.toNanos(5);
     /** The pause after a checkpoint, as a multiple of the time that it took. */
     private static final int PAUSE_FACTOR = 10;
-    /** A smaller snapshot takes too little time to be worth a second engine. */
-    private static final long BACKGROUND_MIN_BYTES = 2 << 20;
-    /** Limits both the snapshot and the backlog of the second engine, so that it leaves memory for the first. */
-    private static final long BACKGROUND_MAX_BYTES = Runtime.getRuntime().maxMemory() / 16;
 
     private final ExchangeView exchange;
     private final Recovery recovery;
@@ -41,8 +34,6 @@ public final class CheckpointWriter implements AutoCloseable {
     private long takenNs = System.nanoTime() - INTERVAL_NS;
     private long takenSequence;
     private volatile long engineLength;
-    private boolean avoidsPauses;
-    private BackgroundEngine background;
 
     /** The sync action makes durable the files to which a checkpoint refers. It runs on the writing thread. */
     public CheckpointWriter(
@@ -53,19 +44,6 @@ public final class CheckpointWriter implements AutoCloseable {
         this.directory = new CheckpointDirectory(directory);
         this.sync = sync;
         this.warnings = warnings;
-    }
-
-    /** Takes the snapshots of a large engine from a {@link BackgroundEngine}, which needs as much memory again. */
-    public void avoidPauses() {
-        avoidsPauses = true;
-        exchange.add(new ExchangeViewListener() {
-            @Override
-            public void onRecord(final JournalRecord record) {
-                if (background != null) {
-                    background.onRecord(record);
-                }
-            }
-        });
     }
 
     /** Takes a checkpoint if one is due. The first is due at once. */
@@ -83,12 +61,7 @@ public final class CheckpointWriter implements AutoCloseable {
 
     private void take() {
         takenNs = System.nanoTime();
-        final boolean startsBackground = avoidsPauses && engineLength == 0;
-        if (newRecords() <= 0 && !startsBackground || !exchange.canSave()) {
-            return;
-        }
-        final CompletableFuture<EngineImage> engine = engineImage();
-        if (newRecords() <= 0) {
+        if (newRecords() <= 0 || !exchange.canSave()) {
             return;
         }
         takenSequence = exchange.sequence();
@@ -98,13 +71,13 @@ public final class CheckpointWriter implements AutoCloseable {
         final Map<String, Supplier<?>> captured = new LinkedHashMap<>();
         exchange.parts().forEach(part -> captured.put(part.name(), part.capture().get()));
         final List<Path> outdated = recovery.takeRejected();
+        final FrozenState engine = exchange.engine().freeze();
         notBeforeNs = CompletableFuture.supplyAsync(() -> {
-            try {
+            try (engine) {
                 final Map<String, Object> parts = new LinkedHashMap<>();
                 captured.forEach((name, state) -> parts.put(name, state.get()));
-                engineLength = engine.join().length();
                 sync.run();
-                new CheckpointFile(directory.next(), header).write(parts, engine.join());
+                engineLength = new CheckpointFile(directory.next(), header).write(parts, engine);
                 CheckpointDirectory.delete(outdated);
                 directory.prune();
             } catch (final IOException | RuntimeException ex) {
@@ -112,28 +85,6 @@ public final class CheckpointWriter implements AutoCloseable {
             }
             return System.nanoTime() + PAUSE_FACTOR * (System.nanoTime() - startNs);
         }, task -> new Thread(task, "gateway-checkpoint").start());
-    }
-
-    private CompletableFuture<EngineImage> engineImage() {
-        if (background != null) {
-            if (background.failure() == null && engineLength <= BACKGROUND_MAX_BYTES) {
-                return background.image();
-            }
-            warnings.accept("requests wait for a checkpoint, because " + Objects.requireNonNullElse(
-                background.failure(), "the heap is too small for a background engine: raise -Xmx"));
-            stopBackground();
-        }
-        final EngineImage image = new EngineImage(exchange.engine());
-        engineLength = image.length();
-        if (avoidsPauses && engineLength >= BACKGROUND_MIN_BYTES && engineLength <= BACKGROUND_MAX_BYTES) {
-            background = new BackgroundEngine(image, recovery.engineConfig(), BACKGROUND_MAX_BYTES);
-        }
-        return CompletableFuture.completedFuture(image);
-    }
-
-    private void stopBackground() {
-        CloseHelper.close(background);
-        background = null;
     }
 
     /** Waits until the checkpoint in progress, if any, is written. */
@@ -144,8 +95,6 @@ public final class CheckpointWriter implements AutoCloseable {
     /** Takes a last checkpoint and waits until it is written. */
     @Override
     public void close() {
-        avoidsPauses = false;
-        stopBackground();
         notBeforeNs.join();
         take();
         notBeforeNs.join();

@@ -31,7 +31,6 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 class CheckpointWriterTest {
     private static final int TRADER = SandboxMarket.FIRST_TRADER;
@@ -67,12 +66,10 @@ class CheckpointWriterTest {
     @Tag(Suite.MEDIUM)
     void shouldSaveALargeStateOfOneSequenceWhileRecordsArrive() {
         try (CheckpointWriter writer = new CheckpointWriter(view, recovery, directory, () -> { }, warnings::add)) {
-            writer.avoidPauses();
             enter(ORDERS);
             writer.poll(System.nanoTime());
             enter(500);
             writer.awaitWritten();
-            assertThat(Thread.getAllStackTraces().keySet()).map(Thread::getName).contains("gateway-snapshots");
             final long hash = view.engine().fullHash();
             writer.poll(System.nanoTime() + TimeUnit.DAYS.toNanos(1));
             enter(500);
@@ -83,15 +80,6 @@ class CheckpointWriterTest {
             assertThat(warnings).isEmpty();
             assertThat(restored.engine().fullHash()).isEqualTo(hash);
             assertThat(restored.orderCache(TRADER).liveOrders().size()).isEqualTo(ORDERS + 500);
-        }
-    }
-
-    @Test
-    void shouldGiveNoSnapshotAfterDroppingRecords() {
-        try (BackgroundEngine engine =
-            new BackgroundEngine(new EngineImage(view.engine()), recovery.engineConfig(), 1)) {
-            engine.onRecord(journal.next());
-            assertThatThrownBy(engine.image()::join).hasMessageContaining("fallen behind");
         }
     }
 

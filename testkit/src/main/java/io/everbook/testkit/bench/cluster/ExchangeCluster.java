@@ -30,8 +30,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * Three real sites as they run in production: at their build's newest logic version, and past their first snapshot,
- * which starts the snapshot follower. Real clients send the generated flow.
+ * Three real sites as they run in production: at their build's newest logic version, and past their first snapshot.
+ * Real clients send the generated flow.
  */
 final class ExchangeCluster extends MeasuredCluster {
     private static final long TIMEOUT_MS = 20_000;
@@ -72,7 +72,7 @@ final class ExchangeCluster extends MeasuredCluster {
                 }
             }
         }
-        // Sites that have only just started may not yet have agreed on the one that writes the snapshots.
+        // Released sites that have only just started may not yet have agreed on the one that writes the snapshots.
         int snapshots = 0;
         do {
             if (sites.currentLeader().filter(sites::snapshot).isEmpty()) {

@@ -9,10 +9,7 @@ import io.everbook.api.NewOrder;
 import io.everbook.api.TradingSession;
 import io.everbook.embedded.EmbeddedConfig;
 import io.everbook.embedded.EmbeddedExchange;
-import io.everbook.embedded.EngineFactory;
-import io.everbook.embedded.FollowerSettings;
 import io.everbook.embedded.SnapshotFile;
-import io.everbook.embedded.SnapshotFollower;
 import io.everbook.embedded.StopPoints;
 import io.everbook.engine.EngineConfig;
 import io.everbook.engine.Genesis;
@@ -44,8 +41,8 @@ final class SnapshotPause implements AutoCloseable {
     private final EngineConfig engine;
     private final Path directory;
     private final EmbeddedExchange exchange;
-    private final SnapshotFollower follower;
     private final TradingSession session;
+    private Path newest;
     private long entered;
     private long cancelled;
 
@@ -61,14 +58,12 @@ final class SnapshotPause implements AutoCloseable {
             .conclude();
         exchange = EmbeddedExchange.open(EmbeddedConfig.builder().directory(directory).engine(engine)
             .clock(SystemEpochNanoClock.INSTANCE::nanoTime).conclude());
-        follower = new SnapshotFollower(new FollowerSettings(journal(), snapshots(), EngineFactory.of(engine),
-            sequence -> false, 2, StopPoints.NONE, System.err::println));
         define();
         session = exchange.logon(SESSION, new EventListener() { });
         while (entered < orders) {
             enter();
         }
-        follower.take(exchange.sequence()).join();
+        newest = exchange.snapshot().join();
     }
 
     /**
@@ -89,10 +84,10 @@ final class SnapshotPause implements AutoCloseable {
         slowest(System.nanoTime() + BETWEEN_SNAPSHOTS_NS, null);
         final long before = entered + cancelled;
         final long startNs = System.nanoTime();
-        final CompletableFuture<?> done = follower.take(exchange.sequence());
+        final CompletableFuture<Path> done = exchange.snapshot();
         final long askNs = System.nanoTime() - startNs;
         final long worstNs = slowest(Long.MAX_VALUE, done);
-        done.join();
+        newest = done.join();
         return new Taken(askNs, worstNs, entered + cancelled - before);
     }
 
@@ -107,16 +102,15 @@ final class SnapshotPause implements AutoCloseable {
      * @return the time in nanoseconds.
      */
     long onThisThread() {
-        final SnapshotFile newest = SnapshotFile.load(follower.newest().file());
-        final MatchingEngine same = newest.restore(engine);
+        final SnapshotFile file = SnapshotFile.load(newest);
+        final MatchingEngine same = file.restore(engine);
         final long startNs = System.nanoTime();
-        SnapshotFile.write(same, newest.chain(), directory.resolve("before"), StopPoints.NONE);
+        SnapshotFile.write(same, file.chain(), directory.resolve("before"), StopPoints.NONE);
         return System.nanoTime() - startNs;
     }
 
     @Override
     public void close() {
-        follower.close();
         exchange.close();
     }
 
@@ -148,13 +142,5 @@ final class SnapshotPause implements AutoCloseable {
             operator.submit(new DefineSession().newSession(SESSION).participant(2).window(64).trader(true));
             operator.submit(new DefineInstrument().instrument(INSTRUMENT));
         }
-    }
-
-    private Path journal() {
-        return directory.resolve("journal");
-    }
-
-    private Path snapshots() {
-        return directory.resolve("followed");
     }
 }
