@@ -7,7 +7,7 @@ import java.util.BitSet;
 import java.util.List;
 
 /**
- * A flow for one book that ends by cancelling its open orders, so that an exchange can repeat it indefinitely. Parity's
+ * A flow that ends by cancelling its open orders, so that an exchange can repeat it indefinitely. Parity's
  * order book supplies the expected trades. A modification becomes a cancel and a new order, because exchange-core
  * cannot increase an order's quantity.
  */
@@ -48,12 +48,12 @@ public final class CyclicFlow {
     private record Trade(int message, long price, long quantity, long maker) {
     }
 
-    CyclicFlow(final Flow source) {
+    CyclicFlow(final Flow source, final int instruments) {
         if (source.instruments() != 1 || source.size() == 0) {
             throw new EverbookException("the flow has " + source.size() + " messages for " + source.instruments()
                 + " instruments, but this benchmark needs messages for exactly one instrument");
         }
-        flow = new Flow(2 * source.size(), 0);
+        flow = new Flow(2 * source.size(), 0, instruments);
         totals = new long[2 * source.size()];
         new Converter(source).run();
     }
@@ -64,7 +64,18 @@ public final class CyclicFlow {
      * @param name the name of a generated flow, or the file of a recorded one.
      */
     public static CyclicFlow of(final String name) {
-        return new CyclicFlow(Flows.of(name));
+        return of(name, 1);
+    }
+
+    /**
+     * Reads or generates a flow, and spreads it over several books.
+     *
+     * @param name the name of a generated flow, or the file of a recorded one.
+     * @param instruments the number of books. An order belongs to the one that its id modulo this number selects.
+     * @return the flow.
+     */
+    public static CyclicFlow of(final String name, final int instruments) {
+        return new CyclicFlow(Flows.of(name), instruments);
     }
 
     /** {@return the number of commands in one cycle} */

@@ -15,8 +15,9 @@ import java.util.function.BiFunction;
 record Contender(String name, Path parent, BiFunction<Path, Responses, Pipeline> factory) {
     static Contender everbook(final Path parent, final Durability durability, final Variant variant) {
         final boolean syncs = durability == Durability.DISK;
-        return new Contender(variant.label, parent, (directory, to) -> variant.batches
-            ? new BatchPipeline(directory, syncs, variant.venue, to)
+        return new Contender(variant.label, parent, (directory, to) -> variant.hasManyInstruments()
+            ? new MarketsPipeline(directory, syncs, variant == Variant.CONTROLS, to)
+            : variant.batches ? new BatchPipeline(directory, syncs, variant.venue, to)
             : new EverbookPipeline(directory, syncs, variant.venue, to));
     }
 

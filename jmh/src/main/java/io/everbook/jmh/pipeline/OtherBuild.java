@@ -63,7 +63,7 @@ final class OtherBuild extends URLClassLoader {
     @Override
     protected Class<?> findClass(final String name) throws ClassNotFoundException {
         final ClassLoader benchmarks = OtherBuild.class.getClassLoader();
-        if (!name.equals(PIPELINE)) {
+        if (!name.startsWith(PIPELINE)) {
             return name.startsWith("io.everbook.jmh.") ? benchmarks.loadClass(name) : super.findClass(name);
         }
         try (InputStream in = benchmarks.getResourceAsStream(name.replace('.', '/') + ".class")) {

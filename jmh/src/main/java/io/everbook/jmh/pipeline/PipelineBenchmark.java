@@ -61,6 +61,7 @@ public final class PipelineBenchmark implements Callable<Integer> {
     /** The other build, if there is one. */
     private final List<Contender> against = new ArrayList<>();
     private CyclicFlow flow;
+    private CyclicFlow spreadFlow;
 
     private PipelineBenchmark() {
     }
@@ -100,6 +101,7 @@ public final class PipelineBenchmark implements Callable<Integer> {
         final List<Contender> peers = options.alone() ? List.of()
             : settings.stream().map(setting -> Contender.peer(peerDirectory, setting)).toList();
         flow = CyclicFlow.of(options.source());
+        spreadFlow = CyclicFlow.of(options.source(), MarketsPipeline.INSTRUMENTS);
         try {
             if (options.against() != null) {
                 against.add(OtherBuild.contender(options.against(), disk, options.durability(), flow));
@@ -111,7 +113,8 @@ public final class PipelineBenchmark implements Callable<Integer> {
             // At a moderate rate a batch holds one command, so two more latency runs would only repeat these.
             final List<Contender> paced = builds(Variant.VENUE_BATCH);
             paced.add(idle);
-            final List<Contender> saturated = builds(Variant.BATCH, Variant.VENUE, Variant.VENUE_BATCH);
+            final List<Contender> saturated =
+                builds(Variant.BATCH, Variant.VENUE, Variant.VENUE_BATCH, Variant.MARKETS, Variant.CONTROLS);
             settle(saturated, paced);
             measure(saturated, paced, options.alone() ? List.of() : List.of(serial, untuned), peers);
         } catch (final Round.WrongTradesException e) {
@@ -227,7 +230,10 @@ public final class PipelineBenchmark implements Callable<Integer> {
 
     private Map<Figure, Double> throughput(final String step, final Contender contender, final long limitNs)
         throws IOException {
-        final Map<Figure, Double> figures = Round.throughput(contender, flow, options.commands(), limitNs);
+        final boolean isSpread = variants.entrySet().stream()
+            .anyMatch(variant -> variant.getValue() == contender && variant.getKey().hasManyInstruments());
+        final Map<Figure, Double> figures =
+            Round.throughput(contender, isSpread ? spreadFlow : flow, options.commands(), limitNs);
         bytesPerCommand.put(contender, figures.get(Figure.BYTES));
         show(step, contender, figures);
         return figures;

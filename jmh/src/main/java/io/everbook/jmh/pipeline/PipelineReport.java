@@ -67,12 +67,17 @@ final class PipelineReport {
         final List<Contender> peers) {
         report.line("%nA batch has up to %d commands. A venue has %,d sessions, and a snapshot every %,d commands.",
             BatchPipeline.CAPACITY, Pipeline.ACCOUNTS, EverbookPipeline.SNAPSHOT_COMMANDS);
-        report.line("Its CPU time includes the snapshot follower, and a further snapshot at the end of each round.");
+        report.line("Its CPU time includes a further snapshot at the end of each round.");
+        report.line("The controls are %s.", MarketsPipeline.CONTROLS);
         report.line("%n%-26s%s", "", cells(figure -> figure.key));
         variants.forEach((variant, contender) -> {
             values(variant.key, contender);
-            ratios(variant.key, contender, "exchange-core", peers);
-            ratios(key(variant.key, "against"), contender, "the other build", against);
+            if (variant == Variant.CONTROLS) {
+                ratios(variant.key, contender, "no controls", List.of(variants.get(Variant.MARKETS)));
+            } else if (variant != Variant.MARKETS) {
+                ratios(variant.key, contender, "exchange-core", peers);
+                ratios(key(variant.key, "against"), contender, "the other build", against);
+            }
         });
         against.forEach(other -> values("against", other));
         if (options.rate() > 0) {
@@ -134,7 +139,7 @@ final class PipelineReport {
         fact(own, "syncs", options.durability() == Durability.DISK
             ? "before it responds: one fsync for up to " + EverbookPipeline.GROUP + " commands"
             : "nothing: it writes to the page cache of a file in " + options.directory());
-        fact(own, "snapshots", "none, so the snapshot follower does not run");
+        fact(own, "snapshots", "none");
     }
 
     private void describePeer() {

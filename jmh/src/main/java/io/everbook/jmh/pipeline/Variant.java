@@ -5,7 +5,9 @@ enum Variant {
     SINGLE("Everbook", "", false, false),
     BATCH("Everbook, batches", "batch", true, false),
     VENUE("Everbook venue", "venue", false, true),
-    VENUE_BATCH("Everbook venue, batches", "venueBatch", true, true);
+    VENUE_BATCH("Everbook venue, batches", "venueBatch", true, true),
+    MARKETS("Everbook, 100 instruments", "markets", false, false),
+    CONTROLS("Everbook, 100 and controls", "controls", false, false);
 
     final String label;
     /** The prefix of the keys in the JSON report. */
@@ -18,5 +20,9 @@ enum Variant {
         this.key = key;
         this.batches = batches;
         this.venue = venue;
+    }
+
+    boolean hasManyInstruments() {
+        return this == MARKETS || this == CONTROLS;
     }
 }

@@ -77,6 +77,17 @@ class RoundTest {
     }
 
     @Test
+    @Tag(Suite.MEDIUM)
+    void shouldMakeTheSameTradesInManyInstrumentsWithAndWithoutControls() throws IOException {
+        final CyclicFlow spread = CyclicFlow.of("trading", MarketsPipeline.INSTRUMENTS);
+        for (final Variant variant : List.of(Variant.MARKETS, Variant.CONTROLS)) {
+            final Contender contender = Contender.everbook(directory, Durability.PROCESS, variant);
+
+            assertThat(Round.throughput(contender, spread, 20_000, Long.MAX_VALUE)).containsKey(Figure.CPU);
+        }
+    }
+
+    @Test
     void shouldFailIfAnExchangeTradesWithAnotherOrder() {
         final Contender wrong = new Contender("wrong", directory, (journal, responses) -> {
             final Pipeline pipeline = new SerialPeer(journal, responses);
