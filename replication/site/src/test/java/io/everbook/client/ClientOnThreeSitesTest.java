@@ -208,7 +208,10 @@ class ClientOnThreeSitesTest {
         final ExchangeClient client = three.open(new ExchangeClient(config, holder,
             new LossyLink(new AeronClusterLink(holder, config), buffer -> isEveryTenth(received)),
             new AeronInquiryLink(holder, config, AeronInquiryLink.INQUIRIES), () -> null));
-        three.submitAll(client, Side.BUY, 500);
+        // A message can carry the events of many commands.
+        while (received[0] < 50) {
+            three.submitAll(client, Side.BUY, 100);
+        }
         three.await("answers", () -> client.unanswered() == 0);
 
         assertThat(client.counter(ClientCounter.HOLES_FILLED)).isPositive();
