@@ -28,9 +28,9 @@ public final class Floors {
         new Floor("Records.journal", "Records.queue", 0.3));
     private static final List<Floor> TRADING = List.of(
         new Floor("Orders.messages core", PEER, 0.6),
-        new Floor("Orders.messages front-door", PEER, 0.2),
-        new Floor("Embedded.commands single", PEER, 0.06),
-        new Floor("Embedded.commands batch", PEER, 0.07));
+        new Floor("Orders.messages front-door", PEER, 0.25),
+        new Floor("Embedded.commands single", PEER, 0.1),
+        new Floor("Embedded.commands batch", PEER, 0.12));
     /** JMH itself allocates about 6 kB in an iteration, which may have only 400,000 operations. */
     private static final double MOST_BYTES = 0.05;
     /** Mapping a new block of a file allocates a few objects every few million records. */
