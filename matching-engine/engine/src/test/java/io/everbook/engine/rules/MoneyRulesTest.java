@@ -63,6 +63,14 @@ class MoneyRulesTest extends Scenario {
 
     @Test
     @Rule("RSK-1")
+    void shouldReserveTheQuantityOfASale() {
+        sells(31, 1, 60, 120);
+        assertThat(balance(6, TRADED)).isEqualTo("100, reserved 60");
+        assertThat(sells(31, 2, 50, 120)).containsExactly("31 rejected 2 INSUFFICIENT_BALANCE");
+    }
+
+    @Test
+    @Rule("RSK-1")
     void shouldSettleAtTheTradeAndReleaseWhatThePriceSaved() {
         sells(31, 1, 60, 95);
         buys(21, 2, 80, 100);
