@@ -116,9 +116,9 @@ class JournalCompareTest {
         final Path copy = temporary.resolve("classes").resolve("io").resolve("everbook").resolve("journal");
         final Path journal = classes.resolve("io").resolve("everbook").resolve("journal");
         if (Files.notExists(copy)) {
-            Files.createDirectories(copy);
-            try (Stream<Path> files = Files.list(journal)) {
-                files.forEach(file -> copy(file, copy.resolve(file.getFileName())));
+            Files.createDirectories(copy.getParent());
+            try (Stream<Path> files = Files.walk(journal)) {
+                files.forEach(file -> copy(file, copy.resolve(journal.relativize(file))));
             }
         }
         return System.getProperty("java.class.path")
