@@ -83,12 +83,15 @@ public final class GenerateMessages {
                 final int templateId = (char) (header >>> Character.SIZE);
                 final int version = (int) (header >>> 3 * Character.SIZE);
                 // The usual events come first, which saves two jumps that the CPU often mispredicts.
+                // The events of a trade are never responses.
                 if (templateId == OrderAcceptedDecoder.TEMPLATE_ID) {
                     listener.onOrderAccepted(orderAccepted.wrap(buffer, block, length, version));
                 } else if (templateId == OrderExecutedDecoder.TEMPLATE_ID) {
                     listener.onOrderExecuted(orderExecuted.wrap(buffer, block, length, version));
+                    return MessageHeaderDecoder.ENCODED_LENGTH + length;
                 } else if (templateId == FillSettledDecoder.TEMPLATE_ID) {
                     listener.onFillSettled(fillSettled.wrap(buffer, block, length, version));
+                    return MessageHeaderDecoder.ENCODED_LENGTH + length;
                 } else if (templateId == OrderCancelledDecoder.TEMPLATE_ID) {
                     listener.onOrderCancelled(orderCancelled.wrap(buffer, block, length, version));
                 } else {

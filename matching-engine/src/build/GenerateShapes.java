@@ -255,29 +255,30 @@ public final class GenerateShapes {
                 + (isCommand(message) ? "" : ", final long executionId");
         }
 
+        /** Every size begins at 8 and loses the zero bytes, which takes the fewest instructions. */
         String writer() {
             final StringBuilder body = new StringBuilder();
             int count = 0;
             for (final Word word : words()) {
                 final String value = word.stored().formatted(word.address, word.prediction);
                 body.append(word.relation == '=' ? "        wrong |= %s;\n".formatted(value) : """
-                            size = put(to, %s);
-                            sizes |= size << %d;
-                            to += size;
-                    """.formatted(value, 4 * ++count));
+                            zeros = put(to + %d, %s);
+                            sizes -= zeros << %d;
+                            to -= zeros;
+                    """.formatted(sizesLength() + Long.BYTES * count, value, 4 * ++count));
             }
             return """
 
                     static long put%s(final long start, %s%s) {
                         long wrong = 0;
-                        long sizes = %s;
-                        long to = start + %d;
-                        long size;
+                        long sizes = %s + 0x%s0L;
+                        long to = start;
+                        long zeros;
                 %s        putSizes(start, sizes, %d);
-                        return wrong == 0 ? to : NONE;
+                        return wrong == 0 ? to + %d : NONE;
                     }
                 """.formatted(name, parameters(), isCommand(message) ? "" : ", final long last", constant(),
-                    sizesLength(), body, sizesLength());
+                    "8".repeat(count), body, sizesLength(), sizesLength() + Long.BYTES * count);
         }
 
         /** The caller adds the flag of the last event. */

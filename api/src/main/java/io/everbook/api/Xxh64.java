@@ -76,6 +76,10 @@ public final class Xxh64 {
         return avalanche(tail(array, position, end, hash));
     }
 
+    /**
+     * The loop is unrolled. That also makes the method too long to be inlined, so that its lanes stay in
+     * registers whatever the caller keeps there.
+     */
     private static long stripes(final byte[] array, final long from, final long end, final long seed) {
         long v1 = seed + PRIME_1 + PRIME_2;
         long v2 = seed + PRIME_2;
@@ -83,11 +87,25 @@ public final class Xxh64 {
         long v4 = seed - PRIME_1;
         final long first = PRIMES[0];
         final long second = PRIMES[1];
-        for (long position = from; position != end; position += STRIPE) {
-            v1 = Long.rotateLeft(v1 + longAt(array, position) * second, 31) * first;
-            v2 = Long.rotateLeft(v2 + longAt(array, position + 8) * second, 31) * first;
-            v3 = Long.rotateLeft(v3 + longAt(array, position + 16) * second, 31) * first;
-            v4 = Long.rotateLeft(v4 + longAt(array, position + 24) * second, 31) * first;
+        for (long at = from; at != end; at += 3 * STRIPE) {
+            v1 = Long.rotateLeft(v1 + longAt(array, at) * second, 31) * first;
+            v2 = Long.rotateLeft(v2 + longAt(array, at + 8) * second, 31) * first;
+            v3 = Long.rotateLeft(v3 + longAt(array, at + 16) * second, 31) * first;
+            v4 = Long.rotateLeft(v4 + longAt(array, at + 24) * second, 31) * first;
+            if (at + STRIPE == end) {
+                break;
+            }
+            v1 = Long.rotateLeft(v1 + longAt(array, at + 32) * second, 31) * first;
+            v2 = Long.rotateLeft(v2 + longAt(array, at + 40) * second, 31) * first;
+            v3 = Long.rotateLeft(v3 + longAt(array, at + 48) * second, 31) * first;
+            v4 = Long.rotateLeft(v4 + longAt(array, at + 56) * second, 31) * first;
+            if (at + 2 * STRIPE == end) {
+                break;
+            }
+            v1 = Long.rotateLeft(v1 + longAt(array, at + 64) * second, 31) * first;
+            v2 = Long.rotateLeft(v2 + longAt(array, at + 72) * second, 31) * first;
+            v3 = Long.rotateLeft(v3 + longAt(array, at + 80) * second, 31) * first;
+            v4 = Long.rotateLeft(v4 + longAt(array, at + 88) * second, 31) * first;
         }
         return converge(v1, v2, v3, v4);
     }

@@ -78,8 +78,9 @@ final class ExchangeOperations {
     long submit(final EmbeddedSession session, final Command<?> command) {
         enter();
         try {
-            final long refusal = refusal(session, command.templateId());
-            return refusal < 0 ? refusal : decided(core.decide(session, command));
+            final int template = command.templateId();
+            final long refusal = refusal(session, template);
+            return refusal < 0 ? refusal : decided(core.decide(session, template, command));
         } finally {
             leave();
         }

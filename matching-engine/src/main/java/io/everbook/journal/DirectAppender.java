@@ -98,7 +98,7 @@ final class DirectAppender {
      */
     boolean append(final long address, final int length) {
         final long next = position + Integer.BYTES + length;
-        if (remaining == 0 || length % Integer.BYTES != 0 || next + Long.BYTES > limit) {
+        if (remaining == 0 || (length & Integer.BYTES - 1) != 0 || next + Long.BYTES > limit) {
             end();
             return false;
         }

@@ -7,6 +7,7 @@ import io.everbook.engine.book.Orders;
 import io.everbook.engine.risk.BalanceTable;
 import io.everbook.engine.risk.OrderFunds;
 import io.everbook.engine.state.EngineState;
+import io.everbook.engine.table.LittleEndian;
 import io.everbook.protocol.AmendOrderDecoder;
 import io.everbook.protocol.CancelOrderDecoder;
 import io.everbook.protocol.CommandHeaderDecoder;
@@ -114,6 +115,27 @@ public final class Lookahead {
             command.getLong(offset, LITTLE_ENDIAN), command.getLong(offset + Long.BYTES, LITTLE_ENDIAN));
         hashes[homeCount++] = hash;
         return hash;
+    }
+
+    /**
+     * Starts to fetch the first thing that a single command needs, for a caller that has other work to do first.
+     *
+     * @param command the off-heap address of a complete command.
+     */
+    public void touch(final long command) {
+        final long block = command + BLOCK;
+        final int template = LittleEndian.getUnsignedShort(command + MessageHeaderDecoder.templateIdEncodingOffset());
+        if (template == NewOrderDecoder.TEMPLATE_ID) {
+            touchName(block, block + NewOrderDecoder.clientOrderIdEncodingOffset());
+        } else if (template == CancelOrderDecoder.TEMPLATE_ID || template == AmendOrderDecoder.TEMPLATE_ID) {
+            touchName(block, block + CancelOrderDecoder.clientOrderIdEncodingOffset());
+        }
+    }
+
+    private void touchName(final long block, final long name) {
+        final int session =
+            state.sessions().slotOf(LittleEndian.getInt(block + CommandHeaderDecoder.sessionEncodingOffset()));
+        orders.touch(Orders.nameHash(session, LittleEndian.getLong(name), LittleEndian.getLong(name + Long.BYTES)));
     }
 
     /** Loads what the added commands need, and forgets them. */

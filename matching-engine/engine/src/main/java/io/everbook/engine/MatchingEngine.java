@@ -288,7 +288,7 @@ public final class MatchingEngine {
      */
     public boolean mayBeBusy(final long timeNs, final int template, final int instrument) {
         final long engineTimeNs = Math.max(timeNs, state.timeNs());
-        return dueWork.nextNs() <= engineTimeNs && busy.mayMeetWork(engineTimeNs, template, instrument);
+        return dueWork.isAnythingDue(engineTimeNs) && busy.mayMeetWork(engineTimeNs, template, instrument);
     }
 
     /** {@return the sequence of the last applied command, or 0 if there is none} */

@@ -23,10 +23,10 @@ final class ShapeWords {
         return (Long.SIZE + Byte.SIZE - 1 - Long.numberOfLeadingZeros(word)) >>> 3;
     }
 
-    /** Writes a whole word, and returns its size. The next word overwrites the zeros. */
+    /** Writes a whole word, and returns the number of its high zero bytes, which the next word overwrites. */
     static long put(final long address, final long word) {
         UnsafeApi.putLong(address, word);
-        return size(word);
+        return (long) Long.numberOfLeadingZeros(word) >>> 3;
     }
 
     /** Writes from 1 to 8 bytes, and none after them. The length is a constant, so no branch remains. */

@@ -75,6 +75,14 @@ final class ClientOrderSegment extends OffHeapTable {
         return first + (long) (hash & buckets - 1) * BUCKET_LENGTH;
     }
 
+    /**
+     * Fetches a bucket by writing its padding. Java has no prefetch instruction, and a load would hold up the
+     * instructions after it, whereas a store waits in the store buffer.
+     */
+    static void touch(final long bucket) {
+        UnsafeApi.putByte(bucket + Long.BYTES, (byte) 0);
+    }
+
     /** Returns the first order that may have the hash, or else slot 0. It has no branch on what it loads. */
     int guess(final int hash) {
         final long alike = alike(UnsafeApi.getLong(home(hash)), hash);

@@ -1,6 +1,5 @@
 package io.everbook.engine.book;
 
-import org.agrona.BitUtil;
 import org.agrona.UnsafeApi;
 
 /**
@@ -18,6 +17,7 @@ final class LevelSlab extends OffHeapTable {
     static final int NONE = -1;
 
     private static final int INITIAL = 256;
+    private static final int ROW_SHIFT = 6;
     private static final int PRICE = 0;
     private static final int QUANTITY = 8;
     private static final int ENDS = 16;
@@ -35,8 +35,13 @@ final class LevelSlab extends OffHeapTable {
     private int freeTop = NONE;
 
     LevelSlab(final OrderSlab orders) {
-        super(INITIAL, BitUtil.CACHE_LINE_LENGTH);
+        super(INITIAL, 1 << ROW_SHIFT);
         this.orders = orders;
+    }
+
+    @Override
+    int rowShift() {
+        return ROW_SHIFT;
     }
 
     int allocate(final long price) {

@@ -115,7 +115,7 @@ public class OffHeapTable implements Freeze.Table {
         if (DirectBuffer.SHOULD_BOUNDS_CHECK) {
             check(row);
         }
-        return (onlyOrigin != 0 ? onlyOrigin : origin(row)) + ((long) row << rowShift);
+        return (onlyOrigin != 0 ? onlyOrigin : origin(row)) + ((long) row << rowShift());
     }
 
     /** Returns a row's address for writing, until the table grows or the command ends. */
@@ -123,7 +123,12 @@ public class OffHeapTable implements Freeze.Table {
         if (DirectBuffer.SHOULD_BOUNDS_CHECK) {
             check(row);
         }
-        return (writableOrigin != 0 ? writableOrigin : savedOrigin(row)) + ((long) row << rowShift);
+        return (writableOrigin != 0 ? writableOrigin : savedOrigin(row)) + ((long) row << rowShift());
+    }
+
+    /** A table of the hot path returns a constant, which saves a load and a register in each access. */
+    int rowShift() {
+        return rowShift;
     }
 
     private long savedOrigin(final int row) {

@@ -44,16 +44,22 @@ public abstract class OrderRows extends OffHeapTable {
 
     static final long LIVE = 1L << 56;
 
+    private static final int ROW_SHIFT = Integer.numberOfTrailingZeros(OrderRow.LENGTH);
     private static final int NEXT = 0;
     private static final int PREVIOUS = 4;
 
-    private final OffHeapTable links;
+    private final Links links;
     /** Keeps the compiler from removing the loads of {@link #loadAhead}. */
     private long loaded;
 
     OrderRows(final int rows) {
         super(rows, OrderRow.LENGTH);
-        links = new OffHeapTable(rows, Long.BYTES);
+        links = new Links(rows);
+    }
+
+    @Override
+    final int rowShift() {
+        return ROW_SHIFT;
     }
 
     final void growRows(final int rows) {
@@ -370,5 +376,18 @@ public abstract class OrderRows extends OffHeapTable {
 
     final void previous(final int slot, final int previous) {
         links.putInt(slot, PREVIOUS, previous);
+    }
+
+    private static final class Links extends OffHeapTable {
+        private static final int SHIFT = 3;
+
+        Links(final int rows) {
+            super(rows, 1 << SHIFT);
+        }
+
+        @Override
+        int rowShift() {
+            return SHIFT;
+        }
     }
 }

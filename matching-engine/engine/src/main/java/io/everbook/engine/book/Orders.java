@@ -267,4 +267,9 @@ public final class Orders implements Freeze.Table {
         final Orders frozen = (Orders) copy;
         freeze.onComplete(() -> frozen.frozenBySession = SessionOrders.ofAll(frozen.slab));
     }
+
+    /** Starts to fetch what a search for a client order id reads first, without waiting for it. */
+    public void touch(final int nameHash) {
+        ClientOrderSegment.touch(byClientId.home(nameHash));
+    }
 }

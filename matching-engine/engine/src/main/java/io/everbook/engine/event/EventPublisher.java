@@ -169,17 +169,17 @@ public final class EventPublisher {
                 | inWord(OrderAcceptedEncoder.pad1EncodingOffset(), participant));
     }
 
-    /** One side of a trade. */
+    /** One side of a trade, for the order in a row. */
     public void executed(
         final Instrument instrument,
         final long tradeId,
-        final int order,
+        final Session owner,
+        final long row,
         final long price,
         final long quantity,
         final Liquidity liquidity) {
-        final long row = slab.row(order);
-        final long event = frame.event(
-            OrderExecutedEncoder.TEMPLATE_ID, OrderExecutedEncoder.BLOCK_LENGTH, state.ownerOfRow(row), false);
+        final long event =
+            frame.event(OrderExecutedEncoder.TEMPLATE_ID, OrderExecutedEncoder.BLOCK_LENGTH, owner, false);
         putLong(event + OrderExecutedEncoder.tradeIdEncodingOffset(), tradeId);
         putLong(event + OrderExecutedEncoder.orderIdEncodingOffset(), state.orderIdOf(row));
         clientId(event + OrderExecutedEncoder.clientOrderIdEncodingOffset(), row);
@@ -196,16 +196,18 @@ public final class EventPublisher {
     /** OrderCancelled, to the owner; with the command's number if the owner sent it. */
     public void cancelled(final IncomingCommand command, final int order, final EndReason reason) {
         final Session owner = state.ownerOf(order);
-        cancelled(owner, owner == command.session() ? command.number() : 0, order, reason, false);
+        cancelled(owner, owner == command.session() ? command.number() : 0, state.instrumentOf(order).id(), order,
+            reason, false);
     }
 
-    /** Publishes OrderCancelled as the command's terminal response. */
+    /** Publishes OrderCancelled as the terminal response of a command that names the order and its instrument. */
     public void cancelledInResponse(final IncomingCommand command, final int order, final EndReason reason) {
-        cancelled(command.session(), command.number(), order, reason, true);
+        cancelled(command.session(), command.number(), command.instrument(), order, reason, true);
     }
 
     private void cancelled(
-        final Session owner, final long number, final int order, final EndReason reason, final boolean terminal) {
+        final Session owner, final long number, final int instrument, final int order, final EndReason reason,
+        final boolean terminal) {
         final long row = slab.row(order);
         final long event =
             frame.event(OrderCancelledEncoder.TEMPLATE_ID, OrderCancelledEncoder.BLOCK_LENGTH, owner, terminal);
@@ -216,7 +218,7 @@ public final class EventPublisher {
         putLong(event + OrderCancelledEncoder.quantityEncodingOffset(), OrderRow.leaves(row));
         putLong(event + OrderCancelledEncoder.executedQuantityEncodingOffset(), OrderRow.executed(row));
         putLong(event + OrderCancelledEncoder.instrumentEncodingOffset(),
-            inWord(OrderCancelledEncoder.instrumentEncodingOffset(), instrumentId(row))
+            inWord(OrderCancelledEncoder.instrumentEncodingOffset(), instrument)
                 | inWord(OrderCancelledEncoder.sideEncodingOffset(), OrderRow.side(row))
                 | inWord(OrderCancelledEncoder.reasonEncodingOffset(), reason.value()));
     }

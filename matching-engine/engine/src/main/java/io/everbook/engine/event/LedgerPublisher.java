@@ -6,6 +6,7 @@ import io.everbook.engine.book.OrderRow;
 import io.everbook.engine.command.IncomingCommand;
 import io.everbook.engine.risk.RecentTrades;
 import io.everbook.engine.session.Operator;
+import io.everbook.engine.session.Session;
 import io.everbook.engine.state.EngineState;
 import io.everbook.protocol.BalanceAdjustedEncoder;
 import io.everbook.protocol.FeesSetEncoder;
@@ -60,10 +61,8 @@ public final class LedgerPublisher {
     }
 
     /** Publishes FillSettled after the fill, with one side's fee. A rebate is negative. */
-    public void settled(final int asset, final int order, final long tradeId, final long fee) {
-        final long row = state.slab().row(order);
-        final long event =
-            frame.event(FillSettledEncoder.TEMPLATE_ID, FillSettledEncoder.BLOCK_LENGTH, state.ownerOfRow(row), false);
+    public void settled(final int asset, final Session owner, final long row, final long tradeId, final long fee) {
+        final long event = frame.event(FillSettledEncoder.TEMPLATE_ID, FillSettledEncoder.BLOCK_LENGTH, owner, false);
         putLong(event + FillSettledEncoder.tradeIdEncodingOffset(), tradeId);
         putLong(event + FillSettledEncoder.orderIdEncodingOffset(), state.orderIdOf(row));
         putLong(event + FillSettledEncoder.feeEncodingOffset(), fee);

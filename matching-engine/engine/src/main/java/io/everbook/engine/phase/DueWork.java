@@ -73,7 +73,8 @@ public final class DueWork {
         return Math.min(expiry == DueTimes.NEVER ? expiry : expiry + 1, nextTimerNs());
     }
 
-    private boolean isAnythingDue(final long nowNs) {
+    /** {@return whether {@link #nextNs} is at or before a time, which is not before the engine's} */
+    public boolean isAnythingDue(final long nowNs) {
         return withdrawn.count() > 0 || work.isPending() || expiries.firstNs() < nowNs
             || timers.firstNs() <= nowNs || indicatives.firstNs() <= nowNs;
     }

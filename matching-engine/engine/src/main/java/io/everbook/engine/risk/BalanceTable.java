@@ -211,6 +211,11 @@ public final class BalanceTable implements Balances {
         return observer;
     }
 
+    /** Unlike {@link #observer()}, the JIT compiler inlines this while no observer class is loaded. */
+    public boolean isObserved() {
+        return observer != null;
+    }
+
     /** Tells the observer, if there is one, that the cause that was named has ended. */
     public void endCause() {
         if (observer != null) {

@@ -38,7 +38,7 @@ public final class IntTable implements Freeze.Table {
     /** Adds to an entry, without a check for overflow. */
     public void add(final int index, final int change) {
         final int[] page = writable;
-        if (index >= 0 && index < page.length) {
+        if (index < page.length) {
             page[index] += change;
         } else {
             edit(index)[index & PAGE_LENGTH - 1] += change;
@@ -48,13 +48,13 @@ public final class IntTable implements Freeze.Table {
     /** Does the same as the method for any index, with one range check less. */
     public int get(final int index) {
         final int[] page = first;
-        return index >= 0 && index < page.length ? page[index] : getPaged(index);
+        return index < page.length ? page[index] : getPaged(index);
     }
 
     /** Does the same as the method for any index. */
     public void set(final int index, final int value) {
         final int[] page = writable;
-        if (index >= 0 && index < page.length) {
+        if (index < page.length) {
             page[index] = value;
         } else {
             edit(index)[index & PAGE_LENGTH - 1] = value;

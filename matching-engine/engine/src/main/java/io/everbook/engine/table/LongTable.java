@@ -38,7 +38,7 @@ public final class LongTable implements Freeze.Table {
     /** Adds to an entry, without a check for overflow. */
     public void add(final int index, final long change) {
         final long[] page = writable;
-        if (index >= 0 && index < page.length) {
+        if (index < page.length) {
             page[index] += change;
         } else {
             edit(index)[index & PAGE_LENGTH - 1] += change;
@@ -48,13 +48,13 @@ public final class LongTable implements Freeze.Table {
     /** Does the same as the method for any index, with one range check less. */
     public long get(final int index) {
         final long[] page = first;
-        return index >= 0 && index < page.length ? page[index] : getPaged(index);
+        return index < page.length ? page[index] : getPaged(index);
     }
 
     /** Does the same as the method for any index. */
     public void set(final int index, final long value) {
         final long[] page = writable;
-        if (index >= 0 && index < page.length) {
+        if (index < page.length) {
             page[index] = value;
         } else {
             edit(index)[index & PAGE_LENGTH - 1] = value;
@@ -63,7 +63,7 @@ public final class LongTable implements Freeze.Table {
 
     /** Sets an entry, and returns its previous value. */
     public long replace(final int index, final long value) {
-        final long[] page = index >= 0 && index < writable.length ? writable : edit(index);
+        final long[] page = index < writable.length ? writable : edit(index);
         final long previous = page[index & PAGE_LENGTH - 1];
         page[index & PAGE_LENGTH - 1] = value;
         return previous;

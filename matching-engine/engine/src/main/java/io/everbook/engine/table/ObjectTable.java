@@ -37,7 +37,7 @@ public final class ObjectTable<T> implements Freeze.Table {
     /** {@return an entry, or null} The index must not be negative. */
     @SuppressWarnings("unchecked")
     public T get(final int index) {
-        return (T) (index >= 0 && index < first.length ? first[index] : getPaged(index));
+        return (T) (index < first.length ? first[index] : getPaged(index));
     }
 
     private Object getPaged(final int index) {

@@ -15,6 +15,7 @@ import io.everbook.engine.risk.Ledger;
 import io.everbook.engine.risk.OrderFunds;
 import io.everbook.engine.risk.ProportionalFees;
 import io.everbook.engine.risk.RecentTrades;
+import io.everbook.engine.session.Session;
 import io.everbook.engine.state.EngineState;
 import io.everbook.protocol.Liquidity;
 import io.everbook.protocol.Reason;
@@ -87,8 +88,8 @@ public final class Clearing {
         if (ledger.isKept()) {
             clear(instrument, row, aggressor, maker, Liquidity.TAKER, Liquidity.MAKER);
         } else {
-            publisher.executed(instrument, tradeId, aggressor, price, quantity, Liquidity.TAKER);
-            publisher.executed(instrument, tradeId, maker, price, quantity, Liquidity.MAKER);
+            publishFill(instrument, slab.row(aggressor), Liquidity.TAKER);
+            publishFill(instrument, slab.row(maker), Liquidity.MAKER);
         }
     }
 
@@ -112,8 +113,8 @@ public final class Clearing {
         if (ledger.isKept()) {
             clear(instrument, row, buy, sell, liquidity, liquidity);
         } else {
-            publisher.executed(instrument, tradeId, buy, price, quantity, liquidity);
-            publisher.executed(instrument, tradeId, sell, price, quantity, liquidity);
+            publishFill(instrument, slab.row(buy), liquidity);
+            publishFill(instrument, slab.row(sell), liquidity);
         }
     }
 
@@ -169,8 +170,8 @@ public final class Clearing {
             settleSide(instrument, row, first, false);
             settleSide(instrument, row, second, ofSecond == Liquidity.MAKER);
         }
-        publish(instrument, row, first, ofFirst);
-        publish(instrument, row, second, ofSecond);
+        publish(instrument, row, slab.row(first), ofFirst);
+        publish(instrument, row, slab.row(second), ofSecond);
         extension.publish();
         if (failure != Reason.NONE) {
             ledgerEvents.unsettled(instrument, tradeId, failure);
@@ -215,16 +216,22 @@ public final class Clearing {
         }
     }
 
-    private void publish(final Instrument instrument, final int row, final int order, final Liquidity liquidity) {
-        publisher.executed(instrument, tradeId, order, price, quantity, liquidity);
-        final long fee = trades.fee(row, sideOf(order));
-        final long rates = funds.get(order, OrderFunds.RATES);
+    private Session publishFill(final Instrument instrument, final long order, final Liquidity liquidity) {
+        final Session owner = state.ownerOfRow(order);
+        publisher.executed(instrument, tradeId, owner, order, price, quantity, liquidity);
+        return owner;
+    }
+
+    private void publish(final Instrument instrument, final int row, final long order, final Liquidity liquidity) {
+        final Session owner = publishFill(instrument, order, liquidity);
+        final long fee = trades.fee(row, OrderRow.side(order) - BUY);
+        final long rates = OrderRow.funds(order, OrderFunds.RATES);
         if (OrderRates.inQuote(rates) != 0 || fee != 0) {
-            ledgerEvents.settled(instrument.rules().quoteAsset(), order, tradeId, fee);
+            ledgerEvents.settled(instrument.rules().quoteAsset(), owner, order, tradeId, fee);
         }
         if (OrderRates.isInBase(rates)) {
             ledgerEvents.settled(
-                instrument.rules().baseAsset(), order, tradeId, trades.isSettled(row) ? trades.baseFee(row) : 0);
+                instrument.rules().baseAsset(), owner, order, tradeId, trades.isSettled(row) ? trades.baseFee(row) : 0);
         }
     }
 

@@ -1,6 +1,7 @@
 package io.everbook.engine.trade;
 
 import io.everbook.engine.book.Instrument;
+import io.everbook.engine.book.OrderRow;
 import io.everbook.engine.book.OrderSelection;
 import io.everbook.engine.book.OrderSlab;
 import io.everbook.engine.book.Orders;
@@ -124,10 +125,11 @@ public final class OrderCloser {
         if (work.hasDeferred() && work.isCancelPending(state.orderId(order))) {
             specialEvents.cancelFailed(order);
         }
-        if (slab.isAnyOf(order, OrderSlab.SPECIAL)) {
+        final long row = slab.editRow(order);
+        if (OrderRow.isAnyOf(row, OrderSlab.SPECIAL)) {
             vacateSpecial(order);
         }
-        reserves.release(order);
+        reserves.release(order, row);
         orders.end(order);
     }
 

@@ -8,6 +8,7 @@ import io.everbook.engine.command.OrderTerms;
 import io.everbook.engine.policy.PolicyFaults;
 import io.everbook.engine.risk.FeeRates;
 import io.everbook.engine.risk.OrderFunds;
+import io.everbook.engine.risk.ProportionalFees;
 import io.everbook.engine.state.EngineState;
 import io.everbook.engine.table.WideSums;
 
@@ -58,9 +59,13 @@ final class OrderFees {
     private long between(
         final FeePolicy policy, final Instrument instrument, final long row, final int rate, final long before,
         final long notional) {
+        final long after = OrderTerms.sum(before, notional);
+        if (policy instanceof ProportionalFees) {
+            return ProportionalFees.of(rate, after) - ProportionalFees.of(rate, before);
+        }
         final int raised = faults.raised();
         final int account = state.accounts().idOf(OrderRow.account(row));
-        final long due = policy.due(account, instrument.id(), rate, OrderTerms.sum(before, notional))
+        final long due = policy.due(account, instrument.id(), rate, after)
             - policy.due(account, instrument.id(), rate, before);
         return faults.raised() == raised ? due : 0;
     }

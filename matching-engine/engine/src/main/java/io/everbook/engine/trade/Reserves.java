@@ -218,8 +218,7 @@ public final class Reserves {
         hold(order, funds.get(order, OrderFunds.RESERVED) + amount);
     }
 
-    void release(final int order) {
-        final long row = slab.editRow(order);
+    void release(final int order, final long row) {
         if (isPlainSpot(row)) {
             lower(row, 0);
         } else if (isCleared(order)) {

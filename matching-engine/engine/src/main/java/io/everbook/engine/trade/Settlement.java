@@ -98,7 +98,7 @@ final class Settlement {
     boolean postAtOnce(
         final int buy, final int sell, final long price, final long quantity, final long buyerFee,
         final long sellerFee) {
-        if (!(policy instanceof SpotRisk) || balances.observer() != null || trades.baseFee(row) != 0) {
+        if (!(policy instanceof SpotRisk) || balances.isObserved() || trades.baseFee(row) != 0) {
             return false;
         }
         final long base = instrument.terms().base().units(1, quantity);
