@@ -95,6 +95,13 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
+        <dependencies>
+          <dependency>
+            <groupId>org.ow2.asm</groupId>
+            <artifactId>asm</artifactId>
+            <version>${asm.version}</version>
+          </dependency>
+        </dependencies>
         <executions>
           <execution>
             <id>shapes</id>
@@ -116,6 +123,18 @@
             <configuration>
               <executable>${java.home}/bin/java</executable>
               <commandlineArgs>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Dslf4j.internal.verbosity=ERROR ${jvm.flags.opens} ${jvm.flags.exports} ${jvm.other} ${jvm.flags.newer} -classpath %classpath src/build/GenerateValueClasses.java target/value-classes target/classes/io/everbook/outcome/generated ${maven.compiler.release}</commandlineArgs>
+            </configuration>
+          </execution>
+          <execution>
+            <id>pad-methods</id>
+            <phase>compile</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>${java.home}/bin/java</executable>
+              <includePluginDependencies>true</includePluginDependencies>
+              <commandlineArgs>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -classpath %classpath src/build/PadMethods.java target/classes</commandlineArgs>
             </configuration>
           </execution>
         </executions>

@@ -6,6 +6,7 @@ import io.everbook.api.EverbookException;
 import io.everbook.api.EverbookException.Category;
 import io.everbook.api.TradingSession;
 import io.everbook.api.internal.CallGuard;
+import io.everbook.api.internal.NotInlined;
 import io.everbook.engine.Lookahead;
 import io.everbook.journal.JournalWriter;
 import io.everbook.logging.FatalErrors;
@@ -75,6 +76,7 @@ final class ExchangeOperations {
         }
     }
 
+    @NotInlined
     long submit(final EmbeddedSession session, final Command<?> command) {
         enter();
         try {

@@ -1,6 +1,7 @@
 package io.everbook.embedded;
 
 import io.everbook.api.Durability;
+import io.everbook.api.internal.NotInlined;
 import io.everbook.engine.EventBuffer;
 import io.everbook.journal.JournalWriter;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -42,6 +43,7 @@ final class GroupCommit {
      *
      * @param sender the session that sent the command, or null.
      */
+    @NotInlined
     void add(final long nowNs, final EventBuffer events, final EmbeddedSession sender) {
         if (forced) {
             hold(nowNs, events, sender);

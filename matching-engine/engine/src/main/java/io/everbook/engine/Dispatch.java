@@ -1,5 +1,6 @@
 package io.everbook.engine;
 
+import io.everbook.api.internal.NotInlined;
 import io.everbook.engine.admin.SiteCommands;
 import io.everbook.engine.command.IncomingCommand;
 import io.everbook.engine.event.EventPublisher;
@@ -58,6 +59,7 @@ final class Dispatch {
     }
 
     /** Processes the command and returns its template id, or 0 if its form or origin is invalid. */
+    @NotInlined
     int take() {
         if (gate.passesAtOnce(command)) {
             conclude(command.digest(), router.decidePlain());
@@ -69,6 +71,7 @@ final class Dispatch {
         return command.templateId();
     }
 
+    @NotInlined
     private void route() {
         // A faulty command passes the gate only if it is counted, as every command is before its logic version.
         if (command.fault() != Reason.NONE) {

@@ -1,5 +1,6 @@
 package io.everbook.engine.book;
 
+import io.everbook.api.internal.NotInlined;
 import io.everbook.engine.table.LongTable;
 
 import java.util.function.IntConsumer;
@@ -71,6 +72,7 @@ final class IndexBacklog {
     }
 
     /** Indexes the oldest waiting order, of which there must be one. */
+    @NotInlined
     void indexOldest() {
         long entry = Math.max(oldest, newest - entries.length + 1);
         while (waiting[place(entry) >>> 6] >>> entry == 0) {

@@ -1,5 +1,6 @@
 package io.everbook.engine.freeze;
 
+import io.everbook.api.internal.NotInlined;
 import org.agrona.UnsafeApi;
 
 import java.util.concurrent.atomic.AtomicReferenceArray;
@@ -35,6 +36,7 @@ public final class SavedPieces {
     }
 
     /** Is called by the engine before it changes a piece. Returns what to call the next time, or null. */
+    @NotInlined
     public SavedPieces save(final int piece) {
         if (earlier != null) {
             earlier = earlier.save(piece);

@@ -1,5 +1,6 @@
 package io.everbook.engine.freeze;
 
+import io.everbook.api.internal.NotInlined;
 import java.util.Arrays;
 import java.util.function.UnaryOperator;
 
@@ -35,6 +36,7 @@ public final class SharedPages<P> implements Freeze.Table {
         return page != null ? (P) page : unshare(number);
     }
 
+    @NotInlined
     private P unshare(final int number) {
         final P page = get(number);
         if (freeze != null && freeze.isOver()) {

@@ -1,6 +1,7 @@
 package io.everbook.engine.match;
 
 import io.everbook.api.AllocationPolicy;
+import io.everbook.api.internal.NotInlined;
 import io.everbook.engine.book.Book;
 import io.everbook.engine.book.BookSide;
 import io.everbook.engine.book.Instrument;
@@ -212,6 +213,7 @@ public final class Matcher {
         return true;
     }
 
+    @NotInlined
     private boolean trade(
         final Instrument instrument,
         final Book book,

@@ -1,6 +1,7 @@
 package io.everbook.engine.order;
 
 import io.everbook.api.internal.Feature;
+import io.everbook.api.internal.NotInlined;
 import io.everbook.engine.book.Instrument;
 import io.everbook.engine.book.InstrumentRules;
 import io.everbook.engine.book.OrderSlab;
@@ -141,6 +142,7 @@ public final class EntryCheck {
             ? riskFault(session, instrument, terms) : reason;
     }
 
+    @NotInlined
     private Reason fieldsFault(final Session session, final Instrument instrument, final OrderTerms terms) {
         Reason reason = clientIdFault(session, instrument, terms);
         if (reason == Reason.NONE && !terms.waits && QuoteProtection.rejects(state, session, instrument, terms)) {

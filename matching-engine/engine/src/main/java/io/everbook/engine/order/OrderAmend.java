@@ -1,6 +1,7 @@
 package io.everbook.engine.order;
 
 import io.everbook.api.internal.Feature;
+import io.everbook.api.internal.NotInlined;
 import io.everbook.engine.book.Instrument;
 import io.everbook.engine.book.OrderSlab;
 import io.everbook.engine.book.Orders;
@@ -70,6 +71,7 @@ public final class OrderAmend {
     }
 
     /** Amends an order. A quantity at or below the executed quantity cancels it. */
+    @NotInlined
     public Reason amend(final IncomingCommand command) {
         final int order = finder.find(command);
         final Reason reason = finder.fault(command, order);

@@ -1,5 +1,6 @@
 package io.everbook.engine.order;
 
+import io.everbook.api.internal.NotInlined;
 import io.everbook.engine.command.IncomingCommand;
 import io.everbook.engine.event.AccessPublisher;
 import io.everbook.engine.state.EngineState;
@@ -29,6 +30,7 @@ public final class OrderCancel {
     }
 
     /** Cancels the order that the command names, if that is the sender's own. The cancel may be pending. */
+    @NotInlined
     public Reason cancel(final IncomingCommand command) {
         final int order = finder.find(command);
         final Reason reason = finder.fault(command, order);

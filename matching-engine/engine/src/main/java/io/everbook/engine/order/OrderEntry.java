@@ -1,6 +1,7 @@
 package io.everbook.engine.order;
 
 import io.everbook.api.internal.Feature;
+import io.everbook.api.internal.NotInlined;
 import io.everbook.engine.book.Instrument;
 import io.everbook.engine.book.OrderRow;
 import io.everbook.engine.book.OrderSlab;
@@ -77,6 +78,7 @@ public final class OrderEntry {
         return enterTerms(command, terms);
     }
 
+    @NotInlined
     private Reason enterTerms(final IncomingCommand command, final OrderTerms terms) {
         if (check.publishIfRepeat(command, terms)) {
             return Reason.DUPLICATE_CLIENT_ORDER_ID;
@@ -94,6 +96,7 @@ public final class OrderEntry {
     }
 
     /** Acknowledges an order that has passed its checks, and runs or parks it. */
+    @NotInlined
     void accept(final IncomingCommand command, final Instrument instrument, final OrderTerms terms) {
         if (terms.isByAmount()) {
             terms.quantity = amounts.quantity(command.session(), instrument, terms);

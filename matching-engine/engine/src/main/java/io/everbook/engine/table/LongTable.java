@@ -1,5 +1,6 @@
 package io.everbook.engine.table;
 
+import io.everbook.api.internal.NotInlined;
 import io.everbook.engine.freeze.Freeze;
 import io.everbook.engine.freeze.SharedPages;
 import org.agrona.BitUtil;
@@ -74,6 +75,7 @@ public final class LongTable implements Freeze.Table {
         return page == null ? 0 : page[(int) index & PAGE_LENGTH - 1];
     }
 
+    @NotInlined
     private long[] edit(final long index) {
         if (pages == null) {
             pages = new SharedPages<>(long[]::clone);

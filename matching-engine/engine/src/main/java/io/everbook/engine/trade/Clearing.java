@@ -3,6 +3,7 @@ package io.everbook.engine.trade;
 import io.everbook.api.FeePolicy;
 import io.everbook.api.extension.TradeView;
 import io.everbook.api.internal.Feature;
+import io.everbook.api.internal.NotInlined;
 import io.everbook.engine.book.Instrument;
 import io.everbook.engine.book.OrderRow;
 import io.everbook.engine.book.OrderSlab;
@@ -181,6 +182,7 @@ public final class Clearing {
         }
     }
 
+    @NotInlined
     private Reason settleBothSides(final Instrument instrument, final int row, final int first, final int second) {
         final int buy = sideOf(first) == 0 ? first : second;
         Reason failure = settlement.postAtOnce(buy, first ^ second ^ buy, price, quantity, charged[0], charged[1])
@@ -222,6 +224,7 @@ public final class Clearing {
         return owner;
     }
 
+    @NotInlined
     private void publish(final Instrument instrument, final int row, final long order, final Liquidity liquidity) {
         final Session owner = publishFill(instrument, order, liquidity);
         final long fee = trades.fee(row, OrderRow.side(order) - BUY);

@@ -1,5 +1,6 @@
 package io.everbook.engine.trade;
 
+import io.everbook.api.internal.NotInlined;
 import io.everbook.engine.book.Instrument;
 import io.everbook.engine.book.OrderRow;
 import io.everbook.engine.book.OrderSelection;
@@ -121,6 +122,7 @@ public final class OrderCloser {
         vacate(order);
     }
 
+    @NotInlined
     private void vacate(final int order) {
         if (work.hasDeferred() && work.isCancelPending(state.orderId(order))) {
             specialEvents.cancelFailed(order);

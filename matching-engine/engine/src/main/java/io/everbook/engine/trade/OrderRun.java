@@ -1,6 +1,7 @@
 package io.everbook.engine.trade;
 
 import io.everbook.api.internal.Feature;
+import io.everbook.api.internal.NotInlined;
 import io.everbook.engine.book.BookSide;
 import io.everbook.engine.book.Instrument;
 import io.everbook.engine.book.InstrumentRules;
@@ -98,6 +99,7 @@ public final class OrderRun {
      * Runs an order that is neither in the book nor parked. The trigger is the price from which its protection is
      * measured, or NONE. If the budget is spent first, the rest of the run is pushed onto the current task.
      */
+    @NotInlined
     public void run(final Instrument instrument, final int order, final long trigger) {
         final long row = slab.row(order);
         final BookSide opposite = instrument.book().opposite(OrderRow.side(row));
