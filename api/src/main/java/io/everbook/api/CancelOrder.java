@@ -24,6 +24,7 @@ public final class CancelOrder extends Command<CancelOrder> {
      * Creates the command with every field at its default.
      */
     public CancelOrder() {
+        super(false);
     }
 
     /**

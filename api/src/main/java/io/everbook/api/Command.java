@@ -21,8 +21,8 @@ import java.nio.ByteOrder;
  * <p>Setters check only that a value can be encoded. The engine validates the command, and reports a violation as a
  * reject reason.
  *
- * <p>Commands are not thread safe, so give each thread its own. Submitting a command while another thread submits the
- * same object throws an {@link EverbookException}, and has no effect. If another thread changes a command during its
+ * <p>Commands are not thread safe, so give each thread its own. If two threads submit the same object at once, one
+ * may get an {@link EverbookException}, and then has no effect. If another thread changes a command during its
  * submission, the exchange decides one mixture of the old and the new values. Encoding does not allocate memory.
  *
  * @param <C> the command's own type, for fluent setters.
@@ -34,6 +34,7 @@ public abstract class Command<C extends Command<C>> {
     private static final int HEADER_LENGTH = MessageHeaderEncoder.ENCODED_LENGTH;
     private static final VarHandle ENCODING = encodingHandle();
 
+    private final boolean hasEncoders;
     /** The thread that uses the command's encoders, which point into that thread's buffer. */
     private volatile Thread encoding;
     private int instrument;
@@ -42,6 +43,11 @@ public abstract class Command<C extends Command<C>> {
 
     /** Only this package defines commands. The build generates the simple ones from the schema. */
     Command() {
+        this(true);
+    }
+
+    Command(final boolean hasEncoders) {
+        this.hasEncoders = hasEncoders;
     }
 
     private static VarHandle encodingHandle() {
@@ -112,7 +118,7 @@ public abstract class Command<C extends Command<C>> {
         final int session,
         final long commandNumber,
         final long sendTimeNs) {
-        final Thread other = (Thread) ENCODING.compareAndExchange(this, (Thread) null, Thread.currentThread());
+        final Thread other = claim();
         if (other != null) {
             throw CallGuard.inUse("this " + getClass().getSimpleName(), other);
         }
@@ -130,6 +136,18 @@ public abstract class Command<C extends Command<C>> {
         } finally {
             ENCODING.setRelease(this, (Thread) null);
         }
+    }
+
+    /** Returns another thread that is encoding. Without encoders a race does no harm, so the check is not atomic. */
+    private Thread claim() {
+        if (hasEncoders) {
+            return (Thread) ENCODING.compareAndExchange(this, (Thread) null, Thread.currentThread());
+        }
+        final Thread other = (Thread) ENCODING.getOpaque(this);
+        if (other == null) {
+            ENCODING.setOpaque(this, Thread.currentThread());
+        }
+        return other;
     }
 
     /** Writes the message header and every byte after the command header, and returns the length of the block. */

@@ -30,6 +30,7 @@ public final class NewOrder extends Command<NewOrder> {
      * Creates the command with every field at its default.
      */
     public NewOrder() {
+        super(false);
     }
 
     /**
