@@ -1,5 +1,6 @@
 package io.everbook.engine.book;
 
+import io.everbook.engine.freeze.Freeze;
 import io.everbook.engine.freeze.SharedPages;
 import org.agrona.BufferUtil;
 import org.agrona.UnsafeApi;
@@ -10,7 +11,7 @@ import java.util.Objects;
  * A table whose fields have the three bytes that an order's slot needs. It grows by pages and never copies a row. Rows
  * begin as zeros.
  */
-final class SlotRows {
+final class SlotRows implements Freeze.Table {
     static final int FIELD_BITS = 24;
 
     private static final int FIELD_BYTES = FIELD_BITS / Byte.SIZE;
@@ -18,7 +19,8 @@ final class SlotRows {
     private static final int PAGE_ROWS = 1 << PAGE_SHIFT;
 
     private final int rowBytes;
-    private final SharedPages<byte[]> pages = new SharedPages<>(byte[]::clone);
+    private final SharedPages<byte[]> pages = new SharedPages<>(new byte[0][], byte[]::clone);
+    private transient byte[][] readable = pages.all();
     private int capacity;
 
     SlotRows(final int fields) {
@@ -29,12 +31,13 @@ final class SlotRows {
     int reserve(final int row) {
         for (; capacity <= row; capacity += PAGE_ROWS) {
             pages.put(capacity >>> PAGE_SHIFT, new byte[PAGE_ROWS * rowBytes]);
+            readable = pages.all();
         }
         return capacity;
     }
 
     int get(final int row, final int field) {
-        final byte[] page = reserved(pages.get(row >>> PAGE_SHIFT));
+        final byte[] page = reserved(readable[row >>> PAGE_SHIFT]);
         final long at = offset(row, field);
         return UnsafeApi.getChar(page, at) | (UnsafeApi.getByte(page, at + Character.BYTES) & 0xFF) << Character.SIZE;
     }
@@ -53,5 +56,10 @@ final class SlotRows {
 
     private long offset(final int row, final int field) {
         return BufferUtil.ARRAY_BASE_OFFSET + (row & PAGE_ROWS - 1) * rowBytes + field * FIELD_BYTES;
+    }
+
+    @Override
+    public void freezeInto(final Object copy, final Freeze freeze) {
+        ((SlotRows) copy).readable = readable.clone();
     }
 }

@@ -14,19 +14,24 @@ public final class SharedPages<P> implements Freeze.Table {
     private static final Object[] NONE = {};
 
     private final transient UnaryOperator<P> cloner;
-    private transient Object[] pages = NONE;
+    private transient P[] pages;
     /** The same pages, with null for those that may be shared. */
     private transient Object[] writable = NONE;
     private transient Freeze freeze;
 
-    public SharedPages(final UnaryOperator<P> cloner) {
+    public SharedPages(final P[] none, final UnaryOperator<P> cloner) {
+        this.pages = none;
         this.cloner = cloner;
     }
 
     /** {@return a page for reading, or null} */
-    @SuppressWarnings("unchecked")
     public P get(final long number) {
-        return number < pages.length ? (P) pages[(int) number] : null;
+        return number < pages.length ? pages[(int) number] : null;
+    }
+
+    /** {@return the pages for reading, until one is added} A table that keeps this array saves a load and a cast. */
+    public P[] all() {
+        return pages;
     }
 
     /** {@return a page for writing, or null} It may be another array than the one that was read before. */
@@ -72,8 +77,9 @@ public final class SharedPages<P> implements Freeze.Table {
     }
 
     @Override
+    @SuppressWarnings("unchecked")
     public void freezeInto(final Object copy, final Freeze by) {
-        ((SharedPages<?>) copy).pages = pages.length == 0 ? NONE : pages.clone();
+        ((SharedPages<P>) copy).pages = pages.length == 0 ? pages : pages.clone();
         Arrays.fill(writable, null);
         freeze = by;
     }

@@ -15,9 +15,11 @@ public final class IntTable implements Freeze.Table {
     private static final int PAGE_SHIFT = 14;
     private static final int PAGE_LENGTH = 1 << PAGE_SHIFT;
     private static final int[] EMPTY = {};
+    private static final int[][] NO_PAGES = {};
 
     /** Null while the table is empty. */
     private SharedPages<int[]> pages;
+    private transient int[][] readable = NO_PAGES;
     private transient int[] first = EMPTY;
     /** The first page unless it may be shared. */
     private transient int[] writable = EMPTY;
@@ -63,14 +65,26 @@ public final class IntTable implements Freeze.Table {
     }
 
     private int getPaged(final long index) {
-        final int[] page = index < PAGE_LENGTH || pages == null ? null : pages.get(index >>> PAGE_SHIFT);
+        final long number = index >>> PAGE_SHIFT;
+        final int[] page = number == 0 || number >= readable.length ? null : readable[(int) number];
         return page == null ? 0 : page[(int) index & PAGE_LENGTH - 1];
     }
 
-    @NotInlined
     private int[] edit(final long index) {
+        final long number = index >>> PAGE_SHIFT;
+        int[] page = number == 0 || number >= readable.length ? null : pages.edit((int) number);
+        if (page == null) {
+            page = prepare(index);
+            readable = pages.all();
+        }
+        return page;
+    }
+
+    /** Adds a page, or makes the first one writable up to an index. */
+    @NotInlined
+    private int[] prepare(final long index) {
         if (pages == null) {
-            pages = new SharedPages<>(int[]::clone);
+            pages = new SharedPages<>(NO_PAGES,int[]::clone);
         }
         final int number = Math.toIntExact(index >>> PAGE_SHIFT);
         if (number == 0) {
@@ -79,13 +93,13 @@ public final class IntTable implements Freeze.Table {
             writable = first;
             return first;
         }
-        final int[] page = pages.edit(number);
-        return page != null ? page : pages.put(number, new int[PAGE_LENGTH]);
+        return pages.put(number, new int[PAGE_LENGTH]);
     }
 
     @Override
     public void freezeInto(final Object copy, final Freeze freeze) {
         ((IntTable) copy).first = first;
+        ((IntTable) copy).readable = readable.length == 0 ? NO_PAGES : readable.clone();
         writable = EMPTY;
     }
 }

@@ -15,9 +15,11 @@ public final class LongTable implements Freeze.Table {
     private static final int PAGE_SHIFT = 13;
     private static final int PAGE_LENGTH = 1 << PAGE_SHIFT;
     private static final long[] EMPTY = {};
+    private static final long[][] NO_PAGES = {};
 
     /** Null while the table is empty. */
     private SharedPages<long[]> pages;
+    private transient long[][] readable = NO_PAGES;
     private transient long[] first = EMPTY;
     /** The first page unless it may be shared. */
     private transient long[] writable = EMPTY;
@@ -71,14 +73,26 @@ public final class LongTable implements Freeze.Table {
     }
 
     private long getPaged(final long index) {
-        final long[] page = index < PAGE_LENGTH || pages == null ? null : pages.get(index >>> PAGE_SHIFT);
+        final long number = index >>> PAGE_SHIFT;
+        final long[] page = number == 0 || number >= readable.length ? null : readable[(int) number];
         return page == null ? 0 : page[(int) index & PAGE_LENGTH - 1];
     }
 
-    @NotInlined
     private long[] edit(final long index) {
+        final long number = index >>> PAGE_SHIFT;
+        long[] page = number == 0 || number >= readable.length ? null : pages.edit((int) number);
+        if (page == null) {
+            page = prepare(index);
+            readable = pages.all();
+        }
+        return page;
+    }
+
+    /** Adds a page, or makes the first one writable up to an index. */
+    @NotInlined
+    private long[] prepare(final long index) {
         if (pages == null) {
-            pages = new SharedPages<>(long[]::clone);
+            pages = new SharedPages<>(NO_PAGES,long[]::clone);
         }
         final int number = Math.toIntExact(index >>> PAGE_SHIFT);
         if (number == 0) {
@@ -87,13 +101,13 @@ public final class LongTable implements Freeze.Table {
             writable = first;
             return first;
         }
-        final long[] page = pages.edit(number);
-        return page != null ? page : pages.put(number, new long[PAGE_LENGTH]);
+        return pages.put(number, new long[PAGE_LENGTH]);
     }
 
     @Override
     public void freezeInto(final Object copy, final Freeze freeze) {
         ((LongTable) copy).first = first;
+        ((LongTable) copy).readable = readable.length == 0 ? NO_PAGES : readable.clone();
         writable = EMPTY;
     }
 }
