@@ -11,6 +11,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.Map;
 
@@ -20,6 +22,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** The comparison of computed records with stored ones. */
 class CommandPipelineTest {
+    private static final int MOST_INLINED_BYTES = 325;
     private static final long TIME_NS = 1_000;
     private static final long POSITION = 64;
 
@@ -74,6 +77,13 @@ class CommandPipelineTest {
             bytes[Math.floorMod(offset, bytes.length)] ^= 1;
             record.wrap(new UnsafeBuffer(bytes), 0, bytes.length);
             return engine.replay(record, false);
+        }
+    }
+
+    @Test
+    void shouldBePaddedByTheBuildSoThatItsStepsAreNotInlined() throws IOException {
+        try (InputStream compiled = CommandPipeline.class.getResourceAsStream("CommandPipeline.class")) {
+            assertThat(compiled.readAllBytes()).containsSequence(new byte[MOST_INLINED_BYTES]);
         }
     }
 
