@@ -24,6 +24,8 @@ import io.everbook.protocol.SpecialOrderStateEncoder;
 import io.everbook.protocol.WithdrawnStateEncoder;
 import org.agrona.concurrent.UnsafeBuffer;
 
+import java.util.Arrays;
+
 /** Writes the instruments and orders of a snapshot, including cancelled orders whose events are still pending. */
 final class SnapshotBooksWriter {
     private static final int BUY = Side.BUY.value();
@@ -197,7 +199,7 @@ final class SnapshotBooksWriter {
     }
 
     private UnsafeBuffer blank() {
-        buffer.setMemory(0, buffer.capacity(), (byte) 0);
+        Arrays.fill(buffer.byteArray(), (byte) 0);
         return buffer;
     }
 

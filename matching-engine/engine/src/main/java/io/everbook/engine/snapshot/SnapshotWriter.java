@@ -21,6 +21,8 @@ import io.everbook.protocol.SnapshotEndEncoder;
 import io.everbook.protocol.SnapshotStartEncoder;
 import org.agrona.concurrent.UnsafeBuffer;
 
+import java.util.Arrays;
+
 /** Writes the state as SBE records, in the order that the schema gives; equal states give equal bytes. */
 public final class SnapshotWriter {
     /** This flag is stored with the logic version, so that a build that cannot read the names refuses the snapshot. */
@@ -209,7 +211,7 @@ public final class SnapshotWriter {
     }
 
     private UnsafeBuffer blank() {
-        buffer.setMemory(0, buffer.capacity(), (byte) 0);
+        Arrays.fill(buffer.byteArray(), (byte) 0);
         return buffer;
     }
 

@@ -84,7 +84,7 @@ public final class IntTable implements Freeze.Table {
     @NotInlined
     private int[] prepare(final long index) {
         if (pages == null) {
-            pages = new SharedPages<>(NO_PAGES,int[]::clone);
+            pages = new SharedPages<>(NO_PAGES, int[]::clone);
         }
         final int number = Math.toIntExact(index >>> PAGE_SHIFT);
         if (number == 0) {

@@ -92,7 +92,7 @@ public final class LongTable implements Freeze.Table {
     @NotInlined
     private long[] prepare(final long index) {
         if (pages == null) {
-            pages = new SharedPages<>(NO_PAGES,long[]::clone);
+            pages = new SharedPages<>(NO_PAGES, long[]::clone);
         }
         final int number = Math.toIntExact(index >>> PAGE_SHIFT);
         if (number == 0) {

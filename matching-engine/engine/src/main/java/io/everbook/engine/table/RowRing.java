@@ -15,7 +15,7 @@ public final class RowRing implements Freeze.Table {
     private static final int EARLY_PAGES = 80;
     private static final long NO_ROW = -1;
 
-    private final SharedPages<long[]> pages = new SharedPages<>(new long[0][],long[]::clone);
+    private final SharedPages<long[]> pages = new SharedPages<>(new long[0][], long[]::clone);
     private final int words;
     private int mask;
     /** The most pages that a window can touch. */
