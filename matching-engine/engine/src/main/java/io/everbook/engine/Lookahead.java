@@ -6,6 +6,7 @@ import io.everbook.engine.book.OrderSlab;
 import io.everbook.engine.book.Orders;
 import io.everbook.engine.risk.BalanceTable;
 import io.everbook.engine.risk.OrderFunds;
+import io.everbook.engine.session.Sessions;
 import io.everbook.engine.state.EngineState;
 import io.everbook.engine.table.LittleEndian;
 import io.everbook.protocol.AmendOrderDecoder;
@@ -33,30 +34,36 @@ public final class Lookahead {
     public static final int COMMANDS = 64;
 
     private static final int BLOCK = MessageHeaderDecoder.ENCODED_LENGTH;
+    private static final long PLAIN =
+        1L << NewOrderDecoder.TEMPLATE_ID | 1L << CancelOrderDecoder.TEMPLATE_ID | 1L << AmendOrderDecoder.TEMPLATE_ID;
+    /** Fewer balances than this stay in the cache, so loading them would only cost time. */
+    private static final int CACHED_BALANCES = 4_096;
+    private static final int CACHED_SESSIONS = 32;
 
     private final EngineState state;
+    private final Sessions sessions;
     private final Orders orders;
     private final OrderSlab slab;
     private final BalanceTable balances;
-    private final int[] accounts = new int[COMMANDS];
-    private final int[] assets = new int[COMMANDS];
-    private final int[] names = new int[COMMANDS];
-    private final long[] ids = new long[COMMANDS];
-    private final int[] slots = new int[2 * COMMANDS];
+    private final int[] senders = new int[COMMANDS];
     private final int[] hashes = new int[COMMANDS];
     private final long[] homes = new long[COMMANDS];
-    private final int[] senders = new int[COMMANDS];
+    private final int[] accounts = new int[COMMANDS];
+    private final int[] assets = new int[COMMANDS];
+    private final long[] ids = new long[COMMANDS];
+    private final int[] slots = new int[COMMANDS];
     private int count;
-    private int homeCount;
     private int newCount;
-    private int nameCount;
     private int idCount;
-    private int slotCount;
+    /** Has one bit for each command that names an existing order by its client order id. */
+    private long naming;
+    private boolean loadsBalances;
     /** Keeps the compiler from removing loads. */
     private long sum;
 
     Lookahead(final EngineState state) {
         this.state = state;
+        sessions = state.sessions();
         orders = state.orders();
         slab = state.slab();
         balances = state.ledger().balances();
@@ -74,21 +81,45 @@ public final class Lookahead {
             return;
         }
         final int block = offset + BLOCK;
-        final int template = command.getShort(offset + MessageHeaderDecoder.templateIdEncodingOffset(), LITTLE_ENDIAN);
-        final int session = state.sessions()
-            .slotOf(command.getInt(block + CommandHeaderDecoder.sessionEncodingOffset(), LITTLE_ENDIAN));
-        if (session < 0) {
+        final int template = command.getChar(offset + MessageHeaderDecoder.templateIdEncodingOffset(), LITTLE_ENDIAN);
+        final int session =
+            sessions.slotOf(command.getInt(block + CommandHeaderDecoder.sessionEncodingOffset(), LITTLE_ENDIAN));
+        if (session < 0 || !isPlain(template)) {
             return;
         }
-        senders[count++] = session;
-        if (template == NewOrderDecoder.TEMPLATE_ID && length >= BLOCK + NewOrderDecoder.BLOCK_LENGTH) {
-            addNew(session, command, block);
-        } else if (template == CancelOrderDecoder.TEMPLATE_ID || template == AmendOrderDecoder.TEMPLATE_ID) {
-            addExisting(session, command, block);
+        final int existing = existing(template);
+        final int name = block + nameOffset(existing);
+        senders[count] = session;
+        hashes[count] = Orders.nameHash(
+            session, command.getLong(name, LITTLE_ENDIAN), command.getLong(name + Long.BYTES, LITTLE_ENDIAN));
+        final long orderId =
+            command.getLong(block + CancelOrderDecoder.orderIdEncodingOffset(), LITTLE_ENDIAN) & -existing;
+        if (orderId == 0) {
+            naming |= (long) existing << count;
+        } else {
+            ids[idCount++] = orderId;
+        }
+        count++;
+        if (loadsBalances && existing == 0 && length >= BLOCK + NewOrderDecoder.BLOCK_LENGTH) {
+            addBalance(session, command, block);
         }
     }
 
-    private void addNew(final int session, final DirectBuffer command, final int block) {
+    private static boolean isPlain(final int template) {
+        return template < Long.SIZE && (PLAIN >>> template & 1) != 0;
+    }
+
+    /** Returns 0 for a new order, and otherwise 1. The types of commands alternate, so a branch would mispredict. */
+    private static int existing(final int template) {
+        return -(template ^ NewOrderDecoder.TEMPLATE_ID) >>> Integer.SIZE - 1;
+    }
+
+    private static int nameOffset(final int existing) {
+        return NewOrderDecoder.clientOrderIdEncodingOffset() + existing
+            * (CancelOrderDecoder.clientOrderIdEncodingOffset() - NewOrderDecoder.clientOrderIdEncodingOffset());
+    }
+
+    private void addBalance(final int session, final DirectBuffer command, final int block) {
         final Instrument instrument = state.instruments()
             .find(command.getInt(block + CommandHeaderDecoder.instrumentEncodingOffset(), LITTLE_ENDIAN));
         if (instrument != null) {
@@ -96,25 +127,7 @@ public final class Lookahead {
             final boolean buys = command.getByte(block + NewOrderDecoder.sideEncodingOffset()) == Side.BUY.value();
             accounts[newCount] = account == 0 ? state.accounts().idOf(state.sessions().at(session).account()) : account;
             assets[newCount++] = buys ? instrument.rules().quoteAsset() : instrument.rules().baseAsset();
-            name(session, command, block + NewOrderDecoder.clientOrderIdEncodingOffset());
         }
-    }
-
-    private void addExisting(final int session, final DirectBuffer command, final int block) {
-        final long orderId = command.getLong(block + CancelOrderDecoder.orderIdEncodingOffset(), LITTLE_ENDIAN);
-        if (orderId == 0) {
-            names[nameCount++] = name(session, command, block + CancelOrderDecoder.clientOrderIdEncodingOffset());
-        } else {
-            ids[idCount++] = orderId;
-        }
-    }
-
-    /** Hashes a client order id, and notes its bucket. */
-    private int name(final int session, final DirectBuffer command, final int offset) {
-        final int hash = Orders.nameHash(session,
-            command.getLong(offset, LITTLE_ENDIAN), command.getLong(offset + Long.BYTES, LITTLE_ENDIAN));
-        hashes[homeCount++] = hash;
-        return hash;
     }
 
     /**
@@ -125,54 +138,62 @@ public final class Lookahead {
     public void touch(final long command) {
         final long block = command + BLOCK;
         final int template = LittleEndian.getUnsignedShort(command + MessageHeaderDecoder.templateIdEncodingOffset());
-        if (template == NewOrderDecoder.TEMPLATE_ID) {
-            touchName(block, block + NewOrderDecoder.clientOrderIdEncodingOffset());
-        } else if (template == CancelOrderDecoder.TEMPLATE_ID || template == AmendOrderDecoder.TEMPLATE_ID) {
-            touchName(block, block + CancelOrderDecoder.clientOrderIdEncodingOffset());
+        if (isPlain(template)) {
+            final long name = block + nameOffset(existing(template));
+            orders.touch(Orders.nameHash(
+                sessions.slotOf(LittleEndian.getInt(block + CommandHeaderDecoder.sessionEncodingOffset())),
+                LittleEndian.getLong(name), LittleEndian.getLong(name + Long.BYTES)));
         }
-    }
-
-    private void touchName(final long block, final long name) {
-        final int session =
-            state.sessions().slotOf(LittleEndian.getInt(block + CommandHeaderDecoder.sessionEncodingOffset()));
-        orders.touch(Orders.nameHash(session, LittleEndian.getLong(name), LittleEndian.getLong(name + Long.BYTES)));
     }
 
     /** Loads what the added commands need, and forgets them. */
     public void load() {
-        for (int i = 0; i < homeCount; i++) {
+        for (int i = 0; i < count; i++) {
             homes[i] = orders.homeOf(hashes[i]);
         }
         // The shorter a loop is, the more of its misses the CPU has in flight.
         long loaded = 0;
-        for (int i = 0; i < homeCount; i++) {
+        for (int i = 0; i < count; i++) {
             loaded += UnsafeApi.getLong(homes[i]);
         }
+        sum += loaded;
+        if (sessions.count() > CACHED_SESSIONS) {
+            loadSessions();
+        }
+        final int slotCount = loadOrders();
+        if (loadsBalances) {
+            loadBalances(slotCount);
+        }
+        loadsBalances = state.ledger().policy() != null && balances.count() > CACHED_BALANCES;
+        count = 0;
+        newCount = 0;
+        idCount = 0;
+        naming = 0;
+    }
+
+    private void loadSessions() {
+        long loaded = 0;
         for (int i = 0; i < count; i++) {
-            loaded += state.sessions().at(senders[i]).loadAhead();
+            loaded += sessions.at(senders[i]).loadAhead();
         }
         sum += loaded;
+    }
+
+    private int loadOrders() {
+        int slotCount = 0;
         for (int i = 0; i < idCount; i++) {
             slots[slotCount++] = Math.max(0, state.findOrder(ids[i]));
         }
-        for (int i = 0; i < nameCount; i++) {
-            slots[slotCount++] = orders.guess(names[i]);
+        for (long left = naming; left != 0; left &= left - 1) {
+            slots[slotCount++] = orders.guess(hashes[Long.numberOfTrailingZeros(left)]);
         }
         for (int i = 0; i < slotCount; i++) {
             slab.loadAhead(slots[i]);
         }
-        if (state.ledger().policy() != null) {
-            loadBalances();
-        }
-        count = 0;
-        homeCount = 0;
-        newCount = 0;
-        nameCount = 0;
-        idCount = 0;
-        slotCount = 0;
+        return slotCount;
     }
 
-    private void loadBalances() {
+    private void loadBalances(final int slotCount) {
         for (int i = 0; i < newCount; i++) {
             sum += balances.available(accounts[i], assets[i]);
             sum += state.accounts().idOf(state.accounts().keyOf(accounts[i]));

@@ -8,6 +8,7 @@ import io.everbook.api.ChangeInstrumentState;
 import io.everbook.api.ChangeSession;
 import io.everbook.api.Command;
 import io.everbook.api.DefineAccount;
+import io.everbook.api.DefineSession;
 import io.everbook.api.MassQuote;
 import io.everbook.api.NewOrderList;
 import io.everbook.api.NewSpecialOrder;
@@ -47,6 +48,20 @@ class ChangedBytesTest {
     @Test
     void shouldTakeAnyChangeWithOne() {
         play(LedgerRig.spot());
+    }
+
+    /** A lookahead loads sessions and balances only if there are many. */
+    @Test
+    @Tag(Suite.MEDIUM)
+    void shouldTakeAnyChangeWithManySessionsAndBalances() {
+        final LedgerRig rig = LedgerRig.spot();
+        for (int session = 1_000; session < 1_040; session++) {
+            rig.send(OPERATOR, new DefineSession().newSession(session).participant(10));
+        }
+        for (int asset = 10; asset < 4_200; asset++) {
+            rig.deposit(5, asset, 1);
+        }
+        play(rig);
     }
 
     private void play(final LedgerRig rig) {

@@ -73,6 +73,11 @@ public final class BalanceTable implements Balances {
         return rest <= balance ? rest : -Long.MAX_VALUE;
     }
 
+    /** {@return the number of balances} */
+    public int count() {
+        return rows.count();
+    }
+
     private long value(final int account, final int asset, final int word) {
         return rows.get(row(account, asset), word);
     }
