@@ -5,15 +5,13 @@ import io.everbook.api.EverbookException;
 import io.everbook.api.TradingSession;
 import io.everbook.api.internal.CallGuard;
 import io.everbook.engine.Lookahead;
-import io.everbook.protocol.CommandHeaderEncoder;
-import io.everbook.protocol.MessageHeaderDecoder;
 import org.agrona.BitUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.Objects;
+import java.util.function.LongSupplier;
 
 /**
  * Commands of any sessions of one embedded exchange, which {@link #submit} decides in order. The results, events and
@@ -33,13 +31,12 @@ public final class CommandBatch {
     private final CallGuard guard = CallGuard.of("the batch");
     private final ExchangeOperations operations;
     private final int partition;
+    /** Holds each command after a word with its length. */
     private final UnsafeBuffer buffer;
-    private final CommandHeaderEncoder header = new CommandHeaderEncoder();
     private final EmbeddedSession[] senders;
-    private final int[] offsets;
-    private final int[] lengths;
     private final long[] results;
     private int size;
+    private int end;
     private int submitted;
 
     CommandBatch(final ExchangeOperations operations, final int partition, final int capacity) {
@@ -49,10 +46,8 @@ public final class CommandBatch {
         }
         this.operations = operations;
         this.partition = partition;
-        buffer = new UnsafeBuffer(ByteBuffer.allocateDirect(capacity * Command.MAX_ENCODED_LENGTH));
+        buffer = new UnsafeBuffer(ByteBuffer.allocateDirect(capacity * (Long.BYTES + Command.MAX_ENCODED_LENGTH)));
         senders = new EmbeddedSession[capacity];
-        offsets = new int[capacity + 1];
-        lengths = new int[capacity];
         results = new long[capacity];
     }
 
@@ -81,8 +76,10 @@ public final class CommandBatch {
         if (isFull()) {
             throw new EverbookException("the batch is full with " + size + " commands: submit it first");
         }
-        lengths[size] = command.encode(buffer, offsets[size], partition, sender.session(), 0, 0);
-        offsets[size + 1] = offsets[size] + BitUtil.align(lengths[size], Long.BYTES);
+        final int offset = end + Long.BYTES;
+        final int length = command.encode(buffer, offset, partition, sender.session(), 0, 0);
+        buffer.putInt(end, length);
+        end = after(offset, length);
         senders[size] = sender;
         return size++;
     }
@@ -126,39 +123,45 @@ public final class CommandBatch {
         return results[Objects.checkIndex(place, submitted)];
     }
 
-    /** Begins a submission, and returns the number of its commands. */
-    int begin() {
+    /** Begins a submission. */
+    void begin() {
         submitted = size;
         size = 0;
+        end = 0;
         Arrays.fill(results, 0, submitted, TradingSession.CLOSED);
-        return submitted;
     }
 
-    void loadAhead(final Lookahead lookahead, final int from, final int to) {
-        for (int place = from; place < to; place++) {
-            lookahead.add(buffer, offsets[place], lengths[place]);
+    /** Decides the submitted commands, and returns how many were refused. */
+    int decide(final Lookahead lookahead, final LongSupplier clock) {
+        int refused = 0;
+        int entry = 0;
+        for (int from = 0; from < submitted; from += Lookahead.COMMANDS) {
+            final int to = Math.min(from + Lookahead.COMMANDS, submitted);
+            loadAhead(lookahead, entry, to - from);
+            final long timeNs = clock.getAsLong();
+            for (int place = from; place < to; place++) {
+                final int offset = entry + Long.BYTES;
+                final int length = buffer.getInt(entry);
+                final long result = operations.decide(senders[place], timeNs, buffer, offset, length);
+                results[place] = result;
+                refused += result < 0 && result != FAILED ? 1 : 0;
+                entry = after(offset, length);
+            }
+        }
+        return refused;
+    }
+
+    private void loadAhead(final Lookahead lookahead, final int first, final int count) {
+        int entry = first;
+        for (int i = 0; i < count; i++) {
+            final int length = buffer.getInt(entry);
+            lookahead.add(buffer, entry + Long.BYTES, length);
+            entry = after(entry + Long.BYTES, length);
         }
         lookahead.load();
     }
 
-    EmbeddedSession sender(final int place) {
-        return senders[place];
-    }
-
-    int templateId(final int place) {
-        final int offset = offsets[place] + MessageHeaderDecoder.templateIdEncodingOffset();
-        return buffer.getChar(offset, ByteOrder.LITTLE_ENDIAN);
-    }
-
-    long decide(final int place, final ExchangeCore core, final long timeNs) {
-        core.prepare(templateId(place));
-        final long number = senders[place].nextCommandNumber();
-        header.wrap(buffer, offsets[place] + MessageHeaderDecoder.ENCODED_LENGTH)
-            .commandNumber(number).sendTimeNs(timeNs);
-        return core.decide(senders[place], number, timeNs, buffer, offsets[place], lengths[place]);
-    }
-
-    void result(final int place, final long result) {
-        results[place] = result;
+    private static int after(final int offset, final int length) {
+        return offset + BitUtil.align(length, Long.BYTES);
     }
 }

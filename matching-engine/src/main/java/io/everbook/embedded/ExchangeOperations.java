@@ -7,7 +7,6 @@ import io.everbook.api.EverbookException.Category;
 import io.everbook.api.TradingSession;
 import io.everbook.api.internal.CallGuard;
 import io.everbook.api.internal.NotInlined;
-import io.everbook.engine.Lookahead;
 import io.everbook.journal.JournalWriter;
 import io.everbook.logging.FatalErrors;
 import io.everbook.logging.Log;
@@ -90,34 +89,28 @@ final class ExchangeOperations {
 
     int submit(final CommandBatch batch) {
         guard.enter();
-        final int size = batch.begin();
+        batch.begin();
         requireOpen();
         try {
-            int refused = 0;
-            for (int from = 0; from < size; from += Lookahead.COMMANDS) {
-                refused += decide(batch, from, Math.min(from + Lookahead.COMMANDS, size));
-            }
-            return (int) decided(refused);
+            return (int) decided(batch.decide(core.engine().lookahead(), config.clock()));
         } finally {
             leave();
         }
     }
 
-    private int decide(final CommandBatch batch, final int from, final int to) {
-        batch.loadAhead(core.engine().lookahead(), from, to);
-        final long timeNs = config.clock().getAsLong();
-        int refused = 0;
-        for (int place = from; place < to; place++) {
-            final long refusal = refusal(batch.sender(place), batch.templateId(place));
-            batch.result(place, refusal < 0 ? refusal : decideOne(batch, place, timeNs));
-            refused += refusal < 0 ? 1 : 0;
+    /** Decides one command of a batch that is being submitted, and returns its result. */
+    @NotInlined
+    long decide(
+        final EmbeddedSession sender, final long timeNs, final UnsafeBuffer command, final int offset,
+        final int length) {
+        final int template = ExchangeCore.templateId(command.addressOffset() + offset);
+        final long refusal = refusal(sender, template);
+        if (refusal < 0) {
+            return refusal;
         }
-        return refused;
-    }
-
-    private long decideOne(final CommandBatch batch, final int place, final long timeNs) {
         try {
-            return batch.decide(place, core, timeNs);
+            core.prepare(template);
+            return core.decide(sender, timeNs, command, offset, length);
         } catch (final RuntimeException e) {
             if (!isAlive()) {
                 throw e;

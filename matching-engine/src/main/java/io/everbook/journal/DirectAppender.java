@@ -97,20 +97,24 @@ final class DirectAppender {
      * @return false if Chronicle has to append it.
      */
     boolean append(final long address, final int length) {
-        final long next = position + Integer.BYTES + length;
+        final long start = position;
+        final long next = start + Integer.BYTES + length;
         if (remaining == 0 || (length & Integer.BYTES - 1) != 0 || next + Long.BYTES > limit) {
             end();
             return false;
         }
-        UnsafeApi.copyMemory(address, mapping + position + Integer.BYTES, length);
-        // A killed writer may have left part of a longer record here.
-        UnsafeApi.putLong(mapping + next, 0);
-        UnsafeApi.putIntRelease(null, mapping + position, length);
+        final long record = mapping + start;
+        final long header = writePosition;
         number++;
-        UnsafeApi.putLongRelease(null, writePosition, position);
-        UnsafeApi.putLongRelease(null, writePosition + Long.BYTES, taggedNumber(position));
+        final long tagged = taggedNumber(start);
         position = next;
         remaining--;
+        UnsafeApi.copyMemory(address, record + Integer.BYTES, length);
+        // A killed writer may have left part of a longer record here.
+        UnsafeApi.putLong(record + Integer.BYTES + length, 0);
+        UnsafeApi.putIntRelease(null, record, length);
+        UnsafeApi.putLongRelease(null, header, start);
+        UnsafeApi.putLongRelease(null, header + Long.BYTES, tagged);
         return true;
     }
 }

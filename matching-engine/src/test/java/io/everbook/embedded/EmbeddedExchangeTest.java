@@ -92,9 +92,10 @@ class EmbeddedExchangeTest {
             final List<TradingSession> sessions = Stream.of(11, 12, 13).map(id -> exchange.logon(id, NOBODY)).toList();
             final CommandBatch batch = exchange.newBatch(Math.max(1, capacity));
             for (int place = 0; place < 1_050; place++) {
+                final Command<?> command = flow.command(place).memo(place % 5 == 0 ? new byte[1 + place % 300] : null);
                 if (capacity == 0) {
-                    sessions.get(place % OrderFlow.SESSIONS).submit(flow.command(place));
-                } else if (batch.add(sessions.get(place % OrderFlow.SESSIONS), flow.command(place)) == capacity - 1) {
+                    sessions.get(place % OrderFlow.SESSIONS).submit(command);
+                } else if (batch.add(sessions.get(place % OrderFlow.SESSIONS), command) == capacity - 1) {
                     assertThat(batch.submit()).isZero();
                 }
             }
