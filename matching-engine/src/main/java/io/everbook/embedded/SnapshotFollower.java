@@ -5,6 +5,7 @@ import io.everbook.api.internal.GuardedFuture;
 import io.everbook.api.internal.Internal;
 import io.everbook.engine.FrozenState;
 import io.everbook.engine.MatchingEngine;
+import io.everbook.journal.CpuAvoider;
 import io.everbook.journal.JournalForce;
 import org.agrona.CloseHelper;
 
@@ -50,6 +51,8 @@ public final class SnapshotFollower implements AutoCloseable {
     private final FollowerSettings settings;
     private final SyncListener forced;
     private final Runnable onStart;
+    private final CpuAvoider cpus = new CpuAvoider();
+    private volatile Path engineTask;
     private volatile Finished newest = Finished.NONE;
     private volatile Throwable failure;
     private volatile boolean closed;
@@ -119,6 +122,7 @@ public final class SnapshotFollower implements AutoCloseable {
      */
     @Internal
     public CompletableFuture<Finished> take(final MatchingEngine engine, final long chain, final boolean verifies) {
+        engineTask = CpuAvoider.currentTask();
         // A frozen state can take as much memory as the engine, so only one may wait beside the one being written.
         final boolean freezes = !verifies && requests.isEmpty();
         return request(engine.sequence(), freezes ? freeze(engine) : null, chain, verifies);
@@ -182,7 +186,7 @@ public final class SnapshotFollower implements AutoCloseable {
 
     private void run() {
         onStart.run();
-        try {
+        try (cpus) {
             SnapshotRetention.removeUnfinished(settings.snapshots());
             while (!closed) {
                 // A dependent action may have set the interrupt status, which would close the next snapshot's file.
@@ -261,6 +265,7 @@ public final class SnapshotFollower implements AutoCloseable {
     }
 
     private Finished write(final Request request) {
+        cpus.avoid(engineTask);
         try (FrozenState frozen = request.frozen) {
             final long chain = frozen != null ? request.chain : followed.chain();
             JournalForce.all(settings.journal());

@@ -1,5 +1,6 @@
 package io.everbook.journal;
 
+import io.everbook.api.internal.Internal;
 import org.agrona.CloseHelper;
 
 import java.io.IOException;
@@ -13,8 +14,11 @@ import java.util.BitSet;
  * or if threads cannot be pinned.
  *
  * <p>It is used on the background thread, and allocates only when the other thread has moved.
+ *
+ * @hidden
  */
-final class CpuAvoider implements AutoCloseable {
+@Internal
+public final class CpuAvoider implements AutoCloseable {
     /** The field {@code processor} of a task's {@code stat} file follows this many spaces after the task's name. */
     private static final int SPACES_BEFORE_CPU = 37;
 
@@ -25,8 +29,12 @@ final class CpuAvoider implements AutoCloseable {
     private RandomAccessFile stat;
     private int avoided = Platform.NONE;
 
-    /** Returns the calling thread's directory in {@code /proc}, or null if it has none. */
-    static Path currentTask() {
+    /** Creates it for one background thread. */
+    public CpuAvoider() {
+    }
+
+    /** {@return the calling thread's directory in {@code /proc}, or null if it has none} */
+    public static Path currentTask() {
         try {
             return Platform.proc("thread-self").toRealPath();
         } catch (final IOException e) {
@@ -34,8 +42,12 @@ final class CpuAvoider implements AutoCloseable {
         }
     }
 
-    /** Moves the calling thread off the CPU of a result of {@link #currentTask}. */
-    void avoid(final Path other) {
+    /**
+     * Moves the calling thread off another's CPU.
+     *
+     * @param other the other thread's result of {@link #currentTask}.
+     */
+    public void avoid(final Path other) {
         final int cpu = other == null ? Platform.NONE : cpuOf(other);
         if (cpu != Platform.NONE && cpu != avoided) {
             avoided = cpu;

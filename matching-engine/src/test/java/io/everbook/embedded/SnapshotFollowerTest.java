@@ -3,26 +3,32 @@ package io.everbook.embedded;
 import io.everbook.embedded.SnapshotFollower.Finished;
 import io.everbook.engine.EngineConfig;
 import io.everbook.engine.MatchingEngine;
+import io.everbook.journal.Platform;
 import org.agrona.concurrent.SystemEpochNanoClock;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongPredicate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 @Timeout(60)
 class SnapshotFollowerTest {
@@ -65,6 +71,26 @@ class SnapshotFollowerTest {
             }
         }
         assertThat(messages).isEmpty();
+    }
+
+    @Test
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "only Linux pins threads")
+    void shouldWriteOnAnotherCpuThanThatOfTheEngine() {
+        final BitSet all = Platform.cpus();
+        assumeTrue(all.cardinality() > 1, "needs two CPUs");
+        final BitSet own = all.get(0, all.nextSetBit(0) + 1);
+        final AtomicReference<BitSet> writers = new AtomicReference<>();
+        final FollowerSettings settings =
+            settings(0, sequence -> false, (point, sequence) -> writers.set(Platform.cpus()));
+        try (SnapshotFollower follower = new SnapshotFollower(settings, (to, chain) -> { }, () -> Platform.pin(all))) {
+            assertThat(Platform.pin(own)).isTrue();
+            follower.take(MatchingEngine.create(ENGINE), 0, false).join();
+        } finally {
+            Platform.pin(all);
+        }
+
+        own.xor(all);
+        assertThat(writers).hasValue(own);
     }
 
     @Test

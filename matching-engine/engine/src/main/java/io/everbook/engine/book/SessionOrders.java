@@ -13,6 +13,7 @@ final class SessionOrders {
     /** Each session's oldest order plus one, so that an unset entry is NONE. */
     private final IntTable oldest = new IntTable();
     private int nextOfPass = NONE;
+    private int sessionOfPass;
 
     SessionOrders(final OrderSlab slab, final SlotRings rings) {
         this.slab = slab;
@@ -78,13 +79,14 @@ final class SessionOrders {
 
     /** Begins a pass, and ends the one before. */
     int first(final int session) {
+        sessionOfPass = session;
         nextOfPass = oldest(session);
         return next();
     }
 
     int next() {
         final int order = nextOfPass;
-        nextOfPass = order == NONE ? NONE : after(order);
+        nextOfPass = order == NONE ? NONE : rings.after(oldest(sessionOfPass), order);
         return order;
     }
 }
