@@ -9,6 +9,7 @@ import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.library.Architectures.LayeredArchitecture;
+import io.everbook.api.internal.NotInlined;
 import io.everbook.journal.JournalCompare;
 import io.everbook.journal.Platform;
 import io.everbook.logging.ConsoleLoggerFinder;
@@ -29,6 +30,7 @@ import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.methods;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -121,6 +123,11 @@ class ModulesTest {
         .should().onlyDependOnClassesThat().resideInAnyPackage(
             "io.everbook.feed..", "io.everbook.files", "io.everbook.logging", "io.everbook.api..", "io.everbook.orders",
             "io.everbook.protocol", "org.agrona..", "java..");
+
+    @ArchTest
+    static final ArchRule ONLY_PADDED_PACKAGES_FORBID_INLINING = methods().that().areAnnotatedWith(NotInlined.class)
+        .should().beDeclaredInClassesThat()
+        .resideInAnyPackage("io.everbook.engine..", "io.everbook.embedded..", "io.everbook.journal..");
 
     @ArchTest
     static final ArchRule ONLY_WHAT_TALKS_KNOWS_AERON = noClasses()

@@ -19,8 +19,8 @@ public final class SharedPages<P> implements Freeze.Table {
     private transient Object[] writable = NONE;
     private transient Freeze freeze;
 
-    public SharedPages(final P[] none, final UnaryOperator<P> cloner) {
-        this.pages = none;
+    public SharedPages(final P[] noPages, final UnaryOperator<P> cloner) {
+        this.pages = noPages;
         this.cloner = cloner;
     }
 
