@@ -16,7 +16,7 @@ final class BatchPipeline extends EverbookPipeline {
     private TradingSession lastSender;
 
     BatchPipeline(final Path directory, final boolean syncs, final boolean venue, final Responses responses) {
-        super(directory, syncs, venue, responses);
+        super(directory, syncs, venue, 0, responses);
     }
 
     @Override

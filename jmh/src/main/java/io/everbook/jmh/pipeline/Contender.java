@@ -18,7 +18,12 @@ record Contender(String name, Path parent, BiFunction<Path, Responses, Pipeline>
         return new Contender(variant.label, parent, (directory, to) -> variant.hasManyInstruments()
             ? new MarketsPipeline(directory, syncs, variant == Variant.CONTROLS, to)
             : variant.batches ? new BatchPipeline(directory, syncs, variant.venue, to)
-            : new EverbookPipeline(directory, syncs, variant.venue, to));
+            : new EverbookPipeline(directory, syncs, variant.venue, 0, to));
+    }
+
+    static Contender largeVenue(final Path parent, final Durability durability, final int resting) {
+        return new Contender("Everbook, large venue", parent,
+            (directory, to) -> new EverbookPipeline(directory, durability == Durability.DISK, true, resting, to));
     }
 
     static Contender idleLoop(final Path parent) {

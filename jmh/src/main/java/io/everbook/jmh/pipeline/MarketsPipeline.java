@@ -38,7 +38,7 @@ final class MarketsPipeline extends EverbookPipeline {
     private final TradingSession trader = trader(1);
 
     MarketsPipeline(final Path directory, final boolean syncs, final boolean controls, final Responses responses) {
-        super(directory, syncs, false, responses);
+        super(directory, syncs, false, 0, responses);
         for (int instrument = 1; instrument <= INSTRUMENTS; instrument++) {
             if (instrument != INSTRUMENT) {
                 operator.submit(new DefineInstrument().instrument(instrument).tickSize(1).lotSize(1));

@@ -20,36 +20,45 @@ final class OtherBuild extends URLClassLoader {
     private static final String PIPELINE = EverbookPipeline.class.getName();
     private static final int PROBE_COMMANDS = 1_000;
 
-    private OtherBuild(final Path jar) throws IOException {
+    private final Path parent;
+    private final boolean syncs;
+
+    private OtherBuild(final Path jar, final Path parent, final boolean syncs) throws IOException {
         super(new URL[] {jar.toUri().toURL()}, getPlatformClassLoader());
+        this.parent = parent;
+        this.syncs = syncs;
     }
 
-    /** Returns the other build as a contender, after a short round has shown that it works. */
-    static Contender contender(final Path jar, final Path parent, final Durability durability, final CyclicFlow flow)
+    /** Loads the other build, and shows in a short round that it works. */
+    static OtherBuild load(final Path jar, final Path parent, final Durability durability, final CyclicFlow flow)
         throws IOException {
         if (!Files.isRegularFile(jar)) {
             throw new EverbookException("--against must be an everbook.jar, but there is no file " + jar);
         }
-        final OtherBuild build = new OtherBuild(jar);
-        final Contender contender = new Contender(
-            "other build", parent, (directory, to) -> build.open(directory, durability == Durability.DISK, to));
+        final OtherBuild build = new OtherBuild(jar, parent, durability == Durability.DISK);
         try {
-            Round.throughput(contender, flow, PROBE_COMMANDS, Long.MAX_VALUE);
+            Round.throughput(build.contender(0), flow, PROBE_COMMANDS, Long.MAX_VALUE);
         } catch (final LinkageError e) {
             throw new EverbookException(
                 "--against must be an everbook.jar with the embedded API of 0.2.0 or later, but " + jar + " gave " + e);
         }
-        return contender;
+        return build;
+    }
+
+    /** Returns the variant with single calls or, given a number of resting orders, the large venue. */
+    Contender contender(final int resting) {
+        return new Contender(resting == 0 ? "other build" : "other build, large venue", parent,
+            (directory, to) -> open(directory, resting, to));
     }
 
     /** Libraries find their services through the context class loader, which new threads inherit. */
-    private Pipeline open(final Path directory, final boolean syncs, final Responses responses) {
+    private Pipeline open(final Path directory, final int resting, final Responses responses) {
         final ClassLoader previous = Thread.currentThread().getContextClassLoader();
         Thread.currentThread().setContextClassLoader(this);
         try {
             final Constructor<?> constructor = loadClass(PIPELINE).getDeclaredConstructors()[0];
             constructor.setAccessible(true);
-            return (Pipeline) constructor.newInstance(directory, syncs, false, responses);
+            return (Pipeline) constructor.newInstance(directory, syncs, resting > 0, resting, responses);
         } catch (final ReflectiveOperationException e) {
             if (e.getCause() instanceof LinkageError error) {
                 throw error;

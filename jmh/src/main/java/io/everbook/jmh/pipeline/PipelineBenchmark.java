@@ -60,6 +60,8 @@ public final class PipelineBenchmark implements Callable<Integer> {
     private final Map<Variant, Contender> variants = new EnumMap<>(Variant.class);
     /** The other build, if there is one. */
     private final List<Contender> against = new ArrayList<>();
+    /** The large venue of this build and then of the other, if there are any. */
+    private final List<Contender> large = new ArrayList<>();
     private CyclicFlow flow;
     private CyclicFlow spreadFlow;
 
@@ -103,15 +105,13 @@ public final class PipelineBenchmark implements Callable<Integer> {
         flow = CyclicFlow.of(options.source());
         spreadFlow = CyclicFlow.of(options.source(), MarketsPipeline.INSTRUMENTS);
         try {
-            if (options.against() != null) {
-                against.add(OtherBuild.contender(options.against(), disk, options.durability(), flow));
-            }
+            addOptional(disk);
             for (int pass = 0; pass < WARM_UPS && !options.alone(); pass++) {
                 warmUp(List.of(serial, peers.get(0)), List.of(serial, peers.get(0)));
             }
             tryOut(peers);
             // At a moderate rate a batch holds one command, so two more latency runs would only repeat these.
-            final List<Contender> paced = builds(Variant.VENUE_BATCH);
+            final List<Contender> paced = large.isEmpty() ? builds(Variant.VENUE_BATCH) : new ArrayList<>(large);
             paced.add(idle);
             final List<Contender> saturated =
                 builds(Variant.BATCH, Variant.VENUE, Variant.VENUE_BATCH, Variant.MARKETS, Variant.CONTROLS);
@@ -127,9 +127,23 @@ public final class PipelineBenchmark implements Callable<Integer> {
         if (!options.alone()) {
             results.writeBounds(everbook, serial, untuned);
         }
-        results.writeVariants(variants, against, idle, peers);
+        results.writeVariants(variants, against, peers);
+        results.writePaced(large, idle);
         report.field("trials", trials.described()).field("rounds", rounds.described()).end();
         return ExitCode.DONE;
+    }
+
+    private void addOptional(final Path disk) throws IOException {
+        if (options.resting() > 0) {
+            large.add(Contender.largeVenue(disk, options.durability(), options.resting()));
+        }
+        if (options.against() != null) {
+            final OtherBuild other = OtherBuild.load(options.against(), disk, options.durability(), flow);
+            against.add(other.contender(0));
+            if (options.resting() > 0) {
+                large.add(other.contender(options.resting()));
+            }
+        }
     }
 
     /** Creates a directory that is deleted even if the run is interrupted. */

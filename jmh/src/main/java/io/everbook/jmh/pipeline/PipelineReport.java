@@ -62,9 +62,9 @@ final class PipelineReport {
         report.line("  %.2f with its stages called on one thread, which never waits", withoutWaiting);
     }
 
-    /** Shows the other variants and the idle loop, and their ratios to exchange-core and to the other build. */
-    void writeVariants(final Map<Variant, Contender> variants, final List<Contender> against, final Contender idle,
-        final List<Contender> peers) {
+    /** Shows the other variants, and their ratios to exchange-core and to the other build. */
+    void writeVariants(
+        final Map<Variant, Contender> variants, final List<Contender> against, final List<Contender> peers) {
         report.line("%nA batch has up to %d commands. A venue has %,d sessions, and a snapshot every %,d commands.",
             BatchPipeline.CAPACITY, Pipeline.ACCOUNTS, EverbookPipeline.SNAPSHOT_COMMANDS);
         report.line("Its CPU time includes a further snapshot at the end of each round.");
@@ -80,9 +80,21 @@ final class PipelineReport {
             }
         });
         against.forEach(other -> values("against", other));
-        if (options.rate() > 0) {
-            values("idleLoop", idle);
+    }
+
+    /** Shows the contenders of which only the latency is measured. */
+    void writePaced(final List<Contender> large, final Contender idle) {
+        if (options.rate() == 0) {
+            return;
         }
+        if (!large.isEmpty()) {
+            final List<Contender> other = large.subList(1, large.size());
+            report.field("resting", options.resting());
+            values("largeVenue", large.get(0));
+            ratios("largeVenueAgainst", large.get(0), "the other build", other);
+            other.forEach(venue -> values("largeVenueAgainst", venue));
+        }
+        values("idleLoop", idle);
     }
 
     private void values(final String key, final Contender contender) {

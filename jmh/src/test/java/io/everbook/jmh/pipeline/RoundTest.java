@@ -69,6 +69,7 @@ class RoundTest {
             Contender.everbook(directory, Durability.DISK, Variant.BATCH),
             Contender.everbook(directory, Durability.PROCESS, Variant.VENUE),
             Contender.everbook(directory, Durability.PROCESS, Variant.VENUE_BATCH),
+            Contender.largeVenue(directory, Durability.PROCESS, 3_000),
             Contender.peer(directory, PeerSetting.parse("YIELDING:4096:1024:ONE")), Contender.serialPeer(directory))) {
             assertThat(Round.throughput(contender, flow, 8_000, Long.MAX_VALUE).get(Figure.BYTES))
                 .as(contender.name()).isBetween(4.0, 1_000.0);
@@ -142,7 +143,7 @@ class RoundTest {
     @Test
     void shouldRefuseAnotherBuildThatIsMissingOrHasNoExchange() throws IOException {
         final Path jar = directory.resolve("other.jar");
-        final ThrowingCallable load = () -> OtherBuild.contender(jar, directory, Durability.PROCESS, flow);
+        final ThrowingCallable load = () -> OtherBuild.load(jar, directory, Durability.PROCESS, flow);
 
         assertThatThrownBy(load).hasMessageContainingAll("--against", "no file " + jar);
         new JarOutputStream(Files.newOutputStream(jar), new Manifest()).close();

@@ -41,6 +41,7 @@ public final class PipelineBenchCommand implements Callable<Integer> {
         OptionRange.positive(spec, "--latency-seconds");
         OptionRange.within(spec, 200_000, 100_000_000, "--commands");
         OptionRange.within(spec, 0, 100_000_000, "--rate");
+        OptionRange.within(spec, 0, 2_000_000, "--resting");
         options.source();
         final List<String> arguments = spec.root().commandLine().getParseResult().expandedArgs();
         return BuildOutput.BENCHMARKS.run(MAIN, arguments.subList(arguments.indexOf(spec.name()) + 1, arguments.size()),

@@ -48,6 +48,11 @@ public final class PipelineOptions {
             + " A round ends after 20 million commands at the latest (default: ${DEFAULT-VALUE}).")
     private int latencySeconds;
 
+    @Option(names = "--resting", paramLabel = "N", defaultValue = "0",
+        description = "Measure Everbook's latency only as a venue with this many further resting orders, also in the"
+            + " other build.")
+    private int resting;
+
     @Option(names = "--against", paramLabel = "JAR",
         description = "Also measure single calls of another build's everbook.jar, and report the ratios to it.")
     private Path against;
@@ -106,6 +111,11 @@ public final class PipelineOptions {
     /** {@return the number of commands in one of Everbook's rounds of latency} */
     public int latencyCommands() {
         return (int) Math.max(1, Math.min((long) rate * latencySeconds / rounds, MAX_LATENCY_COMMANDS));
+    }
+
+    /** {@return the further resting orders of the venue whose latency is measured, or 0 for the usual variants} */
+    public int resting() {
+        return resting;
     }
 
     /** {@return the everbook.jar of another build to compare with, or null} */
