@@ -498,7 +498,7 @@
               <arg>-Werror</arg>
               <arg>-Xdoclint:all/protected</arg>
               <!-- Only the promised packages need a comment on every member, with all its tags. -->
-              <arg>-Xdoclint/package:-io.everbook.protocol,-io.everbook.api.internal,-io.everbook.examples,-io.everbook.engine.*,-io.everbook.journal.*,-io.everbook.perpetuals.*,-io.everbook.site.*,-io.everbook.client.*,-io.everbook.gateway.*,-io.everbook.history.*,-io.everbook.cli,-io.everbook.cli.*,-io.everbook.testkit.*,-io.everbook.testing,-io.everbook.console.*,-io.everbook.jmh,-io.everbook.jmh.*,-io.everbook.files,-io.everbook.logging,-io.everbook.orders</arg>
+              <arg>-Xdoclint/package:-io.everbook.protocol,-io.everbook.api.internal,-io.everbook.format,-io.everbook.examples,-io.everbook.engine.*,-io.everbook.journal.*,-io.everbook.perpetuals.*,-io.everbook.site.*,-io.everbook.client.*,-io.everbook.gateway.*,-io.everbook.history.*,-io.everbook.cli,-io.everbook.cli.*,-io.everbook.testkit.*,-io.everbook.testing,-io.everbook.console.*,-io.everbook.jmh,-io.everbook.jmh.*,-io.everbook.files,-io.everbook.logging,-io.everbook.orders</arg>
             </compilerArgs>
             <testCompilerArgument>-Xdoclint:none</testCompilerArgument>
           </configuration>
@@ -834,7 +834,7 @@
                     <copy todir="${project.build.directory}/supported-sources" encoding="UTF-8">
                       <fileset dir="src/main/java" erroronmissingdir="false"
                                includes="io/everbook/*/*.java io/everbook/api/wallet/*.java io/everbook/api/extension/*.java"
-                               excludes="io/everbook/cli/ io/everbook/files/ io/everbook/logging/ io/everbook/orders/"/>
+                               excludes="io/everbook/cli/ io/everbook/files/ io/everbook/format/ io/everbook/logging/ io/everbook/orders/"/>
                       <fileset dir="src/main/java" erroronmissingdir="false" includes="io/everbook/cli/Everbook.java"/>
                       <fileset dir="engine/src/main/java" erroronmissingdir="false" includes="io/everbook/engine/*.java"/>
                       <fileset dir="${project.build.directory}/generated-sources/sbe" erroronmissingdir="false"

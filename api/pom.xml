@@ -100,6 +100,17 @@
               <commandlineArgs>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC src/build/GenerateMessages.java src/main/sbe/everbook.xml target/generated-sources/messages</commandlineArgs>
             </configuration>
           </execution>
+          <execution>
+            <id>generate-shapes</id>
+            <phase>generate-sources</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>${java.home}/bin/java</executable>
+              <commandlineArgs>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC src/build/GenerateShapes.java target/generated-sources/sbe target/generated-sources/shapes</commandlineArgs>
+            </configuration>
+          </execution>
         </executions>
         <dependencies>
           <dependency>
@@ -123,6 +134,7 @@
               <sources>
                 <source>${project.build.directory}/generated-sources/sbe</source>
                 <source>${project.build.directory}/generated-sources/messages</source>
+                <source>${project.build.directory}/generated-sources/shapes</source>
               </sources>
             </configuration>
           </execution>

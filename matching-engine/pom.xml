@@ -104,17 +104,6 @@
         </dependencies>
         <executions>
           <execution>
-            <id>shapes</id>
-            <phase>generate-sources</phase>
-            <goals>
-              <goal>exec</goal>
-            </goals>
-            <configuration>
-              <executable>${java.home}/bin/java</executable>
-              <commandlineArgs>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -classpath %classpath src/build/GenerateShapes.java ${project.build.directory}/generated-sources/shapes</commandlineArgs>
-            </configuration>
-          </execution>
-          <execution>
             <id>value-classes</id>
             <phase>compile</phase>
             <goals>
@@ -155,7 +144,6 @@
             <configuration>
               <sources>
                 <source>engine/src/main/java</source>
-                <source>${project.build.directory}/generated-sources/shapes</source>
               </sources>
             </configuration>
           </execution>

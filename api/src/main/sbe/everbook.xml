@@ -55,7 +55,7 @@
       <type name="commandNumber" primitiveType="int64" description="The command's number within its session, from 1; 0 for an unnumbered command."/>
       <type name="session" primitiveType="int32"/>
       <type name="partition" primitiveType="uint16"/>
-      <type name="reserved" primitiveType="uint16" description="On a Logon, 338 if the client decodes CompactBatch; otherwise 0."/>
+      <type name="reserved" primitiveType="uint16" description="On a Logon, 338 if the client decodes CompactBatch. On a TestRequest, 343 if it decodes CompactRecords. Otherwise 0."/>
       <type name="instrument" primitiveType="int32" description="The instrument; 0 if the command concerns no instrument or all instruments. On a Logon, the low 32 bits of the next event number that the client expects, or 0."/>
       <type name="reserved2" primitiveType="int32" description="On a Logon, the newest generation that the client knows. On a SiteReport, the highest logic version at which a new exchange may start. Otherwise 0."/>
       <type name="validUntilNs" primitiveType="int64" description="The last engine time at which the command is valid; 0 for no limit."/>
@@ -2203,6 +2203,9 @@
   <sbe:message name="CompactBatch" id="338" sinceVersion="2" description="Carries delta-encoded commands or events after its empty block, from logic version 7. It is unpacked on receipt and is not journaled."/>
 
   <sbe:message name="LiveRecords" id="334" sinceVersion="2" description="Records that the leader sends to a connection whose key has the right 'journal'. Whole records with their checksums follow the block.">
+    <field name="lastSequence" id="1" type="id64" description="The newest sequence. A record that is too long for a message is omitted."/>
+  </sbe:message>
+  <sbe:message name="CompactRecords" id="343" sinceVersion="2" description="Replaces LiveRecords once the connection has sent a TestRequest with this template id in its reserved field. After the block, each record follows its uint32 length, in one of the journal's stored formats.">
     <field name="lastSequence" id="1" type="id64" description="The newest sequence. A record that is too long for a message is omitted."/>
   </sbe:message>
   <sbe:message name="StandbyOrder" id="332" sinceVersion="2" description="An operator's admin request to one site. An HMAC with the cluster secret follows it.">

@@ -1,6 +1,6 @@
 package io.everbook.journal;
 
-import io.everbook.journal.format.CompactCodec;
+import io.everbook.format.CompactCodec;
 import org.agrona.DirectBuffer;
 
 /** Checks that bytes are a valid successor of the previous record, by lengths, sequence and chained checksum. */

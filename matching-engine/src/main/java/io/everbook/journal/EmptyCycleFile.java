@@ -1,7 +1,7 @@
 package io.everbook.journal;
 
 import io.everbook.api.EverbookException;
-import io.everbook.journal.format.CompactCodec;
+import io.everbook.format.CompactCodec;
 import io.everbook.protocol.RecordHeaderDecoder;
 import net.openhft.chronicle.wire.Wires;
 import org.agrona.concurrent.UnsafeBuffer;

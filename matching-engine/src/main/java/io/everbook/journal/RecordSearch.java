@@ -1,8 +1,8 @@
 package io.everbook.journal;
 
 import io.everbook.api.EverbookException;
+import io.everbook.format.CompactCodec;
 import io.everbook.journal.JournalException.Finding;
-import io.everbook.journal.format.CompactCodec;
 import io.everbook.protocol.RecordHeaderDecoder;
 import net.openhft.chronicle.bytes.Bytes;
 import net.openhft.chronicle.queue.ExcerptTailer;

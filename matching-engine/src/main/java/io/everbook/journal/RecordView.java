@@ -2,8 +2,8 @@ package io.everbook.journal;
 
 import io.everbook.api.JournalRecord;
 import io.everbook.api.internal.Internal;
+import io.everbook.format.CompactCodec;
 import io.everbook.journal.JournalException.Finding;
-import io.everbook.journal.format.CompactCodec;
 import io.everbook.protocol.RecordHeaderDecoder;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;

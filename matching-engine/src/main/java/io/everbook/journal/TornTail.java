@@ -3,7 +3,7 @@ package io.everbook.journal;
 import io.everbook.api.EverbookException;
 import io.everbook.files.AtomicFiles;
 import io.everbook.files.PrivateDirectories;
-import io.everbook.journal.format.CompactCodec;
+import io.everbook.format.CompactCodec;
 import net.openhft.chronicle.wire.Wires;
 import org.agrona.IoUtil;
 

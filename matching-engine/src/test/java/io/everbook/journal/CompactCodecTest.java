@@ -1,7 +1,7 @@
 package io.everbook.journal;
 
 import io.everbook.api.Xxh64;
-import io.everbook.journal.format.CompactCodec;
+import io.everbook.format.CompactCodec;
 import io.everbook.protocol.RecordHeaderDecoder;
 import io.everbook.protocol.RecordHeaderEncoder;
 import io.everbook.testing.Suite;

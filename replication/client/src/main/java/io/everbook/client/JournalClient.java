@@ -3,7 +3,9 @@ package io.everbook.client;
 import io.everbook.api.EverbookException;
 import io.everbook.api.internal.CallGuard;
 import io.everbook.api.internal.Internal;
+import io.everbook.client.compact.CompactRecords;
 import io.everbook.client.link.ClusterLink;
+import io.everbook.protocol.CompactRecordsDecoder;
 import io.everbook.protocol.ExchangeMovedDecoder;
 import io.everbook.protocol.LeaderMovingDecoder;
 import io.everbook.protocol.LiveRecordsDecoder;
@@ -32,6 +34,9 @@ public final class JournalClient implements AutoCloseable {
     private final CallGuard guard = CallGuard.of("the journal client", this::closeNow);
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final LiveRecordsDecoder live = new LiveRecordsDecoder();
+    private final CompactRecordsDecoder compact = new CompactRecordsDecoder();
+    private final CompactRecords entries = new CompactRecords();
+    private final CompactRecords.Handler onExpanded;
     private final ClusterLink.Listener fromLink = new FromLink();
     private final ClientConfig config;
     private final JournalListener listener;
@@ -48,8 +53,11 @@ public final class JournalClient implements AutoCloseable {
     private long probedNs;
     private long keptAliveNs;
     private long holdNs;
+    private long liveBytes;
     private int connectionsWithoutRecord;
     private boolean hasMoved;
+    /** Whether the present leader has been probed, which also asks it for compact records. */
+    private boolean hasProbed;
 
     /**
      * Creates a client, which starts to connect on the first poll.
@@ -68,6 +76,7 @@ public final class JournalClient implements AutoCloseable {
         link = new AeronClusterLink(holder, config);
         probes = new SessionPublisher(link, config);
         records = new RecordStream(listener);
+        onExpanded = (buffer, offset, length) -> records.onLive(0, buffer, offset, length);
         copier = new RecordCopier(
             config, new AeronInquiryLink(holder, config, AeronInquiryLink.INQUIRIES), records, snapshot, listener);
         backoff = new Backoff(config.timeouts());
@@ -114,8 +123,10 @@ public final class JournalClient implements AutoCloseable {
             return;
         }
         final boolean isQuiet = !records.hasReceived() || nowNs - receivedNs >= timeouts.testIntervalNs();
-        if (isQuiet && nowNs - probedNs >= timeouts.answerTimeoutNs() && probes.testRequest()) {
+        if ((!hasProbed || isQuiet && nowNs - probedNs >= timeouts.answerTimeoutNs())
+            && probes.testRequest(CompactRecords.REQUEST)) {
             probedNs = nowNs;
+            hasProbed = true;
         }
         if (nowNs - keptAliveNs >= timeouts.keepAliveIntervalNs()) {
             keptAliveNs = nowNs;
@@ -132,6 +143,16 @@ public final class JournalClient implements AutoCloseable {
     /** {@return whether the client has caught up: it has a leader and has delivered every record that it knows of} */
     public boolean isLevel() {
         return link.hasLeader() && records.hasReceived() && !records.hasGap();
+    }
+
+    /**
+     * {@return the length of all messages from leaders so far, without the copies that fill gaps}
+     *
+     * @hidden
+     */
+    @Internal
+    public long liveBytes() {
+        return liveBytes;
     }
 
     /**
@@ -204,6 +225,7 @@ public final class JournalClient implements AutoCloseable {
         public void onNewLeader(final int leader, final long term) {
             receivedNs = nowNs;
             holdNs = nowNs;
+            hasProbed = false;
             copier.prefer(leader);
             listener.onLeader();
         }
@@ -231,12 +253,20 @@ public final class JournalClient implements AutoCloseable {
             }
         }
 
+        private void onLive(final long lastSequence, final DirectBuffer buffer, final int offset, final int length) {
+            receivedNs = nowNs;
+            connectionsWithoutRecord = 0;
+            records.onLive(lastSequence, buffer, offset, length);
+        }
+
         private void take(final int template, final DirectBuffer buffer, final int offset, final int length) {
+            liveBytes += length;
             if (template == LiveRecordsDecoder.TEMPLATE_ID && length >= LIVE_HEADER) {
-                receivedNs = nowNs;
-                connectionsWithoutRecord = 0;
-                records.onLive(live.wrapAndApplyHeader(buffer, offset, header).lastSequence(),
+                onLive(live.wrapAndApplyHeader(buffer, offset, header).lastSequence(),
                     buffer, offset + LIVE_HEADER, length - LIVE_HEADER);
+            } else if (template == CompactRecordsDecoder.TEMPLATE_ID && length >= LIVE_HEADER) {
+                onLive(compact.wrapAndApplyHeader(buffer, offset, header).lastSequence(), buffer, offset, 0);
+                entries.unpack(buffer, offset + LIVE_HEADER, length - LIVE_HEADER, onExpanded);
             } else if (template == LeaderMovingDecoder.TEMPLATE_ID) {
                 holdNs = nowNs + HOLD_NS;
             } else if (template == ExchangeMovedDecoder.TEMPLATE_ID) {

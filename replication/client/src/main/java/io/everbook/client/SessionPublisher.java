@@ -72,9 +72,13 @@ final class SessionPublisher {
     }
 
     boolean testRequest() {
+        return testRequest(0);
+    }
+
+    boolean testRequest(final int reserved) {
         buffer.setMemory(0, buffer.capacity(), (byte) 0);
-        return offer(
-            testRequest.wrapAndApplyHeader(buffer, 0, messageHeader).header(), TestRequestEncoder.BLOCK_LENGTH);
+        return offer(testRequest.wrapAndApplyHeader(buffer, 0, messageHeader).header().reserved(reserved),
+            TestRequestEncoder.BLOCK_LENGTH);
     }
 
     int encode(final Command<?> command, final PendingCommands pending) {

@@ -5,6 +5,7 @@ import io.aeron.cluster.service.Cluster;
 import io.aeron.logbuffer.LogBufferDescriptor;
 import io.everbook.api.EventCursor;
 import io.everbook.api.KeyRight;
+import io.everbook.client.compact.CompactRecords;
 import io.everbook.engine.EventBuffer;
 import io.everbook.engine.Genesis;
 import io.everbook.journal.RecordLayout;
@@ -146,6 +147,9 @@ public final class ClientEgress {
             if (isLogon && !subscribers.follows(connection) && loggedOn.add(connection)) {
                 sendMissed(decided, command, offset);
             }
+        }
+        if (CompactRecords.isRequest(command, offset, commandLength)) {
+            subscribers.onCompactRequest(connection);
         }
         subscribers.publish(records.sequence(), decided, commandLength, records.chain());
     }

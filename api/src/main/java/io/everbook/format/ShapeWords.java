@@ -1,4 +1,4 @@
-package io.everbook.journal.format;
+package io.everbook.format;
 
 import org.agrona.UnsafeApi;
 

@@ -1,4 +1,4 @@
-package io.everbook.journal.format;
+package io.everbook.format;
 
 import io.everbook.protocol.CommandRejectedDecoder;
 import io.everbook.protocol.EventHeaderDecoder;
@@ -16,9 +16,9 @@ import org.agrona.BufferUtil;
 
 import java.nio.ByteBuffer;
 
-import static io.everbook.journal.format.CompactCodec.CHECKSUM;
-import static io.everbook.journal.format.CompactCodec.HEADER;
-import static io.everbook.journal.format.ShapeWords.NONE;
+import static io.everbook.format.CompactCodec.CHECKSUM;
+import static io.everbook.format.CompactCodec.HEADER;
+import static io.everbook.format.ShapeWords.NONE;
 import static org.agrona.UnsafeApi.getByte;
 import static org.agrona.UnsafeApi.getChar;
 import static org.agrona.UnsafeApi.getInt;

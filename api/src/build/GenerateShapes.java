@@ -1,3 +1,5 @@
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -5,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -103,14 +106,14 @@ public final class GenerateShapes {
             """));
 
     private static final String CLASS = """
-        package io.everbook.journal.format;
+        package io.everbook.format;
 
-        import static io.everbook.journal.format.ShapeWords.LOWEST_NIBBLE;
-        import static io.everbook.journal.format.ShapeWords.NONE;
-        import static io.everbook.journal.format.ShapeWords.get;
-        import static io.everbook.journal.format.ShapeWords.put;
-        import static io.everbook.journal.format.ShapeWords.putSizes;
-        import static io.everbook.journal.format.ShapeWords.total;
+        import static io.everbook.format.ShapeWords.LOWEST_NIBBLE;
+        import static io.everbook.format.ShapeWords.NONE;
+        import static io.everbook.format.ShapeWords.get;
+        import static io.everbook.format.ShapeWords.put;
+        import static io.everbook.format.ShapeWords.putSizes;
+        import static io.everbook.format.ShapeWords.total;
         import static org.agrona.UnsafeApi.getLong;
         import static org.agrona.UnsafeApi.putLong;
 
@@ -128,11 +131,15 @@ public final class GenerateShapes {
         %s}
         """;
 
+    private static final Map<String, String> SOURCES = new LinkedHashMap<>();
+    private static Path codecs;
+
     private GenerateShapes() {
     }
 
-    /** The argument is the directory for generated sources. */
+    /** The arguments are the directories of the generated codecs and of the result. */
     public static void main(final String[] args) throws Exception {
+        codecs = Path.of(args[0], "io/everbook/protocol");
         final StringBuilder constants = new StringBuilder();
         final StringBuilder methods = new StringBuilder();
         for (final Shape shape : SHAPES) {
@@ -142,7 +149,7 @@ public final class GenerateShapes {
                 """.formatted(shape.constant(), SHAPES.indexOf(shape), shape.length()));
             methods.append(shape.writer()).append(shape.reader());
         }
-        final Path file = Path.of(args[0], "io/everbook/journal/format/Shapes.java");
+        final Path file = Path.of(args[1], "io/everbook/format/Shapes.java");
         final String source = CLASS.formatted(constants, methods);
         if (!Files.exists(file) || !Files.readString(file).equals(source)) {
             Files.writeString(Files.createDirectories(file.getParent()).resolve(file.getFileName()), source);
@@ -151,14 +158,17 @@ public final class GenerateShapes {
 
     /** Returns null if the codec has no such field. */
     private static Integer member(final String codec, final String name) {
+        final Matcher value = Pattern.compile(" int " + name + "(?: =|EncodingOffset\\(\\)\\s+\\{\\s+return) (\\d+);")
+            .matcher(SOURCES.computeIfAbsent(codec, GenerateShapes::decoder));
+        return value.find() ? Integer.valueOf(value.group(1)) : null;
+    }
+
+    /** The codecs are compiled together with the result, so their sources are read. */
+    private static String decoder(final String codec) {
         try {
-            final Class<?> type = Class.forName("io.everbook.protocol." + codec + "Decoder");
-            return name.equals(name.toUpperCase(Locale.ROOT)) ? type.getField(name).getInt(null)
-                : (Integer) type.getMethod(name + "EncodingOffset").invoke(null);
-        } catch (final NoSuchMethodException ex) {
-            return null;
-        } catch (final ReflectiveOperationException ex) {
-            throw new IllegalStateException(ex);
+            return Files.readString(codecs.resolve(codec + "Decoder.java"));
+        } catch (final IOException ex) {
+            throw new UncheckedIOException(ex);
         }
     }
 

@@ -1,4 +1,4 @@
-package io.everbook.journal.format;
+package io.everbook.format;
 
 import io.everbook.protocol.RecordHeaderDecoder;
 import org.agrona.BitUtil;

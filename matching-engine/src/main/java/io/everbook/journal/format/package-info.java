@@ -1,2 +1,0 @@
-/** Converts journal records to and from the compact formats in which files store them. This package is internal. */
-package io.everbook.journal.format;
